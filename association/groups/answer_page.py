@@ -5,7 +5,7 @@ from django.shortcuts import redirect
 from django.urls import path
 from django.views.generic import FormView
 
-from association.groups.models import GroupMeeting, Invitee
+from association.groups.models import GroupMeeting
 from association.groups.rules.meetings import ANSWERS_BY_MODE, GroupMeetingAction, split_agenda
 from association.groups.services.meeting_emails import MeetingAnswerLink
 from association.groups.services.meetings import answer, is_action_allowed
@@ -24,11 +24,9 @@ class InvitationAnswerForm(forms.Form):
         },
     )
 
-    def __init__(self, *args, mode, **kwargs):
+    def __init__(self, *args, meeting, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["answer"].choices = [
-            (value, Invitee.Answer(value).label) for value in ANSWERS_BY_MODE[mode]
-        ]
+        self.fields["answer"].choices = meeting.answer_choices
 
 
 class InvitationAnswerView(PersonalLinkMixin, FormView):
@@ -44,7 +42,7 @@ class InvitationAnswerView(PersonalLinkMixin, FormView):
     form_class = InvitationAnswerForm
 
     def get_form_kwargs(self):
-        return super().get_form_kwargs() | {"mode": self.invitee.meeting.mode}
+        return super().get_form_kwargs() | {"meeting": self.invitee.meeting}
 
     def get_initial(self):
         """Preselect the answer that was clicked in the e-mail, or else the answer already given."""

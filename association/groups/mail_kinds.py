@@ -14,5 +14,5 @@ for name, label in MEETING_MAIL_KIND_LABELS.items():
     kinds.register(
         f"groups.{name}", label, resend_advice="Relancez la personne depuis la fiche de la réunion."
     )
-kinds.register("groups.added", "Ajout à un groupe par son animateur")
+kinds.register("groups.added", "Ajout à un groupe de travail")
 kinds.register("groups.digest", "Nouveaux documents et comptes rendus d’un groupe")

@@ -1,56 +1,16 @@
-"""Back-office forms and views for the actions that e-mail the invitees of a meeting."""
+"""Back-office views for the actions that e-mail the invitees of a meeting."""
 
 from dataclasses import dataclass
 
-from django import forms
 from django.http import HttpRequest
 from django.utils.functional import cached_property
 from wagtail.admin import messages
-from wagtail.admin.widgets import AdminTimeInput
 
 from association.meetings.emails import NotificationResult, describe_email_count
+from association.meetings.forms import CancelMeetingForm
 from association.meetings.models import BaseMeeting
-from association.meetings.schedule import get_day_and_times, make_datetime_range
 from association.meetings.services import get_reminder_error
-from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import TransitionView
-
-
-class MeetingScheduleForm(forms.Form):
-    """A form for the date, times and place of a meeting. Its cleaned data are fields of the meeting."""
-
-    on = DatePickerField("Date")
-    begins = forms.TimeField(label="De", widget=AdminTimeInput)
-    ends = forms.TimeField(
-        label="À", widget=AdminTimeInput, help_text="Une heure après minuit correspond au lendemain."
-    )
-    mode = forms.ChoiceField(
-        label="Modalité", choices=BaseMeeting.Mode, widget=forms.RadioSelect, initial=BaseMeeting.Mode.ON_SITE
-    )
-    place = forms.CharField(label="Lieu", max_length=200, required=False)
-    link = forms.URLField(label="Lien de visioconférence", required=False, assume_scheme="https")
-
-    @classmethod
-    def get_initial_for(cls, meeting: BaseMeeting) -> dict:
-        day, begins, ends = get_day_and_times(meeting)
-        return forms.model_to_dict(meeting, cls.base_fields) | {"on": day, "begins": begins, "ends": ends}
-
-    def clean(self):
-        data = super().clean()
-        if not self.errors:
-            data["starts_at"], data["ends_at"] = make_datetime_range(
-                data.pop("on"), data.pop("begins"), data.pop("ends")
-            )
-        return data
-
-
-class CancelMeetingForm(forms.Form):
-    reason = forms.CharField(
-        label="Motif",
-        max_length=300,
-        widget=forms.Textarea(attrs={"rows": 3}),
-        help_text="Il figure dans l’e-mail d’annulation.",
-    )
 
 
 @dataclass(frozen=True)

@@ -2,6 +2,7 @@
 
 from django import forms
 from django.contrib import messages
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.shortcuts import redirect
 from django.utils import timezone
@@ -9,9 +10,10 @@ from django.utils.functional import cached_property
 from django.views.generic import FormView
 
 from association.meetings import date_polls
+from association.meetings.forms import make_link_field, make_time_field
 from association.meetings.models import BaseMeeting
-from association.meetings.schedule import Slot, format_meeting_time, make_datetime_range
-from association.people.interest_link_forms import NativeDateField
+from association.meetings.schedule import format_meeting_time, make_slot
+from cms.backoffice.fields import NativeDateField
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count
 from cms.links.views import PersonalLinkMixin
@@ -19,13 +21,6 @@ from cms.links.views import PersonalLinkMixin
 MAX_DATES = 8
 #: The other rows of the form appear on request.
 DATES_SHOWN = 3
-
-
-def make_time_field(label: str, **options) -> forms.TimeField:
-    widget = forms.TimeInput(attrs={"type": "time"}, format="%H:%M")
-    return forms.TimeField(
-        label=label, widget=widget, input_formats=["%H:%M", "%H:%M:%S", "%Hh%M", "%H h %M"], **options
-    )
 
 
 class ProposeDatesForm(forms.Form):
@@ -54,10 +49,14 @@ class ProposeDatesForm(forms.Form):
             if not day:
                 if begins or ends:
                     self.add_error(row[0].name, "Indiquez la date.")
-            elif (begins or ends) and not (begins and ends and begins < ends):
-                self.add_error(row[2].name, "Indiquez une heure de début, puis une heure de fin postérieure.")
+            elif bool(begins) != bool(ends):
+                self.add_error(row[2].name, "Indiquez une heure de début et une heure de fin.")
             elif times := (begins, ends) if begins else times:
-                slots.append(Slot(*make_datetime_range(day, *times)))
+                try:
+                    slots.append(make_slot(day, *times))
+                except ValidationError as error:
+                    self.add_error(row[2].name, error)
+                    break
         return {"title": data["title"], "slots": slots}
 
 
@@ -66,9 +65,7 @@ class ChooseDateForm(forms.Form):
 
     slot = forms.TypedChoiceField(label="Date retenue", coerce=int, widget=forms.RadioSelect)
     place = forms.CharField(label="Lieu", max_length=200, required=False)
-    link = forms.URLField(
-        label="Lien de visioconférence", max_length=200, required=False, assume_scheme="https"
-    )
+    link = make_link_field()
 
     def __init__(self, *args, results: date_polls.PollResults, **kwargs):
         super().__init__(*args, **kwargs)

@@ -5,12 +5,17 @@ from __future__ import annotations
 from datetime import UTC, date, datetime, time, timedelta
 from typing import TYPE_CHECKING, NamedTuple
 
+from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from cms.core.french import french_date, french_time
 
 if TYPE_CHECKING:
     from association.meetings.models import BaseMeeting
+
+
+#: A meeting that ends after midnight lasts at most this long. A longer one is a mistyped hour.
+MAX_OVERNIGHT_DURATION = timedelta(hours=10)
 
 
 class Slot(NamedTuple):
@@ -23,6 +28,24 @@ class Slot(NamedTuple):
 def format_long_date(moment: date | datetime) -> str:
     """Format a date in French with its weekday: « jeudi 12 mars 2026 », « dimanche 1er mars 2026 »."""
     return french_date(moment, "l j F Y")
+
+
+def make_slot(day: date, begins: time, ends: time) -> Slot:
+    """Return the start and end of a meeting from the hours typed in a form.
+
+    An evening meeting may end after midnight, within MAX_OVERNIGHT_DURATION.
+
+    Raises:
+        ValidationError: The meeting would end before it starts.
+    """
+    slot = Slot(*make_datetime_range(day, begins, ends))
+    duration = slot.ends_at - slot.starts_at
+    if duration <= timedelta(0) or (ends <= begins and duration > MAX_OVERNIGHT_DURATION):
+        raise ValidationError(
+            f"Une réunion qui commence à {french_time(slot.starts_at)} ne peut pas finir à "
+            f"{french_time(slot.ends_at)} : vérifiez ces heures."
+        )
+    return slot
 
 
 def make_datetime_range(day: date, begins: time, ends: time) -> tuple[datetime, datetime]:
@@ -42,12 +65,6 @@ def _make_local_datetime(day: date, hour: time) -> datetime:
     value that is compared is then the one that is saved.
     """
     return timezone.localtime(timezone.make_aware(datetime.combine(day, hour)).astimezone(UTC))
-
-
-def get_day_and_times(meeting: BaseMeeting) -> tuple[date, time, time]:
-    """Return the local (day, start time, end time) of a meeting, as `make_datetime_range` takes them."""
-    start, end = timezone.localtime(meeting.starts_at), timezone.localtime(meeting.ends_at)
-    return start.date(), start.time(), end.time()
 
 
 def format_meeting_time(meeting: BaseMeeting | Slot) -> str:

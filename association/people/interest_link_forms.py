@@ -4,16 +4,10 @@ from django import forms
 from django.http import QueryDict
 
 from association.people.models import InterestLink
-from cms.backoffice.fields import DateField
+from cms.backoffice.fields import NativeDateField
 from cms.core.primary_keys import parse_pk
 
 MAX_LINKS = 40
-
-
-class NativeDateField(DateField):
-    def __init__(self, label, **options):
-        widget = forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
-        super().__init__(label=label, widget=widget, input_formats=["%Y-%m-%d", "%d/%m/%Y"], **options)
 
 
 class InterestLinkForm(forms.ModelForm):

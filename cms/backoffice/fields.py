@@ -97,6 +97,18 @@ def parse_plausible_date(text: str) -> date | None:
     return day if MIN_PLAUSIBLE_DATE <= day <= MAX_PLAUSIBLE_DATE else None
 
 
+class NativeDateField(DateField):
+    """`DateField` with the browser's own date picker, which works on the site as in the back office."""
+
+    def __init__(self, label: str, **options: object) -> None:
+        options["widget"] = forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
+        super().__init__(label=label, input_formats=["%Y-%m-%d", "%d/%m/%Y"], **options)
+
+
+class NativeLastDayField(LastDayField, NativeDateField):
+    """`LastDayField` with the browser's own date picker."""
+
+
 class SearchableCheckboxSelect(forms.CheckboxSelectMultiple):
     """Checkboxes for a long list of choices, with a search box (static/js/find-choice.js).
 

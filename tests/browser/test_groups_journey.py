@@ -98,7 +98,7 @@ def test_lead_runs_meeting_from_preparation_to_minutes(signed_in, group, sound, 
     expect(lead_page.locator(".messages")).to_contain_text("La feuille de présence est enregistrée")
 
     lead_page.get_by_label("Décision n° 1").first.fill("Le référentiel est adopté.")
-    lead_page.get_by_label("Compte rendu", exact=False).last.fill("Chacun a relu le référentiel.")
+    lead_page.get_by_label("Résumé des débats").fill("Chacun a relu le référentiel.")
     lead_page.get_by_role("button", name="Enregistrer les décisions").click()
     expect(lead_page.locator(".messages")).to_contain_text("sont enregistrés")
     lead_page.get_by_role("button", name="Publier le compte rendu").click()

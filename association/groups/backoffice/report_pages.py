@@ -13,7 +13,7 @@ from django.views.generic import TemplateView
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
 from association.groups.models import WorkingGroup
-from association.people.interest_link_forms import NativeDateField
+from cms.backoffice.fields import NativeDateField
 from cms.core.dated import today
 from cms.documents import exports
 

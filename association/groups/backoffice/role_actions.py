@@ -3,6 +3,7 @@
 from django import forms
 
 from association.groups.backoffice.group_actions import DECISION_HELP
+from association.groups.forms import EndRoleForm
 from association.groups.models import GroupRole, WorkingGroup
 from association.groups.services.roles import roles
 from association.people.backoffice import term_actions
@@ -45,14 +46,6 @@ class AddRoleForm(ConfirmWarningsForm):
         self.fields["group"].queryset = WorkingGroup.objects.running()
 
 
-class EndRoleForm(forms.Form):
-    on = LastDayField(
-        "Jusqu’au",
-        initial=today,
-        help_text="Dernier jour inclus. Pour un effet immédiat, indiquez la date d’hier.",
-    )
-
-
 class CorrectRoleForm(forms.Form):
     role = forms.ChoiceField(label="Rôle", choices=Role, widget=forms.RadioSelect)
     start_on = DatePickerField("À partir du")
@@ -78,7 +71,8 @@ class AddRoleView(term_actions.BaseStartTermView):
             "À partir de cette date, la personne a accès à l’espace du groupe (réunions, documents, "
             "actions), sauf avec le rôle d’invité.",
             "Une personne peut avoir deux rôles dans un groupe : elle n’est comptée qu’une fois.",
-            "Aucun e-mail n’est envoyé : pensez à prévenir la personne.",
+            "Elle en est informée par e-mail, sauf avec le rôle d’invité ou si le rôle a commencé il y a "
+            "plus d’un mois.",
         ]
 
 
@@ -86,13 +80,17 @@ class EndRoleView(term_actions.BaseEndTermView):
     terms = roles
     form_class = EndRoleForm
 
+    def get_detail_url(self, record):
+        """Return to the group, because a role that had not begun is deleted."""
+        return record.group.get_backoffice_url()
+
     def get_consequences(self):
         sentences = [
             f"{self.object.person} conserve ce rôle jusqu’à cette date incluse.",
             "Si elle n’a pas d’autre rôle dans le groupe, la personne perd ensuite l’accès à son espace et "
             "à ses comptes rendus. Ses convocations aux réunions suivantes sont annulées et elle en est "
             "informée par e-mail.",
-            "Le rôle reste dans l’historique du groupe.",
+            "Le rôle reste dans l’historique du groupe, sauf s’il se termine avant d’avoir commencé.",
         ]
         if self.object.role == GroupRole.Role.LEAD:
             sentences.append("S’il n’y a pas d’autre animateur, le groupe reste sans animateur.")

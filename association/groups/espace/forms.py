@@ -4,9 +4,10 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from association.groups.espace.person_lookup import PERSON_NOT_FOUND_MESSAGE, find_verified_person
+from association.groups.forms import AttendanceForm, EndRoleForm
 from association.groups.models import Deliverable, GroupRole
-from association.people.interest_link_forms import NativeDateField
 from association.people.models import Person
+from cms.backoffice.fields import NativeDateField
 from cms.backoffice.uploaded_documents import clean_uploaded_document
 from cms.core.dated import today
 
@@ -82,28 +83,29 @@ class PersonLookupForm(forms.Form):
 
         Otherwise, a lead could test e-mail addresses without leaving any trace.
         """
-        if not self.errors:
-            self.cleaned_data["person"] = find_verified_person(self.cleaned_data["person"])
+        if not self.errors and (text := self.cleaned_data["person"]):
+            self.cleaned_data["person"] = find_verified_person(text)
             if self.cleaned_data["person"] is None:
                 raise ValidationError({"person": PERSON_NOT_FOUND_MESSAGE})
+        return super().clean()
+
+
+class LeadAttendanceForm(PersonLookupForm, AttendanceForm):
+    person = forms.CharField(
+        label="Autre participant (adresse e-mail ou n° RPPS)", max_length=254, required=False
+    )
 
 
 class AddMemberForm(PersonLookupForm):
     role = forms.ChoiceField(label="Rôle", choices=[(role.value, role.label) for role in ASSIGNABLE_ROLES])
 
 
-class EndRoleForm(forms.Form):
-    """The end date of a role, today or later. Only the coordination team can change the past."""
-
-    on = NativeDateField(
-        "À partir du", initial=today, help_text="Premier jour où la personne ne fait plus partie du groupe."
-    )
+class LeadEndRoleForm(EndRoleForm):
+    """The end of a role, with effect today or later. Only the coordination team can change the past."""
 
     def clean_on(self):
-        on = self.cleaned_data["on"]
-        if on < today():
+        if self.cleaned_data["on"] < today():
             raise ValidationError(
-                "Cette date est passée : choisissez une date à partir d’aujourd’hui, ou contactez la "
-                "coordination."
+                "Cette date est passée : indiquez au plus tôt celle d’hier, ou contactez la coordination."
             )
-        return on
+        return self.cleaned_data["on"]

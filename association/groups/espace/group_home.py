@@ -12,7 +12,6 @@ from association.groups.espace.action_messages import perform_and_report
 from association.groups.espace.my_tasks import (
     can_answer,
     filter_upcoming_meetings,
-    get_answer_choices,
     get_open_actions,
 )
 from association.groups.espace.pages import GroupPage, get_accessible_groups, is_group_lead
@@ -42,7 +41,7 @@ class GroupHomeView(GroupPage, TemplateView):
             "leads": is_group_lead(group, self.person),
             "meeting": meeting,
             "invitee": invitee,
-            "answers": get_answer_choices(meeting) if meeting and can_answer(meeting, invitee) else [],
+            "answers": meeting.answer_choices if meeting and can_answer(meeting, invitee) else [],
             "past": get_held_meetings(group)[:MAX_PAST_MEETINGS_SHOWN],
         }
 

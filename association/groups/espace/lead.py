@@ -16,6 +16,7 @@ from association.groups.espace.lead_meeting_panel import LeadMeetingPanel
 from association.groups.espace.pages import GroupPage, get_accessible_groups
 from association.groups.models import WorkingGroup
 from association.people.espace.pages import ServiceFormView
+from cms.security.rate_limits import is_rate_limited, too_many_requests
 from cms.site.pages.models import NetworkSettings
 
 MAX_CLOSED_ACTIONS_SHOWN = 10
@@ -113,6 +114,8 @@ class LeadActionView(GroupManagementView, BaseLeadFormView):
 
     http_method_names = ["post", "options"]
     name = ""
+    #: The name of the rate limit that each valid submission counts towards, if any.
+    rate_limit = ""
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"auto_id": f"{self.anchor}-%s"}
@@ -131,6 +134,11 @@ class LeadActionView(GroupManagementView, BaseLeadFormView):
             if self.suspended
             else super().post(request, *args, **kwargs)
         )
+
+    def form_valid(self, form):
+        if self.rate_limit and is_rate_limited(self.request, self.rate_limit):
+            return too_many_requests(self.request)
+        return super().form_valid(form)
 
     def form_invalid(self, form):
         if not form.fields:  # The form is only a button, so it has no place to show errors.

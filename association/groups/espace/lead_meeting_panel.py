@@ -1,18 +1,18 @@
 """The meetings section of the lead's page: the next meeting, the last one, and the others."""
 
 from collections.abc import Iterable
-from datetime import datetime
 from functools import cached_property
 
-from django.forms import Form, model_to_dict
+from django.forms import Form
 from django.utils import timezone
 
-from association.groups.espace import lead_meeting_forms as forms
-from association.groups.espace.forms import PersonLookupForm
+from association.groups import forms
+from association.groups.espace.forms import LeadAttendanceForm, PersonLookupForm
 from association.groups.models import GroupMeeting, Invitee, WorkingGroup
+from association.groups.rules.meetings import GroupMeetingAction
 from association.groups.services import recipients
-from association.groups.services.decisions import get_notes_hash
-from association.meetings.schedule import get_day_and_times
+from association.groups.services.meetings import is_action_allowed
+from association.meetings.forms import CancelMeetingForm
 
 State = GroupMeeting.State
 MAX_PAST_MEETINGS_SHOWN = 24
@@ -26,8 +26,8 @@ class LeadMeetingPanel:
         at: The current time.
     """
 
-    def __init__(self, group: WorkingGroup, wanted: int | None = None, at: datetime | None = None) -> None:
-        self.group, self.wanted, self.at = group, wanted, at or timezone.now()
+    def __init__(self, group: WorkingGroup, wanted: int | None = None) -> None:
+        self.group, self.wanted, self.at = group, wanted, timezone.now()
 
     @cached_property
     def to_come(self) -> list[GroupMeeting]:
@@ -94,21 +94,20 @@ class LeadMeetingPanel:
     def unanswered(self) -> list[Invitee]:
         return [row for row in self.invited if not row.answer]
 
+    @property
+    def last_actions(self) -> list[str]:
+        """The actions that the services allow on the meeting to write up."""
+        return [action for action in GroupMeetingAction if is_action_allowed(self.last, action)]
+
     def blank_forms(self) -> dict[str, Form]:
-        forms_by_name = {"plan": forms.MeetingForm(initial={"mode": "mixed"}, auto_id="preparer-%s")}
+        forms_by_name = {"plan": forms.MeetingForm(auto_id="preparer-%s")}
         if self.next:
-            day, begins, ends = get_day_and_times(self.next)
-            initial = model_to_dict(self.next, ["title", "mode", "place", "link", "agenda"])
-            initial |= {"day": day, "begins": begins, "ends": ends}
+            initial = forms.MeetingForm.get_initial_for(self.next)
             forms_by_name["change"] = forms.MeetingForm(initial=initial, auto_id="modifier-%s")
-            forms_by_name["cancel"] = forms.CancelMeetingForm(auto_id="annuler-%s")
+            forms_by_name["cancel"] = CancelMeetingForm(auto_id="annuler-%s")
             forms_by_name["guest"] = PersonLookupForm(auto_id="inviter-%s")
         if self.last:
-            forms_by_name["attendance"] = forms.AttendanceForm(meeting=self.last, auto_id="presence-%s")
-            forms_by_name["minutes"] = forms.MinutesCorrectionForm(auto_id="compte-rendu-%s")
-            forms_by_name["record"] = forms.MeetingNotesForm(
-                initial={"summary": self.last.summary, "notes_hash": get_notes_hash(self.last)},
-                decisions=self.last.decisions.all(),
-                auto_id="releve-%s",
-            )
+            forms_by_name["attendance"] = LeadAttendanceForm(meeting=self.last, auto_id="presence-%s")
+            forms_by_name["minutes"] = forms.PublishMinutesForm(meeting=self.last, auto_id="compte-rendu-%s")
+            forms_by_name["record"] = forms.NotesForm(meeting=self.last, auto_id="releve-%s")
         return forms_by_name

@@ -4,29 +4,22 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from django.forms import Form
 from django.shortcuts import get_object_or_404
 from django.utils.functional import cached_property
 
-from association.groups.espace import forms as work_forms
-from association.groups.espace import lead_meeting_forms as forms
+from association.groups import forms
+from association.groups.espace.forms import LeadAttendanceForm, PersonLookupForm
 from association.groups.espace.lead import LeadActionView, LeadFormView, get_lead_page_url
-from association.groups.notes_form import MeetingNotesMixin
 from association.groups.services import meetings
 from association.groups.services.attendance import take_attendance
 from association.groups.services.minutes import publish_minutes
 from association.meetings.date_poll_views import DatePollMixin
+from association.meetings.forms import CancelMeetingForm
 from cms.core.errors import BusinessRuleError
-from cms.security.rate_limits import is_rate_limited, too_many_requests
+from cms.security.rate_limits import is_rate_limited
 
 if TYPE_CHECKING:
     from association.groups.models import GroupMeeting, WorkingGroup
-    from association.meetings.emails import NotificationResult
-
-
-def format_notification_message(message: str, result: NotificationResult) -> str:
-    """Append to a success message how many e-mails were queued and who must be phoned."""
-    return message + (f" : {result}." if result else ".")
 
 
 class PlanMeetingView(LeadActionView):
@@ -78,106 +71,94 @@ class LeadMeetingActionView(LeadActionView):
         return get_object_or_404(self.group.meetings.select_related("group"), pk=self.kwargs["meeting"])
 
 
-class RateLimitedMeetingActionView(LeadMeetingActionView):
-    """An action that is rate-limited because it may send the lead's own text in the name of the network."""
+class NotifyInviteesView(LeadMeetingActionView):
+    """An action whose service e-mails the invitees, and whose message says how many and who must be phoned.
 
-    def form_valid(self, form):
-        if is_rate_limited(self.request, "group_mailing"):
-            return too_many_requests(self.request)
-        return super().form_valid(form)
+    It is rate-limited because it may send the lead's own text in the name of the network.
+    """
+
+    rate_limit = "group_mailing"
+
+    def perform(self, data):
+        result = self.service(meeting=self.meeting, user=self.request.user, **data)
+        return f"{self.success_message} : {result}."
 
 
-class EditMeetingView(RateLimitedMeetingActionView):
+class EditMeetingView(NotifyInviteesView):
     form_class = forms.MeetingForm
     name = "change"
     anchor = "modifier"
-
-    def perform(self, data):
-        result = meetings.change(meeting=self.meeting, user=self.request.user, **data)
-        return format_notification_message("La réunion est modifiée", result)
+    service = staticmethod(meetings.change)
+    success_message = "La réunion est modifiée"
 
 
-class ConveneMeetingView(RateLimitedMeetingActionView):
-    def perform(self, data):
-        result = meetings.convene(meeting=self.meeting, user=self.request.user)
-        return f"La réunion est convoquée : {result}."
+class ConveneMeetingView(NotifyInviteesView):
+    service = staticmethod(meetings.convene)
+    success_message = "La réunion est convoquée"
 
 
-class RemindInviteesView(RateLimitedMeetingActionView):
-    def perform(self, data):
-        result = meetings.remind(meeting=self.meeting, user=self.request.user)
-        return f"Relance : {result}."
+class RemindInviteesView(NotifyInviteesView):
+    service = staticmethod(meetings.remind)
+    success_message = "Relance"
 
 
-class InvitePersonView(RateLimitedMeetingActionView):
-    form_class = work_forms.PersonLookupForm
+class InvitePersonView(NotifyInviteesView):
+    form_class = PersonLookupForm
     name = "guest"
     anchor = "inviter"
+    service = staticmethod(meetings.invite)
 
     def perform(self, data):
-        if (
-            data["person"] == self.person
-        ):  # As a guest, the lead could still read the meeting after their role ends.
+        # As a guest, the lead could still read the meeting after their role ends.
+        if data["person"] == self.person:
             raise BusinessRuleError("Vous ne pouvez pas vous inviter vous-même.")
-        result = meetings.invite(meeting=self.meeting, person=data["person"], user=self.request.user)
-        return format_notification_message(
-            f"{data['person'].formal_name} est dans la liste des invités", result
-        )
+        self.success_message = f"{data['person'].formal_name} est dans la liste des invités"
+        return super().perform(data)
 
 
-class CancelMeetingView(LeadMeetingActionView):
-    """The action that cancels a meeting.
-
-    It is not rate-limited: it sends one e-mail, to people whose invitation already counted towards the limit.
-    """
-
-    form_class = forms.CancelMeetingForm
+class CancelMeetingView(NotifyInviteesView):
+    form_class = CancelMeetingForm
     name = "cancel"
     anchor = "annuler"
-
-    def perform(self, data):
-        result = meetings.cancel(meeting=self.meeting, reason=data["reason"], user=self.request.user)
-        if not result.meeting.is_announced:
-            return "La réunion est annulée. Aucun e-mail n’est envoyé, car elle n’était pas convoquée."
-        return format_notification_message("La réunion est annulée", result)
+    service = staticmethod(meetings.cancel)
+    success_message = "La réunion est annulée"
+    # It sends one e-mail, to people whose invitation already counted towards the limit.
+    rate_limit = ""
 
 
-class RecordAttendanceView(LeadMeetingActionView):
-    form_class = forms.AttendanceForm
-    name = "attendance"
-    anchor = "presence"
-    success_message = "La feuille de présence est enregistrée."
+class HeldMeetingView(LeadMeetingActionView):
+    """An action that writes up a meeting, with a HeldMeetingForm."""
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"meeting": self.meeting}
+
+
+class RecordAttendanceView(HeldMeetingView):
+    form_class = LeadAttendanceForm
+    name = "attendance"
+    anchor = "presence"
+    success_message = "La feuille de présence est enregistrée."
 
     def perform(self, data):
         take_attendance(meeting=self.meeting, user=self.request.user, **data)
 
 
-class MeetingNotesView(MeetingNotesMixin, LeadMeetingActionView):
-    form_class = forms.MeetingNotesForm
+class MeetingNotesView(HeldMeetingView):
+    form_class = forms.NotesForm
     name = "record"
     anchor = "releve"
     success_message = "Les décisions et le compte rendu sont enregistrés."
 
-    def get_form_kwargs(self):
-        return super().get_form_kwargs() | {"decisions": self.meeting.decisions.all()}
-
     def perform(self, data):
-        self.write(self.meeting, data)
+        self.form.save(self.request.user)
 
 
-class PublishMinutesView(RateLimitedMeetingActionView):
-    """The action that publishes the minutes. After the first version, it asks what is corrected."""
-
+class PublishMinutesView(HeldMeetingView):
+    form_class = forms.PublishMinutesForm
     name = "minutes"
     anchor = "compte-rendu"
+    rate_limit = "group_mailing"
     success_message = "Le compte rendu est publié : les membres en seront informés demain matin."
-
-    @property
-    def form_class(self):
-        return forms.MinutesCorrectionForm if self.meeting.minutes else Form
 
     def perform(self, data):
         publish_minutes(meeting=self.meeting, user=self.request.user, **data)

@@ -9,9 +9,8 @@ from django.shortcuts import get_object_or_404
 from association.groups.espace import forms
 from association.groups.espace.lead import LeadActionView, LeadFormView
 from association.groups.services.roles import roles
-from cms.core.dated import today
+from cms.core.dated import get_last_day, today
 from cms.core.errors import BusinessRuleError
-from cms.mail.services import queue_email
 from cms.security.rate_limits import is_rate_limited
 
 if TYPE_CHECKING:
@@ -38,23 +37,13 @@ class AddMemberView(LeadActionView):
             source="Animateur du groupe",
             user=self.request.user,
         )
-        if email := row.person.preferred_email:
-            context = {"role": row, "by": self.person}
-            queue_email(
-                kind="groups.added",
-                to=email,
-                template="groups/added",
-                context=context,
-                recipient=row.person,
-                key=f"groups.added:{self.group.pk}:{row.person_id}:{row.role}:{today()}",
-            )
         return f"{row.person.formal_name} fait partie du groupe depuis aujourd’hui."
 
 
 class EndRoleView(LeadFormView):
     """The confirmation page that ends a member's role. Only the coordination team can end a lead's role."""
 
-    form_class = forms.EndRoleForm
+    form_class = forms.LeadEndRoleForm
     anchor = "membre"
 
     @property
@@ -72,9 +61,5 @@ class EndRoleView(LeadFormView):
         }
 
     def perform(self, data):
-        role, on = self.role, data["on"]
-        if on == role.start_on == today():  # The person was added by mistake today, so the role is deleted.
-            roles.end_all(pk=role.pk, on=on, user=self.request.user)
-        else:
-            roles.end(row=role, on=on, user=self.request.user)
-        return f"{role.person.formal_name} quitte le groupe le {on:%d/%m/%Y}."
+        role = roles.end(row=self.role, user=self.request.user, **data)
+        return f"{role.person.formal_name} quitte le groupe le {get_last_day(data['on']):%d/%m/%Y} au soir."

@@ -6,12 +6,12 @@ from association.groups.espace import forms
 from association.groups.espace.lead import LeadActionView, LeadFormView
 from association.groups.models import Deliverable, GroupDocument
 from association.groups.services import actions, deliverables, documents
-from cms.security.rate_limits import is_rate_limited, too_many_requests
 
 
 class AddDocumentView(LeadActionView):
     form_class = forms.UploadDocumentForm
     name = anchor = "document"
+    rate_limit = "group_document"
     success_message = (
         "Le document est ajouté. Il est visible uniquement par les membres du groupe, qui en seront "
         "informés demain matin."
@@ -19,11 +19,6 @@ class AddDocumentView(LeadActionView):
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"group": self.group}
-
-    def form_valid(self, form):
-        if is_rate_limited(self.request, "group_document"):
-            return too_many_requests(self.request)
-        return super().form_valid(form)
 
     def perform(self, data):
         documents.add_document(

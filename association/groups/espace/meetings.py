@@ -5,7 +5,7 @@ from django.shortcuts import redirect
 from django.views.generic import TemplateView, View
 
 from association.groups.espace.action_messages import perform_and_report
-from association.groups.espace.my_tasks import can_answer, get_answer_choices
+from association.groups.espace.my_tasks import can_answer
 from association.groups.espace.pages import MeetingPage
 from association.groups.models import GroupMeeting
 from association.groups.services.meetings import answer
@@ -22,7 +22,7 @@ class MeetingView(MeetingPage, TemplateView):
             "group": meeting.group,
             "is_member": is_member,
             "invitee": invitee,
-            "answers": get_answer_choices(meeting) if can_answer(meeting, invitee) else [],
+            "answers": meeting.answer_choices if can_answer(meeting, invitee) else [],
             "over": meeting.state == GroupMeeting.State.HELD,
             "decisions": meeting.decisions.all(),
             # Documents are for members only. A guest can read the meeting and its minutes.

@@ -4,7 +4,6 @@ from django.views.generic import TemplateView
 
 from association.groups.espace.my_tasks import (
     filter_upcoming_meetings,
-    get_answer_choices,
     get_assigned_actions,
     get_upcoming_invitations,
 )
@@ -48,7 +47,7 @@ class MyGroupsView(PersonalAreaMixin, TemplateView):
                 {
                     "invitation": invitation,
                     "meeting": invitation.meeting,
-                    "answers": get_answer_choices(invitation.meeting),
+                    "answers": invitation.meeting.answer_choices,
                 }
                 for invitation in invitations
             ],

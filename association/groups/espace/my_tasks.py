@@ -10,16 +10,11 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from association.groups.models import Action, GroupMeeting, Invitee, WorkingGroup
-from association.groups.rules.meetings import ANSWERS_BY_MODE, GroupMeetingAction
+from association.groups.rules.meetings import GroupMeetingAction
 from association.groups.services.meetings import is_action_allowed
 
 if TYPE_CHECKING:
     from association.people.models import Person
-
-
-def get_answer_choices(meeting: GroupMeeting) -> list[tuple[str, str]]:
-    """Return the (value, label) of the possible answers to an invitation to a meeting."""
-    return [(value, Invitee.Answer(value).label) for value in ANSWERS_BY_MODE[meeting.mode]]
 
 
 def can_answer(meeting: GroupMeeting, invitee: Invitee | None) -> bool:

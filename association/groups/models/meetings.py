@@ -8,6 +8,7 @@ from django.db.models import F, Q
 from association.groups.models.groups import WorkingGroup
 from association.groups.models.roles import GroupRole
 from association.groups.querysets import GroupMeetingQuerySet, InviteeQuerySet
+from association.groups.rules.meetings import ANSWERS_BY_MODE
 from association.meetings.models import BaseMeeting
 from association.organisations.models import Organisation
 from association.people.models import Person
@@ -73,6 +74,11 @@ class GroupMeeting(BaseMeeting):
     def calendar_description(self) -> str:
         parts = [self.agenda.strip(), f"Visioconférence : {self.link}" if self.link else ""]
         return "\n\n".join(part for part in parts if part)
+
+    @property
+    def answer_choices(self) -> list[tuple[str, str]]:
+        """The (value, label) of the answers that an invitee may give."""
+        return [(value, Invitee.Answer(value).label) for value in ANSWERS_BY_MODE[self.mode]]
 
     @property
     def is_announced(self) -> bool:

@@ -71,6 +71,8 @@ def get_action_error(
     action: GroupMeetingAction, *, state: str, starts_at: datetime, now: datetime
 ) -> str | None:
     """Return the French message that explains why an action is not allowed now, or None if it is."""
+    if action == GroupMeetingAction.PUBLISH and state in ("draft", "convened"):
+        return "Saisissez les présences avant de publier le compte rendu."
     if state not in ALLOWED_STATES[action]:
         return WRONG_STATE_MESSAGES[state]
     if action in ACTIONS_BEFORE_START and now >= starts_at:

@@ -57,8 +57,7 @@ def take_attendance(
         row.presence = row.presence or _get_default_presence(row)
     Invitee.objects.bulk_update([row for row in everybody if row.pk], ["presence"])
     Invitee.objects.bulk_create([row for row in everybody if not row.pk])
-    if meeting.state != GroupMeeting.State.HELD:
-        meeting.state = GroupMeeting.State.HELD
+    meeting.state = GroupMeeting.State.HELD
     mark_minutes_outdated(meeting)
     meeting.save(update_fields=["state", "has_outdated_minutes", "updated_at"])
     changed = [row.pk for row in everybody if before.get(row.pk) != row.presence]

@@ -28,6 +28,10 @@ NOTES_CONFLICT_MESSAGE = (
 MAX_LOGGED_LENGTH = 5_000
 
 
+#: A meeting cannot gain decisions beyond this number, because its pages show them all.
+MAX_DECISIONS = 60
+
+
 class NotesConflictError(BusinessRuleError):
     """The error raised when somebody else has changed the notes since the form was opened."""
 
@@ -74,7 +78,8 @@ def record_decisions(
         decisions: The (text, Decision.Method) pairs, in order. Empty texts are skipped.
 
     Raises:
-        BusinessRuleError: The meeting is a draft or is cancelled, or a Decision.Method value is invalid.
+        BusinessRuleError: The meeting is a draft or is cancelled, a Decision.Method value is invalid, or
+            there are too many decisions.
     """
     meeting = lock_group_meeting(meeting)
     check_action_allowed(meeting, GroupMeetingAction.NOTE)
@@ -84,6 +89,8 @@ def record_decisions(
     before = [(row.text, row.method) for row in meeting.decisions.all()]
     if before == after:
         return list(meeting.decisions.all())
+    if len(after) > max(MAX_DECISIONS, len(before)):
+        raise BusinessRuleError(f"Une réunion compte au plus {MAX_DECISIONS} décisions.")
     meeting.decisions.all().delete()
     created = Decision.objects.bulk_create(
         Decision(meeting=meeting, text=text, method=method, order=order)

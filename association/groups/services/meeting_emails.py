@@ -11,7 +11,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from association.groups.models import GroupMeeting, Invitee
-from association.groups.rules.meetings import ANSWERS_BY_MODE, split_agenda
+from association.groups.rules.meetings import split_agenda
 from association.meetings.emails import NotificationResult, get_email_context, make_calendar_file
 from cms.links.tokens import PersonalLink
 from cms.mail.services import queue_email
@@ -84,7 +84,6 @@ def get_invitee_email_context(meeting: GroupMeeting, invitee: Invitee) -> dict:
         "agenda": split_agenda(meeting.agenda),
         "answer": invitee.get_answer_display(),
         "answers": [
-            (Invitee.Answer(value).label, f"{settings.SITE_URL}{path}?reponse={value}")
-            for value in ANSWERS_BY_MODE[meeting.mode]
+            (label, f"{settings.SITE_URL}{path}?reponse={value}") for value, label in meeting.answer_choices
         ],
     }

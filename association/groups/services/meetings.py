@@ -27,7 +27,7 @@ from association.meetings.services import (
     validate_meeting,
 )
 from cms.core import audit
-from cms.core.errors import BusinessRuleError
+from cms.core.errors import BusinessRuleError, get_refusal
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
@@ -282,9 +282,7 @@ def check_action_allowed(meeting: GroupMeeting, action: GroupMeetingAction) -> N
 
 def is_action_allowed(meeting: GroupMeeting, action: GroupMeetingAction) -> bool:
     """Return whether an action is allowed now. It runs no query, so listings can call it for each row."""
-    return (
-        get_action_error(action, state=meeting.state, starts_at=meeting.starts_at, now=timezone.now()) is None
-    )
+    return not get_refusal(check_action_allowed, meeting, action)
 
 
 def _check_group_exists(meeting: GroupMeeting) -> None:

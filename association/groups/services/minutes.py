@@ -22,9 +22,6 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-NO_ATTENDANCE_MESSAGE = "Saisissez les présences avant de publier le compte rendu."
-
-
 def publish_minutes(*, meeting: GroupMeeting, correction: str = "", user: User | None = None) -> GroupMeeting:
     """Generate the minutes of a held meeting for its group to read, replacing any previous version.
 
@@ -52,8 +49,6 @@ def publish_minutes(*, meeting: GroupMeeting, correction: str = "", user: User |
 
 def _prepare_next_version(meeting: GroupMeeting, correction: str, at: datetime) -> dict:
     """Increment the version of the minutes, without saving, and return the data for the PDF."""
-    if meeting.state in ("draft", "convened"):
-        raise BusinessRuleError(NO_ATTENDANCE_MESSAGE)
     check_action_allowed(meeting, GroupMeetingAction.PUBLISH)
     if meeting.minutes_version and not correction:
         raise BusinessRuleError(

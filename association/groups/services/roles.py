@@ -3,17 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from datetime import date
+from datetime import date, timedelta
 from typing import TYPE_CHECKING
+
+from django.db import transaction
 
 from association.groups.models import GroupRole, WorkingGroup
 from association.groups.rules.periods import exists_throughout
 from association.groups.services.withdrawn_invitations import withdraw_invitations
 from association.records.term_services import TermService
 from association.records.terms import TermConflict
+from cms.core.dated import has_ended, today
+from cms.mail.services import queue_email
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
+
+
+#: A role that started longer ago than this is history being entered: its holder already knows.
+MAX_NOTICE_DELAY = timedelta(days=31)
 
 
 class RoleService(TermService[GroupRole, WorkingGroup]):
@@ -36,6 +44,29 @@ class RoleService(TermService[GroupRole, WorkingGroup]):
         "early": "{row.person} a ce rôle depuis le {row.start_on:%d/%m/%Y} : il ne peut pas se terminer "
         "avant.",
     }
+
+    @transaction.atomic
+    def designate(self, *, replace: bool = False, user: User | None = None, **values: object) -> GroupRole:
+        """Create a role and e-mail the new member, unless they are a guest or the role is an old one."""
+        row = super().designate(replace=replace, user=user, **values)
+        is_news = row.start_on >= today() - MAX_NOTICE_DELAY and not has_ended(row)
+        if is_news and row.role != GroupRole.Role.GUEST and (email := row.person.preferred_email):
+            queue_email(
+                kind="groups.added",
+                to=email,
+                template="groups/added",
+                context={"role": row, "by": getattr(user, "person", None)},
+                recipient=row.person,
+                key=f"groups.added:{row.group_id}:{row.person_id}:{row.role}:{today()}",
+            )
+        return row
+
+    def end(self, *, row: GroupRole, on: date, user: User | None = None, **values: object) -> GroupRole:
+        """End a role. One that starts today or later, and would not last a day, is deleted."""
+        if row.start_on >= max(on, today()):
+            self.end_all(pk=row.pk, on=on, user=user)
+            return row
+        return super().end(row=row, on=on, user=user, **values)
 
     def get_error(self, row: GroupRole, others: Iterable[GroupRole]) -> str | None:
         if error := super().get_error(row, others):

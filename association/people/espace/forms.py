@@ -3,9 +3,9 @@
 from django import forms
 from django.utils import timezone
 
-from association.people.interest_link_forms import NativeDateField
 from association.people.models import Affiliation, Person, Profession, Specialty
 from association.people.services.public_profiles import VISIBILITY_FIELDS
+from cms.backoffice.fields import NativeDateField
 
 
 class ProfileForm(forms.ModelForm):

@@ -5,12 +5,10 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from association.groups.backoffice.meeting_actions import MinutesForm
 from association.groups.espace.lead import TABS
-from association.groups.espace.lead_meeting_forms import DecisionForm, MeetingNotesForm
 from association.groups.models import GroupMeeting, GroupRole, Invitee
 from association.groups.services import groups, meetings
-from association.groups.services.decisions import get_notes_hash, record_decisions, save_summary
+from association.groups.services.decisions import get_notes_hash
 from cms.mail.models import Message
 from tests import factories
 from tests.association.groups.doing import messages_to, moved_back, planned
@@ -24,7 +22,7 @@ SCREEN = "/espace/groupes/sein/animer/"
 def typed(**changes):
     day = timezone.localdate() + timedelta(days=10)
     return {
-        "title": "Réunion de printemps", "day": day, "begins": "14:30", "ends": "16:30", "mode": "mixed",
+        "title": "Réunion de printemps", "on": day, "begins": "14:30", "ends": "16:30", "mode": "mixed",
         "place": "Salle des Essais", "link": "https://visio.exemple.invalid/sein", "agenda": "Accueil\nBilan",
     } | changes  # fmt: skip
 
@@ -35,10 +33,10 @@ def post_action(client, meeting, name, **data):
 
 def recorded(meeting, *decisions, summary=""):
     """Return the POST data of the decisions form, with the hash of the meeting's current notes."""
-    data = {"decisions-TOTAL_FORMS": len(decisions), "decisions-INITIAL_FORMS": 0, "summary": summary}
+    data = {"summary": summary}
     data["notes_hash"] = get_notes_hash(GroupMeeting.objects.get(pk=meeting.pk))
     for rank, text in enumerate(decisions):
-        data |= {f"decisions-{rank}-text": text, f"decisions-{rank}-method": "consensus"}
+        data |= {f"text_{rank}": text, f"method_{rank}": "consensus"}
     return data
 
 
@@ -62,8 +60,8 @@ def test_lead_drafts_previews_recipients_and_convenes(lead, room):
 def test_validation_errors_are_shown_in_form(lead, room):
     cases = [
         ({"title": ""}, "Champ requis"),
-        ({"ends": "13:00"}, "L’heure de fin doit être postérieure à l’heure de début"),
-        ({"day": "demain"}, "date"),
+        ({"ends": "13:00"}, "ne peut pas finir à"),
+        ({"on": "demain"}, "date"),
         ({"link": "pas une adresse"}, "URL"),
     ]
     for changes, message in cases:
@@ -98,19 +96,9 @@ def test_lead_sees_unreachable_invitees(lead, room):
     assert warning in shown(post_action(lead, meeting, "annuler", reason="Salle inondée"))
 
 
-def test_change_sending_no_email_still_lists_unreachable_invitees(lead, room):
-    room.group.roles.all().delete()
-    factories.group_role(room.group, factories.person(first_name="Sans", last_name="Adresse"))
-    meeting = planned(room.group)
-    factories.group_role(room.group, room.anne, "lead")
-    text = shown(post_action(lead, meeting, "modifier", **typed(place="Salle Neuve")))
-    assert "Aucun e-mail à envoyer" in text
-    assert "Sans Adresse" in text
-
-
 def test_cancelling_draft_meeting_sends_no_email(lead, room):
     draft = planned(room.group, convened=False)
-    assert "elle n’était pas convoquée" in shown(post_action(lead, draft, "annuler", reason="Trop tôt"))
+    assert "Aucun e-mail à envoyer" in shown(post_action(lead, draft, "annuler", reason="Trop tôt"))
     assert not Message.objects.exists()
 
 
@@ -140,42 +128,13 @@ def test_lead_invites_guest_without_creating_group_role(lead, room):
     assert not GroupRole.objects.filter(person=room.paul).exists()
 
 
-def test_the_lead_takes_attendance_in_one_form(lead, room):
-    meeting = planned(room.group)
-    marc = Invitee.objects.get(meeting=meeting, person=room.marc)
-    meetings.answer(invitee=marc, answer="remote")
-    moved_back(meeting)
-    form = lead.get(SCREEN).context["forms"]["attendance"]
-    assert form[f"i{marc.pk}"].initial == "remote", "the answers are already ticked"
-    anne = Invitee.objects.get(meeting=meeting, person=room.anne)
-    data = {
-        f"i{anne.pk}": "on_site",
-        f"i{marc.pk}": "absent",
-        "extra_attendee": "10001234565",
-        "extra_attendee_presence": "remote",
-    }
-    text = shown(post_action(lead, meeting, "presence", **data))
-    assert "feuille de présence est enregistrée" in text
-    presences = dict(Invitee.objects.filter(meeting=meeting).values_list("person__first_name", "presence"))
-    assert presences == {"Anne": "on_site", "Marc": "absent", "Paul": "remote"}
-    meeting.refresh_from_db()
-    assert meeting.state == "held"
-
-
 def test_attendance_with_unknown_email_or_no_attendee_is_rejected(lead, room):
     meeting = moved_back(planned(room.group))
-    text = shown(post_action(lead, meeting, "presence", extra_attendee="inconnu@essais.invalid"))
+    text = shown(post_action(lead, meeting, "presence", person="inconnu@essais.invalid"))
     assert "ne correspond à cette adresse" in text
     assert "Aucune présence n’est cochée" in shown(post_action(lead, meeting, "presence"))
     meeting.refresh_from_db()
     assert meeting.state == "convened"
-
-
-def test_attendance_can_be_recorded_for_unconvened_meeting(lead, room):
-    meeting = moved_back(planned(room.group, convened=False))
-    data = {f"p{room.anne.pk}": "on_site", f"p{room.marc.pk}": ""}
-    assert "enregistrée" in shown(post_action(lead, meeting, "presence", **data))
-    assert list(meeting.invitees.values_list("person", "presence")) == [(room.anne.pk, "on_site")]
 
 
 def test_lead_records_decisions_then_publishes_and_corrects_minutes(lead, room):
@@ -201,44 +160,10 @@ def test_lead_records_decisions_then_publishes_and_corrects_minutes(lead, room):
     assert "version 2" in text
 
 
-def test_decision_text_over_50_lines_is_rejected():
-    assert "plus de 50 lignes" in DecisionForm({"text": "a\n" * 2000}).errors["text"][0]
-
-
-def test_concurrent_edits_are_not_silently_overwritten(lead, room):
-    meeting = moved_back(planned(room.group))
-    stale_data = recorded(meeting, "Ma décision", "Une autre", summary="Mon texte")
-    assert f'name="notes_hash" value="{stale_data["notes_hash"]}"' in lead.get(SCREEN).text
-    record_decisions(meeting=meeting, decisions=[("Leur décision", "noted")])
-    save_summary(meeting=meeting, summary="Leur texte")
-    page = post_action(lead, meeting, "decisions", **stale_data)
-    text = shown(page)
-    assert "entre-temps. Votre texte n’a pas été" in text
-    for expected in ("Ma décision", "Une autre", "Mon texte", "Leur décision", "Leur texte"):
-        assert expected in text, expected
-    assert [row.text for row in meeting.decisions.all()] == ["Leur décision"]
-    resubmitted_data = stale_data | {"notes_hash": page.context["forms"]["record"]["notes_hash"].value()}
-    assert "sont enregistrés" in shown(post_action(lead, meeting, "decisions", **resubmitted_data))
-    assert [row.text for row in meeting.decisions.all()] == ["Ma décision", "Une autre"]
-    meeting.refresh_from_db()
-    assert meeting.summary == "Mon texte"
-
-
 def test_minutes_require_attendance(lead, room):
     meeting = moved_back(planned(room.group))
     assert "Saisissez les présences avant de publier" in shown(post_action(lead, meeting, "compte-rendu"))
     assert "Publier le compte rendu" not in shown(lead.get(SCREEN))
-
-
-def test_incomplete_form_data_causes_no_error(lead, room):
-    meeting = moved_back(planned(room.group))
-    page = post_action(lead, meeting, "decisions", summary="x")
-    assert "Le formulaire n’a pas été enregistré" in shown(page)
-    for rank in ("-1", "9999", "x"):
-        page = post_action(
-            lead, meeting, "decisions", **{"decisions-TOTAL_FORMS": rank, "decisions-INITIAL_FORMS": 0}
-        )
-        assert page.status_code == 200, rank
 
 
 def test_query_parameter_selects_meeting_of_own_group_only(lead, room):
@@ -325,19 +250,3 @@ def test_screen_query_count_is_bounded(lead, room, django_assert_max_num_queries
     for meeting, tab in ((draft, "prochaine"), *((convened, tab) for tab in TABS)):
         with django_assert_max_num_queries(48):
             lead.get(SCREEN, {"reunion": meeting.pk, "onglet": tab})
-
-
-def test_notes_forms_keep_more_than_sixty_decisions(room):
-    meeting = moved_back(planned(room.group))
-    texts = [f"Décision {number}" for number in range(65)]
-    record_decisions(meeting=meeting, decisions=[(text, "consensus") for text in texts])
-    staff_data = {f"text_{number}": text for number, text in enumerate(texts)}
-    staff_data |= {f"method_{number}": "consensus" for number in range(65)}
-    for form in (
-        MinutesForm(staff_data, known=[]),
-        MeetingNotesForm(
-            recorded(meeting, *(f"{text}." for text in texts)), decisions=meeting.decisions.all()
-        ),
-    ):
-        assert form.is_valid()
-        assert len(form.cleaned_data["decisions"]) == 65

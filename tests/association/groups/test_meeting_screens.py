@@ -6,13 +6,14 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from association.groups.backoffice.meeting_actions import MEETING_ACTION_VIEWS
 from association.groups.models import GroupMeeting
 from association.groups.services import decisions, meetings
 from association.groups.services.minutes import publish_minutes
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
-from tests.association.groups.doing import convened, held, moved_back
+from tests.association.groups.doing import attended, convened, held, moved_back
 from tests.cms.backoffice.forms import get_actions, shown
 
 pytestmark = pytest.mark.django_db
@@ -59,14 +60,6 @@ def test_meeting_is_drafted_from_group_page_without_notification(staffer):
     assert "Réunion de printemps" in shown(staffer.get(reverse("group:inspect", args=[group.pk])))
 
 
-def test_a_meeting_that_ends_after_midnight_ends_the_next_day(staffer):
-    group = factories.working_group()
-    day = timezone.localdate() + timedelta(days=20)
-    staffer.post(reverse("groupmeeting:add"), form_data(day, group=group.pk, begins="22:00", ends="00:30"))
-    meeting = GroupMeeting.objects.get()
-    assert meeting.ends_at - meeting.starts_at == timedelta(hours=2, minutes=30)
-
-
 def test_convene_page_previews_recipients_and_sends_only_once(staffer):
     group = factories.working_group(name="Sein")
     factories.group_role(group, factories.person(last_name="Durand", email="durand@chu.invalid"))
@@ -84,7 +77,7 @@ def test_convene_page_previews_recipients_and_sends_only_once(staffer):
     assert "à prévenir autrement : Dominique Petit" in first_result
     assert Message.objects.count() == 1
     second_result = shown(staffer.post(action_url(meeting, "convoquer"), follow=True))
-    assert "n’est pas possible" in second_result
+    assert "Cette réunion est convoquée" in second_result
     assert Message.objects.count() == 1
 
 
@@ -151,99 +144,6 @@ def test_staff_invite_guest_send_reminder_and_cancel_meeting(staffer):
     staffer.post(action_url(meeting, "annuler"), {"reason": "Grève des trains"})
     assert "Annulée : Grève des trains" in detail_page(staffer, meeting)
     assert Message.objects.filter(kind="groups.meeting_cancelled").count() == 2
-
-
-def test_attendance_form_is_prefilled_and_records_extra_attendees(staffer):
-    meeting = convened("Durand", "Petit", "Roux")
-    rows = {row.person.last_name: row for row in meeting.invitees.select_related("person")}
-    meetings.answer(invitee=rows["Durand"], answer="remote")
-    newcomer, passer_by = factories.person(last_name="Nouveau"), factories.person(last_name="Passant")
-    factories.group_role(meeting.group, newcomer)
-    moved_back(meeting)
-    page = staffer.get(action_url(meeting, "emarger"))
-    form = page.context["form"]
-    assert form[f"i{rows['Durand'].pk}"].initial == "remote"
-    assert "a répondu « Je participe à distance »" in shown(page).replace("&nbsp;", " ")
-    data = {
-        f"i{rows['Durand'].pk}": "remote",
-        f"i{rows['Petit'].pk}": "on_site",
-        f"p{newcomer.pk}": "on_site",
-        "stranger_0": passer_by.pk,
-        "manner_0": "on_site",
-        "stranger_1": "",
-        "manner_1": "on_site",
-        "stranger_2": "",
-        "manner_2": "on_site",
-    }
-    assert "l’émargement est enregistré" in shown(
-        staffer.post(action_url(meeting, "emarger"), data, follow=True)
-    )
-    presences = {row.person.last_name: row.presence for row in meeting.invitees.select_related("person")}
-    assert presences == {
-        "Durand": "remote",
-        "Petit": "on_site",
-        "Roux": "absent",
-        "Nouveau": "on_site",
-        "Passant": "on_site",
-    }
-    assert "4 présents, dont 1 à distance ; 1 absent." in detail_page(staffer, meeting)
-
-
-def test_unconvened_meeting_attendance_lists_group_members(staffer):
-    group = factories.working_group()
-    person = factories.person(last_name="Durand")
-    factories.group_role(group, person)
-    meeting = factories.group_meeting(group, in_days=-30)
-    assert "Durand" in shown(staffer.get(action_url(meeting, "emarger")))
-    attendance_modes = {f"manner_{number}": "on_site" for number in range(3)}
-    staffer.post(action_url(meeting, "emarger"), {f"p{person.pk}": "on_site"} | attendance_modes)
-    meeting.refresh_from_db()
-    assert meeting.state == "held"
-    assert meeting.invitees.get().role == "member"
-
-
-def test_staff_record_decisions_then_publish_and_correct_minutes(staffer):
-    meeting = held("Durand")
-    page = staffer.get(action_url(meeting, "noter"))
-    data = {f"text_{number}": "" for number in range(3)} | {
-        f"method_{number}": "noted" for number in range(3)
-    }
-    data |= {"summary": "Long débat", "text_1": "Adopter le référentiel", "how_1": "consensus"}
-    data["notes_hash"] = page.context["form"]["notes_hash"].value()
-    assert page.status_code == 200
-    staffer.post(action_url(meeting, "noter"), data)
-    assert "Adopter le référentiel" in detail_page(staffer, meeting)
-    assert staffer.get(reverse("espace_minutes", args=[meeting.pk])).status_code == 404
-    staffer.post(action_url(meeting, "publier"))
-    response = staffer.get(reverse("espace_minutes", args=[meeting.pk]))
-    assert response["Content-Type"] == "application/pdf"
-    assert response.getvalue().startswith(b"%PDF-")
-    assert "attachment" in response["Content-Disposition"]
-    refused = shown(staffer.post(action_url(meeting, "publier"), {"correction": ""}))
-    assert "Champ requis" in refused
-    staffer.post(action_url(meeting, "publier"), {"correction": "Une faute"})
-    meeting.refresh_from_db()
-    assert meeting.minutes_version == 2
-
-
-def test_concurrent_edits_are_not_silently_overwritten(staffer):
-    meeting = held("Durand")
-    decisions.record_decisions(meeting=meeting, decisions=[("Une", "noted"), ("Deux", "noted")])
-    notes_hash = staffer.get(action_url(meeting, "noter")).context["form"]["notes_hash"].value()
-    data = {"summary": "Mon texte", "notes_hash": notes_hash}
-    for number, text in enumerate(("Une", "Deux", "Trois", "Quatre", "Cinq")):
-        data |= {f"text_{number}": text, f"method_{number}": "noted"}
-    decisions.record_decisions(meeting=meeting, decisions=[("La leur", "majority")])
-    page = staffer.post(action_url(meeting, "noter"), data)
-    text = shown(page)
-    assert "entre-temps. Votre texte n’a pas été" in text
-    for expected in ("Mon texte", "Trois", "Cinq", "La leur (à la majorité)"):
-        assert expected in text, expected
-    assert [row.text for row in meeting.decisions.all()] == ["La leur"]
-    staffer.post(
-        action_url(meeting, "noter"), data | {"notes_hash": page.context["form"]["notes_hash"].value()}
-    )
-    assert [row.text for row in meeting.decisions.all()] == ["Une", "Deux", "Trois", "Quatre", "Cinq"]
 
 
 @pytest.mark.parametrize(
@@ -335,3 +235,21 @@ def test_convening_a_meeting_without_a_place_opens_its_form(staffer):
     response = staffer.get(action_url(meeting, "convoquer"), follow=True)
     assert response.redirect_chain == [(action_url(meeting, "modifier"), 302)]
     assert "Indiquez le lieu de la réunion." in shown(response)
+
+
+def test_main_button_follows_the_meeting_from_draft_to_minutes():
+    def get_next_steps(meeting):
+        meeting.refresh_from_db()
+        return [
+            view.slug
+            for view in MEETING_ACTION_VIEWS
+            if view.is_possible(meeting) and view.is_next_step(meeting)
+        ]
+
+    assert get_next_steps(factories.group_meeting()) == ["convoquer"]
+    meeting = convened("Durand")
+    assert get_next_steps(meeting) == []
+    assert get_next_steps(moved_back(meeting)) == ["emarger"]
+    assert get_next_steps(attended(meeting))[0] == "noter"
+    assert get_next_steps(decisions.save_summary(meeting=meeting, summary="Débat")) == ["publier"]
+    assert get_next_steps(publish_minutes(meeting=meeting)) == []

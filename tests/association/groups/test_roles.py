@@ -17,6 +17,7 @@ from association.people.models import Person
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
+from tests.association.groups.doing import in_days, messages_to
 from tests.examples import few_examples
 from tests.racing import run_concurrently
 
@@ -81,6 +82,30 @@ def test_role_end_date_can_be_brought_forward_but_not_postponed(thorax, anne):
         roles.end(row=row, on=JULY)
     roles.end(row=row, on=date(2025, 3, 1))
     assert GroupRole.objects.get().end_on == date(2025, 3, 1), "an end to come may come sooner"
+
+
+@pytest.mark.parametrize(
+    ("role", "start", "end", "emails"),
+    [
+        ("member", -31, None, 1),
+        ("lead", 9, 20, 1),
+        ("member", -32, None, 0),
+        ("member", -5, 0, 0),
+        ("guest", 0, None, 0),
+    ],
+)
+def test_new_member_is_emailed_but_not_a_guest_or_for_an_old_role(thorax, anne, role, start, end, emails):
+    enter(thorax, anne, role, in_days(start), end_on=None if end is None else in_days(end))
+    assert len(messages_to(anne, "added")) == emails
+
+
+def test_role_that_would_not_last_a_day_is_deleted_unless_it_is_past(thorax, anne):
+    for start in (0, 9):
+        roles.end(row=enter(thorax, anne, start_on=in_days(start)), on=in_days(0))
+        assert not thorax.roles.exists()
+    with pytest.raises(BusinessRuleError, match="ne peut pas se terminer avant"):
+        roles.end(row=enter(thorax, anne, start_on=in_days(-1)), on=in_days(-1))
+    assert roles.end(row=enter(thorax, anne, "lead", in_days(0)), on=in_days(1)).last_day == in_days(0)
 
 
 def test_a_role_is_corrected_under_the_same_rules(thorax, anne):

@@ -60,7 +60,8 @@ def test_poll_is_sent_once_answered_and_turned_into_one_meeting(post, client):
 def test_invalid_dates_open_no_poll(post):
     assert "déjà passée" in shown(post("open", day_2=in_days(-1)))
     assert "deux dates différentes" in shown(post("open", day_2=in_days(40)))
-    assert "heure de fin postérieure" in shown(post("open", ends_1="17:00"))
+    assert "ne peut pas finir à 17" in shown(post("open", ends_1="17:00"))
+    assert "et une heure de fin" in shown(post("open", begins_2="17:00"))
     assert "Indiquez la date" in shown(post("open", begins_3="10:00"))
     assert not DatePoll.objects.exists()
 

@@ -8,8 +8,7 @@ from hypothesis import strategies as st
 from wagtail.admin.forms.models import formfield_for_dbfield
 from wagtail.models import Page
 
-from association.groups.backoffice.meeting_actions import MeetingForm as StaffMeetingForm
-from association.groups.espace.lead_meeting_forms import MeetingForm
+from association.groups.forms import MeetingForm
 from association.membership.backoffice import membership_forms
 from association.membership.dues.backoffice import dues_actions
 from association.membership.representatives.backoffice.representative_actions import EndRepresentativeForm
@@ -106,8 +105,7 @@ def test_out_of_range_date_shows_error(superuser, address):
 @pytest.mark.parametrize(
     ("form", "field"),
     [
-        (MeetingForm, "day"),
-        (StaffMeetingForm, "on"),
+        (MeetingForm, "on"),
         (EndRepresentativeForm, "on"),
         (InterestLinkForm, "start_on"),
         (membership_forms.EffectiveDateForm, "on"),

@@ -14,7 +14,7 @@ from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemp
 from association.governance.bodies import composition
 from association.governance.bodies.backoffice.seat_chart import SeatChart
 from association.governance.models import Body
-from association.people.interest_link_forms import NativeDateField
+from cms.backoffice.fields import NativeDateField
 from cms.core.dated import today
 from cms.core.french import french_date
 from cms.documents import exports

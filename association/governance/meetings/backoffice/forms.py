@@ -6,7 +6,7 @@ from wagtail.admin.widgets import AdminTimeInput
 
 from association.governance.meetings.services.convocation import needs_short_notice_reason
 from association.governance.models import Body, Meeting
-from association.meetings.backoffice import MeetingScheduleForm
+from association.meetings.forms import MeetingScheduleForm
 from association.people.backoffice.fields import OrganisationField, PersonField, validate_not_impostor
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.uploaded_documents import clean_uploaded_document

@@ -1,0 +1,99 @@
+"""Tests of the forms that staff and leads share, and that both interfaces treat the same inputs alike."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+
+from association.groups.backoffice.meeting_actions import StaffAttendanceForm
+from association.groups.forms import MeetingForm, NotesForm
+from association.groups.models import GroupMeeting
+from association.groups.services import decisions, meetings
+from cms.backoffice.roles import Role
+from cms.core.errors import BusinessRuleError
+from tests import factories
+from tests.association.groups.doing import convened, held, in_days, messages_to, moved_back
+from tests.cms.backoffice.forms import shown
+
+pytestmark = pytest.mark.django_db
+
+
+def meeting_data(**changes):
+    hours = {"on": in_days(10), "begins": "20:00", "ends": "00:30"}
+    return {"title": "Soirée", "mode": "on_site", "place": "Salle des Essais"} | hours | changes
+
+
+def notes_data(meeting, *texts):
+    data = {"summary": "Mon texte", "notes_hash": decisions.get_notes_hash(meeting)}
+    for number, text in enumerate(texts):
+        data |= {f"text_{number}": text, f"method_{number}": "noted"}
+    return data
+
+
+def test_link_that_is_too_long_is_refused_rather_than_cut():
+    form = MeetingForm(meeting_data(link="https://visio.invalid/" + "a" * 200))
+    assert "200 caractères" in form.errors["link"][0]
+    assert "maxlength" not in str(form["link"])
+
+
+def test_attendance_is_prefilled_from_answers_and_offers_members_who_were_not_invited():
+    meeting = convened("Durand")
+    invitee = meetings.answer(invitee=meeting.invitees.get(), answer="remote")
+    newcomer = factories.group_role(meeting.group).person
+    factories.group_role(meeting.group)
+    form = StaffAttendanceForm({f"i{invitee.pk}": "absent", f"p{newcomer.pk}": "on_site"}, meeting=meeting)
+    assert form[f"i{invitee.pk}"].initial == "remote"
+    assert form.is_valid()
+    assert form.cleaned_data == {"presences": {invitee.pk: "absent"}, "added": [(newcomer, "on_site")]}
+
+
+def test_decision_is_limited_in_lines_and_a_meeting_gains_none_beyond_the_maximum(monkeypatch):
+    meeting = held("Durand")
+    assert (
+        "plus de 50 lignes" in NotesForm(notes_data(meeting, "a\n" * 60), meeting=meeting).errors["text_0"][0]
+    )
+    decisions.record_decisions(meeting=meeting, decisions=[("Une", "noted")] * 3)
+    monkeypatch.setattr(decisions, "MAX_DECISIONS", 2)
+    decisions.record_decisions(meeting=meeting, decisions=[("Corrigée", "noted")] * 3)
+    with pytest.raises(BusinessRuleError, match="au plus 2 décisions"):
+        decisions.record_decisions(meeting=meeting, decisions=[("Une", "noted")] * 4)
+
+
+@pytest.mark.parametrize("is_lead", [False, True], ids=["back office", "Mon espace"])
+def test_same_inputs_give_same_results_in_both_interfaces(client, staff, room, is_lead):
+    client.force_login(room.anne.user if is_lead else staff(Role.MEMBERSHIP_ADMINISTRATOR))
+    paul = room.paul.preferred_email if is_lead else room.paul.pk
+
+    def post(staff_name, lead_name, *args, **data):
+        url = reverse(lead_name, args=["sein", *args]) if is_lead else reverse(staff_name, args=args)
+        return client.post(url, {"group": room.group.pk} | data, follow=True)
+
+    refusal = post("groupmeeting:add", "lead_plan", **meeting_data(begins="14:00", ends="12:00"))
+    assert "ne peut pas finir à 12" in shown(refusal)
+    post("groupmeeting:add", "lead_plan", **meeting_data())
+    meeting = GroupMeeting.objects.get()
+    assert meeting.ends_at - meeting.starts_at == timedelta(hours=4, minutes=30)
+
+    moved_back(meeting)
+    post("groupmeeting:emarger", "lead_attendance", meeting.pk, person=paul, presence="remote")
+    assert list(meeting.invitees.values_list("person", "presence")) == [(room.paul.pk, "remote")]
+
+    notes = notes_data(meeting, "Ma décision", "", "Une autre")
+    decisions.record_decisions(meeting=meeting, decisions=[("La leur", "majority")])
+    conflict = post("groupmeeting:noter", "lead_record", meeting.pk, **notes)
+    for expected in ("entre-temps", "Mon texte", "Une autre", "La leur (à la majorité)"):
+        assert expected in shown(conflict), expected
+    notes["notes_hash"] = conflict.context["form"]["notes_hash"].value()
+    post("groupmeeting:noter", "lead_record", meeting.pk, **notes)
+    assert [decision.text for decision in meeting.decisions.all()] == ["Ma décision", "Une autre"]
+
+    for data in ({}, {}, {"correction": "Une faute"}):
+        post("groupmeeting:publier", "lead_minutes", meeting.pk, **data)
+    assert GroupMeeting.objects.get().minutes_version == 2
+
+    post("grouprole:add", "lead_member", person=paul, role="expert", start_on=in_days(0))
+    assert len(messages_to(room.paul, "added")) == 1
+    post("grouprole:terminer", "lead_member_end", room.paul.group_roles.get().pk, on=in_days(-1))
+    assert not room.paul.group_roles.exists(), "somebody added by mistake is removed the same day"
+    post("grouprole:terminer", "lead_member_end", room.member.pk, on=in_days(5))
+    assert room.marc.group_roles.get().last_day == in_days(5)
