@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 import django_filters
-from django.db.models import Exists, OuterRef, QuerySet
-from django.http import HttpRequest
+from django.db.models import Exists, OuterRef
 from wagtail.admin.widgets import AdminDateInput
 
 from association.groups.models import GroupRole, StatusPeriod, WorkingGroup
-from association.organisations.models import Organisation
-from association.people.models import Affiliation
 from association.records.terms import TermFilterSet
 from cms.backoffice.filters import CHECKBOXES, AsOfDateFilterSet, DateFilter, RelatedRecordsFilter
 
@@ -46,15 +43,6 @@ class GroupFilterSet(AsOfDateFilterSet):
         return queryset.started(value)
 
 
-def get_represented_organisations(request: HttpRequest) -> QuerySet[Organisation]:
-    """Return the organisations that are named on a group role, or to which a role's holder is affiliated."""
-    direct_roles = GroupRole.objects.filter(organisation=OuterRef("pk"))
-    person_roles = GroupRole.objects.filter(person=OuterRef("person"))
-    affiliations = Affiliation.objects.filter(Exists(person_roles), organisation=OuterRef("pk"))
-    organisations = Organisation.objects.filter(Exists(direct_roles) | Exists(affiliations))
-    return organisations.order_by("display_name").only("display_name", "kind")
-
-
 class RoleFilterSet(TermFilterSet):
     when = django_filters.ChoiceFilter(
         label="Période",
@@ -64,16 +52,7 @@ class RoleFilterSet(TermFilterSet):
     )
     group = RelatedRecordsFilter(label="Groupe", queryset=lambda request: WorkingGroup.objects.all())
     role = django_filters.MultipleChoiceFilter(label="Rôle", choices=GroupRole.Role, widget=CHECKBOXES)
-    organisation = django_filters.ModelChoiceFilter(
-        label="Organisation",
-        queryset=get_represented_organisations,
-        method="filter_organisation",
-        empty_label="Toutes",
-    )
 
     class Meta:
         model = GroupRole
         fields = []
-
-    def filter_organisation(self, queryset, name, value):
-        return queryset.filter(represented_organisation_id=value.pk)

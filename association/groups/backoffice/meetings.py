@@ -22,7 +22,6 @@ from association.groups.models import Decision, GroupMeeting, Invitee, WorkingGr
 from association.groups.permissions import can_view_meeting_details
 from association.groups.rules.meetings import split_agenda
 from association.meetings.schedule import format_meeting_place, format_meeting_time
-from association.records.names import normalize_for_search
 from cms.backoffice import dashboard, overview
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record, tone_by
 from cms.backoffice.filters import CHECKBOXES, DateFilter, RelatedRecordsFilter
@@ -272,19 +271,6 @@ class MeetingViewSet(RecordViewSet):
             number_on_site=count_meeting_rows(presence=Invitee.Presence.ON_SITE),
             number_decisions=count_meeting_rows(Decision),
         )
-
-    def search(self, queryset, text):
-        """Filter on the meetings where every word occurs in the title or in the name of the group.
-
-        Case is ignored in both, and accents in the name of the group.
-        """
-        names = [
-            (pk, normalize_for_search(name)) for pk, name in WorkingGroup.objects.values_list("pk", "name")
-        ]
-        for word in text.split():
-            group_ids = [pk for pk, name in names if normalize_for_search(word) in name]
-            queryset = queryset.filter(Q(title__icontains=word) | Q(group__in=group_ids))
-        return queryset
 
 
 meetings = MeetingViewSet()

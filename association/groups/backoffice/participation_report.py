@@ -8,13 +8,11 @@ from typing import Any
 from django import forms
 from django.core.paginator import Paginator
 from django.db.models import Exists, OuterRef, QuerySet
-from django.utils.functional import cached_property
 
 from association.groups.backoffice.report_pages import GroupField, GroupReportView, ReportFilterForm
 from association.groups.figures.participation import (
     COLUMNS_BY_DETAIL_LEVEL,
     NAME_COLUMNS,
-    count_participation_rows,
     get_meeting_years,
     get_participation_rows,
     get_past_invitees,
@@ -56,26 +54,12 @@ class ParticipationFilterForm(ReportFilterForm):
     def level(self) -> str:
         return self.cleaned_data["par"] or "detail"
 
-    def invitations(self) -> QuerySet[Invitee]:
+    def rows(self) -> QuerySet:
         data = self.cleaned_data
-        return get_past_invitees(
+        invitees = get_past_invitees(
             on=self.on, year=data["annee"], group=data["groupe"], organisation=data["organisation"]
         )
-
-    def rows(self) -> QuerySet:
-        return get_participation_rows(self.invitations(), self.level)
-
-
-class ParticipationPaginator(Paginator):
-    """A paginator that counts the rows of the report with a lighter query, which omits the names."""
-
-    def __init__(self, form: ParticipationFilterForm, per_page: int) -> None:
-        super().__init__(form.rows(), per_page)
-        self.form = form
-
-    @cached_property
-    def count(self):
-        return count_participation_rows(self.form.invitations(), self.form.level)
+        return get_participation_rows(invitees, self.level)
 
 
 class ParticipationReport(GroupReportView):
@@ -100,7 +84,7 @@ class ParticipationReport(GroupReportView):
         ]
 
     def figures(self):
-        page = ParticipationPaginator(self.form, PER_PAGE).get_page(self.request.GET.get("p"))
+        page = Paginator(self.form.rows(), PER_PAGE).get_page(self.request.GET.get("p"))
         query = self.request.GET.copy()
         for name in ("p", "export"):
             query.pop(name, None)

@@ -1,13 +1,12 @@
 """Back-office list and detail page of group roles."""
 
-from django.db.models import OuterRef, Q, Subquery
+from django.db.models import OuterRef, Subquery
 from wagtail.admin.ui.tables import Column
 
 from association.groups.backoffice.filters import RoleFilterSet
 from association.groups.backoffice.role_actions import ROLE_ACTION_VIEWS, AddRoleView
-from association.groups.models import GroupRole, WorkingGroup
+from association.groups.models import GroupRole
 from association.organisations.models import Organisation
-from association.records.names import normalize_for_search
 from cms.backoffice.display import AbsoluteDateColumn, mailto
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.views.inspection import Notice, RecordInspectView
@@ -97,18 +96,6 @@ class RoleViewSet(RecordViewSet):
         rows = GroupRole.objects.select_related("group", "person", "organisation")
         rows = rows.prefetch_related("person__emails").with_represented_organisation(get_as_of_date(request))
         return rows.annotate(behalf_name=Subquery(names[:1]))
-
-    def search(self, queryset, text):
-        """Filter on the roles where every word occurs in the name of the person or of the group."""
-        # There are only a few dozen groups. Their names are compared in Python because the database stores no
-        # accent-free form of them.
-        names = [
-            (pk, normalize_for_search(name)) for pk, name in WorkingGroup.objects.values_list("pk", "name")
-        ]
-        for word in normalize_for_search(text).split():
-            group_ids = [pk for pk, name in names if word in name]
-            queryset = queryset.filter(Q(person__search_text__contains=word) | Q(group__in=group_ids))
-        return queryset
 
 
 roles = RoleViewSet()

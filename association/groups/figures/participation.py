@@ -128,15 +128,6 @@ def get_participation_rows(rows: QuerySet[Invitee], level: str = "detail") -> Qu
     )
 
 
-def count_participation_rows(rows: QuerySet[Invitee], level: str = "detail") -> int:
-    """Count the rows of the report without loading their names."""
-    keys = {"person": "person", "organisation": "organisation", "group": "meeting__group"}
-    columns = COLUMNS_BY_DETAIL_LEVEL[level]
-    group_by = [keys[column] for column in columns if column in keys]
-    year = {"year": _build_year_expression()} if "year" in columns else {}
-    return rows.order_by().values(*group_by, **year).distinct().count()
-
-
 def _build_year_expression() -> Case:
     """Return an SQL expression for the year of each meeting, in Paris time.
 

@@ -106,7 +106,7 @@ def four(thorax, hospital):
     factories.group_role(thorax, known(hospital, "Zoé", "Ancienne"), end_on=date(2024, 1, 1))
     factories.group_role(thorax, known(hospital, "Paul", "Future"), start_on=date(2090, 1, 1))
     factories.group_role(other, known(hospital, "Éva", "Experte"), "expert", organisation=association)
-    return {"thorax": thorax.pk, "hospital": hospital.pk, "association": association.pk}
+    return {"thorax": thorax.pk}
 
 
 def test_list_supports_search_filters_and_past_date(staffer, four):
@@ -120,8 +120,6 @@ def test_list_supports_search_filters_and_past_date(staffer, four):
         ({"on": "01/01/2021"}, set()),
         ({"role": "expert"}, {"Experte"}),
         ({"group": "thorax"}, {"Martin", "Ancienne", "Future"}),
-        ({"organisation": "hospital", "when": "running"}, {"Martin"}),
-        ({"organisation": "association"}, {"Experte"}),
         ({"q": "eva oncogenetique"}, {"Experte"}),
         ({"q": "thorax zoe"}, {"Ancienne"}),
     ]
