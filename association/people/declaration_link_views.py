@@ -1,4 +1,4 @@
-"""The views in which a person declares their interests through a personal link, without an account."""
+"""The views in which a person declares their interests, in particular through a personal link."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from association.people.interest_link_forms import (
     bind_link_formset,
     bind_with_extra_link,
     build_link_formset,
-    get_cleaned_links,
+    read_links,
 )
 from association.people.models import InterestDeclaration
 from association.people.services.declaration_requests import DeclarationLink
@@ -25,32 +25,43 @@ if TYPE_CHECKING:
     from django.forms import BaseFormSet
 
 
-class BaseDeclarationLinkView(PersonalLinkMixin, TemplateView):
-    """The base view for declaring interests through a personal link. A GET request records nothing.
+class DeclarationFormView(TemplateView):
+    """The base view on which people declare their own interests. A GET request records nothing.
+
+    A subclass defines `submit(nothing_to_declare=, links=)`, which saves the declaration and returns the
+    response, or raises BusinessRuleError.
+    """
+
+    def post(self, request, *args, **kwargs):
+        nothing = request.POST.get("nothing") == "on"
+        if "add" in request.POST:
+            return self.render_form(bind_with_extra_link(request.POST), nothing)
+        formset = bind_link_formset(request.POST)
+        links = read_links(formset, nothing)
+        if links is None:
+            return self.render_form(formset, nothing)
+        try:
+            return self.submit(nothing_to_declare=nothing, links=links)
+        except BusinessRuleError as error:
+            return self.render_form(formset, nothing, str(error))
+
+    def render_form(self, links: BaseFormSet, nothing: bool, error: str = "") -> HttpResponse:
+        """Render the form again with the submitted values."""
+        return self.render_to_response(self.get_context_data(links=links, nothing=nothing, error=error))
+
+
+class BaseDeclarationLinkView(PersonalLinkMixin, DeclarationFormView):
+    """The base view for declaring interests through a personal link.
 
     A subclass defines `url_name`, the name of its URL pattern, and `declare(nothing_to_declare=, links=)`,
     which saves the declaration and may raise BusinessRuleError.
     """
 
-    def post(self, request, token):
-        nothing = request.POST.get("nothing") == "on"
-        if "add" in request.POST:
-            return self.render_form(bind_with_extra_link(request.POST), nothing)
-        if is_rate_limited(request, "interest_declaration", key=token):
-            return too_many_requests(request)
-        formset = bind_link_formset(request.POST)
-        is_valid = formset.is_valid()
-        if not nothing and not is_valid:
-            return self.render_form(formset, nothing)
-        try:
-            self.declare(nothing_to_declare=nothing, links=get_cleaned_links(formset) if is_valid else [])
-        except BusinessRuleError as error:
-            return self.render_form(formset, nothing, str(error))
-        return redirect(self.url_name, token=token)
-
-    def render_form(self, links: BaseFormSet, nothing: bool, error: str = "") -> HttpResponse:
-        """Render the form again with the submitted values."""
-        return self.render_to_response(self.get_context_data(links=links, nothing=nothing, error=error))
+    def submit(self, *, nothing_to_declare: bool, links: list[dict]) -> HttpResponse:
+        if is_rate_limited(self.request, "interest_declaration", key=self.kwargs["token"]):
+            return too_many_requests(self.request)
+        self.declare(nothing_to_declare=nothing_to_declare, links=links)
+        return redirect(self.url_name, token=self.kwargs["token"])
 
 
 class RequestedDeclarationView(BaseDeclarationLinkView):

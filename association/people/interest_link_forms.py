@@ -54,6 +54,12 @@ def bind_with_extra_link(data: QueryDict) -> forms.BaseFormSet:
     return formset
 
 
-def get_cleaned_links(formset: forms.BaseFormSet) -> list[dict]:
-    """Return the cleaned data of a valid formset, without the empty and deleted forms."""
+def read_links(formset: forms.BaseFormSet, nothing_to_declare: bool) -> list[dict] | None:
+    """Return the links of a submitted formset, without the empty and deleted ones, or None if it has errors.
+
+    Incomplete links do not hold back somebody who declares none. Complete ones are returned, so that the
+    service refuses the contradiction.
+    """
+    if not formset.is_valid():
+        return [] if nothing_to_declare else None
     return [row for row in formset.cleaned_data if row and not row.get("DELETE")]

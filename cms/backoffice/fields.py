@@ -1,6 +1,7 @@
 """Form fields, widgets, panels and date validators of the back office."""
 
 from datetime import date, datetime, timedelta
+from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
@@ -100,7 +101,7 @@ def parse_plausible_date(text: str) -> date | None:
 class NativeDateField(DateField):
     """`DateField` with the browser's own date picker, which works on the site as in the back office."""
 
-    def __init__(self, label: str, **options: object) -> None:
+    def __init__(self, label: str, **options: Any) -> None:
         options["widget"] = forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
         super().__init__(label=label, input_formats=["%Y-%m-%d", "%d/%m/%Y"], **options)
 

@@ -4,31 +4,20 @@ from django import forms
 from django.db.models import Q
 from django.utils import timezone
 
-from association.organisations.backoffice.organisations import organisation_chooser
-from association.organisations.models import Organisation
+from association.people.affiliation_forms import BeginAffiliationForm, EndAffiliationForm
+from association.people.backoffice.fields import OrganisationField
 from association.people.models import Affiliation, Consent, ConsentPurpose, Person, PersonEmail
 from association.people.services import affiliations, consents, duplicates, public_profiles
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import TransitionView
 from cms.core.dated import ends_after_q, today
-from cms.core.french import UNKNOWN_DATE
 
 
-class BeginAffiliationForm(forms.ModelForm):
-    organisation = forms.ModelChoiceField(
-        Organisation.objects.all(), label="Organisation", widget=organisation_chooser.widget_class
-    )
-    start_on = DatePickerField("À partir du", required=False, help_text="Vide : date inconnue.")
+class StaffBeginAffiliationForm(BeginAffiliationForm):
+    field_order = ["organisation"]
 
-    class Meta:
-        model = Affiliation
-        fields = ["organisation", "function", "service", "practice_mode", "start_on", "main"]
-
-    def clean_start_on(self):
-        return self.cleaned_data["start_on"] or UNKNOWN_DATE
-
-    def _post_clean(self):
-        """Skip model validation: the instance is incomplete, and the service validates the affiliation."""
+    organisation = OrganisationField()
+    main = forms.BooleanField(label="Poste principal", required=False)
 
 
 class ChooseAffiliationForm(forms.Form):
@@ -44,8 +33,8 @@ class ChooseAffiliationForm(forms.Form):
             self.fields["affiliation"].initial = open_ended.first()
 
 
-class EndAffiliationForm(ChooseAffiliationForm):
-    on = DatePickerField("Jusqu’au", help_text="Le poste prend fin la veille de cette date.", initial=today)
+class StaffEndAffiliationForm(ChooseAffiliationForm, EndAffiliationForm):
+    field_order = ["affiliation"]
 
 
 class ChangeAffiliationForm(ChooseAffiliationForm):
@@ -137,7 +126,7 @@ class ConfirmIdentityView(PersonActionView):
 
 class BeginAffiliationView(PersonActionView):
     slug, label, icon = "affilier", "Ajouter un poste", "plus"
-    form_class = BeginAffiliationForm
+    form_class = StaffBeginAffiliationForm
     success_message = "le poste est enregistré."
 
     def perform(self, data):
@@ -150,7 +139,7 @@ class ChangeAffiliationView(PersonActionView):
     success_message = "la nouvelle fonction est enregistrée."
 
     def get_consequences(self):
-        return ["L’ancienne fonction prend fin ce jour-là et reste dans l’historique."]
+        return ["La nouvelle fonction commence ce jour-là. L’ancienne reste dans l’historique."]
 
     def perform(self, data):
         changes = {name: data[name] for name in ("function", "service") if data[name]}
@@ -162,7 +151,7 @@ class ChangeAffiliationView(PersonActionView):
 
 class EndAffiliationView(PersonActionView):
     slug, label, icon = "terminer-affiliation", "Terminer un poste", "cross"
-    form_class = EndAffiliationForm
+    form_class = StaffEndAffiliationForm
     is_destructive = True
     success_message = "le poste est terminé."
 

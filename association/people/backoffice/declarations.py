@@ -23,7 +23,7 @@ from association.people.interest_link_forms import (
     bind_link_formset,
     bind_with_extra_link,
     build_link_formset,
-    get_cleaned_links,
+    read_links,
 )
 from association.people.models import Affiliation, InterestDeclaration, Person, User
 from association.people.rules.declarations import get_declaration_status
@@ -253,8 +253,7 @@ class EnterSignedDeclarationView(PersonActionView):
                 self.get_context_data(form=form, links=bind_with_extra_link(request.POST))
             )
         links = bind_link_formset(request.POST)
-        nothing = request.POST.get("nothing") == "on"
-        self.rows = [] if nothing else get_cleaned_links(links) if links.is_valid() else None
+        self.rows = read_links(links, request.POST.get("nothing") == "on")
         if form.is_valid() and self.rows is not None:
             return self.form_valid(form)
         return self.render_to_response(self.get_context_data(form=form, links=links))

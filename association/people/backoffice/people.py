@@ -236,7 +236,7 @@ class PersonInspectView(RecordInspectView):
                 link_to_record(affiliation.organisation),
                 ", ".join(part for part in (affiliation.function, affiliation.service) if part),
                 format_start_date(affiliation.start_on),
-                french_date(affiliation.end_on),
+                french_date(affiliation.last_day),
                 french_date(affiliation.confirmed_on),
             ]
             for affiliation in self.affiliations

@@ -11,13 +11,11 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.views.generic import TemplateView
 
+from association.people.declaration_link_views import DeclarationFormView
 from association.people.espace.pages import PersonalAreaMixin, locks_own_person
 from association.people.espace.registry import EspacePanel, register_espace_panel
 from association.people.interest_link_forms import (
-    bind_link_formset,
-    bind_with_extra_link,
     build_link_formset,
-    get_cleaned_links,
 )
 from association.people.models import InterestDeclaration, Person
 from association.people.rules.declarations import get_declaration_status
@@ -28,7 +26,6 @@ from association.people.services.declarations import (
     get_own_declarations,
 )
 from cms.core.dated import today
-from cms.core.errors import BusinessRuleError
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 
 if TYPE_CHECKING:
@@ -101,7 +98,7 @@ class DeclarationDetailView(PersonalAreaMixin, TemplateView):
         }
 
 
-class DeclareInterestsView(PersonalAreaMixin, TemplateView):
+class DeclareInterestsView(PersonalAreaMixin, DeclarationFormView):
     """The form for a new declaration, pre-filled with the links of the latest one."""
 
     title = "Déclarer mes liens d’intérêts"
@@ -120,33 +117,16 @@ class DeclareInterestsView(PersonalAreaMixin, TemplateView):
         rows = [row for row in rows if row["end_on"] is None or row["end_on"] >= limit]
         return build_link_formset(rows)
 
-    def post(self, request, *args, **kwargs):
-        nothing = request.POST.get("nothing") == "on"
-        if "add" in request.POST:
-            return self.redisplay_form(bind_with_extra_link(request.POST), nothing)
-        links = bind_link_formset(request.POST)
-        if nothing:
-            return self.declare(links, nothing, [])
-        if not links.is_valid():
-            return self.redisplay_form(links, nothing)
-        return self.declare(links, nothing, get_cleaned_links(links))
-
     @locks_own_person
-    def declare(self, links: BaseFormSet, nothing: bool, rows: list[dict[str, Any]]) -> HttpResponse:
+    def submit(self, *, nothing_to_declare: bool, links: list[dict[str, Any]]) -> HttpResponse:
         if is_rate_limited(self.request, "own_interest_declaration"):
             return too_many_requests(self.request)
-        try:
-            declare_interests(
-                person=self.person,
-                nothing_to_declare=nothing,
-                links=rows,
-                source=InterestDeclaration.Source.SPACE,
-                user=self.request.user,
-            )
-        except BusinessRuleError as error:
-            return self.redisplay_form(links, nothing, str(error))
+        declare_interests(
+            person=self.person,
+            nothing_to_declare=nothing_to_declare,
+            links=links,
+            source=InterestDeclaration.Source.SPACE,
+            user=self.request.user,
+        )
         messages.success(self.request, "Votre déclaration est enregistrée pour un an.")
         return redirect("espace_declarations")
-
-    def redisplay_form(self, links: BaseFormSet, nothing: bool, error: str = "") -> HttpResponse:
-        return self.render_to_response(self.get_context_data(links=links, nothing=nothing, error=error))

@@ -1,11 +1,9 @@
 """The forms of Mon espace."""
 
 from django import forms
-from django.utils import timezone
 
-from association.people.models import Affiliation, Person, Profession, Specialty
+from association.people.models import Person, Profession, Specialty
 from association.people.services.public_profiles import VISIBILITY_FIELDS
-from cms.backoffice.fields import NativeDateField
 
 
 class ProfileForm(forms.ModelForm):
@@ -46,23 +44,6 @@ class ProfileForm(forms.ModelForm):
 class EmailForm(forms.Form):
     address = forms.EmailField(
         label="Nouvelle adresse", widget=forms.EmailInput(attrs={"autocomplete": "email"})
-    )
-
-
-class AffiliationForm(forms.Form):
-    function = forms.CharField(label="Fonction", max_length=120)
-    service = forms.CharField(label="Service", max_length=120, required=False)
-    practice_mode = forms.ChoiceField(
-        label="Mode d’exercice",
-        choices=[("", "Non précisé"), *Affiliation.PracticeMode.choices],
-        required=False,
-    )
-    start_on = NativeDateField("À partir du", initial=timezone.localdate)
-
-
-class EndOwnAffiliationForm(forms.Form):
-    on = NativeDateField(
-        "Jusqu’au", initial=timezone.localdate, help_text="Votre poste prend fin la veille de cette date."
     )
 
 

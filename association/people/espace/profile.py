@@ -15,7 +15,8 @@ from django.utils.decorators import method_decorator
 from django.views.generic import FormView, TemplateView, View
 
 from association.organisations.models import Organisation
-from association.people.espace.forms import AffiliationForm, EmailForm, EndOwnAffiliationForm, ProfileForm
+from association.people.affiliation_forms import BeginAffiliationForm, EndAffiliationForm
+from association.people.espace.forms import EmailForm, ProfileForm
 from association.people.espace.pages import PersonalAreaMixin, locks_own_person
 from association.people.espace.registry import EspacePanel, register_espace_panel
 from association.people.services import affiliations, email_verification, own_profile
@@ -200,7 +201,7 @@ class FindOrganisationView(ProfileViewMixin, TemplateView):
 class BeginAffiliationView(ProfileFormView):
     title = "Ajouter un lieu d’exercice"
     template_name = "espace/form.html"
-    form_class = AffiliationForm
+    form_class = BeginAffiliationForm
     success_message = "Le lieu d’exercice est ajouté."
 
     @property
@@ -227,7 +228,7 @@ class BeginAffiliationView(ProfileFormView):
 class EndAffiliationView(ProfileFormView):
     title = "Je n’y travaille plus"
     template_name = "espace/form.html"
-    form_class = EndOwnAffiliationForm
+    form_class = EndAffiliationForm
     success_message = "La date de fin est enregistrée."
 
     @property

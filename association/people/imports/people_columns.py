@@ -18,7 +18,7 @@ from cms.imports.columns import Column
 from cms.imports.widgets import (
     CellWidget,
     ChoiceCellWidget,
-    DateCellWidget,
+    LastDayCellWidget,
     MultilineTextCellWidget,
     MultipleLookupCellWidget,
     StartDateCellWidget,
@@ -185,8 +185,8 @@ class PersonResource(CustomFieldsResource):
     end_on = Column(
         "Jusqu’au",
         "end_on",
-        widget=DateCellWidget(),
-        help="jj/mm/aaaa. Le poste prend fin la veille de cette date.",
+        widget=LastDayCellWidget(),
+        help="jj/mm/aaaa, dernier jour inclus.",
     )
     source = Column("Source", "source", widget=TextCellWidget(200), help="Origine de l’information.")
     notes = Column(

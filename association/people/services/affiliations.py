@@ -81,7 +81,7 @@ def end_affiliation(*, affiliation: Affiliation, on: date, user: User | None = N
         raise BusinessRuleError(f"Ce poste est déjà terminé depuis le {affiliation.end_on:%d/%m/%Y}.")
     if on <= affiliation.start_on:
         raise BusinessRuleError(
-            f"Ce poste commence le {affiliation.start_on:%d/%m/%Y} : la date de fin doit être postérieure."
+            f"Ce poste commence le {affiliation.start_on:%d/%m/%Y} : il ne peut pas se terminer avant."
         )
     affiliation.end_on = on
     affiliation.save(update_fields=["end_on"])

@@ -55,7 +55,10 @@ def declare_interests(
     person = Person.objects.locked(person)
     links = list(links)
     if nothing_to_declare and links:
-        raise BusinessRuleError("Vous ne pouvez pas à la fois déclarer des liens et n’en déclarer aucun.")
+        raise BusinessRuleError(
+            "Vous ne pouvez pas à la fois déclarer des liens et n’en déclarer aucun : supprimez les liens, "
+            "ou décochez la case."
+        )
     if not nothing_to_declare and not links:
         raise BusinessRuleError("Ajoutez au moins un lien, ou déclarez n’en avoir aucun.")
     if on > today():

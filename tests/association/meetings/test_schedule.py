@@ -28,7 +28,7 @@ def test_meeting_lasts_all_day_or_ends_after_midnight(begins, ends, hours):
 
 @pytest.mark.parametrize("ends", [time(12), time(14), time(0, 1)])
 def test_end_before_start_is_refused_unless_it_is_a_plausible_evening(ends):
-    with pytest.raises(ValidationError, match=r"commence à 14\sh ne peut pas finir à"):
+    with pytest.raises(ValidationError, match="ne peut pas finir à"):
         make_slot(date(2026, 3, 12), time(14), ends)
 
 

@@ -120,6 +120,8 @@ def test_inconsistent_form_is_refused(secretary):
 
 def test_paper_declaration_can_state_no_interests(secretary):
     person = factories.person()
-    secretary.post(f"/admin/person/declaration/{person.pk}/", signed_form_data(nothing="on"))
+    url = f"/admin/person/declaration/{person.pk}/"
+    assert "pas à la fois" in secretary.post(url, signed_form_data(nothing="on")).text
+    secretary.post(url, signed_form_data(nothing="on", **{"liens-0-DELETE": "on"}))
     assert InterestDeclaration.objects.get().nothing_to_declare
     assert not InterestDeclaration.objects.get().links.exists()

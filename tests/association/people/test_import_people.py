@@ -171,7 +171,7 @@ def test_import_sets_end_date_and_service_of_existing_post(hospital):
             "Jusqu’au": "01/11/2025"}  # fmt: skip
     batch = imported(line)
     affiliation.refresh_from_db()
-    assert (affiliation.service, affiliation.end_on) == ("Oncologie", date(2025, 11, 1))
+    assert (affiliation.service, affiliation.last_day) == ("Oncologie", date(2025, 11, 1))
     assert states(staged(line | {"Depuis le": "03/01/2022"})) == {"unchanged": 1}
     undo(batch=batch, user=None)
     affiliation.refresh_from_db()

@@ -104,7 +104,7 @@ def test_affiliation_is_created_changed_and_ended(staffer):
     assert (second.function, second.main, second.start_on) == ("Chef de clinique", True, date(2025, 11, 1))
     end = {"affiliation": second.pk, "on": "01/11/2026"}
     staffer.post(f"/admin/person/terminer-affiliation/{person.pk}/", end)
-    assert not person.affiliations.active(date(2026, 11, 1)).exists()
+    assert person.affiliations.get(pk=second.pk).last_day == date(2026, 11, 1)
     detail_page = staffer.get(f"/admin/person/inspect/{person.pk}/").text
     assert "Interne" in detail_page
     assert "Chef de clinique" in detail_page

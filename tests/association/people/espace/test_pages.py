@@ -89,7 +89,8 @@ def test_user_adds_and_ends_affiliation(client, person):
     affiliation = person.affiliations.get()
     assert affiliation.main
     client.post(f"/espace/profil/exercice/{affiliation.pk}/fin/", {"on": "2025-01-01"})
-    assert person.affiliations.get().end_on == date(2025, 1, 1)
+    assert person.affiliations.get().last_day == date(2025, 1, 1)
+    assert "1er janvier 2025" in client.get("/espace/profil/").text
 
 
 def test_user_manages_emails_with_one_preferred(client, person):
