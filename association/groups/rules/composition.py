@@ -90,11 +90,6 @@ class MemberBreakdown:
     def total(self) -> int:
         return sum(part.count for part in self.parts)
 
-    @property
-    def percentage_base(self) -> int:
-        """The number of people over whom the percentages are computed."""
-        return sum(part.count for part in self.parts if part.percent is not None)
-
 
 def get_specialty_family(
     *, palliative_care: bool, professions: Collection[str], families: Collection[str]

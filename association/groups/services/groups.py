@@ -21,6 +21,7 @@ from association.groups.rules.periods import (
     plan_status_change,
 )
 from association.groups.services import meetings
+from association.groups.services.active_groups import lock_group
 from association.groups.services.roles import roles
 from association.groups.services.withdrawn_invitations import withdraw_invitations
 from association.meetings.services import apply_changes
@@ -222,11 +223,6 @@ def make_unique_slug(name: str) -> str:
     first = slugify(name)[:50] or "groupe"
     taken = set(WorkingGroup.objects.filter(slug__startswith=first).values_list("slug", flat=True))
     return next(slug for slug in chain([first], (f"{first}-{n}" for n in count(2))) if slug not in taken)
-
-
-def lock_group(group: WorkingGroup) -> WorkingGroup:
-    """Lock a group until the end of the transaction and return it, reloaded."""
-    return WorkingGroup.objects.select_for_update(of=("self",)).get(pk=group.pk)
 
 
 def get_meetings_convened_from(group: WorkingGroup, on: date) -> QuerySet[GroupMeeting]:

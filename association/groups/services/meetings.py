@@ -15,7 +15,7 @@ from django.utils import timezone
 from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
 from association.groups.rules.meetings import ANSWERS_BY_MODE, GroupMeetingAction, get_action_error
 from association.groups.services import recipients
-from association.groups.services.active_groups import check_row_limit, filter_last_year
+from association.groups.services.active_groups import check_row_limit, filter_last_year, lock_group
 from association.groups.services.meeting_emails import send_emails
 from association.groups.services.withdrawn_invitations import withdraw_invitations
 from association.meetings.emails import NotificationResult
@@ -62,7 +62,7 @@ def plan(
         BusinessRuleError: The title is empty, the end is not after the start, or the group is closed on that
             day or has too many meetings.
     """
-    group = WorkingGroup.objects.select_for_update(of=("self",)).get(pk=group.pk)
+    group = lock_group(group)
     meeting = GroupMeeting(
         group=group,
         title=title.strip(),
@@ -99,7 +99,7 @@ def change(
     unknown = set(values) - set(EDITABLE_FIELDS)
     if unknown:
         raise TypeError(f"not fields of a meeting: {sorted(unknown)}")
-    lock_meeting_group(meeting)
+    lock_group(meeting.group)
     meeting = lock_group_meeting(meeting)
     check_action_allowed(meeting, GroupMeetingAction.CHANGE)
     values = {name: value.strip() if isinstance(value, str) else value for name, value in values.items()}
@@ -137,7 +137,7 @@ def convene(*, meeting: GroupMeeting, user: User | None = None) -> NotificationR
         BusinessRuleError: The meeting is not a draft, has started, or lacks its place or link; the group is
             suspended or closed on that day; or there is nobody to invite.
     """
-    lock_meeting_group(meeting)
+    lock_group(meeting.group)
     meeting = lock_group_meeting(meeting)
     check_action_allowed(meeting, GroupMeetingAction.CONVENE)
     _check_location(meeting)
@@ -261,11 +261,6 @@ def answer(*, invitee: Invitee, answer: str, user: User | None = None) -> Invite
         invitee.save(update_fields=["answer", "answered_at"])
         _log(meeting, "groups.answer", user, data={"invitee": invitee.pk})
     return invitee
-
-
-def lock_meeting_group(meeting: GroupMeeting) -> None:
-    """Lock the meeting's group, so that it cannot be suspended or closed during the transaction."""
-    WorkingGroup.objects.select_for_update(of=("self",)).get(pk=meeting.group_id)
 
 
 def lock_group_meeting(meeting: GroupMeeting) -> GroupMeeting:

@@ -38,8 +38,9 @@ participants = st.lists(
 def test_each_breakdown_sums_to_the_number_of_people_and_to_a_hundred(people):
     for breakdown in build_breakdowns(people):
         assert breakdown.total == len(people)
-        assert sum(part.percent or 0 for part in breakdown.parts) == (100 if breakdown.percentage_base else 0)
-        assert breakdown.percentage_base == len(people) or breakdown.key == "facility"
+        base = sum(part.count for part in breakdown.parts if part.percent is not None)
+        assert sum(part.percent or 0 for part in breakdown.parts) == (100 if base else 0)
+        assert base == len(people) or breakdown.key == "facility"
 
 
 @given(st.lists(st.integers(0, 100_000), min_size=1))
@@ -66,7 +67,7 @@ def test_facility_percentages_exclude_people_outside_any_facility():
         "Hors établissement": (2, None),
         "Sans organisation connue": (1, None),
     }
-    assert (facilities.total, facilities.percentage_base) == (7, 4)
+    assert facilities.total == 7
 
 
 @pytest.mark.parametrize(
