@@ -52,7 +52,6 @@ from demo import (
     persons,
     proposals,
     quality,
-    register,
     registrations,
     reports,
     resources,
@@ -178,7 +177,6 @@ def _make(begin):
     begin("Instances et assemblées")
     governance.make(colleges, posts, clerk)
     confirmations.make(secretary)
-    register.make()
     for mergeable in get_mergeables():
         scan(mergeable.label)
     begin("Pages du site")

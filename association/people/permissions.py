@@ -6,7 +6,7 @@ EDITING_ACTIONS = ("add", "change", "view")
 
 for model in ("profession", "specialty", "person"):
     grant(Role.MEMBERSHIP_ADMINISTRATOR, *(f"people.{verb}_{model}" for verb in EDITING_ACTIONS))
-grant(Role.MEMBERSHIP_ADMINISTRATOR, "people.merge_person", "people.view_rppsentry", "people.load_rppsentry")
+grant(Role.MEMBERSHIP_ADMINISTRATOR, "people.merge_person")
 for role in (Role.GOVERNANCE_SECRETARY, Role.TRAINING_MANAGER, Role.NEWSLETTER_MANAGER):
     grant(role, "people.view_person")
 # Roles that select people in forms can add a missing person, but cannot edit existing records.

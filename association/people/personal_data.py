@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from django.db.models import QuerySet
 
-from association.people.models import InterestDeclaration, InterestLink, Person, RppsEntry
+from association.people.models import InterestDeclaration, InterestLink, Person
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, active_until, declare_no_personal_data, declare_table
@@ -158,20 +158,8 @@ declare_table(
     },
     erase=lambda rows, subject: Mentions(subject).redact_rows(rows, "reason"),
 )
-declare_table(
-    "people.RppsEntry",
-    "Ligne du répertoire public RPPS portant votre numéro",
-    purpose="Préremplir une fiche sans faute de frappe",
-    retention="Six mois après la date du fichier",
-    erasure=Erasure.DELETE,
-    reason="Le répertoire est public : ces données peuvent réapparaître au prochain import, sans lien avec "
-    "aucune fiche.",
-    rows=lambda subject: RppsEntry.objects.filter(number=subject.rpps or "-"),
-    hidden=("search_text",),
-)
 declare_no_personal_data(
     "people",
-    RppsLoad="the progress of a reading, and who of the staff asked; the file itself goes",
     Profession="a vocabulary",
     Specialty="a vocabulary",
     ConsentText="the words people agree to, not their answers",
@@ -186,13 +174,6 @@ declare_retention(
     minimum=60,
     basis="Dix ans après la fin de validité : prescription et contrôle de l’indépendance",
     find_expired=lambda cutoff: InterestDeclaration.objects.filter(valid_until__lt=cutoff.date()),
-)
-declare_retention(
-    "people.rpps_entries",
-    "Lignes du répertoire RPPS",
-    months=6,
-    basis="Un répertoire ancien n’est plus fiable ; il sert uniquement à préremplir les fiches",
-    find_expired=lambda cutoff: RppsEntry.objects.filter(file_date__lt=cutoff.date()),
 )
 declare_retention(
     "people.records_emptied",

@@ -1,4 +1,4 @@
-"""The querysets for people, their e-mail addresses and RPPS entries. `on=None` means today."""
+"""The querysets for people and their e-mail addresses. `on=None` means today."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from association.people.models import Person
 
 
-class NameSearchQuerySet(models.QuerySet):
+class PersonQuerySet(models.QuerySet):
     def matching(self, text: str | None) -> Self:
         """Filter to rows whose names or RPPS number contain every word of the text, ignoring accents."""
         queryset = self
@@ -26,8 +26,6 @@ class NameSearchQuerySet(models.QuerySet):
             queryset = queryset.filter(search_text__contains=word)
         return queryset
 
-
-class PersonQuerySet(NameSearchQuerySet):
     def known(self, on: date | None = None) -> Self:
         """Filter to people who were recorded by a date, or who had an affiliation that started by then."""
         if on is None:
@@ -109,7 +107,3 @@ class PersonEmailQuerySet(models.QuerySet):
     def in_use(self) -> Self:
         """Filter to the trusted or preferred addresses, which a newly added address does not supersede."""
         return self.trusted() | self.filter(preferred=True)
-
-
-class RppsEntryQuerySet(NameSearchQuerySet):
-    """The queryset for RPPS, the national register of health professionals."""

@@ -7,7 +7,7 @@ from wagtail import hooks
 
 from association.people.accounts import wagtail_hooks as staff_hooks  # noqa: F401 (joins by being imported)
 from association.people.backoffice import dashboard as dashboard
-from association.people.backoffice import declarations, rpps_register
+from association.people.backoffice import declarations
 from association.people.backoffice.choosers import person_chooser
 from association.people.backoffice.people import people
 
@@ -19,10 +19,7 @@ def register_viewsets():
 
 @hooks.register("register_admin_urls")
 def register_people_urls():
-    return [
-        path("rpps/", include(rpps_register.urlpatterns)),
-        path("declarations/", include(declarations.urlpatterns)),
-    ]
+    return [path("declarations/", include(declarations.urlpatterns))]
 
 
 @hooks.register("insert_global_admin_css")

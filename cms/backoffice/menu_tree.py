@@ -142,8 +142,6 @@ MEMBERS = Section(
     ),
     Subject(
         Screen("Personnes", "person:index", "people.view_person", "professionnels médecins contacts"),
-        Screen("Chercher dans le RPPS", "rpps_search", "people.view_rppsentry", "annuaire santé"),
-        Screen("Fichier RPPS", "rpps_file", "people.load_rppsentry"),
         make_import_screen("people"),
     ),
     Subject(

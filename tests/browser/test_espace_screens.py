@@ -99,8 +99,7 @@ def test_back_office_person_screens_are_accessible(enter, defects_at_both_widths
     problems = []
     for url in (
         reverse("person:index"), reverse("person:add"), reverse("person:inspect", args=[professional.pk]),
-        reverse("declarations"), reverse("rpps_search"),
-        reverse("rpps_file"), *(reverse(f"person:{action}", args=[professional.pk]) for action in actions),
+        reverse("declarations"), *(reverse(f"person:{action}", args=[professional.pk]) for action in actions),
     ):  # fmt: skip
         page.goto(url)
         problems += defects_at_both_widths(page)

@@ -38,7 +38,7 @@ from association.membership.dues.services.dues import call_due
 from association.merging.models import PossibleDuplicate
 from association.merging.services.merging import merge
 from association.organisations import models as organisations
-from association.people.models import InterestDeclaration, Invitation, PublicProfile, RppsEntry, User
+from association.people.models import InterestDeclaration, Invitation, PublicProfile, User
 from association.people.services.public_profiles import set_public_profile
 from association.people.services.staff import grant_role
 from association.privacy.models import ErasureRequest, Purge
@@ -331,10 +331,6 @@ def people():
     )
     PublicProfile.objects.create(person=person, slug="alix-personne")
     set_public_profile(person=factories.person(), published=True, user=None)
-    RppsEntry.objects.create(
-        number=person.rpps, last_name=f"{CANARY} REGISTRE", first_name="Alix", profession_code="10",
-        file_date=date(2026, 10, 8), search_text="canari registre alix",
-    )  # fmt: skip
 
 
 def duplicates():

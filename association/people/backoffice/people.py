@@ -7,7 +7,6 @@ from wagtail.admin import messages
 from wagtail.admin.panels import (
     FieldPanel,
     FieldRowPanel,
-    HelpPanel,
     InlinePanel,
     MultiFieldPanel,
     ObjectList,
@@ -21,7 +20,6 @@ from association.people.backoffice.declarations import EnterSignedDeclarationVie
 from association.people.backoffice.departure_actions import RecordDepartureView, UndoDepartureView
 from association.people.backoffice.detaching import DetachAccountView
 from association.people.backoffice.filters import PersonFilterSet
-from association.people.backoffice.rpps_register import PrefillFromRppsMixin, build_rpps_comparison_section
 from association.people.backoffice.sections import get_person_sections
 from association.people.models import InterestDeclaration, Person, PersonEmail
 from association.people.person_labels import format_person_with_work, format_professions
@@ -80,16 +78,7 @@ PERSON_ACTION_VIEWS = (
 )
 
 
-class RegisterHelpPanel(HelpPanel):
-    """A panel that links to the RPPS search, shown to users who may use it."""
-
-    class BoundPanel(HelpPanel.BoundPanel):
-        def is_shown(self):
-            return self.request.user.has_perm("people.view_rppsentry")
-
-
 PERSON_FORM_PANELS = [
-    RegisterHelpPanel(template="backoffice/register/help.html"),
     MultiFieldPanel(
         [
             FieldPanel("title"),
@@ -209,7 +198,6 @@ class PersonInspectView(RecordInspectView):
             *([self.declarations_section()] if reads_declarations else []),
             self.consents_section(),
             *get_person_sections(person, self.request.user),
-            *filter(None, [build_rpps_comparison_section(person, self.request.user)]),
             self.account_section(),
             self.messages_section(),
             self.build_fields_section(
@@ -295,7 +283,7 @@ class PersonInspectView(RecordInspectView):
         return build_messages_section(Message.objects.sent_to(self.object, addresses), user, tab="E-mails")
 
 
-class PersonCreateView(PrefillFromRppsMixin, RecordCreateView):
+class PersonCreateView(RecordCreateView):
     def save_instance(self):
         """Save the person, with a warning for each existing person who may be a duplicate."""
         new_person = self.form.instance
@@ -311,7 +299,7 @@ class PersonCreateView(PrefillFromRppsMixin, RecordCreateView):
         return super().save_instance()
 
 
-class PersonEditView(PrefillFromRppsMixin, RecordEditView):
+class PersonEditView(RecordEditView):
     def post(self, request, *args, **kwargs):
         if self.get_object().is_erased:
             messages.error(request, "Cette fiche est effacée : elle ne peut plus être modifiée.")

@@ -17,11 +17,11 @@ from association.people.rules.imported_affiliations import (
     is_overlapping_affiliation,
 )
 from association.people.rules.names import (
+    capitalize_name,
     is_lookalike_name,
     make_person_name_key,
     split_full_name,
 )
-from association.people.rules.rpps_comparison import capitalize_name
 from association.people.services.people_import import PersonPlan, snapshot_related_records, write_people
 from association.people.services.people_import_undo import undo_people_import
 from association.records.names import is_same_spelling

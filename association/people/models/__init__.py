@@ -1,6 +1,6 @@
 """Models of the people app: accounts, people, affiliations, consents, declarations and staff roles.
 
-It also holds the lists of professions and specialties, and the local copy of the RPPS register.
+It also holds the lists of professions and specialties.
 """
 
 from association.people.models.affiliations import Affiliation
@@ -9,7 +9,6 @@ from association.people.models.interests import DeclarationAccess, InterestDecla
 from association.people.models.people import Person, PersonEmail
 from association.people.models.profiles import PublicProfile
 from association.people.models.reference import Profession, Specialty
-from association.people.models.rpps import RppsEntry, RppsLoad
 from association.people.models.staff import Invitation, RoleAssignment
 from association.people.models.user import User, UserManager
 
@@ -27,8 +26,6 @@ __all__ = [
     "Profession",
     "PublicProfile",
     "RoleAssignment",
-    "RppsEntry",
-    "RppsLoad",
     "Specialty",
     "User",
     "UserManager",

@@ -1,5 +1,5 @@
 """Pure business rules about people, which use no database, clock or request.
 
-They cover name comparison, duplicate scoring, RPPS numbers and files, the validity of declarations of
+They cover name comparison, duplicate scoring, RPPS numbers, the validity of declarations of
 interests, imported affiliations and staff ranks.
 """

@@ -8,6 +8,7 @@ from association.records.names import normalize_with_homoglyphs
 TITLE_PATTERN = re.compile(
     r"(dr|pr|mme|mlle|mr?|docteure?|professeure?|madame|monsieur)\b\.?\s+", re.IGNORECASE
 )
+WORD_PATTERN = re.compile(r"[^\W\d_]+")
 
 
 class HasName(Protocol):
@@ -44,6 +45,11 @@ def matches_short_name(person: HasName, text: str) -> bool:
 def _get_sorted_characters(person: HasName) -> list[str]:
     words = normalize_with_homoglyphs(f"{person.last_name} {person.first_name}").split()
     return sorted("".join(word for word in words if not TITLE_PATTERN.match(f"{word} ")))
+
+
+def capitalize_name(name: str) -> str:
+    """Convert an upper-case name such as "LE GOFF" to "Le Goff". Missing accents are not restored."""
+    return WORD_PATTERN.sub(lambda word: word[0].capitalize(), name) if name.isupper() else name
 
 
 def split_full_name(name: str) -> tuple[str, str, str]:

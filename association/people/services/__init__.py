@@ -1,5 +1,5 @@
 """Services that change people and accounts.
 
 They cover account linking and recovery, e-mail addresses, affiliations, consents, declarations of interests,
-staff roles, imports and the RPPS register. Most run in a transaction and write to the audit log.
+staff roles and imports. Most run in a transaction and write to the audit log.
 """

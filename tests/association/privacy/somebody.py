@@ -86,7 +86,6 @@ WANTED = {
     "membership.Representative.start_on": date(2020, 1, 1),
     "people.RoleAssignment.start_on": date(2020, 1, 1),
     "people.RoleAssignment.end_on": date(2021, 1, 1),
-    "people.RppsEntry.number": RPPS,
     "wagtailcore.ModelLogEntry.action": "wagtail.edit",
     "wagtailcore.PageLogEntry.action": "wagtail.edit",
 }
@@ -278,7 +277,6 @@ MACHINERY = {
     "people.Person": ("search_text", "name_key"),
     "organisations.OrganisationContact": ("email",),
     "registration.SignUpRequest": ("email", "ip_key"),
-    "people.RppsEntry": ("number", "search_text"),
     "socialaccount.SocialAccount": ("provider",),
     "catalogue.SessionAlert": ("address",),
     "audiences.Contact": ("address", "search_text"),

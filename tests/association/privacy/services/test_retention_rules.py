@@ -54,6 +54,5 @@ add_simple_case("knowledge.versions", "knowledge.DocumentVersion", "replaced_at"
 add_simple_case("pages.forms", "wagtailforms.FormSubmission", "submit_time", months=12)
 add_simple_case("people.interest_declarations", "people.InterestDeclaration", "valid_until", years=10)
 add_simple_case("people.invitations", "people.Invitation", "invited_at", months=6)
-add_simple_case("people.rpps_entries", "people.RppsEntry", "file_date", months=6)
 add_simple_case("sessions.sessions", "sessions.Session", "expire_date", days=1)
 add_simple_case("sessions.visits", "usersessions.UserSession", "last_seen_at", days=30)

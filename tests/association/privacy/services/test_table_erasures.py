@@ -103,10 +103,6 @@ class TestPeople:
         erase("people.DeclarationAccess", subject)
         assert_stored(access, reason=REDACTED)
 
-    def test_rpps_entry_is_found_by_number(self, subject):
-        own, _ = (make("people.RppsEntry", number=number) for number in (subject.rpps, ""))
-        assert (find("people.RppsEntry", subject), find("people.RppsEntry", Subject())) == ({own}, set())
-
     def test_sessions_of_the_account_or_holding_the_address_are_deleted(self, subject, user):
         def make_session(email, user=None):
             session = SessionStore()
