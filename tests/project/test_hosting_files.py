@@ -1,9 +1,7 @@
-"""Tests that the container and PaaS files keep up with the code. Building the image is a manual step."""
+"""Tests that the container files keep up with the code. Building the image is a manual step."""
 
-import json
 import re
 
-import pytest
 from django.conf import settings
 
 ROOT = settings.BASE_DIR
@@ -16,15 +14,8 @@ def test_image_contains_every_package():
     assert [name for name in included if not (ROOT / name).exists()] == []
 
 
-@pytest.mark.parametrize(
-    "offered",
-    [
-        json.loads((ROOT / "scalingo.json").read_text())["env"],
-        re.findall(r"^(\w+)=", (ROOT / "deploy/container/env.example").read_text(), re.M),
-    ],
-    ids=["scalingo", "compose"],
-)
-def test_every_required_setting_is_asked_for(offered):
+def test_every_required_setting_is_asked_for():
+    offered = re.findall(r"^(\w+)=", (ROOT / "deploy/container/env.example").read_text(), re.M)
     required = re.findall(r'_get_required\(\s*"(\w+)"', (ROOT / "cms/settings/production.py").read_text())
     assert required
     assert set(required) <= set(offered)

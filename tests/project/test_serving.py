@@ -107,20 +107,6 @@ def test_make_run_serves_and_ctrl_c_stops_all_processes(url, tmp_path, processes
     assert not Worker.objects.using(ALIAS).filter(stopped_at=None).exists()
 
 
-@pytest.mark.parametrize("stopped", ["container", "worker"])
-def test_paas_processes_start_and_stop_together(url, tmp_path, processes, stopped):
-    port = free_port()
-    container = launch(["deploy/paas-start"], environment(tmp_path, url, port), processes)
-    eventually(lambda: is_healthy(port), seconds=150)  # The worker starts after `migrate --check`.
-    running = Worker.objects.using(ALIAS).filter(stopped_at=None)
-
-    os.kill(container.pid if stopped == "container" else running.get().pid, signal.SIGTERM)
-
-    container.wait(timeout=40)
-    assert not is_responding(port)
-    assert not running.exists()
-
-
 def test_200_parallel_sqlite_writes_all_succeed(url, tmp_path):
     if connection.vendor != "sqlite":
         pytest.skip("about SQLite: run without DATABASE_URL")

@@ -1,2 +1,0 @@
-web: deploy/paas-start
-postdeploy: python manage.py prepare
