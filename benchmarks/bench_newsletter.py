@@ -28,7 +28,7 @@ def benchmark():
     with databases.scratch_database() as environment, sink() as port:
         from django.db import connection
 
-        from newsletter.sending.drill import campaign as exercise
+        from benchmarks.mailing_drill import campaign as exercise
 
         with connection.cursor() as cursor:
             cursor.execute("SHOW fsync")
@@ -64,7 +64,7 @@ def benchmark():
 def sink():
     with tempfile.TemporaryDirectory() as folder:
         port = Path(folder) / "port"
-        server = subprocess.Popen([sys.executable, "-m", "newsletter.sending.drill.server", str(port)])
+        server = subprocess.Popen([sys.executable, "-m", "benchmarks.mailing_drill.server", str(port)])
         while not (port.exists() and port.read_text()):
             time.sleep(0.05)
         try:

@@ -81,7 +81,7 @@ drill-gate: $(VENV)/.dev ## Read hundreds of files with hidden patients in Chrom
 
 .PHONY: drill-newsletter
 drill-newsletter: $(VENV)/.dev ## Kill newsletter senders a hundred times, and count what became of 5,000 e-mails
-	.ci/with-postgres $(MANAGE) mailing_drill --recipients 5000 --kills 100
+	$(BENCH).mailing_drill --recipients 5000 --kills 100
 
 .PHONY: drill-outbox
 drill-outbox: $(VENV)/.dev ## Kill senders of mail a hundred times, and count what became of 2,000 messages

@@ -5,8 +5,8 @@ from datetime import timedelta
 
 from django.utils import timezone
 
+from benchmarks.mailing_drill.exercise import CrashDrill
 from cms.mail.models import Message, State
-from newsletter.sending.drill.exercise import CrashDrill
 from tests import scratch
 from tests.scratch import ALIAS
 

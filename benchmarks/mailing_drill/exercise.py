@@ -57,7 +57,7 @@ class CrashDrill:
         port = self.folder / "port"
         server = (
             "-m",
-            "newsletter.sending.drill.server",
+            "benchmarks.mailing_drill.server",
             str(port),
             str(self.log),
             str(MAX_SERVER_DELAY_SECONDS),
@@ -75,7 +75,7 @@ class CrashDrill:
 
     def _start(self, *arguments):
         with (self.folder / "senders.log").open("ab") as log_file:
-            return subprocess.Popen(  # noqa: S603 - this Python, and arguments of ours
+            return subprocess.Popen(
                 [sys.executable, *arguments], env=self.environment, cwd=settings.BASE_DIR, stderr=log_file
             )
 

@@ -1,6 +1,6 @@
 """A fake SMTP server that accepts every e-mail and delivers none.
 
-    python -m newsletter.sending.drill.server PORT-FILE [LOG [SECONDS]]
+    python -m benchmarks.mailing_drill.server PORT-FILE [LOG [SECONDS]]
 
 Each Message-ID is appended to LOG before the e-mail is acknowledged. SECONDS is the maximum delay for one
 e-mail. Without these arguments, the server replies as fast as it can.

@@ -1,4 +1,4 @@
 """Crash drill that kills sender processes during a campaign, then counts lost and duplicate e-mails.
 
-It is used by `manage.py mailing_drill` and by the tests.
+It is used by `make drill-newsletter`, by the benchmark of newsletters and by the tests.
 """
