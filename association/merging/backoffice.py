@@ -31,7 +31,6 @@ from association.merging.services.lookups import (
 from association.merging.services.merging import get_record_pair, merge
 from association.merging.services.plan import plan_merge
 from association.merging.services.undoing import UndoBlockedError, preview_undo, undo
-from association.merging.tasks import scan_now
 from cms.backoffice import dashboard, detail_buttons
 from cms.backoffice.display import detail_url_names
 from cms.core.errors import BusinessRuleError
@@ -213,18 +212,6 @@ class DismissView(BaseDuplicateDecisionView):
 class ReconsiderView(BaseDuplicateDecisionView):
     decide = staticmethod(possible_duplicates.reconsider)
     success_message = "Ces deux fiches sont de nouveau à examiner."
-
-
-class ScanView(MergePermissionMixin, View):
-    """The view that starts a scan now instead of waiting for the nightly one."""
-
-    http_method_names = ["post"]
-
-    def post(self, request, kind):
-        mergeable = self.get_kind_by_slug(kind)
-        scan_now.enqueue(mergeable.label)
-        messages.success(request, "La recherche est lancée. La liste sera à jour dans quelques minutes.")
-        return redirect(reverse("merging", query={"genre": mergeable.labels.slug}))
 
 
 # Comparing two records side by side, and merging them.

@@ -1,4 +1,4 @@
-"""Background scans for duplicates: every night, after each import, and on demand."""
+"""Background scans for duplicates: every night, and after each import."""
 
 from django.db.models.signals import post_save
 from django.dispatch import receiver

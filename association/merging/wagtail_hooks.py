@@ -15,7 +15,6 @@ urlpatterns = [
     path("fusions/<int:pk>/", backoffice.UndoView.as_view(), name="merging_undo"),
     path("<int:pk>/ecarter/", backoffice.DismissView.as_view(), name="merging_dismiss"),
     path("<int:pk>/reprendre/", backoffice.ReconsiderView.as_view(), name="merging_reconsider"),
-    path("<slug:kind>/chercher/", backoffice.ScanView.as_view(), name="merging_scan"),
     path("<slug:kind>/<int:pk>/avec/", backoffice.MergeWithView.as_view(), name="merging_with"),
     path(
         "<slug:kind>/<int:survivor>/<int:absorbed>/", backoffice.CompareView.as_view(), name="merging_compare"

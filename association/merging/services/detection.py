@@ -1,4 +1,4 @@
-"""The scan that looks for duplicates, every night and on demand."""
+"""The scan that looks for duplicates, every night and after each import."""
 
 from django.contrib.contenttypes.models import ContentType
 from django.db import transaction

@@ -61,9 +61,7 @@ class ConsentForm(forms.Form):
 class PersonActionView(TransitionView):
     """The base view for an action on a person who has not died, left or been erased."""
 
-    @classmethod
-    def is_possible(cls, person: Person) -> bool:
-        return not (person.has_departed() or person.is_erased)
+    guard = staticmethod(Person.check_not_departed)
 
     def get_form_kwargs(self):
         kwargs = super().get_form_kwargs()
@@ -80,6 +78,7 @@ class ConfirmIdentityView(PersonActionView):
     slug, label, icon = "reconnaitre", "Confirmer son identité", "check"
     is_primary = True
     service, service_argument = staticmethod(public_profiles.confirm_identity), "person"
+    guard = staticmethod(public_profiles.check_awaits_confirmation)
     form_class = ConfirmIdentityForm
     success_message = "son identité est confirmée."
 
@@ -118,10 +117,6 @@ class ConfirmIdentityView(PersonActionView):
                 "prévenue."
             ),
         ]
-
-    @classmethod
-    def is_possible(cls, person):
-        return super().is_possible(person) and person.needs_staff_confirmation
 
 
 class BeginAffiliationView(PersonActionView):

@@ -1,9 +1,8 @@
-"""Back-office actions on a person's e-mail addresses, and the yearly confirmation of their details."""
+"""Back-office actions that remove a person's e-mail address, or record the confirmation of their details."""
 
 from __future__ import annotations
 
 from django import forms
-from django.db.models import QuerySet
 
 from association.people.backoffice.actions import PersonActionView
 from association.people.models import PersonEmail
@@ -12,22 +11,8 @@ from cms.backoffice.fields import DatePickerField
 from cms.core.dated import today
 
 
-class AddressForm(forms.Form):
-    address = forms.EmailField(label="Adresse e-mail")
-    source = forms.CharField(
-        label="Source", max_length=200, required=False, help_text="Origine de l’adresse."
-    )
-
-
-class ChooseAddressForm(forms.Form):
+class RemoveAddressForm(forms.Form):
     email = forms.ModelChoiceField(label="Adresse", queryset=PersonEmail.objects.none(), empty_label=None)
-
-    def __init__(self, *args, choices, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["email"].queryset = choices
-
-
-class RemoveAddressForm(ChooseAddressForm):
     is_compromised = forms.BooleanField(
         label="Quelqu’un d’autre a accès à cette boîte e-mail",
         required=False,
@@ -35,6 +20,10 @@ class RemoveAddressForm(ChooseAddressForm):
         "fiche publique est dépubliée. Si un recueil de données ou une fiche d’annuaire utilise "
         "aussi cette adresse, modifiez-les.",
     )
+
+    def __init__(self, *args, choices, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.fields["email"].queryset = choices
 
 
 class ConfirmProfileForm(forms.Form):
@@ -46,43 +35,7 @@ class ConfirmProfileForm(forms.Form):
     on = DatePickerField("Date", initial=today)
 
 
-class AddEmailView(PersonActionView):
-    slug, label, icon = "ajouter-adresse", "Ajouter une adresse e-mail", "mail"
-    form_class = AddressForm
-    success_message = "l’adresse est ajoutée."
-
-    def perform(self, data):
-        return emails.add_email(person=self.object, user=self.request.user, **data).person
-
-
-class PersonEmailActionView(PersonActionView):
-    """The base view for an action on one e-mail address, picked from choices()."""
-
-    form_class = ChooseAddressForm
-
-    def get_form_kwargs(self):
-        return super().get_form_kwargs() | {"choices": self.choices()}
-
-    def choices(self) -> QuerySet[PersonEmail]:
-        return self.object.emails.all()
-
-
-class PreferEmailView(PersonEmailActionView):
-    slug, label, icon = "preferer-adresse", "Choisir l’adresse préférée", "mail"
-    success_message = "l’adresse préférée est choisie."
-
-    @classmethod
-    def is_possible(cls, record):
-        return super().is_possible(record) and len(record.emails.all()) > 1
-
-    def choices(self):
-        return self.object.emails.filter(preferred=False)
-
-    def perform(self, data):
-        return emails.set_preferred_email(email=data["email"], user=self.request.user).person
-
-
-class RemoveEmailView(PersonEmailActionView):
+class RemoveEmailView(PersonActionView):
     slug, label, icon = "retirer-adresse", "Retirer une adresse e-mail", "cross"
     is_destructive = True
     form_class = RemoveAddressForm
@@ -91,6 +44,9 @@ class RemoveEmailView(PersonEmailActionView):
     @classmethod
     def is_possible(cls, record):
         return super().is_possible(record) and len(record.emails.all()) > 0
+
+    def get_form_kwargs(self):
+        return super().get_form_kwargs() | {"choices": self.object.emails.all()}
 
     def get_consequences(self):
         return [

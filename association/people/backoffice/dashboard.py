@@ -1,13 +1,12 @@
-"""Dashboard panels and quick links about people, public profiles, declarations and unlinked accounts."""
+"""Dashboard panels and quick links about people, public profiles and unlinked accounts."""
 
 from django.db.models import Exists, OuterRef
 from django.urls import reverse
 
 from association.people.accounts.backoffice.pages import get_unlinked_accounts
-from association.people.models import Affiliation, InterestDeclaration, Person, User
+from association.people.models import Affiliation, Person, User
 from cms.backoffice import dashboard
 from cms.core.dated import active_on_q
-from cms.core.dated import today as this_day
 
 
 @dashboard.register(permission="people.change_person", priority=dashboard.Priority.LOW)
@@ -30,17 +29,6 @@ def pending_profiles_panel(user: User) -> dashboard.DashboardPanel:
         people.count(),
         reverse("person:index", query={"lacking": "recognition"}),
         [(str(person), person.get_backoffice_url()) for person in people[:5]],
-    )
-
-
-@dashboard.register(permission="people.read_interestdeclaration", priority=dashboard.Priority.BACKLOG)
-def expired_declarations_panel(user: User) -> dashboard.DashboardPanel:
-    declared = InterestDeclaration.objects.filter(person=OuterRef("pk"))
-    expired = Person.objects.filter(Exists(declared), ~Exists(declared.filter(valid_until__gt=this_day())))
-    return dashboard.DashboardPanel(
-        "Déclarations d’intérêts expirées",
-        expired.count(),
-        reverse("person:index", query={"declaration": "expired"}),
     )
 
 

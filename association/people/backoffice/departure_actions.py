@@ -22,6 +22,7 @@ class RecordDepartureView(TransitionView):
     slug, label, icon = "deces-ou-depart", "Enregistrer un décès ou un départ", "cross"
     form_class = DepartureForm
     is_destructive = True
+    guard = staticmethod(Person.check_not_departed)
     service, service_argument = staticmethod(departures.record_departure), "person"
     success_message = "tout a pris fin."
     template_name = "backoffice/people/departure.html"
@@ -36,10 +37,6 @@ class RecordDepartureView(TransitionView):
         "En cas de décès, son compte est fermé. Sinon, elle y garde l’accès à ses certificats.",
     ]
 
-    @classmethod
-    def is_possible(cls, person):
-        return not person.has_departed()
-
     def get_context_data(self, **kwargs):
         ending, vacant = departures.preview_departure(self.object)
         return super().get_context_data(**kwargs) | {"ending": ending, "vacant": vacant}
@@ -47,6 +44,7 @@ class RecordDepartureView(TransitionView):
 
 class UndoDepartureView(TransitionView):
     slug, label, icon = "annuler-le-depart", "Annuler le décès ou le départ", "rotate"
+    guard = staticmethod(departures.check_departed)
     consequences = [
         (
             "Ses postes, représentations, sièges et rôles sont rétablis, "
@@ -59,10 +57,6 @@ class UndoDepartureView(TransitionView):
         ),
         "Un e-mail l’informe que sa fiche avait été fermée par erreur.",
     ]
-
-    @classmethod
-    def is_possible(cls, person):
-        return person.has_departed()
 
     def perform(self, data):
         person, not_restored = departures.cancel_departure(person=self.object, user=self.request.user)

@@ -4,7 +4,7 @@ from django import forms
 
 from association.people.accounts.middleware import ReauthenticationRequiredMixin
 from association.people.backoffice.actions import PersonActionView
-from association.people.services import account_detaching, staff
+from association.people.services import account_detaching
 
 
 class DetachAccountForm(forms.Form):
@@ -32,13 +32,10 @@ class DetachAccountView(ReauthenticationRequiredMixin, PersonActionView):
     slug, label, icon = "detacher-le-compte", "Détacher ce compte", "cross"
     permission_required = "merge"
     is_destructive = True
+    guard = staticmethod(account_detaching.check_detachable)
     form_class = DetachAccountForm
     service, service_argument = staticmethod(account_detaching.detach_account), "person"
     success_message = "le compte est détaché."
-
-    @classmethod
-    def is_possible(cls, person):
-        return super().is_possible(person) and person.user_id is not None and not staff.is_staff(person.user)
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"person": self.object}

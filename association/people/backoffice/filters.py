@@ -8,14 +8,13 @@ from association.custom_fields.lists import CustomFiltersMixin
 from association.organisations.models import Organisation
 from association.people.models import (
     Affiliation,
-    InterestDeclaration,
     Person,
     PersonEmail,
     Profession,
     Specialty,
 )
 from cms.backoffice.filters import AsOfDateFilterSet, RelatedRecordsFilter
-from cms.core.dated import active_on_q, today
+from cms.core.dated import active_on_q
 
 CHECKBOXES_WIDGET = forms.CheckboxSelectMultiple
 PERSON_PROFESSIONS = Person.professions.through.objects.all()
@@ -57,12 +56,6 @@ class PersonFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
         empty_label="Avec ou sans",
         choices=[("yes", "Avec un compte"), ("no", "Sans compte")],
     )
-    declaration = django_filters.ChoiceFilter(
-        label="Déclaration d’intérêts",
-        method="filter_declaration",
-        empty_label="Toutes",
-        choices=[("valid", "En cours de validité"), ("expired", "Expirée"), ("none", "Jamais faite")],
-    )
     lacking = django_filters.ChoiceFilter(
         label="Éléments manquants",
         method="filter_lacking",
@@ -83,11 +76,6 @@ class PersonFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
     class Meta:
         model = Person
         fields = []
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        if self.request and not self.request.user.has_perm("people.view_interestdeclaration"):
-            del self.filters["declaration"]
 
     # The filters use EXISTS because joins would produce duplicate rows and require DISTINCT.
 
@@ -111,13 +99,6 @@ class PersonFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
 
     def filter_account(self, queryset, name, value):
         return queryset.filter(user__isnull=value == "no")
-
-    def filter_declaration(self, queryset, name, value):
-        day = self.day or today()
-        declared = InterestDeclaration.objects.filter(person=OuterRef("pk"), declared_on__lte=day)
-        valid = Exists(declared.filter(valid_until__gt=day))
-        conditions = {"valid": valid, "expired": Exists(declared) & ~valid, "none": ~Exists(declared)}
-        return queryset.filter(conditions[value])
 
     def filter_lacking(self, queryset, name, value):
         if value == "recognition":

@@ -30,7 +30,7 @@ from association.people.services.emails import (
     notify_former_address,
     notify_new_addresses,
 )
-from cms.backoffice.display import link_to_record, mailto
+from cms.backoffice.display import Tone, link_to_record, mailto, status_tag
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.mail.sections import build_messages_section
@@ -65,8 +65,6 @@ PERSON_ACTION_VIEWS = (
     actions.ChangeAffiliationView,
     actions.EndAffiliationView,
     actions.MainAffiliationView,
-    contact_actions.AddEmailView,
-    contact_actions.PreferEmailView,
     contact_actions.RemoveEmailView,
     contact_actions.ConfirmProfileView,
     actions.RecordConsentView,
@@ -237,7 +235,9 @@ class PersonInspectView(RecordInspectView):
             [
                 french_date(declaration.declared_on),
                 french_date(declaration.valid_until),
-                "En cours" if declaration.valid_until > today() else "Expirée",
+                status_tag("En cours", Tone.SUCCESS)
+                if declaration.valid_until > today()
+                else status_tag("Expirée", Tone.NEUTRAL),
                 render_declaration_link(declaration, self.request.user),
             ]
             for declaration in self.object.declarations.all()

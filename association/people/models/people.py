@@ -21,6 +21,7 @@ from association.people.rules.names import make_person_name_key
 from association.people.rules.rpps import clean_rpps
 from association.records.names import normalize_for_search
 from cms.core.cleaners import canonical_email, clean_phone
+from cms.core.errors import BusinessRuleError
 from cms.core.fields import CleanedField
 from cms.core.french import french_date
 
@@ -187,6 +188,13 @@ class Person(CustomValuesModel, ClusterableModel):
 
     def get_trusted_emails(self) -> list[str]:
         return list(self.emails.trusted().values_list("address", flat=True))
+
+    def check_not_departed(self) -> None:
+        """Raise BusinessRuleError if the person has died or left, or if their record was erased."""
+        if self.is_erased:
+            raise BusinessRuleError("Cette fiche est effacée.")
+        if self.has_departed():
+            raise BusinessRuleError(self.departure_message)
 
     def has_departed(self, until: date | None = None) -> bool:
         """Return whether the person died or left the profession before `until`, or at all if it is None."""

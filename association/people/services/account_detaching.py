@@ -20,6 +20,15 @@ from cms.security import security_log
 from cms.security.models import SecurityEvent
 
 
+def check_detachable(person: Person) -> User:
+    """Return the person's account, or raise BusinessRuleError if it cannot be detached from them."""
+    if (account := person.user) is None:
+        raise BusinessRuleError("Cette fiche n’a plus de compte.")
+    person.check_not_departed()
+    staff.check_not_staff(account)
+    return account
+
+
 @transaction.atomic
 def detach_account(*, person: Person, user: User, keep: Iterable[PersonEmail] | None = None) -> Person:
     """Unlink a person from their account, which stays active but is signed out.
@@ -38,11 +47,7 @@ def detach_account(*, person: Person, user: User, keep: Iterable[PersonEmail] | 
             could not be notified.
     """
     person = Person.objects.locked(person)
-    if (account := person.user) is None:
-        raise BusinessRuleError("Cette fiche n’a plus de compte.")
-    if person.has_departed():
-        raise BusinessRuleError(person.departure_message)
-    staff.check_not_staff(account)
+    account = check_detachable(person)
     if staff.get_rank_if_active(account):
         raise BusinessRuleError("Ce compte fermé a encore un rôle dans l’équipe : mettez-y fin d’abord.")
     retained_ids = [email.pk for email in (get_likely_own_emails(person) if keep is None else keep)]

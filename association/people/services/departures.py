@@ -11,6 +11,7 @@ from association.people.services.staff import check_not_staff
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.modules import is_available
 
 #: The key of `Person.departure_undo_data` that stores the person's last preferred e-mail address.
 LAST_EMAIL_KEY = "address"
@@ -19,9 +20,10 @@ DEPARTURE_FIELDS = ("departed_on", "departure_reason", "departure_undo_data", "u
 
 def preview_departure(person: Person) -> tuple[list[str], list[str]]:
     """Return two lists of French lines: what would end today, and what others would have to take over."""
+    handlers = list(filter(is_available, get_departure_handlers()))
     return (
-        [line for handler in get_departure_handlers() for line in handler.describe(person)],
-        [line for handler in get_departure_handlers() for line in handler.describe_vacancies(person)],
+        [line for handler in handlers for line in handler.describe(person)],
+        [line for handler in handlers for line in handler.describe_vacancies(person)],
     )
 
 
@@ -39,8 +41,7 @@ def record_departure(*, person: Person, reason: str, on: date, user: User | None
             staff.
     """
     person = Person.objects.locked(person)
-    if person.has_departed():
-        raise BusinessRuleError(person.departure_message)
+    person.check_not_departed()
     if on > today():
         raise BusinessRuleError("La date ne peut pas être dans le futur.")
     check_not_staff(person.user)
@@ -70,6 +71,12 @@ def record_departure(*, person: Person, reason: str, on: date, user: User | None
     return person
 
 
+def check_departed(person: Person) -> None:
+    """Raise BusinessRuleError unless a death or a departure is recorded for the person."""
+    if not person.has_departed():
+        raise BusinessRuleError("Aucun départ n’est enregistré pour cette personne.")
+
+
 @transaction.atomic
 def cancel_departure(*, person: Person, user: User | None = None) -> tuple[Person, list[str]]:
     """Cancel a departure recorded by mistake, and restore what it ended.
@@ -84,8 +91,7 @@ def cancel_departure(*, person: Person, user: User | None = None) -> tuple[Perso
         BusinessRuleError: No departure is recorded for the person.
     """
     person = Person.objects.locked(person)
-    if not person.has_departed():
-        raise BusinessRuleError("Aucun départ n’est enregistré pour cette personne.")
+    check_departed(person)
     undo_data, departed_on = person.departure_undo_data or {}, person.departed_on
     person.departed_on, person.departure_reason, person.departure_undo_data = None, "", None
     person.save(update_fields=DEPARTURE_FIELDS)

@@ -59,6 +59,13 @@ def set_public_profile(
     return profile
 
 
+def check_awaits_confirmation(person: Person) -> None:
+    """Raise BusinessRuleError unless the person is still there and staff must confirm their identity."""
+    person.check_not_departed()
+    if not person.needs_staff_confirmation:
+        raise BusinessRuleError(f"L’identité de {person} est déjà confirmée.")
+
+
 @transaction.atomic
 def confirm_identity(*, person: Person, seen: str | None = None, user: User | None = None) -> Person:
     """Record that staff verified what a person declared about themselves, so that the site may publish it.
@@ -72,8 +79,7 @@ def confirm_identity(*, person: Person, seen: str | None = None, user: User | No
         BusinessRuleError: Nothing awaits confirmation, or the record has changed since `seen`.
     """
     person = Person.objects.locked(person)
-    if not person.needs_staff_confirmation:
-        raise BusinessRuleError(f"L’identité de {person} est déjà confirmée.")
+    check_awaits_confirmation(person)
     if seen and seen != person.updated_at.isoformat():
         raise BusinessRuleError(
             "Cette personne vient de modifier ses informations : vérifiez-les, puis confirmez."

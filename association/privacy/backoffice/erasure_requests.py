@@ -14,7 +14,7 @@ from django.utils.html import format_html_join
 from django.utils.text import capfirst
 from wagtail.admin import messages
 from wagtail.admin.admin_url_finder import AdminURLFinder
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.people.accounts.middleware import ReauthenticationRequiredMixin
@@ -23,9 +23,16 @@ from association.privacy.models import ErasureRequest
 from association.privacy.rules import format_time_left, is_request_urgent
 from association.privacy.services import remaining_mentions, requests
 from association.privacy.services.erasure import get_erasure_plan
-from association.privacy.services.history_cleanup import clear_histories
+from association.privacy.services.history_cleanup import check_erased, clear_histories
 from association.privacy.services.subjects import build_subject
-from cms.backoffice.display import AbsoluteDateColumn, detail_url_names, link, link_to_record
+from cms.backoffice.display import (
+    AbsoluteDateColumn,
+    StatusColumn,
+    detail_url_names,
+    link,
+    link_to_record,
+    tone_by,
+)
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.transitions import ActionView, TransitionView
@@ -191,10 +198,7 @@ class ErasureDecisionView(TransitionView):
 
     permission_required = "decide"
     is_destructive = True
-
-    @classmethod
-    def is_possible(cls, record):
-        return record.state == WAITING
+    guard = staticmethod(requests.check_pending)
 
     def get_page_subtitle(self):
         return get_requester_name(self.object)
@@ -261,10 +265,7 @@ class ClearHistoriesView(ReauthenticationRequiredMixin, ErasureDecisionView):
     slug, label, icon = "historiques", "Effacer des historiques", "history"
     form_class = ClearHistoriesForm
     success_message = "les historiques sont effacés, et la recherche est refaite."
-
-    @classmethod
-    def is_possible(cls, record):
-        return record.state == DONE
+    guard = staticmethod(check_erased)
 
     def get_consequences(self):
         return [
@@ -378,11 +379,11 @@ class RequestViewSet(RecordViewSet):
         ),
         AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on"),
         Column("left", label="Délai", accessor=get_time_left_display),
-        StatusTagColumn(
+        StatusColumn(
             "state",
             label="Statut",
             accessor="get_state_display",
-            primary=lambda request: request.state == WAITING,
+            tone=tone_by("state", warning=[WAITING], success=[DONE], danger=[ErasureRequest.State.REFUSED]),
         ),
     ]
     export = [

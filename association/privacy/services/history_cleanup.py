@@ -37,6 +37,12 @@ AUDIT_ACTION = "privacy.clear_histories"
 MAX_CLEANUPS_PER_DAY = 30
 
 
+def check_erased(request: ErasureRequest) -> None:
+    """Raise BusinessRuleError unless the erasure has been done."""
+    if request.state != ErasureRequest.State.DONE:
+        raise BusinessRuleError("Cet effacement n’a pas encore été effectué.")
+
+
 @transaction.atomic
 def clear_histories(
     *,
@@ -58,8 +64,7 @@ def clear_histories(
         BusinessRuleError: The erasure has not been done, or MAX_CLEANUPS_PER_DAY is reached.
     """
     request = ErasureRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
-    if request.state != ErasureRequest.State.DONE:
-        raise BusinessRuleError("Cet effacement n’a pas encore été effectué.")
+    check_erased(request)
     recent_runs = AuditEntry.objects.filter(
         action=AUDIT_ACTION, timestamp__gt=timezone.now() - timedelta(days=1)
     )

@@ -156,10 +156,15 @@ def describe_erasure_outcome(outcome: dict[str, list]) -> list[tuple[Erasure, li
     ]
 
 
+def check_pending(request: ErasureRequest) -> None:
+    """Raise BusinessRuleError unless the request still awaits a decision."""
+    if request.state != ErasureRequest.State.WAITING:
+        raise BusinessRuleError(f"Cette demande est maintenant « {request.get_state_display().lower()} ».")
+
+
 def _lock_pending_request(request: ErasureRequest) -> ErasureRequest:
     request = ErasureRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
-    if request.state != ErasureRequest.State.WAITING:
-        raise BusinessRuleError(f"Cette demande est maintenant « {request.get_state_display().lower()} ».")
+    check_pending(request)
     return request
 
 

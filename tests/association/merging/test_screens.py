@@ -196,11 +196,6 @@ def test_comparison_reports_each_of_many_duplicate_posts(staffer, twice):
     assert len(staffer.get(compare(survivor, absorbed)).context["plan"].collisions) == 7
 
 
-def test_scan_can_be_started_from_queue(staffer, twice, django_capture_on_commit_callbacks):
-    response = staffer.post("/admin/doublons/personnes/chercher/", follow=True)
-    assert "La recherche est lancée" in response.text
-
-
 def test_dashboard_shows_pending_pair(staffer, twice, suspect):
     suspect(*twice)
     page = staffer.get("/admin/").text

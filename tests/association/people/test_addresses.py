@@ -31,12 +31,10 @@ def link_in(message):
     return re.search(r"/espace/profil/adresses/confirmer/\S+?/(?=\s|$)", message.text)[0]
 
 
-def test_staff_add_prefer_and_remove_addresses(staffer):
+def test_former_address_is_notified_when_staff_prefer_another_or_remove_it(staffer):
     person = factories.person(email="un@chu.invalid")
-    data = {"address": "Deux@CHU.invalid", "source": "Carte de visite"}
-    assert staffer.post(f"/admin/person/ajouter-adresse/{person.pk}/", data).status_code == 302
-    second = person.emails.get(address="deux@chu.invalid")
-    staffer.post(f"/admin/person/preferer-adresse/{person.pk}/", {"email": second.pk})
+    second = emails.add_email(person=person, address="Deux@CHU.invalid", source="Carte de visite")
+    emails.set_preferred_email(email=second)
     assert Person.objects.get().preferred_email == "deux@chu.invalid"
     notification = Message.objects.get(kind="people.address_changed")
     assert notification.address == "un@chu.invalid", (
@@ -91,10 +89,10 @@ def test_import_does_not_change_preferred_email():
     assert Person.objects.get().preferred_email == "eva@chu.invalid"
 
 
-def test_email_is_not_recorded_twice(staffer):
+def test_email_is_not_recorded_twice():
     person = factories.person(email="un@chu.invalid")
-    page = staffer.post(f"/admin/person/ajouter-adresse/{person.pk}/", {"address": "UN@chu.invalid"})
-    assert "déjà enregistrée" in page.text
+    with pytest.raises(BusinessRuleError, match="déjà enregistrée"):
+        emails.add_email(person=person, address="UN@chu.invalid")
 
 
 def test_another_persons_email_cannot_be_changed(staffer):

@@ -44,16 +44,6 @@ def test_list_shows_post_on_given_date(staffer, moved):
         assert where in page.text, day
 
 
-def test_list_shows_declaration_on_given_date(staffer, moved):
-    InterestDeclaration.objects.create(
-        person=moved, declared_on=date(2023, 3, 1), valid_until=date(2024, 3, 1), source="paper"
-    )
-    for day, state in [("28/02/2023", "none"), ("01/03/2023", "valid"), ("01/03/2024", "expired")]:
-        for filter_value in ("none", "valid", "expired"):
-            listed = names(staffer.get("/admin/person/", {"declaration": filter_value, "on": day}))
-            assert listed == ({"Éva"} if filter_value == state else set()), (day, filter_value)
-
-
 def test_export_uses_and_states_given_date(staffer, moved):
     response = staffer.get("/admin/person/", {"on": "31/08/2025", "export": "csv"})
     assert "Personnes au 2025-08-31.csv" in response.headers["Content-Disposition"]

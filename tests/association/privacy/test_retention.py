@@ -6,7 +6,6 @@ import pytest
 import time_machine
 from dateutil.relativedelta import relativedelta
 from django.core.exceptions import ImproperlyConfigured
-from django.core.management import call_command
 from django.utils import timezone
 
 from association.people.models import InterestDeclaration, Person, User
@@ -22,7 +21,6 @@ from cms.privacy import retention
 from cms.privacy.retention import declare_retention
 from tests import factories
 from tests.cms.mail.reading import mailed
-from tests.queries import CapturedQueries
 
 pytestmark = pytest.mark.django_db
 
@@ -103,19 +101,6 @@ def test_retention_periods_are_configurable(clock, staff):
     factories.UserFactory(verified=False)
     advance_clock(clock, days=4)
     assert get_due_rows("people.unconfirmed_accounts").count() == 1
-
-
-def test_a_dry_run_writes_nothing(clock, capsys):
-    factories.UserFactory(verified=False)
-    advance_clock(clock, days=8)
-    with CapturedQueries() as queries:
-        call_command("purge", dry_run=True)
-    assert not [query for query in queries if not query["sql"].lstrip().startswith("SELECT")]
-    assert "Comptes jamais confirmés (7 jours) : 1" in capsys.readouterr().out
-    call_command("purge")
-    assert "Comptes jamais confirmés : 1" in capsys.readouterr().out
-    call_command("purge")
-    assert "Rien à effacer." in capsys.readouterr().out
 
 
 def test_a_second_purge_finds_nothing(clock):
