@@ -11,7 +11,7 @@ from django.dispatch import receiver
 from association.merging.models import Merge
 from association.organisations.models import Organisation
 from care.boards.services.sessions import plan_all_sessions
-from cms.imports.formats import get_format
+from cms.imports.formats import find_format
 from cms.imports.models import ImportBatch
 
 
@@ -25,7 +25,8 @@ def plan_sessions_after_edit(instance, created, raw, **kwargs):
 def plan_sessions_after_import(instance, raw, **kwargs):
     """Plan every board again, as an import writes in bulk and sends no signal for each facility."""
     is_written = instance.status in (ImportBatch.Status.CONFIRMED, ImportBatch.Status.UNDONE)
-    if is_written and not raw and get_format(instance.format).model is Organisation:
+    import_format = find_format(instance.format)
+    if is_written and not raw and import_format and import_format.model is Organisation:
         transaction.on_commit(plan_all_sessions, robust=True)
 
 

@@ -36,7 +36,8 @@ def has_required_founding_texts() -> bool:
     "membership:index",
     rank=50,
     permission="membership.add_membership",
-    description="Indiquez les membres, leur collège et leur date d’adhésion. Ils apparaîtront sur la carte.",
+    description="Importez votre tableur, ou saisissez les membres, leur collège et leur date d’adhésion. Ils "
+    "apparaîtront sur la carte.",
 )
 def has_active_memberships() -> bool:
     return Membership.objects.active().exists()

@@ -6,7 +6,7 @@ from django_tasks import task
 
 from association.merging.registry import get_mergeables
 from association.merging.services.detection import scan
-from cms.imports.formats import get_format
+from cms.imports.formats import find_format
 from cms.imports.models import ImportBatch
 from cms.ops.jobs.recovery import resumable
 from cms.ops.jobs.registry import periodic
@@ -31,8 +31,8 @@ def scan_after_import(instance: ImportBatch, **kwargs) -> None:
 
     The batch's new status is saved in the same transaction as the imported rows.
     """
-    if instance.status in (ImportBatch.Status.CONFIRMED, ImportBatch.Status.UNDONE):
-        model = get_format(instance.format).model
+    import_format = find_format(instance.format)
+    if import_format and instance.status in (ImportBatch.Status.CONFIRMED, ImportBatch.Status.UNDONE):
         for mergeable in get_mergeables():
-            if mergeable.model is model:
+            if mergeable.model is import_format.model:
                 scan_now.enqueue(mergeable.label)

@@ -52,7 +52,7 @@ def get_tabs(request: AuthenticatedRequest) -> list[Screen]:
     for section in SECTIONS:
         for subject in section.subjects:
             if any(screen.is_current(request) for screen in subject.screens):
-                screens = list(subject.iter_allowed_screens(request.user))
+                screens = [screen for screen in subject.iter_allowed_screens(request.user) if screen.is_tab]
                 return screens if len(screens) > 1 else []
     return []
 

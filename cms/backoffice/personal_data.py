@@ -13,7 +13,7 @@ from django_tasks_db.models import DBTaskResult
 from cms.core import merged_records
 from cms.core.errors import BusinessRuleError
 from cms.core.models import ANONYMOUS_LABEL, AuditEntry
-from cms.imports.formats import all_formats, get_format
+from cms.imports.formats import all_formats, find_format
 from cms.imports.models import ImportBatch, ImportEffect, ImportRow
 from cms.imports.reading import has_row
 from cms.privacy.mentions import Mentions
@@ -141,7 +141,8 @@ def find_import_batches(subject: Subject) -> QuerySet[ImportBatch]:
 
 def file_may_mention(batch: ImportBatch, mentions: Mentions) -> bool:
     """Return whether the uploaded file mentions the person. An unreadable file is assumed to."""
-    if get_format(batch.format).is_streamed:  # This is a national register of up to 200 MB.
+    import_format = find_format(batch.format)
+    if import_format and import_format.is_streamed:  # This is a national register of up to 200 MB.
         return False
     try:
         with batch.file.open("rb") as file:
@@ -167,8 +168,13 @@ def erase_import_files(rows: Collection[ImportBatch], subject: Subject | None = 
 
 
 def find_expired_batches(cutoff: datetime) -> QuerySet[ImportBatch]:
-    """Return the idle imports older than the cutoff that still have their file, file name or rows."""
-    expired = ImportBatch.objects.filter(created_at__lt=cutoff).exclude(status__in=IN_PROGRESS_STATUSES)
+    """Return the idle imports older than the cutoff that still have their file, file name or rows.
+
+    Those of a removed format expire at once: nobody can read their rows, and an erasure could miss some.
+    """
+    is_removed = ~Q(format__in=[import_format.name for import_format in all_formats()])
+    idle = ImportBatch.objects.exclude(status__in=IN_PROGRESS_STATUSES)
+    expired = idle.filter(Q(created_at__lt=cutoff) | is_removed)
     return expired.filter(
         ~Q(file_name__startswith=ERASED_FILE_LABEL) | ~Q(file="") | Q(rows__isnull=False)
     ).distinct()

@@ -39,6 +39,7 @@ class Screen:
         keywords: Other words that people may search for, separated by spaces.
         args: The arguments of the URL.
         redirects_to: The name of the URL that displays the screen, if `url_name` is a redirect.
+        is_tab: False for a screen that a button of its list opens. The search finds it all the same.
     """
 
     label: str
@@ -47,6 +48,7 @@ class Screen:
     keywords: str = ""
     args: tuple[str, ...] = ()
     redirects_to: str = ""
+    is_tab: bool = True
 
     @cached_property
     def url(self) -> str:
@@ -75,12 +77,13 @@ def make_settings_screen(label: str, model: str, keywords: str = "") -> Screen:
 
 
 def make_import_screen(format_name: str, label: str = "Importer") -> Screen:
-    """Return the upload page of an import format."""
+    """Return the upload page of an import format, which the « Importer » button of its list opens."""
 
     def can_import(user: User) -> bool:
         return get_format(format_name).can_import(user)
 
-    return Screen(label, "imports:upload", can_import, "import tableur Excel CSV", args=(format_name,))
+    keywords = "import tableur Excel CSV"
+    return Screen(label, "imports:upload", can_import, keywords, args=(format_name,), is_tab=False)
 
 
 class Subject:

@@ -41,6 +41,15 @@ NAMESAKE_KEY_PREFIX = "namesake"
 SCIENTIFIC_NOTATION_PATTERN = re.compile(r"\d(?:[.,]\d+)?E\+\d\d")
 #: CPU time allowed for cleaning one line, and the total by which slow lines may exceed it.
 MAX_SECONDS_PER_LINE, MAX_OVERRUN_SECONDS = 0.03, 5
+#: The formats in order of use. The others come last. A list offers the first format of its model.
+FORMAT_ORDER = (
+    "memberships", "people", "organisations", "contacts", "registrations", "boards", "services",
+    "facilities", "finess-plus", "finess-activites",
+)  # fmt: skip
+REMOVED_FORMAT_MESSAGE = (
+    "Ce type d’import n’existe plus dans Maillage : cet import ne peut être ni repris ni annulé. "
+    "Les données déjà importées sont conservées."
+)
 
 
 @dataclass
@@ -392,14 +401,22 @@ def _discover() -> None:
 
 
 def all_formats() -> list[ImportFormat]:
+    """Return every format, the most used first."""
     _discover()
-    return list(_formats.values())
+    return [_formats[name] for name in dict.fromkeys([*FORMAT_ORDER, *_formats]) if name in _formats]
+
+
+def find_format(name: str) -> ImportFormat | None:
+    """Return the format registered under a name, or None. A past import may name one that was removed."""
+    _discover()
+    return _formats.get(name)
 
 
 def get_format(name: str) -> ImportFormat:
-    """Return the format registered under a name, or raise KeyError."""
-    _discover()
-    return _formats[name]
+    """Return the format registered under a name, or raise BusinessRuleError."""
+    if import_format := find_format(name):
+        return import_format
+    raise BusinessRuleError(REMOVED_FORMAT_MESSAGE)
 
 
 def get_allowed_formats(user: User) -> list[ImportFormat]:

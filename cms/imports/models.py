@@ -64,6 +64,16 @@ class ImportBatch(models.Model):
             ImportBatch.objects.filter(pk=self.pk).update(file="")
 
     @property
+    def status_tone(self) -> str:
+        """The colour of the status, as the suffix of its CSS class."""
+        if self.is_processing:
+            return "info"
+        if self.status in (self.Status.MAPPING, self.Status.READY):
+            return "warning"
+        tones: dict[str, str] = {self.Status.CONFIRMED: "success", self.Status.FAILED: "danger"}
+        return tones.get(self.status, "neutral")
+
+    @property
     def can_map_columns(self) -> bool:
         """Whether the user can map the columns of the file. A streamed national file has fixed columns."""
         is_open = self.status in (self.Status.MAPPING, self.Status.READY)

@@ -148,14 +148,12 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
 
     @property
     def header_buttons(self) -> list[Button]:  # type: ignore[override]
-        """Add an import button if the table is empty and the user can import its model."""
+        """Add the button of the model's usual import, if the user may use it."""
         buttons = list(super().header_buttons)
-        importable = any(
-            import_format.model is self.model for import_format in get_allowed_formats(self.request.user)
-        )
-        if importable and not self.model._default_manager.exists():
-            url = reverse("imports:index")
-            buttons.append(HeaderButton("Importer un tableur", url=url, icon_name="download"))
+        for import_format in get_allowed_formats(self.request.user):
+            if import_format.model is self.model:
+                url = reverse("imports:upload", args=[import_format.name])
+                return [*buttons, HeaderButton("Importer", url=url, icon_name="upload")]
         return buttons
 
     @cached_property

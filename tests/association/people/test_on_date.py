@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from association.people.models import Affiliation, InterestDeclaration, Person
+from association.people.models import Affiliation, Person
 from tests import factories
 from tests.examples import few_examples
 

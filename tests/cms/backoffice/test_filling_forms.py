@@ -1,5 +1,7 @@
 """Empty-list suggestions and automatic form values."""
 
+import re
+
 import pytest
 
 from cms.backoffice.roles import Role
@@ -9,12 +11,19 @@ from tests.factories import CollegeFactory, OrganisationFactory
 pytestmark = pytest.mark.django_db
 
 
-def test_an_empty_list_offers_to_import_a_spreadsheet(staff_client):
-    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    assert "Importer un tableur" in shown(client.get("/admin/organisation/"))
-    assert "Importer un tableur" not in shown(client.get("/admin/college/"))
+@pytest.mark.parametrize(
+    ("url", "format_names"),
+    [
+        ("/admin/membership/", ["memberships"]),
+        ("/admin/organisation/", ["organisations"]),
+        ("/admin/person/", ["people"]),
+        ("/admin/college/", []),
+    ],
+)
+def test_list_has_one_link_to_its_own_import(staff_client, url, format_names):
     OrganisationFactory()
-    assert "Importer un tableur" not in shown(client.get("/admin/organisation/"))
+    page = staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get(url).text
+    assert re.findall(r'href="/admin/imports/([\w-]*)', page) == format_names
 
 
 def test_empty_list_and_success_message_link_to_add_form(staff_client):

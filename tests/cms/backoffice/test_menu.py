@@ -97,7 +97,9 @@ def test_every_screen_of_a_subject_shows_its_tabs(client, site):
     missing = []
     for subject in SUBJECTS:
         screens = [
-            screen for screen in subject.iter_allowed_screens(user) if screen.url.startswith("/admin/")
+            screen
+            for screen in subject.iter_allowed_screens(user)
+            if screen.is_tab and screen.url.startswith("/admin/")
         ]
         for screen in screens if len(screens) > 1 else ():
             if f'<a href="{screen.url}" aria-current="page">' not in client.get(screen.url, follow=True).text:

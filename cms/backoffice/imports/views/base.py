@@ -10,7 +10,7 @@ from wagtail.admin import messages
 from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 
 from cms.core.errors import BusinessRuleError
-from cms.imports.formats import ImportFormat, get_allowed_formats, get_format
+from cms.imports.formats import REMOVED_FORMAT_MESSAGE, find_format, get_allowed_formats
 from cms.imports.models import ImportBatch
 from cms.imports.preview_edits import record_preview_edit
 
@@ -29,17 +29,12 @@ class FormatMixin:
     """A mixin that sets `self.format` from the URL, and requires permission to use that format."""
 
     def dispatch(self, request, *args, **kwargs):
-        self.format = self.find_format(kwargs.pop("format"))
-        return super().dispatch(request, *args, **kwargs)
-
-    def find_format(self, name: str) -> ImportFormat:
-        try:
-            import_format = get_format(name)
-        except KeyError:
-            raise Http404 from None
-        if not import_format.can_import(self.request.user):
+        self.format = find_format(kwargs.pop("format"))
+        if self.format is None:
+            raise Http404
+        if not self.format.can_import(request.user):
             raise PermissionDenied
-        return import_format
+        return super().dispatch(request, *args, **kwargs)
 
 
 class BatchMixin(FormatMixin):
@@ -48,6 +43,9 @@ class BatchMixin(FormatMixin):
     def dispatch(self, request, *args, **kwargs):
         users = ("created_by", "confirmed_by", "undone_by")
         self.batch = get_object_or_404(ImportBatch.objects.select_related(*users), pk=kwargs.pop("pk"))
+        if find_format(self.batch.format) is None:
+            messages.warning(request, REMOVED_FORMAT_MESSAGE)
+            return redirect("imports:index")
         kwargs["format"] = self.batch.format
         return super().dispatch(request, *args, **kwargs)
 

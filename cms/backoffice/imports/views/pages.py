@@ -1,6 +1,7 @@
 """The import pages: history, upload, progress and preview, row correction, and undo."""
 
 from django.core.paginator import Paginator
+from django.db.models import Q
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.views.generic import TemplateView
@@ -17,7 +18,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import format_thousands
 from cms.imports.cell_forms import RowCorrectionForm
 from cms.imports.file_validation import MAX_COLUMNS, MAX_ROWS
-from cms.imports.formats import get_format
+from cms.imports.formats import ImportFormat, all_formats, find_format, get_allowed_formats
 from cms.imports.models import ImportBatch, ImportRow
 from cms.imports.preview import Preview
 from cms.imports.preview_edits import count_edits_by_others, get_preview_editor_names
@@ -28,7 +29,10 @@ from cms.imports.uploads import correct_row, receive_file
 
 
 class HistoryView(ImportsMixin, ImportPageMixin, TemplateView):
-    """The list of past imports in the formats that the user can use, with links to start a new one."""
+    """The list of past imports in the formats that the user can use, with links to start a new one.
+
+    An import whose format was removed is listed for its author.
+    """
 
     page_title = "Imports"
     template_name = "backoffice/imports/index.html"
@@ -37,15 +41,17 @@ class HistoryView(ImportsMixin, ImportPageMixin, TemplateView):
         return [*self.breadcrumbs_items, {"url": "", "label": "Imports"}]
 
     def get_context_data(self, **kwargs):
+        is_removed = ~Q(format__in=[import_format.name for import_format in all_formats()])
         batches = ImportBatch.objects.filter(
-            format__in=[import_format.name for import_format in self.formats]
+            Q(format__in=[import_format.name for import_format in self.formats])
+            | (is_removed & Q(created_by=self.request.user))
         ).select_related("created_by")
         page = Paginator(batches, 30).get_page(self.request.GET.get("p"))
         imports = [
             {
                 "batch": batch,
-                "format": get_format(batch.format),
-                "done": describe_import_result(get_format(batch.format), batch),
+                "format": (import_format := find_format(batch.format)),
+                "done": describe_import_result(import_format or ImportFormat(), batch),
             }
             for batch in page
         ]
@@ -86,6 +92,11 @@ class UploadView(FormatMixin, ImportPageMixin, TemplateView):
             "format": self.format,
             "form": kwargs.get("form") or self.format.upload_form_class(),
             "columns": self.format.columns(),
+            "other_formats": [
+                other
+                for other in get_allowed_formats(self.request.user)
+                if other.model is self.format.model and other is not self.format
+            ],
             "max_rows": format_thousands(MAX_ROWS),
             "max_columns": MAX_COLUMNS,
         }
