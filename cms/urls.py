@@ -22,6 +22,7 @@ from cms.backoffice.site_history import SiteHistoryView
 from cms.ops.jobs.views import health
 from cms.site import views
 from cms.site.pages.api.urls import router as api
+from cms.site.pages.backoffice import WorkflowTasksView
 from cms.site.pages.image_serving import serve_rendition
 from cms.site.pages.shared_passwords import collection_password_view, page_password_view
 from cms.site.pages.views import style_guide
@@ -38,6 +39,11 @@ admin_overrides = [
     path(
         "reports/site-history/results/",
         never_cache(require_admin_access(SiteHistoryView.as_view(results_only=True))),
+    ),
+    path("reports/workflow_tasks/", never_cache(require_admin_access(WorkflowTasksView.as_view()))),
+    path(
+        "reports/workflow_tasks/results/",
+        never_cache(require_admin_access(WorkflowTasksView.as_view(results_only=True))),
     ),
 ]
 

@@ -9,6 +9,7 @@ from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
 from stdnum import bic, iban
+from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import MultiFieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
@@ -21,6 +22,7 @@ from association.people.models import Person
 from cms.core.account_field import account_field
 from cms.core.fields import CleanedField
 from cms.core.french import round_to_cents
+from cms.core.modules import Module, ModuleFieldsMixin
 from cms.security.bank_details import BankDetailsAlertMixin
 
 #: The largest amount that euro_field() stores.
@@ -342,6 +344,12 @@ def account_number_field(label: str, default: str) -> models.CharField:
     return models.CharField(label, max_length=12, default=default, validators=[validator])
 
 
+class FinanceSettingsForm(ModuleFieldsMixin, WagtailAdminModelForm):
+    fields_by_module = {
+        Module.TRAINING: ("training_payment_days", "quote_days", "vat", "event_vat", "training_account")
+    }
+
+
 @register_setting(icon="tag")
 class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
     """How and when the network is paid, its VAT regime, and the accounts of the journal."""
@@ -396,6 +404,7 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
     vat_account = account_number_field("TVA collectée", "445710")
     write_off_account = account_number_field("pertes sur créances", "654000")
 
+    base_form_class = FinanceSettingsForm
     bank_detail_fields = ("iban", "bic", "payment_link", "how_to_pay")
     panels = [
         MultiFieldPanel(bank_detail_fields, "Comment payer"),

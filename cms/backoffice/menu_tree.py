@@ -7,6 +7,7 @@ are named by their URL and their permission, so this module imports none of the 
 from django.contrib.auth.models import AbstractUser
 
 from cms.backoffice.screens import Screen, Section, Subject, make_import_screen, make_settings_screen
+from cms.core.modules import Module, is_enabled
 from cms.imports.formats import get_allowed_formats
 from cms.mail.transports import is_sending_disabled
 
@@ -25,6 +26,12 @@ def can_import(user: AbstractUser) -> bool:
 
 def can_read_local_mailbox(user: AbstractUser) -> bool:
     return is_sending_disabled() and user.has_perm("outbox.view_message")
+
+
+def get_care_label() -> str:
+    if is_enabled(Module.DIRECTORIES):
+        return "Annuaires et référentiels" if is_enabled(Module.GUIDELINES) else "Annuaires et ressources"
+    return "Référentiels" if is_enabled(Module.GUIDELINES) else "Ressources"
 
 
 SITE = Section(
@@ -295,7 +302,7 @@ TRAINING = Section(
 )
 
 CARE = Section(
-    "Annuaires et référentiels",
+    get_care_label,
     "doc-full",
     Subject(
         Screen(

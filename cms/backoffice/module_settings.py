@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from django import forms
 from django.db import transaction
+from django.http import HttpResponse
 from django.urls import reverse
 from wagtail.admin import messages
 
+from cms.backoffice import module_effects
 from cms.backoffice.transitions import ActionView
 from cms.core import audit, modules
+from cms.core.french import format_list
 from cms.core.modules import REGISTERS, REQUIREMENTS, Module, ModuleSwitch
+from cms.mail.services import MessageActionError, cancel
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -22,7 +27,8 @@ if TYPE_CHECKING:
 def set_enabled_modules(*, enabled: Collection[Module], user: AbstractUser | None = None) -> None:
     """Switch these modules on and all the others off, and add each change to the audit log.
 
-    A module stays off if the one that it requires is off.
+    A module stays off if the one that it requires is off. The queued e-mails of a module that goes off are
+    cancelled.
     """
     previously_disabled = modules.load_disabled_modules()
     disabled = modules.add_dependent_modules(set(Module) - set(enabled))
@@ -32,6 +38,9 @@ def set_enabled_modules(*, enabled: Collection[Module], user: AbstractUser | Non
         if module in disabled ^ previously_disabled:
             changes = {"is_enabled": [not is_enabled, is_enabled]}
             audit.record(switch, "backoffice.edit", changes=changes, user=user)
+    for message in module_effects.get_queued_emails(disabled - previously_disabled):
+        with suppress(MessageActionError):  # It has been sent in the meantime.
+            cancel(message=message, user=user)
     if disabled != previously_disabled:
         transaction.on_commit(lambda: modules.modules_changed.send(ModuleSwitch))
 
@@ -70,7 +79,18 @@ class ModulesView(ActionView):
     index_url_name = "modules"
 
     def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
-        return [*self.breadcrumbs_items, {"url": reverse("modules"), "label": self.label}]
+        return [*self.breadcrumbs_items, {"url": reverse("modules"), "label": "Modules"}]
+
+    def form_valid(self, form: forms.Form) -> HttpResponse:
+        """Ask for a confirmation first if something in progress would stop."""
+        unticked = [module for module in Module if not form.cleaned_data[module]]
+        going_off = modules.add_dependent_modules(unticked) - modules.get_disabled_modules()
+        self.consequences = module_effects.describe_ongoing_work(going_off)
+        if "confirmed" in self.request.POST or not self.consequences:
+            return super().form_valid(form)
+        names = format_list([f"« {module.label} »" for module in Module if module in going_off])
+        self.label, self.button_label, self.is_destructive = f"Désactiver {names}", "Désactiver", True
+        return self.render_to_response(self.get_context_data(form=form))
 
     def perform(self, data: dict[str, Any]) -> None:
         set_enabled_modules(enabled=[module for module in Module if data[module]], user=self.request.user)

@@ -105,9 +105,17 @@ class Subject:
 
 
 class Section:
-    """A top-level entry of the sidebar. A screen given in place of a subject is a link without tabs."""
+    """A top-level entry of the sidebar. A screen given in place of a subject is a link without tabs.
 
-    def __init__(self, label: str, icon: str, *subjects: Subject | Screen) -> None:
-        self.label = label
+    Args:
+        label: A text, or a function that returns it if it depends on the modules.
+    """
+
+    def __init__(self, label: str | Callable[[], str], icon: str, *subjects: Subject | Screen) -> None:
+        self._label = label
         self.icon = icon
         self.subjects = [Subject(item) if isinstance(item, Screen) else item for item in subjects]
+
+    @property
+    def label(self) -> str:
+        return self._label() if callable(self._label) else self._label

@@ -28,6 +28,7 @@ DISCOVERED_MODULES = {
     "membership_traces": "what shows that a membership was no mistake (association.membership)",
     "merging": "what follows when two records become one (association.merging)",
     "objections": "who refused the mailings of the network (cms.mail.opt_outs)",
+    "ongoing_work": "what stops if the module is switched off (cms.backoffice.module_effects)",
     "permissions": "what each role may do (cms.backoffice.roles)",
     "departure_hooks": (
         "what ends when somebody dies or leaves the profession (association.people.departure_handlers)"

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection
 from contextvars import ContextVar
 from functools import cache
+from typing import Any
 
 from django.apps import apps
 from django.contrib.auth import get_permission_codename
@@ -79,12 +80,12 @@ REQUIREMENTS = {
 PACKAGES = {
     Module.NEWSLETTERS: ("newsletter",),
     Module.GROUPS: ("association.groups",),
-    Module.GOVERNANCE: ("association.governance",),
+    Module.GOVERNANCE: ("association.governance", "association.membership.dues.models.DuesSettings"),
     Module.TRAINING: ("training",),
     Module.QUALIOPI: ("training.quality",),
     Module.BILLING: ("association.finance", "association.membership.dues", "training.billing"),
     Module.GUIDELINES: ("knowledge.guidelines", "knowledge.drugs", "knowledge.tasks"),
-    Module.DIRECTORIES: ("care",),
+    Module.DIRECTORIES: ("care", "association.organisations.models.reference.SupportiveCare"),
     Module.OBSERVATORY: ("observatory",),
     Module.PROJECTS: ("steering.agreements", "steering.projects", "steering.public", "steering.tasks"),
     Module.WATCH: ("steering.editorial_calendar.models.WatchItem",),
@@ -97,12 +98,14 @@ PACKAGES = {
     Module.LEAFLETS: ("care.sharing.models", "care.sharing.services"),
 }
 
-#: What keeps working while its module is off: opting out, links in e-mails, their bounces, and purges.
+#: What keeps working while its module is off: opting out, links in e-mails, their bounces, the check of
+#: certificates, and purges.
 ALWAYS_ON = (
     "newsletter.audiences.public.SubscriptionPreferencesView",
     "newsletter.audiences.public.UnsubscribeView",
     "newsletter.sending.relay_webhook",
     "newsletter.sending.tracked_links",
+    "training.registration.public.certificates.VerifyCertificateView",
     "care.care_services.services.service_contacts.purge_old_listing_requests",
     "care.entries.services.error_reports.delete_old_error_reports",
 )
@@ -192,12 +195,21 @@ def is_url_available(url_name: str) -> bool:
 
 def is_mail_kind_available(code: str) -> bool:
     """Return whether the modules of a kind of e-mail are on."""
-    return is_enabled(*(module for module, prefixes in MAIL_KINDS.items() if _is_under(code, prefixes)))
+    return is_enabled(*get_mail_kind_modules(code))
+
+
+def get_mail_kind_modules(code: str) -> list[Module]:
+    return [module for module, prefixes in MAIL_KINDS.items() if _is_under(code, prefixes)]
+
+
+def get_hidden_page_types() -> list[type[models.Model]]:
+    """Return the page types of the modules that are off."""
+    return [model for model in get_page_models() if not is_available(model)]
 
 
 def filter_available_pages(pages: PageQuerySet) -> PageQuerySet:
     """Exclude from a queryset the page types of the modules that are off."""
-    hidden_types = [model for model in get_page_models() if not is_available(model)]
+    hidden_types = get_hidden_page_types()
     return pages.not_exact_type(*hidden_types) if hidden_types else pages
 
 
@@ -251,6 +263,19 @@ def _get_modules_by_permission() -> dict[str, tuple[Module, ...]]:
             *dict(model._meta.permissions),
         )
     }
+
+
+class ModuleFieldsMixin:
+    """A form mixin that leaves out the fields of the modules that are off. Their panels disappear too."""
+
+    fields: dict[str, Any]
+    fields_by_module: dict[Module, Collection[str]] = {}
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        for module in get_disabled_modules():
+            for name in self.fields_by_module.get(module, ()):
+                self.fields.pop(name, None)
 
 
 class ModuleMiddleware:

@@ -28,6 +28,7 @@ from association.people.models import (
     Specialty,
 )
 from cms.core.dated import active_on_q
+from cms.core.modules import Module
 from cms.core.primary_keys import parse_pk
 from cms.site.pages.audiences import Audience
 from newsletter.audiences.models import SubscriptionPreference, select_owner
@@ -209,6 +210,13 @@ CRITERIA_BY_CODE = {
             _fixed_choices(ConsentPurpose.choices),
         ),
     )
+}
+
+#: The criteria that are not offered while a module is off. The segments that use them go on working.
+CRITERIA_BY_MODULE = {
+    Module.GROUPS: ("group", "led_group", "group_role"),
+    Module.GOVERNANCE: ("body",),
+    Module.TRAINING: ("course",),
 }
 
 #: For each model with custom fields: the end of its criteria's labels, and a function that returns

@@ -10,13 +10,17 @@ from zipfile import ZipFile
 import pytest
 from django.urls import is_valid_path, reverse
 from openpyxl import load_workbook
-from wagtail.models import Page
+from wagtail.models import Page, TaskState, Workflow
+from wagtail.rich_text import expand_db_html
 
+from association.finance.models import FinanceSettings
 from association.membership.models import Representative
+from association.organisations.models import Organisation
 from association.people.models import Person
 from association.privacy.services.erasure import erase_person
 from association.privacy.services.export import as_json
 from association.privacy.services.subjects import build_subject
+from cms.backoffice.module_effects import describe_ongoing_work
 from cms.core import modules
 from cms.core.modules import Module
 from cms.mail.models import State
@@ -26,6 +30,8 @@ from cms.ops.jobs import heartbeat, registry, runner
 from cms.ops.jobs.late_jobs import get_late_job_names
 from cms.ops.jobs.models import PeriodicJob, Worker
 from cms.site.editorial.models import PublishingRules
+from cms.site.editorial.pages_to_review import exclude_root_page
+from cms.site.pages.backoffice import filter_available_tasks
 from cms.site.search import index_rebuild
 from cms.site.search.models import SearchEntry
 from tests import factories
@@ -34,7 +40,7 @@ from tests.project.routes import get_route_pattern
 from tests.project.visitors import ALLOWED, METHOD, MISSING, Visitor, classify_response
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
-from training.registration.models import Registration
+from training.registration.models import Certificate, Registration
 
 pytestmark = pytest.mark.slow
 
@@ -153,6 +159,56 @@ def test_pages_of_module_that_is_off_cannot_be_added_edited_or_found(superuser, 
     switch_off()
     index_rebuild.rebuild()
     assert entries.exists()
+
+
+def test_screens_of_other_modules_do_not_mention_one_that_is_off(superuser, switch_off):
+    settings_url = reverse(
+        "wagtailsettings:edit", args=["finance", "financesettings", FinanceSettings.load().pk]
+    )
+    organisation_url = reverse("organisation:edit", args=[Organisation.objects.first().pk])
+    mentions = [
+        ([Module.TRAINING], settings_url, "validité d’un devis"),
+        ([Module.BILLING], organisation_url, "Chorus Pro"),
+        ([Module.GOVERNANCE], reverse("duesrate:index"), "Droit de vote"),
+        ([Module.GROUPS], reverse("espace_public_profile"), "mes groupes de travail"),
+        ([Module.GROUPS], reverse("segment:add"), "Anime le groupe"),
+        ([Module.DIRECTORIES], reverse("profession:index"), "Soins de support"),
+        ([Module.DIRECTORIES, Module.GUIDELINES], "/admin/", "Annuaires et"),
+    ]
+    for disabled, url, text in mentions:
+        for off in ([], disabled):
+            switch_off(*off)
+            with superuser.request("get", url) as response:
+                assert (response.status_code, text in response.text) == (200, not off), (url, off)
+
+
+def test_page_of_module_that_is_off_is_no_link_in_a_text_and_no_task(superuser, switch_off):
+    page = Page.objects.get(content_type__model="projectspage").specific
+    page.save_revision()
+    review = Workflow.objects.first().start(page, factories.UserFactory()).current_task_state
+    for off in ([], [Module.PROJECTS]):
+        switch_off(*off)
+        shown = [
+            "href" in expand_db_html(f'<a linktype="page" id="{page.pk}">Projets</a>'),
+            exclude_root_page(Page.objects.filter(pk=page.pk)).exists(),
+            filter_available_tasks(TaskState.objects.filter(pk=review.pk)).exists(),
+        ]
+        assert shown == [not off] * 3
+
+
+def test_certificate_can_be_checked_while_training_is_off(built_world, client, switch_off):
+    switch_off(*Module)
+    url = reverse("certificate_check", args=[Certificate.objects.filter(revoked_at=None).first().code])
+    assert "Certificat authentique" in client.get(url).text
+
+
+def test_work_in_progress_is_described_for_the_modules_that_go_off(site, switch_off):
+    switch_off()
+    session = making.session(making.published_course())
+    assert not any("Sessions à venir" in line for line in describe_ongoing_work(set(Module)))
+    signed_up(session, professional())
+    assert str(session) in describe_ongoing_work({Module.TRAINING})[0]
+    assert describe_ongoing_work({Module.GOVERNANCE}) == describe_ongoing_work(set()) == []
 
 
 def test_module_that_is_off_runs_no_job_and_sends_no_email(switch_off, monkeypatch):

@@ -38,6 +38,7 @@ from cms.backoffice.views.inspection import (
 )
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
+from cms.core.modules import Module, ModuleFieldsMixin, is_enabled
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -74,11 +75,15 @@ def get_delete_buttons(record: Model, user: AbstractUser) -> list[Button]:
     return [Button("Supprimer", url=url, icon_name="bin", priority=90)]
 
 
-class OrganisationForm(CustomFieldsModelForm):
+class OrganisationForm(ModuleFieldsMixin, CustomFieldsModelForm):
     """The organisation form, which derives a missing department from the address.
 
     It rejects attaching an organisation to a legal entity while it has an open membership of its own.
     """
+
+    fields_by_module = {
+        Module.BILLING: ("service_code", "order_number", "requires_service_code", "requires_order_number")
+    }
 
     manual_fields = forms.MultipleChoiceField(
         label="Champs protégés",
@@ -234,8 +239,7 @@ class OrganisationInspectView(RecordInspectView):
                     "finess",
                     "siret",
                     "rna",
-                    "service_code",
-                    "order_number",
+                    *(["service_code", "order_number"] if is_enabled(Module.BILLING) else []),
                 ],
             ),
             self.build_fields_section(
@@ -302,7 +306,7 @@ def licences_section(organisation: Organisation) -> TableSection:
         headings,
         rows,
         "Aucune autorisation enregistrée.",
-        tab="Offre de soins",
+        tab="Offre de soins" if is_enabled(Module.DIRECTORIES) else "Autorisations",
     )
 
 

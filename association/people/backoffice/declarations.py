@@ -34,6 +34,7 @@ from association.people.services.declarations import (
     filter_by_declaration_status,
     log_declaration_access,
 )
+from cms.backoffice.display import Tone, status_tag
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 from cms.core.cleaners import normalize_text
@@ -53,6 +54,12 @@ STATUS_LABELS = {
     "expiring": "Expire bientôt",
     "expired": "Expirée",
     "missing": "Jamais faite",
+}
+STATUS_TONES = {
+    STATUS_LABELS["valid"]: Tone.SUCCESS,
+    STATUS_LABELS["expiring"]: Tone.WARNING,
+    STATUS_LABELS["expired"]: Tone.DANGER,
+    STATUS_LABELS["missing"]: Tone.NEUTRAL,
 }
 
 
@@ -131,8 +138,8 @@ class DeclarationListView(DeclarationViewMixin, TemplateView):
             "rows": [
                 (
                     person,
-                    get_declaration_status_label(person),
-                    get_declaration_status_label(person) != STATUS_LABELS["valid"],
+                    status_tag(label := get_declaration_status_label(person), STATUS_TONES[label]),
+                    label != STATUS_LABELS["valid"],
                 )
                 for person in page
             ],

@@ -4,6 +4,7 @@ from django import forms
 
 from association.people.models import Person, Profession, Specialty
 from association.people.services.public_profiles import VISIBILITY_FIELDS
+from cms.core.modules import Module, ModuleFieldsMixin
 
 
 class ProfileForm(forms.ModelForm):
@@ -47,7 +48,9 @@ class EmailForm(forms.Form):
     )
 
 
-class PublicProfileForm(forms.Form):
+class PublicProfileForm(ModuleFieldsMixin, forms.Form):
+    fields_by_module = {Module.GROUPS: ("show_groups",)}
+
     published = forms.BooleanField(label="Publier ma fiche sur le site", required=False)
     show_title = forms.BooleanField(label="ma civilité", required=False)
     show_professions = forms.BooleanField(label="ma profession", required=False)
@@ -67,4 +70,4 @@ class PublicProfileForm(forms.Form):
     @property
     def boxes(self) -> list[forms.BoundField]:
         """The checkboxes that choose which details are shown."""
-        return [self[name] for name in VISIBILITY_FIELDS]
+        return [self[name] for name in VISIBILITY_FIELDS if name in self.fields]

@@ -17,6 +17,7 @@ from django.db.models.functions import Cast, Coalesce
 from django.utils import timezone
 from wagtail.models import Page, WorkflowState
 
+from cms.core.modules import filter_available_pages
 from cms.site.pages.models import BasePage
 
 #: How far in advance editors are warned of a review date or an expiry date.
@@ -25,7 +26,8 @@ SITE_DEPTH = 2  # The depth of the home page, below Wagtail's root.
 
 
 def exclude_root_page(pages: QuerySet[Page]) -> QuerySet[Page]:
-    return pages.filter(depth__gte=SITE_DEPTH)
+    """Keep the pages of the site: neither Wagtail's root, nor those of the modules that are off."""
+    return filter_available_pages(pages).filter(depth__gte=SITE_DEPTH)
 
 
 def annotate_review_due(pages: QuerySet[Page]) -> QuerySet[Page]:

@@ -6,7 +6,9 @@ from typing import TYPE_CHECKING
 
 from django import forms
 from django.contrib import messages
+from django.contrib.contenttypes.models import ContentType
 from django.core.exceptions import PermissionDenied
+from django.db.models import QuerySet
 from django.http import HttpResponseRedirect
 from django.urls import path, reverse
 from django.utils.functional import cached_property
@@ -14,6 +16,7 @@ from django.views.generic import TemplateView
 from wagtail.admin.panels import FieldRowPanel
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.views.generic import WagtailAdminTemplateMixin
+from wagtail.admin.views.reports import workflows
 from wagtail.admin.viewsets.base import ViewSet
 from wagtail.models import Page, TaskState
 
@@ -21,6 +24,7 @@ from cms.backoffice import dashboard
 from cms.backoffice.fields import NamePanel, SlugPanel
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.errors import BusinessRuleError
+from cms.core.modules import get_hidden_page_types
 from cms.site.pages import site_section_creation, site_sections
 from cms.site.pages.menu_and_footer import get_site_frame
 from cms.site.pages.models import NetworkSettings, NewsCategory, NewsIndexPage, Theme
@@ -73,10 +77,23 @@ news_categories = NewsCategoryViewSet()
 MAX_PANEL_ROWS = 5
 
 
+def filter_available_tasks(task_states: QuerySet[TaskState]) -> QuerySet[TaskState]:
+    """Exclude the reviews of the pages whose module is off."""
+    hidden_types = ContentType.objects.get_for_models(*get_hidden_page_types()).values()
+    return task_states.exclude(workflow_state__content_type__in=hidden_types)
+
+
+class WorkflowTasksView(workflows.WorkflowTasksView):
+    """Wagtail's report « À approuver », without the pages whose module is off."""
+
+    def get_queryset(self):
+        return filter_available_tasks(super().get_queryset())
+
+
 @dashboard.register(permission="wagtailadmin.access_admin")
 def pages_to_review_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     """Build the dashboard panel of pages that await this user's review in a workflow."""
-    task_states = TaskState.objects.reviewable_by(user)
+    task_states = filter_available_tasks(TaskState.objects.reviewable_by(user))
     oldest_states = task_states.order_by("started_at").prefetch_related("revision__content_object")[
         :MAX_PANEL_ROWS
     ]

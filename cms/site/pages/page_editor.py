@@ -14,6 +14,7 @@ from wagtail.admin.views.pages.preview import PreviewOnCreateView
 from wagtail.admin.viewsets.pages import PageViewSet
 from wagtail.admin.wagtail_hooks import PageListingAddChildPageButton
 from wagtail.models import Page
+from wagtail.rich_text.pages import PageLinkHandler
 
 from cms.core.french import french_date
 from cms.core.modules import filter_available_pages, is_available
@@ -101,6 +102,19 @@ def hide_unavailable_pages_in_explorer(parent_page, pages, request):
 @hooks.register("construct_page_chooser_queryset")
 def hide_unavailable_pages_in_chooser(pages, request):
     return filter_available_pages(pages)
+
+
+class AvailablePageLinkHandler(PageLinkHandler):
+    """A handler that shows a link to a page whose module is off as plain text, like one to a deleted page."""
+
+    @classmethod
+    def get_many(cls, attrs_list):
+        return [page if is_available(page) else None for page in super().get_many(attrs_list)]
+
+
+@hooks.register("register_rich_text_features", order=1)  # After Wagtail has registered its own handler.
+def register_page_links(features):
+    features.register_link_type(AvailablePageLinkHandler)
 
 
 @hooks.register("insert_global_admin_js")

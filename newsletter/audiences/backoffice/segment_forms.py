@@ -6,8 +6,9 @@ from django import forms
 from django.forms import BaseFormSet, formset_factory
 from django.http import QueryDict
 
+from cms.core.modules import get_disabled_modules
 from cms.core.primary_keys import parse_pk
-from newsletter.audiences.criteria import CRITERIA_BY_CODE, get_criteria
+from newsletter.audiences.criteria import CRITERIA_BY_CODE, CRITERIA_BY_MODULE, get_criteria
 from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.rules import AND, EXCEPT, OR
 from newsletter.issues.models import Newsletter
@@ -61,8 +62,11 @@ class SegmentConditionForm(forms.Form):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         criteria = get_criteria()
-        self.fields["criterion"].choices = [(code, criterion.label) for code, criterion in criteria.items()]
         code = self["criterion"].value() or next(iter(CRITERIA_BY_CODE))
+        hidden = {name for module in get_disabled_modules() for name in CRITERIA_BY_MODULE.get(module, ())}
+        self.fields["criterion"].choices = [
+            (name, criterion.label) for name, criterion in criteria.items() if name not in hidden - {code}
+        ]
         self.fields["rendered_criterion"].initial = code
         if self.is_bound and self["rendered_criterion"].value() not in (None, code):
             self.data = self.data.copy()

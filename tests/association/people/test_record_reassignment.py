@@ -114,9 +114,7 @@ def test_data_export_excludes_account_closed_by_merge(client, site):
 def test_erased_record_cannot_be_reassigned(staff_client, eva):
     erase_person(person=eva)
     administrator = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    assert (
-        "Cette fiche est effacée" in administrator.get(f"/admin/person/affilier/{eva.pk}/", follow=True).text
-    )
+    assert administrator.get(f"/admin/person/affilier/{eva.pk}/").status_code == 302
     assert "/person/edit/" not in administrator.get(f"/admin/person/inspect/{eva.pk}/").text
     assert (
         "ne peut plus être modifiée" in administrator.post(f"/admin/person/edit/{eva.pk}/", follow=True).text

@@ -8,6 +8,8 @@ from cms.backoffice.first_steps import has_chosen_modules
 from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
 from cms.core.modules import REGISTERS, Module, ModuleSwitch, get_disabled_modules
+from cms.mail.models import State
+from cms.mail.services import queue_raw_email
 from tests.cms.backoffice.forms import shown
 from tests.factories import UserFactory
 
@@ -37,3 +39,22 @@ def test_role_is_offered_while_one_of_its_modules_is_on(switch_off):
     switch_off(Module.TRAINING, Module.GOVERNANCE)
     offered = dict(get_grantable_role_choices(UserFactory(is_superuser=True)))
     assert set(Role) - set(offered) == {Role.TRAINING_MANAGER}
+
+
+def test_switching_off_asks_first_when_something_would_stop(switch_off, staff_client):
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    invoice, convocation = (
+        queue_raw_email(kind=kind, to="a@exemple.invalid", subject="Objet", text="Texte")
+        for kind in ("finance.invoice", "governance.convocation")
+    )
+    ticked = {module.value: "on" for module in set(Module) - REGISTERS - {Module.BILLING}}
+    response = client.post(reverse("modules"), ticked)
+    assert "E-mails en attente, qui ne partiront pas (1)" in shown(response)
+    assert get_disabled_modules() == REGISTERS
+
+    hidden = {field.name: field.value() for field in response.context["form"]}
+    client.post(reverse("modules"), hidden | {"confirmed": "1"})
+    assert get_disabled_modules() == REGISTERS | {Module.BILLING}
+    invoice.refresh_from_db()
+    convocation.refresh_from_db()
+    assert (invoice.state, convocation.state) == (State.CANCELLED, State.QUEUED)

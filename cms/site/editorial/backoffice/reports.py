@@ -21,6 +21,7 @@ from wagtail.models import Page, ReferenceIndex
 from wagtail.permissions import policy_registry
 
 from cms.core.french import format_count
+from cms.core.modules import filter_available_pages
 from cms.site.editorial.models import PageLink
 from cms.site.editorial.pages_to_review import (
     FOLLOW_UP_FILTERS,
@@ -133,6 +134,7 @@ class ImagesReport(EditorsReport):
 
 
 def filter_dead_links(links: QuerySet[PageLink]) -> QuerySet[PageLink]:
+    links = links.filter(page__in=filter_available_pages(Page.objects.all()))
     return links.filter(Q(external_url=None) | Q(external_url__is_dead=True))
 
 

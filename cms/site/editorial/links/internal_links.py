@@ -6,6 +6,7 @@ from urllib.parse import unquote, urlsplit
 from django.apps import apps
 from django.conf import settings
 from django.contrib.contenttypes.models import ContentType
+from django.db.models import Exists, OuterRef
 from django.urls import Resolver404, resolve
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.contrib.routable_page.models import RoutablePageMixin
@@ -13,6 +14,7 @@ from wagtail.documents.models import Document
 from wagtail.models import Page, Site
 from wagtail.views import serve
 
+from cms.core.modules import filter_available_pages
 from cms.site.pages.models import FormPage
 from cms.site.pages.navigation import filter_public_pages
 
@@ -28,7 +30,8 @@ class InternalLinkChecker:
     """A checker that loads the site's pages, documents and redirects once, in seven queries."""
 
     def __init__(self) -> None:
-        rows = list(Page.objects.values_list("pk", "title", "live", "url_path", "content_type_id"))
+        is_served = Exists(filter_available_pages(Page.objects.live()).filter(pk=OuterRef("pk")))
+        rows = list(Page.objects.values_list("pk", "title", is_served, "url_path", "content_type_id"))
         self.pages = {pk: (title, live) for pk, title, live, _, _ in rows}
         self.open_forms = set(filter_public_pages(FormPage.objects.all()).values_list("pk", flat=True))
         self.documents = dict(Document.objects.values_list("pk", "title"))
