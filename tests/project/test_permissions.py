@@ -169,6 +169,7 @@ def test_only_expected_url_patterns_are_duplicated():
     ]
     admin = ["/admin/account/", "/admin/collections/<int:pk>/", "/admin/redirects/import/"]
     admin += ["/admin/reports/site-history/", "/admin/reports/site-history/results/"]
+    admin += ["/admin/reports/workflow_tasks/", "/admin/reports/workflow_tasks/results/"]
     assert duplicated == ["/admin/login/", "/_util/login/", *shared, *admin, "/documents/<a>/<b>", *wrapped]
 
 
