@@ -18,7 +18,6 @@ from care.models import (
     Change,
     Entry,
     ErrorReport,
-    LeafletPrint,
     RegionalNeed,
     TumorBoard,
     ValidationBatch,
@@ -99,16 +98,6 @@ def _build_changes_panel(model: type[Entry], title: str) -> dashboard.DashboardP
     ]
     return dashboard.DashboardPanel(
         title, entries.count(), reverse(f"{name}:index", query={"state": "proposed"}), lines
-    )
-
-
-@dashboard.register(permission="care.change_leafletprint", priority=dashboard.Priority.LOW)
-def outdated_leaflets_panel(user: User) -> dashboard.DashboardPanel:
-    return dashboard.build_panel(
-        "Dépliants à réimprimer",
-        LeafletPrint.objects.exclude(changes=""),
-        reverse("leafletprint:index"),
-        describe=lambda leaflet: f"{leaflet} ({leaflet.changes})",
     )
 
 

@@ -9,6 +9,5 @@ register_ignored_tables(
     "care_declaredactivity",
     "care_contactlink",
     "care_regionalneed",
-    "care_leafletprint",
     "care_dccdeployment",
 )

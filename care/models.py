@@ -11,7 +11,6 @@ from care.entries.models.entries import DirectorySettings, Entry, EntryConfirmat
 from care.entries.models.error_reports import ErrorReport
 from care.facilities.models import AssociatedSite, DccDeployment, DeclaredActivity
 from care.facilities.pages import FacilitiesPage
-from care.sharing.models import LeafletPrint
 
 __all__ = [
     "AssociatedSite",
@@ -32,7 +31,6 @@ __all__ = [
     "HelpPage",
     "DirectoryContact",
     "ContactLink",
-    "LeafletPrint",
     "RegionalNeed",
     "TumorBoard",
     "ValidationBatch",

@@ -4,14 +4,13 @@ from cms.backoffice.roles import Role, grant
 
 MANAGED_MODELS = (
     "tumorboard", "careservice", "associatedsite", "boardcode", "centreattachment", "directorycontact",
-    "declaredactivity", "dccdeployment", "regionalneed", "leafletprint",
+    "declaredactivity", "dccdeployment", "regionalneed",
 )  # fmt: skip
 
 grant(
     Role.DIRECTORY_MANAGER,
     *(f"care.{verb}_{model}" for model in MANAGED_MODELS for verb in ("add", "change", "view")),
     *(f"care.{verb}_validationbatch" for verb in ("add", "view", "manage")),
-    "care.delete_leafletprint",
     "care.view_errorreport",
     "care.answer_errorreport",
     # Directory managers choose facilities, coordinators and secretaries, and may add a secretary who has no

@@ -207,5 +207,4 @@ declare_no_personal_data(
     AssociatedSite="its texts are those of care.Entry",
     CrisisDirectory="a sentence for the public",
     DccDeployment="counts",
-    LeafletPrint="titles and hashes",
 )

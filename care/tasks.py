@@ -6,7 +6,6 @@ from care.boards.services.week_53 import ask_about_week_53
 from care.care_services.services.service_contacts import purge_old_listing_requests
 from care.entries.services import confirmations, error_reports
 from care.models import CareService, TumorBoard
-from care.sharing.services import check_printed_leaflets
 from cms.ops.jobs.registry import periodic
 
 periodic("care.follow_attachments", label="Rattacher les RCP à leur nouveau 3C", cron="5 0 * * *")(
@@ -24,9 +23,6 @@ periodic("care.forget_reports", label="Effacer les anciens signalements d’erre
 periodic("care.forget_requests", label="Effacer les demandes d’annuaire sans suite", cron="0 5 * * *")(
     purge_old_listing_requests
 )
-periodic(
-    "care.check_printed_leaflets", label="Comparer les dépliants imprimés aux annuaires", cron="0 8 * * *"
-)(check_printed_leaflets)
 periodic(
     "care.show_confirmations", label="Actualiser les dates de confirmation des annuaires", cron="*/15 * * * *"
 )(confirmations.publish_confirmations)

@@ -10,7 +10,6 @@ from care.entries.backoffice.batches import validation_batches
 from care.entries.backoffice.contacts import attachments, directory_contacts
 from care.entries.backoffice.error_reports import error_reports
 from care.facilities.backoffice import associated_sites, dcc_deployments, declared_activities
-from care.sharing.backoffice import leaflet_prints
 
 
 @hooks.register("register_admin_viewset")
@@ -21,7 +20,6 @@ def register_viewsets():
         validation_batches,
         error_reports,
         needs,
-        leaflet_prints,
         directory_contacts,
         attachments,
         associated_sites,

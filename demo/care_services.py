@@ -15,7 +15,6 @@ from care.models import (
     HelpPage,
     RegionalNeed,
 )
-from care.sharing.services import check_printed_leaflets, record_print
 from cms.core.dated import today
 from cms.site.pages.models import HomePage
 from demo.care_facilities import TOWNS
@@ -113,9 +112,6 @@ def make(staff):
         title="Une salle de visioconférence pour les RCP",
         organisation=first_by_town["Mende"],
     )
-    record_print(
-        name="departement-48", distribution_note="200 exemplaires, aux cabinets de médecine générale"
-    )
     moved = next(
         record
         for record in services
@@ -123,7 +119,6 @@ def make(staff):
     )
     changes.propose(entry=moved, values={"phone": "04 65 71 99 99"}, checked=True, user=staff)
     changes.propose(entry=services[-1], values={"hours": "Le jeudi seulement"}, checked=False)
-    check_printed_leaflets()
 
 
 def _town_services(firsts):

@@ -84,7 +84,6 @@ def make(staff, coordinator):
                 topic="information",
                 title=page.title,
                 on=page.published_on,
-                source_key=f"actualite-{page.pk}",
             )
             for page in NewsPage.objects.live().filter(published_on__year=year).order_by("published_on")[::4]
         )

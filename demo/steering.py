@@ -20,7 +20,6 @@ from steering.acknowledgements import services as acknowledgements
 from steering.models import (
     Agreement,
     Call,
-    Disclosure,
     FundersPage,
     Project,
     ProjectsPage,
@@ -94,11 +93,6 @@ def make(director, officer):
         title="Études en région", funder=FUNDER, closes_on=day(-600), project=projects["etude"],
         owner=director,
         submitted_on=day(-604), requested_amount=30_000, decided_on=day(-530), granted_amount=24_000,
-    )  # fmt: skip
-    Disclosure.objects.create(
-        on=day(-140), recipient="Observatoire de l’Exemple",
-        data_description="Délais médians par département.",
-        purpose="Son tableau de bord régional.", project=projects["etude"],
     )  # fmt: skip
     _founding_texts(director, content)
     PublicationSchedule.objects.create(

@@ -14,7 +14,6 @@ ACTIONS_BY_MODEL = {
     "practiceaudit": "add change view",
     "report": "add change view",
     "edition": "add change view",
-    "highlight": "add",
     "observatorysettings": "change",
 }
 
@@ -26,12 +25,3 @@ grant(
     "people.view_person",
     "people.add_person",
 )
-# The roles that publish news, hold meetings or run courses can mark them as highlights for the report.
-for role in (
-    Role.COMMUNICATION_OFFICER,
-    Role.EDITOR_IN_CHIEF,
-    Role.MEMBERSHIP_ADMINISTRATOR,
-    Role.GOVERNANCE_SECRETARY,
-    Role.TRAINING_MANAGER,
-):
-    grant(role, "observatory.add_highlight")

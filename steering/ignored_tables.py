@@ -3,7 +3,6 @@
 from cms.site.page_cache.sql_statements import register_ignored_tables
 
 register_ignored_tables(
-    "steering_disclosure",
     "steering_acknowledgement",
     "steering_acknowledgementround",
     "steering_publicationschedule",

@@ -3,13 +3,12 @@
 from steering.acknowledgements.models import Acknowledgement, AcknowledgementRound
 from steering.agreements.models import Agreement
 from steering.attachments import Attachment
-from steering.disclosures.models import Disclosure
 from steering.editorial_calendar.models import PublicationSchedule, WatchItem
 from steering.projects.models import Call, Participant, Partner, Phase, Project, Step
 from steering.public import FundersPage, ProjectsPage
 
 __all__ = [
-    "Agreement", "Call", "Disclosure", "Attachment", "Participant", "Partner", "Phase", "Project",
+    "Agreement", "Call", "Attachment", "Participant", "Partner", "Phase", "Project",
     "ProjectsPage", "Acknowledgement", "AcknowledgementRound", "PublicationSchedule", "Step", "WatchItem",
     "FundersPage",
 ]  # fmt: skip

@@ -64,13 +64,6 @@ declare_table(
     export_columns={"Titre": "title", "Ajouté le": "added_on"},
 )
 declare_table(
-    "steering.Disclosure",
-    "Transmissions de données qui citent la personne",
-    **ARCHIVE_RETENTION_POLICY | {"purpose": "Savoir quelles données ont quitté le réseau"},
-    texts=("recipient", "data_description", "purpose", "basis"),
-    export_columns={"Date": "on", "À qui": "recipient", "Données concernées": "data_description"},
-)
-declare_table(
     "steering.Participant",
     "Suivis partagés auxquels la personne prend part",
     purpose="Savoir quels médecins de ville prennent part à un suivi partagé",

@@ -5,8 +5,6 @@ from wagtail import hooks
 from steering import dashboard as dashboard
 from steering.acknowledgements.backoffice import acknowledgement_round_viewset
 from steering.agreements.backoffice import agreement_viewset
-from steering.disclosures.backoffice import disclosure_viewset
-from steering.editorial_calendar import yearly_counts as yearly_counts
 from steering.editorial_calendar.backoffice import schedules, watch
 from steering.projects.backoffice import calls, projects
 
@@ -18,7 +16,6 @@ def register_viewsets():
         projects,
         calls,
         acknowledgement_round_viewset,
-        disclosure_viewset,
         schedules,
         watch,
     ]

@@ -5,7 +5,6 @@ A leaflet is identified by its file name, such as « usagers » or « departemen
 
 from __future__ import annotations
 
-import hashlib
 from collections import defaultdict
 from collections.abc import Collection
 from dataclasses import dataclass, field
@@ -63,32 +62,6 @@ class Leaflet:
     def as_pdf(self) -> bytes:
         dated = {"about": f"À jour le {french_date(today())}", "qr": qr_code_svg(self.address)}
         return pdf.compile("leaflet", self.content() | dated)
-
-    def content_hashes(self) -> dict[str, str]:
-        """Return a hash of each section and service line, by heading or service reference.
-
-        The hashes are enough to detect a change without storing anyone's name.
-        """
-        texts = dict(self.parts) | {
-            service.reference: _format_service_line(service) for _, service in self.lines
-        }
-        return {key: hashlib.sha256(repr(text).encode()).hexdigest()[:12] for key, text in texts.items()}
-
-
-def get_leaflet_titles() -> dict[str, str]:
-    """Return the French title of every available leaflet, by name."""
-    places = sorted(
-        {service.organisation for service in get_public_services().exclude(organisation=None)}, key=str
-    )
-    return (
-        LEAFLET_TITLES
-        | {
-            f"departement-{department.code}": f"Département : {department.name}"
-            for department in network_departments()
-        }
-        | {f"theme-{need.code}": f"Thème : {need.label}" for need in ServiceSearch.common_needs}
-        | {f"affiche-{organisation.slug}": f"Affiche : {organisation}" for organisation in places}
-    )
 
 
 def build_leaflet(name: str) -> Leaflet | None:

@@ -83,7 +83,6 @@ SITE = Section(
     ),
     Subject(
         Screen("Calendrier éditorial", "publicationschedule:index", "steering.view_publicationschedule"),
-        Screen("Bilan des publications", "steering_counts", "steering.view_publicationschedule"),
         Screen("Veille", "watchitem:index", "steering.view_watchitem"),
     ),
     Subject(
@@ -314,7 +313,6 @@ CARE = Section(
     ),
     Subject(
         Screen("Offres de soins", "careservice:index", "care.view_careservice", "soins de support annuaire"),
-        Screen("Dépliants imprimés", "leafletprint:index", "care.view_leafletprint"),
         make_import_screen("services"),
     ),
     Subject(
@@ -370,8 +368,6 @@ OBSERVATORY = Section(
         Screen("Sentinelles", "sentinel:index", "observatory.view_sentinel", "structures sans sentinelle"),
     ),
     Screen("Collectes", "collection:index", "observatory.view_collection", "données des 3C"),
-    Screen("Audits de pratiques", "practiceaudit:index", "observatory.view_practiceaudit"),
-    Screen("Retours d’expérience", "lesson:index", "observatory.view_lesson", "RETEX"),
     Screen("Rapports d’activité", "report:index", "observatory.view_report", "rapport annuel ARS INCa"),
 )
 
@@ -382,8 +378,12 @@ PROJECTS = Section(
         Screen("Projets, plans et études", "project:index", "steering.view_project", "pilotage"),
         Screen("Appels à projets", "call:index", "steering.view_call"),
     ),
+    Subject(
+        Screen("Audits de pratiques", "practiceaudit:index", "observatory.view_practiceaudit"),
+        Screen("Retours d’expérience", "lesson:index", "observatory.view_lesson", "RETEX"),
+        label="Audits et retours d’expérience",
+    ),
     Screen("Conventions", "agreement:index", "steering.view_agreement", "contrat CPOM label subvention"),
-    Screen("Transmissions de données", "disclosure:index", "steering.view_disclosure"),
 )
 
 SETTINGS = Section(

@@ -40,9 +40,7 @@ class Module(models.TextChoices):
     PROJECTS = "projects", "Projets et conventions"
     WATCH = "watch", "Veille"
     EDITORIAL_CALENDAR = "editorial_calendar", "Calendrier éditorial"
-    DISCLOSURES = "disclosures", "Données transmises"
     ACKNOWLEDGEMENTS = "acknowledgements", "Prises de connaissance"
-    LEAFLETS = "leaflets", "Dépliants imprimés"
 
 
 DESCRIPTIONS = {
@@ -56,23 +54,18 @@ DESCRIPTIONS = {
     Module.DIRECTORIES: "RCP, établissements autorisés et soins de support, avec leurs cartes.",
     Module.OBSERVATORY: "Activité des RCP, enquêtes, indicateurs et rapport d’activité.",
     Module.PROJECTS: "Projets, appels à projets, conventions et labels, avec leurs échéances.",
-    Module.WATCH: "Noter les publications repérées, pour les citer dans une actualité ou une newsletter.",
+    Module.WATCH: "Noter les publications repérées, pour les citer dans une actualité.",
     Module.EDITORIAL_CALENDAR: "Planifier les publications régulières et recevoir un rappel.",
-    Module.DISCLOSURES: "Tenir la liste des données transmises à des tiers.",
     Module.ACKNOWLEDGEMENTS: "Demander de confirmer la lecture d’un texte, et suivre les réponses.",
-    Module.LEAFLETS: "Savoir quand un dépliant imprimé n’est plus à jour.",
 }
 
 #: The rarely used registers. They are off until an administrator switches them on.
-REGISTERS = frozenset(
-    {Module.WATCH, Module.EDITORIAL_CALENDAR, Module.DISCLOSURES, Module.ACKNOWLEDGEMENTS, Module.LEAFLETS}
-)
+REGISTERS = frozenset({Module.WATCH, Module.EDITORIAL_CALENDAR, Module.ACKNOWLEDGEMENTS})
 
 #: {module: the module without which it is off}.
 REQUIREMENTS = {
     Module.QUALIOPI: Module.TRAINING,
     Module.OBSERVATORY: Module.DIRECTORIES,
-    Module.LEAFLETS: Module.DIRECTORIES,
 }
 
 #: The dotted paths of each module's packages, or of single classes and functions where a file is shared. Code
@@ -93,9 +86,7 @@ PACKAGES = {
         "steering.editorial_calendar.models.PublicationSchedule",
         "steering.editorial_calendar.services.send_publication_reminders",
     ),
-    Module.DISCLOSURES: ("steering.disclosures",),
     Module.ACKNOWLEDGEMENTS: ("steering.acknowledgements",),
-    Module.LEAFLETS: ("care.sharing.models", "care.sharing.services"),
 }
 
 #: What keeps working while its module is off: opting out, links in e-mails, their bounces, the check of

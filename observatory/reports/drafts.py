@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -40,11 +39,6 @@ def draft_report(*, year: int, user: User | None = None) -> Report:
 def save_highlight(*, highlight: Highlight) -> None:
     """Save a highlight under the year of its date, unless it is new and duplicates an existing one."""
     ObservatorySettings.locked()
-    duplicate_lookup: dict[str, str | date] = (
-        {"source_key": highlight.source_key}
-        if highlight.source_key
-        else {"title": highlight.title, "on": highlight.on}
-    )
-    if highlight.pk or not Highlight.objects.filter(**duplicate_lookup).exists():
+    if highlight.pk or not Highlight.objects.filter(title=highlight.title, on=highlight.on).exists():
         highlight.year = highlight.on.year
         highlight.save()

@@ -83,30 +83,19 @@ class Chapter(models.Model):
 
 
 class Highlight(models.Model):
-    """A notable event listed in the report: a starred record, or a line entered by hand.
-
-    The title is a copy. It does not follow later changes to the starred record.
-    """
+    """A notable event listed in the report."""
 
     year = models.PositiveSmallIntegerField("année", editable=False)
     topic = models.CharField("chapitre", max_length=15, choices=Topic)
     title = models.CharField("titre", max_length=300)
     on = models.DateField("date", validators=[validate_plausible_date])
     url = models.URLField("lien", max_length=300, blank=True)
-    #: The kind and primary key of the starred record, such as "actualite-12". Empty for a highlight entered
-    #: by hand.
-    source_key = models.CharField(max_length=40, blank=True, editable=False)
 
     class Meta:
         verbose_name = "fait marquant"
         verbose_name_plural = "faits marquants"
         ordering = ["on", "pk"]
-        default_permissions = ("add",)
-        constraints = [
-            models.UniqueConstraint(
-                fields=["source_key"], condition=~models.Q(source_key=""), name="starred_once"
-            )
-        ]
+        default_permissions = ()
 
     def __str__(self):
         return self.title

@@ -54,7 +54,7 @@ class Agreement(DetailPageMixin, models.Model):
         Kind.GRANT: "Son montant, le projet qu’elle finance, ses fiches de suivi.",
         Kind.LABEL: "La convention avec l’INCa et l’ARS, et sa fiche de suivi de chaque année.",
         Kind.SERVICE: "Locaux, serveurs, logiciels.",
-        Kind.DATA: "Avec un registre, un observatoire, une équipe de recherche.",
+        Kind.DATA: "Avec un registre, un observatoire, une équipe de recherche : les données, leur finalité.",
         Kind.APPOINTMENT: "Le coordonnateur du réseau, et la décision qui le nomme.",
     }
     #: The kinds that the page of the projects may show, and those that the page of the funders may show.

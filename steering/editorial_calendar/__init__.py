@@ -1,4 +1,4 @@
-"""The editorial calendar (PublicationSchedule), news monitoring (WatchItem) and yearly publication counts.
+"""The editorial calendar (PublicationSchedule) and news monitoring (WatchItem).
 
-services.py reminds owners of what is due, and turns a monitored item into a news page or a newsletter entry.
+services.py reminds owners of what is due, and turns a monitored item into a draft news page.
 """

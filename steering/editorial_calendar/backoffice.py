@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from django import forms
@@ -15,9 +14,7 @@ from wagtail.admin.widgets import AdminPageChooser
 from cms.backoffice.display import AbsoluteDateColumn, link
 from cms.backoffice.link_permissions import get_current_user
 from cms.backoffice.transitions import TransitionView
-from cms.backoffice.views.inspection import RecordInspectView
 from cms.backoffice.viewsets import RecordViewSet
-from newsletter.issues.models import IssuePage
 from steering.backoffice.kinds import KindCreateView, KindDependentForm
 from steering.editorial_calendar import services
 from steering.models import PublicationSchedule, WatchItem
@@ -101,89 +98,36 @@ class PublicationScheduleViewSet(RecordViewSet):
         return PublicationSchedule.objects.with_last()
 
 
-class ReuseMonitoredItemForm(forms.Form):
-    issue = forms.ModelChoiceField(
-        IssuePage.objects.filter(first_published_at=None),
-        label="Destination",
-        required=False,
-        empty_label="Une actualité",
-    )
-
-
-class ReuseMonitoredItemView(TransitionView):
-    """The action that copies a monitored item into a draft news page or newsletter issue.
-
-    The buttons on the detail page post without a confirmation step, because only a draft is changed.
-    """
-
-    label = "Reprendre dans un brouillon"
-    form_class = ReuseMonitoredItemForm
-    success_message = "la note est ajoutée au brouillon."
-    news = None
+class CreateNewsDraftView(TransitionView):
+    slug, label, icon, is_primary = "reprendre", "Créer une actualité", "doc-full", True
+    guard = staticmethod(services.check_not_reused)
+    success_message = "le brouillon est créé."
+    consequences = ["Un brouillon reprend le titre, le résumé et le lien. Rien n’est publié à cette étape."]
 
     def perform(self, data):
-        if data["issue"]:
-            services.add_to_newsletter_issue(item=self.object, issue=data["issue"], user=self.request.user)
-            self.success_message = f"la note est ajoutée au brouillon de « {data['issue'].draft_title} »."
-        else:
-            self.news = services.create_news_draft(item=self.object, user=self.request.user)
-        return self.object
+        return services.create_news_draft(item=self.object, user=self.request.user)
 
     def get_detail_url(self, record):
-        return (
-            reverse("wagtailadmin_pages:edit", args=[self.news.pk])
-            if self.news
-            else super().get_detail_url(record)
-        )
-
-
-@dataclass
-class ReuseSection:
-    """The section of the detail page with the reuse buttons.
-
-    Attributes:
-        news: Whether to offer creating a news page.
-        drafts: The newsletter issues that the item can be added to.
-    """
-
-    news: bool
-    drafts: list
-    template_name = "backoffice/steering/reuse.html"
-
-
-class WatchItemDetailView(RecordInspectView):
-    def get_sections(self):
-        item, user = self.object, self.request.user
-        reuse = ReuseSection(
-            not item.news_id and bool(services.get_writable_news_index(user)),
-            [] if item.issue_id else services.get_editable_draft_issues(user),
-        )
-        return [*super().get_sections(), *([reuse] if reuse.news or reuse.drafts else [])]
-
-
-def describe_reuse(item: WatchItem) -> str:
-    return ", ".join(
-        name for name, key in (("actualité", item.news_id), ("newsletter", item.issue_id)) if key
-    )
+        if isinstance(record, WatchItem):
+            return super().get_detail_url(record)
+        return reverse("wagtailadmin_pages:edit", args=[record.pk])
 
 
 class WatchViewSet(RecordViewSet):
     model = WatchItem
     icon = "view"
     add_label = "Ajouter à la veille"
-    inspect_view_class = WatchItemDetailView
     delete_enabled = True
     select_related = ("theme",)
     list_filter = ("theme",)
     search_fields = ("title", "source", "summary")
     panels = ["title", "source", "url", FieldPanel("theme", widget=forms.Select), "published_on", "summary"]
-    extra_views = (("reprendre/<int:pk>/", ReuseMonitoredItemView, "reuse"),)
+    transitions = (CreateNewsDraftView,)
     list_display = [
         "title",
         Column("source", label="Source", sort_key="source"),
         Column("theme", label="Thème", classname="bo-wide"),
         AbsoluteDateColumn("published_on", label="Paru le", sort_key="published_on"),
-        Column("reused", label="Repris dans", accessor=describe_reuse, classname="bo-wide"),
     ]
     export = [
         ("Titre", "title"),
@@ -202,7 +146,6 @@ class WatchViewSet(RecordViewSet):
                 "published_on",
                 "summary",
                 ("Actualité", lambda item: format_page_edit_link(item.news)),
-                ("Newsletter", lambda item: format_page_edit_link(item.issue)),
             ],
         )
     ]

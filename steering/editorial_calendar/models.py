@@ -153,7 +153,6 @@ class WatchItem(models.Model):
     published_on = models.DateField("paru le", default=today, validators=[validate_plausible_date])
     summary = models.TextField("résumé", max_length=300, blank=True)
     news = optional_foreign_key(Page, "actualité", models.SET_NULL, editable=False)
-    issue = optional_foreign_key(Page, "numéro de la newsletter", models.SET_NULL, editable=False)
 
     class Meta:
         verbose_name = "note de veille"

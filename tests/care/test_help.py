@@ -8,9 +8,8 @@ from django.urls import reverse
 
 from care.care_services.needs import NEEDS_BY_CODE, find_needs
 from care.entries.services import changes
-from care.models import DirectorySettings, LeafletPrint
+from care.models import DirectorySettings
 from care.sharing import leaflets
-from care.sharing.services import check_printed_leaflets
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NetworkSettings
 from cms.site.search.models import SearchSettings
@@ -303,25 +302,6 @@ def test_documents_list_current_members_and_groups(client):
     users, professionals = (read_leaflet(client, name).words for name in leaflets.LEAFLET_TITLES)
     assert "Clinique des Essais" in users and "second avis" in users
     assert "Groupe sein" in professionals and "Groupe sein" not in users
-
-
-def test_staff_are_notified_when_printed_content_changes(staff_client):
-    service, manager_client = (
-        making.service(organisation=making.facility(**MENDE)),
-        staff_client(Role.DIRECTORY_MANAGER),
-    )
-    manager_client.post(
-        reverse("leafletprint:add"), {"name": "departement-48", "distribution_note": "Accueil"}
-    )
-    changes.propose(entry=service, values={"access": "Pas sur le papier"}, checked=True)
-    check_printed_leaflets()
-    assert "à réimprimer" not in manager_client.get("/admin/").text
-    changes.propose(entry=service, values={"phone": "04 65 71 00 09"}, checked=True)
-    check_printed_leaflets()
-    assert "Lozère (1 ligne modifiée)" in shown(manager_client.get("/admin/"))
-    assert str(service) in manager_client.get(LeafletPrint.objects.get().get_backoffice_url()).text
-    manager_client.post(reverse("leafletprint:reimprime", args=[LeafletPrint.objects.get().pk]))
-    assert "à réimprimer" not in manager_client.get("/admin/").text
 
 
 def test_board_held_in_dcc_links_to_dcc(client):

@@ -15,7 +15,6 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.rich_text import html_to_text
 from cms.mail.models import Message
-from cms.site.pages.models import NewsPage
 from observatory.models import Edition, EditionDelivery, FinanceLine, Highlight, Indicator, Report
 from observatory.reports import rules
 from observatory.reports.content import EditionContent
@@ -41,7 +40,6 @@ from tests.cms.mail.reading import link_in
 from tests.observatory import making
 from tests.observatory.test_activity import mails, read
 from tests.observatory.test_assessments import plain
-from tests.public_site import add_news
 from tests.queries import count_page_queries
 from tests.training import making as training
 
@@ -266,24 +264,18 @@ def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff,
     assert (next_report.chapters.first().owner, next_report.finances.get().actual) == (owner, None)
 
 
-def test_item_starred_during_year_appears_in_january_draft(site, staff_client):
-    add_news(site, 1)
-    news, client = NewsPage.objects.get(), staff_client(Role.COMMUNICATION_OFFICER)
-    star_url = reverse("report:star", args=["actualite", news.pk])
-    assert star_url in client.get(reverse("wagtailadmin_pages:edit", args=[news.pk])).content.decode()
-    form = client.get(star_url).context["form"]
-    for _ in range(2):
-        client.post(star_url, {field.name: field.value() for field in form})
+def test_highlight_is_added_once_to_its_chapter_and_can_be_removed(manager):
     making.report(2026)
-    (chapter,) = [
-        candidate
-        for candidate in EditionContent("rapport", 2026).serialize()["chapters"]
-        if candidate["highlights"]
+    for _ in range(2):
+        manager.post(
+            reverse("report:new_highlight"),
+            {"title": "Le congrès", "topic": "information", "on": "04/05/2026"},
+        )
+    chapters = EditionContent("rapport", 2026).serialize()["chapters"]
+    assert [(chapter["key"], item["title"]) for chapter in chapters for item in chapter["highlights"]] == [
+        ("information", "Le congrès")
     ]
-    assert (chapter["key"], chapter["highlights"][0]["title"]) == ("information", news.title)
-    client.post(star_url, {"retirer": ""})
-    meeting = factories.group_meeting()
-    assert client.get(reverse("report:star", args=["reunion", meeting.pk])).status_code == 302
+    manager.post(reverse("report:highlight", args=[Highlight.objects.get().pk]), {"retirer": ""})
     assert not Highlight.objects.exists()
 
 

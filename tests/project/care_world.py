@@ -18,7 +18,6 @@ from care.models import (
     TumorBoard,
     ValidationBatch,
 )
-from care.sharing.services import record_print
 from cms.site.pages.models import HomePage
 from tests.care import making
 
@@ -45,13 +44,12 @@ def build(canary):
 
 
 def services(hospital, secrets, canary):
-    """Create a care service with a pending change, a private practitioner, a need and a leaflet print run."""
+    """Create a care service with a pending change, a private practitioner and a need."""
     care_service = making.service(organisation=hospital, **secrets)
     changes.propose(entry=care_service, values={"hours": canary}, checked=False)
     links.renew_contact_link(making.in_town().contact_email)
     RegionalNeed.objects.create(topic="visio", title=canary, organisation=hospital)
     DccDeployment.objects.create(organisation=hospital, stage="prevu")
-    record_print(name="usagers", distribution_note=canary)
 
 
 def service():

@@ -27,7 +27,6 @@ from observatory.sentinels import services as sentinels_services
 from observatory.sentinels.services import SentinelLink
 from tests import factories
 from tests.observatory import making
-from training.catalogue.models import Course
 
 REPORTED = "signale-par-une-sentinelle"
 
@@ -109,8 +108,6 @@ URL_PARAMETERS = {
     ("/admin/collection/remplir/", "pk"): lambda: Submission.objects.first().pk,
     ("/admin/report/chapitre/", "pk"): lambda: Chapter.objects.first().pk,
     ("/admin/report/fait/", "pk"): lambda: Highlight.objects.get().pk,
-    ("/admin/report/etoile/", "kind"): lambda: "formation",
-    ("/admin/report/etoile/", "pk"): lambda: Course.objects.first().pk,
     ("/admin/edition/publier/", "pk"): lambda: Edition.objects.get(published_on=None).pk,
     ("/admin/edition/", "kind"): lambda: "rapport",
     ("/admin/edition/", "year"): lambda: published().year,

@@ -145,7 +145,7 @@ OBSERVATORY_MODELS = [
 FORBIDDEN_WRITERS = [
     (OBSERVATORY_MODELS, NOT_OBSERVING),
     (
-        [steering.Agreement, steering.Project, steering.Call, steering.Attachment, steering.Disclosure],
+        [steering.Agreement, steering.Project, steering.Call, steering.Attachment],
         NOT_STEERING,
     ),
     (DIRECTORY_MODELS, NON_ASSOCIATION_WRITERS - {Role.DIRECTORY_MANAGER} | {Role.GOVERNANCE_SECRETARY}),

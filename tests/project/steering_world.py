@@ -11,7 +11,6 @@ from steering.models import (
     AcknowledgementRound,
     Attachment,
     Call,
-    Disclosure,
     Project,
     PublicationSchedule,
     WatchItem,
@@ -34,7 +33,6 @@ def build(canary):
     call = Call.objects.create(title=UNPUBLISHED, funder="Fondation", closes_on=making.day(10))
     for record in (agreement, call):
         record.attachments.create(title=UNPUBLISHED, file=ContentFile(making.PDF, "a.pdf"))
-    Disclosure.objects.create(recipient=UNPUBLISHED, data_description="Des totaux", purpose="Une étude")
     reading_round = AcknowledgementRound.objects.create(
         founding_text=FoundingText.objects.first(), audience="representants", due_on=making.day(9)
     )

@@ -1,15 +1,15 @@
-"""Tests of recurring publications, monitoring notes, yearly counts and publication dates."""
+"""Tests of recurring publications, monitoring notes and publication dates."""
 
-from datetime import date
-
+import pytest
 from django.utils import timezone
 
 from cms.backoffice.roles import Role
+from cms.core.errors import BusinessRuleError
 from cms.site.pages.models import NewsPage, StandardPage
 from newsletter.issues.models import IssuePage
 from observatory.indicators.services import install_default_indicators
 from observatory.models import Indicator
-from steering.editorial_calendar.services import send_publication_reminders
+from steering.editorial_calendar.services import create_news_draft, send_publication_reminders
 from steering.models import PublicationSchedule, WatchItem
 from tests.cms.backoffice.forms import shown
 from tests.newsletter.conftest import add_news
@@ -56,29 +56,9 @@ def test_monitoring_note_becomes_news_draft_once(director):
     assert '<a href="https://exemple.invalid/1">Décret &lt;1&gt;</a>' in news.body[0].value.source
 
 
-def test_notes_are_added_to_one_draft_section_by_permitted_user(director, site, newsletter, staff):
-    issue = site.newsletter_index.add_child(
-        instance=IssuePage(title="Mars", slug="mars", newsletter=newsletter, live=False)
-    )
-    for item in (first := watched(1), first, watched(2)):
-        director.post(f"/admin/watchitem/reprendre/{item.pk}/", {"issue": issue.pk})
-    (section,) = IssuePage.objects.get().get_latest_revision_as_object().body
-    assert (section.value["title"], section.value["text"].source.count("<p>")) == ("Veille", 2)
-    director.force_login(staff(Role.NEWSLETTER_MANAGER))
-    assert "Créer une actualité" not in director.get(f"/admin/watchitem/inspect/{first.pk}/").text
-    assert "vous n’avez pas le droit" in director.post(f"/admin/watchitem/reprendre/{first.pk}/").text
-
-
-def test_publications_are_counted_by_year(director, site):
-    for index, year in enumerate((2024, 2024, 2025)):
-        publish(site.news, NewsPage(title="Un fait", slug=f"fait-{index}", published_on=date(year, 12, 31)))
-    site.news.add_child(instance=NewsPage(title="Brouillon", live=False, published_on=date(2025, 1, 5)))
-    table = director.get("/admin/reports/ce-qui-a-paru/").context["section"]
-    assert dict(zip(table.headings, table.rows[0], strict=True)) == {
-        "Type de contenu": "Actualités",
-        "2025": 1,
-        "2024": 2,
-    }
+def test_news_draft_needs_the_right_to_add_a_page(site, staff):
+    with pytest.raises(BusinessRuleError, match="pas le droit"):
+        create_news_draft(item=watched(), user=staff(Role.NEWSLETTER_MANAGER))
 
 
 def test_page_shows_publication_and_update_dates(site, client):

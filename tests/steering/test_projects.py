@@ -4,7 +4,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from cms.backoffice.roles import Role
-from steering.models import Attachment, Call, Disclosure, Project, Step
+from steering.models import Attachment, Call, Project, Step
 from steering.services import save_child_row
 from steering.tasks import remind
 from tests import factories
@@ -120,19 +120,6 @@ def test_attachment_file_survives_rename_and_is_deleted_on_removal(
             is_kept,
             is_kept,
         )
-
-
-def test_sharing_named_data_requires_reason(director):
-    form_data = {
-        "on": day(0),
-        "recipient": "ORS",
-        "data_description": "Les coordonnateurs",
-        "purpose": "Enquête",
-        "level": "personnes",
-    }
-    assert "indiquez la base légale" in director.post("/admin/disclosure/new/", form_data).text
-    director.post("/admin/disclosure/new/", form_data | {"basis": "Leur accord"})
-    assert Disclosure.objects.get().basis == "Leur accord"
 
 
 @pytest.mark.postgresql

@@ -289,7 +289,7 @@ class ReportDetailView(RecordInspectView):
             ]
             for record in content.chapters
         ]
-        starred = [
+        highlight_rows = [
             [
                 link(record, reverse("report:highlight", args=[record.pk])),
                 record.get_topic_display(),
@@ -297,13 +297,6 @@ class ReportDetailView(RecordInspectView):
             ]
             for record in content.highlights
         ]
-        starred.append(
-            [
-                link("Ajouter un fait marquant", reverse("report:new_highlight", query={"annee": year})),
-                "",
-                "",
-            ]
-        )
         editions = [
             [
                 link(record, record.get_backoffice_url()),
@@ -316,7 +309,11 @@ class ReportDetailView(RecordInspectView):
         return [
             TableSection("Chapitres", ["Chapitre", "Statut", "Chiffres", "Confié à", "Échéance"], chapters),
             TableSection(
-                "★ Pour le rapport", ["Fait marquant", "Chapitre", "Date"], starred, tab="Faits marquants"
+                "Faits marquants",
+                ["Fait marquant", "Chapitre", "Date"],
+                highlight_rows,
+                "Aucun.",
+                add_link=("Ajouter un fait marquant", reverse("report:new_highlight", query={"annee": year})),
             ),
             TableSection("Annexes", ["Titre"], annexes, "Aucune."),
             TableSection(
@@ -349,7 +346,6 @@ class ReportViewSet(RecordViewSet):
     extra_views = (
         ("chapitre/<int:pk>/", EditChapterView, "chapter"),
         ("brouillon/<int:pk>/", DraftFileView, "draft"),
-        ("etoile/<slug:kind>/<int:pk>/", highlights.HighlightFromRecordView, "star"),
         ("fait/", highlights.EditHighlightView, "new_highlight"),
         ("fait/<int:pk>/", highlights.EditHighlightView, "highlight"),
     )

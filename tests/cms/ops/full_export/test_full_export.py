@@ -110,7 +110,6 @@ def test_export_excludes_secret_columns():
         "address_hash",
         "holder_name_hash",
         "key_fingerprint",
-        "source_key",
     }  # These hash data that is also exported, or cannot be traced without the data key.
     field_labels = {
         f"{model._meta.label_lower}.{field.name}"

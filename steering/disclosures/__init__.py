@@ -1,1 +1,0 @@
-"""The log of data that the network disclosed to third parties, with one Disclosure per transfer."""
