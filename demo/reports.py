@@ -110,7 +110,8 @@ def _publish(year, staff):
     for kind in Edition.Kind.values[: 1 + (year == YEARS[1])]:
         edition = freeze_edition(kind=kind, year=year, accepted=True, on=frozen_on, user=staff)
         is_report = kind == Edition.Kind.REPORT
-        approve_edition(edition=edition, resolution=vote if is_report else None, user=staff)
+        if is_report:
+            approve_edition(edition=edition, resolution=vote, user=staff)
         set_published(edition=edition, published=True, user=staff)
         Edition.objects.filter(pk=edition.pk).update(published_on=published_on)
         if is_report and year == YEARS[1]:

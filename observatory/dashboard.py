@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, timedelta
+from datetime import date
 from typing import TYPE_CHECKING
 
 from django.urls import reverse
@@ -22,7 +22,6 @@ from observatory.models import (
     Collection,
     Cycle,
     Difficulty,
-    Edition,
     FortnightTotal,
     Lesson,
     Sentinel,
@@ -111,14 +110,6 @@ def submissions_to_validate(user: User) -> DashboardPanel:
     return build_panel(
         "Données transmises à valider", waiting.defer("cells", "comment"), reverse("collection:index")
     )
-
-
-@dashboard.register(permission="observatory.change_edition", priority=dashboard.Priority.LOW)
-def editions_with_changed_figures(user: User) -> DashboardPanel:
-    changed = Edition.objects.filter(
-        changed_figure_count__gt=0, frozen_on__gte=today() - timedelta(days=90)
-    ).defer("content")
-    return build_panel("Rapports validés dont les chiffres ont changé", changed, reverse("report:index"))
 
 
 @overview.register_figure(permission="observatory.view_extract", order=50)

@@ -28,4 +28,3 @@ kinds.register(
     resend_advice="Le membre retrouve sa page dans Mon espace.",
 )
 kinds.register("observatory.requested", "Rapport demandé sur le site", has_unverified_recipient=True)
-kinds.register("observatory.moved", "Chiffres modifiés depuis la validation d’un rapport")

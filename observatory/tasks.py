@@ -6,7 +6,6 @@ from observatory.activity import services
 from observatory.indicators.services import snapshot_year_end_values
 from observatory.models import Extract, Lesson, Sentinel
 from observatory.reports.services.deliveries import update_edition_deliveries
-from observatory.reports.services.editions import update_changed_figure_counts
 from observatory.reports.services.reports import remind_chapter_owners
 from observatory.sentinels.services import run_survey_schedule
 from observatory.submissions import services as returns_services
@@ -37,9 +36,6 @@ periodic("observatory.submissions", label="Rappeler les données à transmettre"
 periodic("observatory.chapters", label="Rappeler les chapitres à écrire", cron="0 8 * * *")(
     remind_chapter_owners
 )
-periodic(
-    "observatory.editions", label="Comparer les rapports validés aux chiffres actuels", cron="0 8 * * *"
-)(update_changed_figure_counts)
 periodic("observatory.edition_deliveries", label="Enregistrer la remise des rapports", cron="0 * * * *")(
     update_edition_deliveries
 )

@@ -310,12 +310,9 @@ class EditionContent:
         return problems
 
 
-def get_changes_since(edition: Edition) -> list[tuple[str, str, str]]:
+def get_changes_since(edition: Edition, content: EditionContent) -> list[tuple[str, str, str]]:
     """Return (label, frozen text, current text) for each figure or table that changed since an edition."""
-    frozen, current = (
-        _index_figures_and_tables(version)
-        for version in (edition.content, EditionContent(edition.kind, edition.year).serialize())
-    )
+    frozen, current = map(_index_figures_and_tables, (edition.content, content.serialize()))
     changes = []
     for key in frozen | current:
         before, after = frozen.get(key), current.get(key)

@@ -190,10 +190,9 @@ class Edition(models.Model):
         Resolution, models.PROTECT, null=True, related_name="+", verbose_name="approuvée par le vote"
     )
     published_on = models.DateField("publiée le", null=True)
-    #: The number of figures and tables that would be different if the edition were frozen today.
-    changed_figure_count = models.PositiveSmallIntegerField(
-        "chiffres modifiés depuis la validation", default=0
-    )
+
+    #: It is annotated by `with_superseded()`.
+    superseded: bool
 
     objects = EditionQuerySet.as_manager()
 
@@ -226,7 +225,10 @@ class Edition(models.Model):
         return f"Version {self.number}" + (f" : {self.reason}" if self.reason else "")
 
     def get_backoffice_url(self):
-        return reverse("edition:inspect", args=[self.pk])
+        """Return the page that lists the edition: that of its report, or the dashboard of its year."""
+        if self.kind == self.Kind.DASHBOARD:
+            return reverse("observatory_dashboard", query={"annee": self.year})
+        return f"{Report.objects.get(year=self.year).get_backoffice_url()}#onglet-versions"
 
 
 class EditionDelivery(models.Model):

@@ -29,7 +29,6 @@ from observatory.reports.services.editions import (
     freeze_edition,
     get_integrity_error,
     set_published,
-    update_changed_figure_counts,
 )
 from observatory.reports.services.reports import get_chapter_digest, open_report, remind_chapter_owners
 from steering.models import Project
@@ -132,11 +131,7 @@ def test_correction_after_freezing_proposes_new_edition(manager):
     first = freeze_edition(kind="rapport", year=2026)
     manager.post(reverse("edition:publier", args=[first.pk]))
     making.value("pps.remis", 2026, 69)
-    for _ in range(2):
-        update_changed_figure_counts()
-    (mail,) = mails("moved")
-    assert "69, au lieu de 96" in mail.text
-    assert "remis 96 69 Valider une version corrigée" in read(manager, first.get_backoffice_url())
+    assert "remis 96 69" in read(manager, first.get_backoffice_url())
     with pytest.raises(BusinessRuleError, match="corrections apportées"):
         freeze_edition(kind="rapport", year=2026)
     set_published(edition=freeze_edition(kind="rapport", year=2026, reason="Les PPS."), published=True)
@@ -193,7 +188,7 @@ def test_each_member_is_sent_report_once_with_own_page_and_proof(manager):
     Message.objects.update(state="accepted", settled_at=factories.now())
     update_edition_deliveries()
     Message.objects.all().delete()
-    assert "Membres : 2 remis sur 3" in read(manager, edition.get_backoffice_url())
+    assert "Envois de la version 1 : 3 remis sur 4" in read(manager, edition.get_backoffice_url())
     without_email.email = "c@x.invalid"
     without_email.save()
     send_edition(edition=edition, members=True)
@@ -394,3 +389,36 @@ def test_web_edition_has_signature_bars_and_legend(site):
     assert html.count("Dr Anne Martin, présidence du réseau") == 1
     assert '1 200 €<meter value="1200" max="1200"' in html
     assert "« Rupture de série » : la définition de l’indicateur a changé." in html
+
+
+def test_main_button_of_report_follows_its_latest_edition(manager):
+    url = making.report(2026).get_backoffice_url()
+
+    def get_main_button():
+        return manager.get(url).context["primary_action"]["label"]
+
+    edition = freeze_edition(kind="rapport", year=2026, accepted=True)
+    assert get_main_button() == "Publier"
+    set_published(edition=edition, published=True)
+    assert get_main_button() == "Envoyer"
+    send_edition(edition=edition, members=False, authorities=["ars@x.invalid"])
+    assert get_main_button() == "Lire la version validée (PDF)"
+
+
+def test_dashboard_lists_its_own_editions(manager):
+    making.report(2026)
+    edition = freeze_edition(kind="tableau", year=2026, accepted=True)
+    page = manager.post(reverse("edition:publier", args=[edition.pk]), follow=True)
+    assert reverse("edition:envoyer", args=[edition.pk]) in page.text
+
+
+def test_corrected_edition_is_neither_sent_nor_published_again(site):
+    first = making.published_report(2026)
+    making.value("pps.remis", 2026, 69)
+    second = freeze_edition(kind="rapport", year=2026, reason="Les PPS.", accepted=True)
+    set_published(edition=second, published=True)
+    with pytest.raises(BusinessRuleError, match="plus récente"):
+        send_edition(edition=first, members=False, authorities=["ars@x.invalid"])
+    set_published(edition=first, published=False)
+    with pytest.raises(BusinessRuleError, match="plus récente"):
+        set_published(edition=first, published=True)

@@ -26,6 +26,8 @@ from observatory.indicators.models import Topic
 from observatory.indicators.sources import INDICATOR_SOURCES
 from observatory.lessons.backoffice import build_lessons_section
 from observatory.models import Edition, Indicator, Submission
+from observatory.reports.backoffice.editions import build_edition_sections
+from observatory.reports.content import EditionContent
 
 YEARS_SHOWN = 6
 
@@ -61,8 +63,12 @@ class IndicatorDashboardView(reports.ReportView):
     template_name = "backoffice/observatory/dashboard.html"
 
     @cached_property
+    def content(self) -> EditionContent:
+        return EditionContent(Edition.Kind.DASHBOARD, actions.get_requested_year(self.request))
+
+    @property
     def figures(self) -> YearlyFigures:
-        return YearlyFigures(actions.get_requested_year(self.request))
+        return self.content.figures
 
     def get_export_table(self):
         return (
@@ -101,9 +107,9 @@ class IndicatorDashboardView(reports.ReportView):
             "sections": sections,
             "targets": len(outcomes),
             "reached": sum(outcome.startswith("atteinte") for outcome in outcomes),
-            "edition": Edition.objects.filter(kind=Edition.Kind.DASHBOARD, year=year)
-            .defer("content")
-            .first(),
+            "versions": [
+                section for section in build_edition_sections(self.content, self.request.user) if section.rows
+            ],
         }
 
 

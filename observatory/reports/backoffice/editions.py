@@ -1,6 +1,7 @@
-"""Back-office views for report editions: freezing, approval, publication, sending and changed figures."""
+"""The actions on editions, and the sections that list them on the page of a report or on the dashboard."""
 
 import re
+from collections.abc import Iterable
 
 from django import forms
 from django.http import Http404
@@ -8,12 +9,19 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.html import format_html_join
+from django.utils.safestring import mark_safe
 from django.views.generic import View
+from wagtail.admin.admin_url_finder import ModelAdminURLFinder
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
-from cms.backoffice.display import link
+from association.people.models import User
+from cms.backoffice.display import Tone, detail_url_names, display_value, link, status_tag
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import (
+    CollapsedTableSection,
+    TableSection,
+    get_transition_buttons,
+)
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_count, french_date
 from cms.documents import exports
@@ -22,9 +30,16 @@ from observatory.models import Edition, EditionDelivery, ObservatoryPage, Report
 from observatory.reports import rendering
 from observatory.reports.content import EditionContent, get_changes_since
 from observatory.reports.downloads import download_document, download_edition_file
-from observatory.reports.services.deliveries import get_pending_member_recipients, send_edition
+from observatory.reports.services.deliveries import (
+    check_can_send,
+    get_pending_member_recipients,
+    send_edition,
+)
 from observatory.reports.services.editions import (
     approve_edition,
+    check_can_publish,
+    check_is_published,
+    check_is_report,
     freeze_edition,
     get_content_digest,
     get_eligible_resolutions,
@@ -32,11 +47,7 @@ from observatory.reports.services.editions import (
 )
 
 SENDING_COLUMNS = ["À", "Destinataire", "Adresse", "Date", "Statut"]
-HEADING_BY_RECIPIENT_TYPE = {
-    EditionDelivery.RecipientType.MEMBER: "Membres",
-    EditionDelivery.RecipientType.AUTHORITY: "ARS et INCa",
-    EditionDelivery.RecipientType.REQUEST: "Demandes",
-}
+VERSIONS_TAB = "Versions"
 
 
 class FreezeEditionForm(forms.Form):
@@ -86,6 +97,9 @@ class FreezeEditionView(ActionView):
             else reverse("observatory_dashboard", query={"annee": self.content.year})
         )
 
+    def get_detail_url(self, record):
+        return record.get_backoffice_url()
+
     def get_initial(self):
         return {"displayed_version": get_content_digest(self.content.serialize())}
 
@@ -112,17 +126,20 @@ class ResolutionChoiceField(forms.ModelChoiceField):
         return f"{meeting.body.short_name or meeting.body}, {meeting.starts_at:%d/%m/%Y} : {resolution}"
 
 
-class ApproveEditionView(TransitionView):
+class EditionActionView(TransitionView):
+    service_argument = "edition"
+
+    def get_detail_url(self, record):
+        return record.get_backoffice_url()
+
+
+class ApproveEditionView(EditionActionView):
     slug, label, icon = "approuver", "Associer la délibération", "check"
-    service, service_argument = staticmethod(approve_edition), "edition"
+    service, guard = staticmethod(approve_edition), staticmethod(check_is_report)
     consequences = [
         "L’instance et la date du vote seront indiquées sur le site, et dans le PDF si cette version n’est "
         "ni publiée ni envoyée."
     ]
-
-    @classmethod
-    def is_possible(cls, edition):
-        return edition.kind == Edition.Kind.REPORT
 
     def get_form(self):
         form = super().get_form()
@@ -137,13 +154,10 @@ class ApproveEditionView(TransitionView):
         return form
 
 
-class PublishEditionView(TransitionView):
+class PublishEditionView(EditionActionView):
     slug, label, icon, is_primary = "publier", "Publier", "globe", True
+    guard = staticmethod(check_can_publish)
     success_message = "la version est publiée."
-
-    @classmethod
-    def is_possible(cls, edition):
-        return edition.published_on is None and not edition.superseded
 
     def get_consequences(self):
         edition, consequences = (
@@ -166,11 +180,8 @@ class PublishEditionView(TransitionView):
 
 class WithdrawEditionView(PublishEditionView):
     slug, label, icon, is_primary, is_destructive = "retirer", "Retirer du site", "cross", False, True
+    guard = staticmethod(check_is_published)
     success_message = "la version est retirée du site."
-
-    @classmethod
-    def is_possible(cls, edition):
-        return edition.published_on is not None
 
     def get_consequences(self):
         return [
@@ -193,15 +204,15 @@ class SendEditionForm(forms.Form):
         ]
 
 
-class SendEditionView(TransitionView):
-    slug, label, icon, is_primary = "envoyer", "Envoyer", "mail", True
+class SendEditionView(EditionActionView):
+    slug, label, icon = "envoyer", "Envoyer", "mail"
     form_class = SendEditionForm
-    service, service_argument = staticmethod(send_edition), "edition"
+    service, guard = staticmethod(send_edition), staticmethod(check_can_send)
     success_message = "les e-mails sont en cours d’envoi. Leur statut est indiqué sur cette page."
 
     @classmethod
-    def is_possible(cls, edition):
-        return edition.published_on is not None and not edition.superseded
+    def is_next_step(cls, edition):
+        return not edition.deliveries.exclude(to=EditionDelivery.RecipientType.REQUEST).exists()
 
     def get_initial(self):
         last = EditionDelivery.objects.filter(to=EditionDelivery.RecipientType.AUTHORITY).last()
@@ -271,104 +282,74 @@ def get_delivery_rows(edition: Edition) -> list[list[str]]:
     ]
 
 
-class EditionDetailView(RecordInspectView):
-    @cached_property
-    def moves(self):
-        """The figures and tables that changed since freezing, as (name, frozen value, current value)."""
-        return [] if self.object.superseded else get_changes_since(self.object)
+def format_links(links: Iterable[tuple[str, str]]) -> str:
+    return format_html_join(mark_safe("<br>"), "{}", ((link(*item),) for item in links))
 
-    def get_summary(self):
-        edition = self.object
-        return (
-            f"Publiée le {french_date(edition.published_on)}"
-            if edition.published_on
-            else "Validée, non publiée"
-        )
 
-    def get_notices(self):
-        if self.object.superseded:
-            return [Notice("Une version plus récente corrige celle-ci.", "info")]
-        if not self.object.deliveries.exists() and (earlier := self.get_earlier_sent_edition()):
-            return [
-                Notice(
-                    f"La version {earlier.number} a été envoyée. Pensez à envoyer aussi celle-ci après sa "
-                    "publication."
-                )
-            ]
-        return (
+def format_file_links(edition: Edition) -> str:
+    files = {"pdf": "PDF", "docx": "Word", "csv": "Chiffres (CSV)"}
+    for rank, annex in enumerate(edition.content["annexes"], start=1):
+        files[f"annexe-{rank}"] = annex["title"]
+    links = [(label, reverse("edition:file", args=[edition.pk, key])) for key, label in files.items()]
+    if edition.published_on and (page_url := ObservatoryPage.address()):
+        links.append(("Sur le site", f"{page_url}rapports/{edition.pk}/"))
+    return format_links(links)
+
+
+def format_edition_status(edition: Edition) -> str:
+    if edition.superseded:
+        return status_tag("Corrigée depuis", Tone.NEUTRAL)
+    if edition.published_on:
+        return status_tag(f"Publiée le {edition.published_on:%d/%m/%Y}", Tone.SUCCESS)
+    return status_tag("À publier", Tone.WARNING)
+
+
+def build_deliveries_section(edition: Edition) -> CollapsedTableSection:
+    rows = get_delivery_rows(edition)
+    delivered_count = sum(row[-1].startswith("Remis") for row in rows)
+    heading = f"Envois de la version {edition.number} : {delivered_count} remis sur {len(rows)}"
+    return CollapsedTableSection(heading, SENDING_COLUMNS, rows, tab=VERSIONS_TAB)
+
+
+def build_edition_sections(content: EditionContent, user: User) -> list[TableSection]:
+    """List the editions of a report or a dashboard, the figures that changed since, and their deliveries."""
+    rows, details = [], []
+    for edition in Edition.objects.with_superseded().filter(kind=content.kind, year=content.year):
+        buttons = get_transition_buttons(edition_viewset, edition, user)
+        actions = [(button["label"], button["url"]) for button in buttons]
+        if not edition.superseded and (changes := get_changes_since(edition, content)):
+            heading = f"Chiffres modifiés depuis la version {edition.number}"
+            columns = ["Indicateur", "Valeur validée", "Valeur actuelle"]
+            details.append(TableSection(heading, columns, changes, tab=VERSIONS_TAB))
+        if (deliveries := build_deliveries_section(edition)).rows:
+            details.append(deliveries)
+            actions.append(("Preuve des envois (CSV)", reverse("edition:file", args=[edition.pk, "envois"])))
+        rows.append(
             [
-                Notice(
-                    "Des chiffres ont changé depuis la validation (voir ci-dessous). Cette version n’est "
-                    "pas modifiée."
-                )
+                edition.reference,
+                format_edition_status(edition),
+                display_value(f"{french_date(edition.frozen_on)}\n{edition.frozen_by or ''}"),
+                edition.approval,
+                format_file_links(edition),
+                format_links(actions),
             ]
-            if self.moves
-            else []
         )
+    headings = ["Version", "Statut", "Validée le", "Approuvée par", "Documents", "Actions"]
+    return [TableSection(VERSIONS_TAB, headings, rows, "Aucune version validée."), *details]
 
-    def get_earlier_sent_edition(self) -> Edition | None:
-        edition = self.object
-        earlier = Edition.objects.filter(kind=edition.kind, year=edition.year, number__lt=edition.number)
-        return earlier.filter(deliveries__isnull=False).defer("content").first()
 
-    def address(self, file_key: str) -> str:
-        """Return the download URL of one file of the edition."""
-        return reverse("edition:file", args=[self.object.pk, file_key])
-
-    def get_sections(self):
-        edition, sent = self.object, get_delivery_rows(self.object)
-        files = [
-            ("PDF", self.address("pdf")),
-            ("Word", self.address("docx")),
-            ("Chiffres (CSV)", self.address("csv")),
-        ]
-        files += [
-            (item["title"], self.address(f"annexe-{rank}"))
-            for rank, item in enumerate(edition.content["annexes"], start=1)
-        ]
-        if edition.published_on and (page_url := ObservatoryPage.address()):
-            files.append(("Sur le site", f"{page_url}rapports/{edition.pk}/"))
-        files += [("Preuve des envois (CSV)", self.address("envois"))] if sent else []
-        links = format_html_join(" · ", "{}", ((link(*item),) for item in files))
-        facts = [
-            ("À lire", lambda item: links),
-            "frozen_on",
-            "frozen_by",
-            "reason",
-            ("Approuvée par", lambda item: item.approval),
-        ]
-        sections = [self.build_fields_section("Version", facts)]
-        if self.moves:
-            freeze_link = link(
-                "Valider une version corrigée", reverse("edition:freeze", args=[edition.kind, edition.year])
-            )
-            sections.append(
-                TableSection(
-                    "Chiffres modifiés",
-                    ["Indicateur", "Valeur validée", "Valeur actuelle"],
-                    [*self.moves, (freeze_link, "", "")],
-                )
-            )
-        for recipient_type in EditionDelivery.RecipientType:
-            if rows := [row[1:] for row in sent if row[0] == recipient_type.label]:
-                delivered_count = sum(row[-1].startswith("Remis") for row in rows)
-                sections.append(
-                    CollapsedTableSection(
-                        f"{HEADING_BY_RECIPIENT_TYPE[recipient_type]} : "
-                        f"{delivered_count} remis sur {len(rows)}",
-                        SENDING_COLUMNS[1:],
-                        rows,
-                    )
-                )
-        return sections
+class EditionURLFinder(ModelAdminURLFinder):
+    def construct_edit_url(self, instance):
+        return instance.get_backoffice_url()
 
 
 class EditionViewSet(RecordViewSet):
+    """The actions and files of editions, which have no list or detail page of their own."""
+
     model = Edition
     icon = "lock"
     add_enabled = edit_enabled = False
-    inspect_view_class = EditionDetailView
-    form_fields = ()
+    url_finder_class = EditionURLFinder
     transitions = (PublishEditionView, SendEditionView, ApproveEditionView, WithdrawEditionView)
     extra_views = (
         ("arreter/<slug:kind>/<int:year>/", FreezeEditionView, "freeze"),
@@ -380,7 +361,12 @@ class EditionViewSet(RecordViewSet):
         return "report:index" if view_name == "index" else super().get_url_name(view_name)
 
     def get_urlpatterns(self):
-        return [url for url in super().get_urlpatterns() if url.name not in ("index", "index_results")]
+        pages = ("index", "index_results", "inspect", "history", "history_results")
+        return [url for url in super().get_urlpatterns() if url.name not in pages]
+
+    def on_register(self):
+        super().on_register()
+        del detail_url_names[Edition]
 
     def get_queryset(self, request):
         return Edition.objects.with_superseded()

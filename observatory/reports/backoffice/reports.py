@@ -11,11 +11,11 @@ from wagtail.admin.panels import FieldRowPanel, InlinePanel
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.people.models import User
-from cms.backoffice.display import AbsoluteDateColumn, link
+from cms.backoffice.display import AbsoluteDateColumn, Tone, link, status_tag
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.uploaded_documents import DocumentField
-from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection, get_transition_buttons
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
 from cms.core.rich_text import html_to_text
@@ -23,9 +23,16 @@ from observatory.indicators.backoffice.actions import year_field
 from observatory.models import Chapter, Edition, Report
 from observatory.reports import drafts, rendering, rules
 from observatory.reports.backoffice import figure_editor, highlights
+from observatory.reports.backoffice.editions import build_edition_sections, edition_viewset
 from observatory.reports.content import EditionContent
 from observatory.reports.downloads import download_document
-from observatory.reports.services.reports import attach_annex, detach_annex, get_chapter_digest, save_chapter
+from observatory.reports.services.reports import (
+    attach_annex,
+    check_has_annexes,
+    detach_annex,
+    get_chapter_digest,
+    save_chapter,
+)
 
 REPORT_EDITION_KIND = Edition.Kind.REPORT
 
@@ -169,11 +176,8 @@ class AttachAnnexView(TransitionView):
 
 class DetachAnnexView(TransitionView):
     slug, label, icon = "detacher", "Retirer une annexe", "cross"
+    guard = staticmethod(check_has_annexes)
     consequences = ["L’annexe reste jointe aux versions déjà validées."]
-
-    @classmethod
-    def is_possible(cls, report):
-        return any(not annex.withdrawn for annex in report.annexes.all())
 
     def get_form(self):
         form = super().get_form()
@@ -204,13 +208,10 @@ class ReportDetailView(RecordInspectView):
         return EditionContent(REPORT_EDITION_KIND, self.object.year)
 
     @cached_property
-    def editions(self) -> list[Edition]:
-        return list(Edition.objects.filter(year=self.object.year).defer("content"))
-
-    @cached_property
     def edition(self) -> Edition | None:
         """The latest validated version of the report."""
-        return next((edition for edition in self.editions if edition.kind == REPORT_EDITION_KIND), None)
+        editions = Edition.objects.with_superseded().defer("content")
+        return editions.filter(kind=REPORT_EDITION_KIND, year=self.object.year).first()
 
     @property
     def header_buttons(self):
@@ -265,17 +266,20 @@ class ReportDetailView(RecordInspectView):
             }
             for label, icon, url in links
         ]
-        return [*actions[:3], *super().get_action_buttons(), *actions[3:]]
+        latest = (
+            get_transition_buttons(edition_viewset, self.edition, self.request.user) if self.edition else []
+        )
+        next_steps = [action for action in latest if action["is_primary"]]
+        return [*next_steps, *actions[:3], *super().get_action_buttons(), *actions[3:]]
 
     def get_chapter_status(self, chapter: Chapter) -> str:
         if self.content.get_chapter_problems(chapter):
-            return "À corriger"
+            return status_tag("À corriger", Tone.DANGER)
         if not (chapter.text and chapter.written_at):
-            return "Texte proposé, à relire" if chapter.text else "Texte à écrire"
+            return status_tag("Texte proposé, à relire" if chapter.text else "Texte à écrire", Tone.WARNING)
         provisional = any(figure["provisional"] for figure in self.content.get_topic_figures(chapter.topic))
-        return f"Écrit le {french_date(chapter.written_at, 'j F')}" + (
-            ", chiffres provisoires" if provisional else ""
-        )
+        note = ", chiffres provisoires" if provisional else ""
+        return status_tag(f"Écrit le {french_date(chapter.written_at, 'j F')}{note}", Tone.SUCCESS)
 
     def get_sections(self):
         content, year = self.content, self.object.year
@@ -297,14 +301,6 @@ class ReportDetailView(RecordInspectView):
             ]
             for record in content.highlights
         ]
-        editions = [
-            [
-                link(record, record.get_backoffice_url()),
-                french_date(record.frozen_on),
-                french_date(record.published_on),
-            ]
-            for record in self.editions
-        ]
         annexes = [[record.title] for record in self.object.annexes.all() if not record.withdrawn]
         return [
             TableSection("Chapitres", ["Chapitre", "Statut", "Chiffres", "Confié à", "Échéance"], chapters),
@@ -316,9 +312,7 @@ class ReportDetailView(RecordInspectView):
                 add_link=("Ajouter un fait marquant", reverse("report:new_highlight", query={"annee": year})),
             ),
             TableSection("Annexes", ["Titre"], annexes, "Aucune."),
-            TableSection(
-                "Versions", ["Version", "Validée le", "Publiée le"], editions, "Aucune version validée."
-            ),
+            *build_edition_sections(content, self.request.user),
         ]
 
 

@@ -31,6 +31,7 @@ from observatory.models import (
 )
 from observatory.reports import rendering
 from observatory.reports.member_summaries import MemberSummaries
+from observatory.reports.services.editions import check_is_published, lock_edition
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
@@ -100,6 +101,12 @@ def get_pending_member_recipients(edition: Edition) -> dict[int, Recipient | Non
     }
 
 
+def check_can_send(edition: Edition) -> None:
+    check_is_published(edition)
+    if edition.superseded:
+        raise BusinessRuleError("Une version plus récente corrige celle-ci : envoyez la dernière.")
+
+
 @transaction.atomic
 def send_edition(
     *, edition: Edition, members: bool, authorities: Iterable[str] = (), user: User | None = None
@@ -111,13 +118,14 @@ def send_edition(
         authorities: E-mail addresses at the regional health agency (ARS) or the cancer institute (INCa).
 
     Raises:
-        BusinessRuleError: The edition or the observatory page is unpublished, or no recipient is left.
+        BusinessRuleError: The edition is unpublished or replaced, the observatory page is unpublished, or no
+            recipient is left.
     """
-    edition = Edition.objects.select_for_update(of=("self",), no_key=True).get(pk=edition.pk)
-    if not (edition.published_on and ObservatoryPage.address()):
+    edition = lock_edition(edition)
+    check_can_send(edition)
+    if not ObservatoryPage.address():
         raise BusinessRuleError(
-            "Publiez d’abord cette version et la page « Observatoire » : l’e-mail contient un lien vers le "
-            "site."
+            "Publiez d’abord la page « Observatoire » : l’e-mail contient un lien vers le site."
         )
     already_sent = set(
         edition.deliveries.filter(to=RecipientType.AUTHORITY).values_list("address", flat=True)

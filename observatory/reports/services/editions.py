@@ -23,9 +23,8 @@ from observatory.models import (
     Edition,
     ObservatorySettings,
 )
-from observatory.notifications import notify_observatory_team
 from observatory.reports import rendering
-from observatory.reports.content import EditionContent, get_changes_since
+from observatory.reports.content import EditionContent
 from observatory.reports.models import compute_edition_checksum
 
 if TYPE_CHECKING:
@@ -120,13 +119,34 @@ def get_eligible_resolutions(edition: Edition) -> QuerySet[Resolution]:
     )
 
 
+def lock_edition(edition: Edition) -> Edition:
+    """Lock an edition until the end of the transaction, and return it reloaded with `superseded`."""
+    return Edition.objects.with_superseded().select_for_update(of=("self",), no_key=True).get(pk=edition.pk)
+
+
+def check_is_report(edition: Edition) -> None:
+    if edition.kind != Edition.Kind.REPORT:
+        raise BusinessRuleError("Seul le rapport d’activité est soumis à un vote.")
+
+
+def check_can_publish(edition: Edition) -> None:
+    if edition.published_on or edition.superseded:
+        raise BusinessRuleError("Cette version, ou une version plus récente, est déjà publiée.")
+
+
+def check_is_published(edition: Edition) -> None:
+    if not edition.published_on:
+        raise BusinessRuleError("Cette version n’est pas publiée.")
+
+
 @transaction.atomic
 def approve_edition(*, edition: Edition, resolution: Resolution | None, user: User | None = None) -> None:
     """Link an edition to the resolution that approved it. None removes the link.
 
     The PDF gains the date of approval, unless it is published or was sent.
     """
-    edition = Edition.objects.select_for_update(of=("self",), no_key=True).get(pk=edition.pk)
+    edition = lock_edition(edition)
+    check_is_report(edition)
     previous, edition.resolution = edition.resolution, resolution
     edition.save(update_fields=["resolution"])
     if previous != resolution and not (edition.published_on or edition.deliveries.exists()):
@@ -137,6 +157,9 @@ def approve_edition(*, edition: Edition, resolution: Resolution | None, user: Us
 
 @transaction.atomic
 def set_published(*, edition: Edition, published: bool, user: User | None = None) -> None:
+    """Publish an edition that no later one has replaced, or withdraw a published one from the site."""
+    check = check_can_publish if published else check_is_published
+    check(lock_edition(edition))
     edition.published_on = today() if published else None
     edition.save(update_fields=["published_on"])
     audit.record(
@@ -157,17 +180,3 @@ def get_integrity_error(edition: Edition) -> str:
     except (FileNotFoundError, Annex.DoesNotExist):
         return "a file is missing"
     return ""
-
-
-def update_changed_figure_counts() -> None:
-    """Store how many figures of each recent edition would be different today.
-
-    This covers the current year and the two before. A superseded edition counts zero. The team is notified
-    when a published edition starts to differ.
-    """
-    for edition in Edition.objects.with_superseded().filter(year__gte=today().year - 2):
-        changes = [] if edition.superseded else get_changes_since(edition)
-        if len(changes) != edition.changed_figure_count:
-            Edition.objects.filter(pk=edition.pk).update(changed_figure_count=len(changes))
-            if changes and not edition.changed_figure_count and edition.published_on:
-                notify_observatory_team("moved", {"edition": edition, "moves": changes[:10]}, key=edition.pk)

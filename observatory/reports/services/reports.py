@@ -133,7 +133,13 @@ def attach_annex(*, report: Report, title: str, file: UploadedFile, user: User |
         audit.record(report, "observatory.attach", user=user)
 
 
+def check_has_annexes(report: Report) -> None:
+    if all(annex.withdrawn for annex in report.annexes.all()):
+        raise BusinessRuleError("Ce rapport n’a pas d’annexe.")
+
+
 @transaction.atomic
 def detach_annex(*, annex: Annex, user: User | None = None) -> None:
+    check_has_annexes(annex.report)
     Annex.objects.filter(pk=annex.pk).update(withdrawn=True)
     audit.record(annex.report, "observatory.detach", user=user)
