@@ -12,11 +12,9 @@ from care.models import (
     CentreAttachment,
     DccDeployment,
     EntryConfirmation,
-    HelpPage,
     RegionalNeed,
 )
 from cms.core.dated import today
-from cms.site.pages.models import HomePage
 from demo.care_facilities import TOWNS
 from demo.chance import seeded_random
 from demo.organisations import Builder
@@ -83,8 +81,6 @@ HOURS = (
 
 
 def make(staff):
-    intro = "<p>Dites ce qu’il vous faut, et où vous habitez. Rien de ce que vous écrivez n’est gardé.</p>"
-    HomePage.objects.get().add_child(instance=HelpPage(title="Trouver de l’aide", slug="aide", intro=intro))
     facilities = list(
         Organisation.objects.filter(pk__in=CentreAttachment.objects.values("facility")).order_by("pk")
     )

@@ -16,7 +16,6 @@ MENU = [
         ("Votre cancer", "cancers"),
         ("Où être soigné", "etablissements"),
         ("Trouver de l’aide près de chez soi", "aide"),
-        ("Se faire aider", "se-faire-aider"),
         ("Proches : tenir dans la durée", "proches-aidants"),
         ("Après les traitements", "apres-les-traitements"),
         ("Comprendre son médicament", "medicaments"),

@@ -7,7 +7,6 @@ from demo.writing import apply_typography
 
 PATIENT_LINKS = [
     ("Par où commencer", "patients-et-proches"),
-    ("Se faire aider", "se-faire-aider"),
     ("Comprendre son médicament", "medicaments"),
     ("Trouver de l’aide près de chez soi", "aide"),
     ("Trouver un établissement autorisé", "etablissements"),

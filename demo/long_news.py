@@ -61,7 +61,7 @@ def _get_items(pictures):
                 "si tout allait bien.", "Bernard, qui accompagne sa sœur",
             ),
             tip("Joindre la permanence", "Appelez le 05 36 49 10 01, du lundi au vendredi, de 9 h à 17 h."),
-            body.related("proches-aidants", "se-faire-aider"),
+            body.related("proches-aidants", "aide"),
         ],
     )  # fmt: skip
     yield (

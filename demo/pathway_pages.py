@@ -162,7 +162,7 @@ def _support(section):
             ("Psychologue", "reçoit les proches aussi"),
             ("Assistante sociale", "ouvre les droits avant qu’ils manquent"),
         ),
-        body.related("toxicites-des-traitements", "se-faire-aider"),
+        body.related("toxicites-des-traitements", "aide"),
     )
 
 

@@ -2,6 +2,11 @@
 
 from decimal import Decimal
 
+from wagtail.contrib.redirects.models import Redirect
+
+from care.models import HelpPage
+from care.site_section import HELP_PAGE_BODY
+from cms.site.pages.models import HomePage
 from demo import body
 from demo.writing import paragraph, quote
 
@@ -26,7 +31,7 @@ def make(section, pictures):
     )
     _after_diagnosis(section, pictures)
     _appointment(section)
-    _help(section)
+    _help()
     _relatives(section)
     _after_treatment(section)
 
@@ -116,33 +121,20 @@ def _appointment(section):
     )
 
 
-def _help(section):
-    section.add(
-        "Se faire aider",
-        "se-faire-aider",
-        "Douleur, fatigue, moral, repas, travail, argent : à chaque difficulté quelqu’un dont c’est le "
-        "métier.",
-        paragraph(
-            "<p>Les soins de support ne sont pas réservés à ceux qui vont mal. On y a droit dès le début, on "
-            "les demande à n’importe quel moment, et ils se trouvent à l’hôpital comme en ville.</p>"
-        ),
-        body.table(
-            "À qui parler de quoi",
-            ("Ce qui vous gêne", "Qui peut aider", "Où le demander"),
-            ("La douleur", "L’équipe de la consultation douleur", "Au service qui vous suit"),
-            (
-                "La fatigue",
-                "L’enseignant en activité physique adaptée",
-                "Au service ou en maison sport-santé",
-            ),
-            ("Les repas", "La diététicienne", "Au service ou par le médecin traitant"),
-            ("L’inquiétude, le sommeil", "La psychologue", "Dans un espace d’écoute, sans ordonnance"),
-            ("Le travail, l’argent", "L’assistante sociale", "Au service social de l’établissement"),
-            ("L’image de soi", "La socio-esthéticienne", "Au service ou dans une association"),
-        ),
-        body.document_list("Deux dépliants", "Vivre avec la fatigue", "Manger pendant les traitements"),
-        body.places("Les espaces d’écoute", *HOUSES),
+def _help():
+    """Create the directory's page, which demo.care_services fills, before the pages that link to it."""
+    page = HelpPage(
+        title="Trouver de l’aide",
+        slug="aide",
+        intro="<p>Dites ce qu’il vous faut, et où vous habitez. Rien de ce que vous écrivez n’est gardé.</p>",
+        body=[
+            *HELP_PAGE_BODY,
+            body.document_list("Deux dépliants", "Vivre avec la fatigue", "Manger pendant les traitements"),
+            body.places("Les espaces d’écoute", *HOUSES),
+        ],
     )
+    HomePage.objects.get().add_child(instance=page)
+    Redirect.add_redirect("/patients-et-proches/se-faire-aider/", page)
 
 
 def _relatives(section):
@@ -196,5 +188,5 @@ def _after_treatment(section):
             ],
         ),
         body.document_list("À remplir ensemble", "Après les traitements : préparer la suite"),
-        body.related("se-faire-aider", "proches-aidants"),
+        body.related("aide", "proches-aidants"),
     )  # fmt: skip

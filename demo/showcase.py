@@ -168,9 +168,9 @@ def _patients(pictures):
         }),
         _columns(
             "Au quotidien",
-            (pictures["ecoute"], "Se faire aider",
+            (pictures["ecoute"], "Trouver de l’aide",
              "Le moral, les repas, les démarches : pour chaque difficulté, il y a quelqu’un dont c’est le "
-             f"métier. {_link('se-faire-aider', 'Voir qui peut vous aider')}."),
+             f"métier. {_link('aide', 'Voir qui peut vous aider')}."),
             (pictures["pharmacie"], "Comprendre son traitement",
              "Comment le prendre, à quoi s’attendre, quand appeler. "
              f"{_link('medicaments', 'Lire la fiche de votre médicament')}."),

@@ -73,12 +73,12 @@ def due_publications_panel(user):
 
 @overview.register_deadlines(permission="steering.view_agreement")
 def get_agreement_deadlines(day):
-    undecided = Agreement.objects.filter(last_on__isnull=False, not_renewed=False, renewal=None)
+    ending = Agreement.objects.filter(last_on__isnull=False, renewal=None)
     return [
         overview.Deadline(
             agreement.ends_on, "Fin de convention", str(agreement), agreement.get_backoffice_url()
         )
-        for agreement in undecided
+        for agreement in ending
         if agreement.ends_on >= day
     ]
 

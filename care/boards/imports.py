@@ -353,7 +353,8 @@ class BoardReader(EntryReader):
         }
         proposals = {name: value for name, value in proposals.items() if value and not values[name]}
         for name, value in proposals.items():
+            label = "Minimum commun, à compléter selon l’organe" if name == "quorum" else "Valeur proposée"
             line_result.add_message(
-                INFO, f"Valeur proposée : {self.columns[name].display(value)}.", self.heading(name)
+                INFO, f"{label} : {self.columns[name].display(value)}.", self.heading(name)
             )
         return proposals

@@ -39,6 +39,12 @@ register.filter("with_town", format_with_town)
 
 
 @register.filter
+def without_acronym(activity: object) -> str:
+    """Return the official label of a licensed activity without « TMSC », which patients do not know."""
+    return str(activity).replace(" (TMSC)", "").replace("TMSC", "traitement")
+
+
+@register.filter
 def first_days(schedule: str) -> list[date]:
     """Return the next six dates of a recurrence rule, skipping public holidays.
 

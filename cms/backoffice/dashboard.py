@@ -76,6 +76,11 @@ class DashboardPanel:
     assigned_to: str = ""
 
     @property
+    def listed_urls(self) -> list[str]:
+        """The URLs of the records that are listed by name."""
+        return [entry.url for entry in self.entries] or [url for _, url in self.lines]
+
+    @property
     def unlisted_count(self) -> int:
         """The number of records that are counted but not listed."""
         return max(self.count - len(self.entries or self.lines), 0)

@@ -38,6 +38,7 @@ class TodayPanel(Component):
         today = timezone.localdate()
         steps = first_steps.get_steps(self.user)
         is_dismissed = not self.shows_dismissed_steps and first_steps.is_dismissed_by(self.user)
+        panels = dashboard.get_home_panels(self.user, self.own_permissions, self.team_permissions)
         return {
             "first_name": self.user.first_name,
             "day": french_date(today, "l j F Y"),
@@ -46,12 +47,10 @@ class TodayPanel(Component):
             "steps_done": sum(done for _, done in steps),
             "steps_dismissible_id": first_steps.DISMISSIBLE_ID,
             "are_steps_dismissed": is_dismissed,
-            "dashboard_panels": dashboard.get_home_panels(
-                self.user, self.own_permissions, self.team_permissions
-            ),
+            "dashboard_panels": panels,
             "quick_links": dashboard.get_quick_links(self.own_permissions, self.team_permissions),
             "figures": overview.get_figures(self.user, today) if is_administrator else [],
-            "deadlines": overview.get_deadlines(self.user, today) if is_administrator else [],
+            "deadlines": overview.get_deadlines(self.user, today, panels) if is_administrator else [],
         }
 
 

@@ -25,6 +25,8 @@ from cms.core.french import format_thousands, french_date
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
+    from cms.backoffice.dashboard import DashboardPanel
+
 
 MAX_DEADLINES = 5
 ONE_YEAR = relativedelta(years=1)
@@ -130,12 +132,14 @@ def get_figures(user: AbstractUser, today: date) -> list[Figure]:
     return [figure for figure in figures if figure and (figure.value or figure.previous)]
 
 
-def get_deadlines(user: AbstractUser, today: date) -> list[Deadline]:
-    """Return the nearest deadlines that the user may see."""
+def get_deadlines(user: AbstractUser, today: date, tasks: Iterable[DashboardPanel]) -> list[Deadline]:
+    """Return the nearest deadlines that the user may see, except the records that their tasks already name."""
+    listed_urls = {url for task in tasks for url in task.listed_urls}
     deadlines = [
         deadline
         for permission, source in _deadlines
         if user.has_perm(permission)
         for deadline in source(today)
+        if deadline.url not in listed_urls
     ]
     return sorted(deadlines, key=lambda deadline: deadline.day)[:MAX_DEADLINES]

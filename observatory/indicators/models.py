@@ -150,7 +150,7 @@ class Definition(models.Model):
         ]
 
     def __str__(self):
-        return f"{self.numerator}{f' ÷ {self.denominator}' if self.denominator else ''}"
+        return f"{self.numerator}{f', divisé par : {self.denominator}' if self.denominator else ''}"
 
 
 class ValueQuerySet(models.QuerySet):

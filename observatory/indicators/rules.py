@@ -73,10 +73,10 @@ def format_indicator_value(number: Decimal | float | None, unit: str) -> str:
 
 
 def format_terms(value: Value | None, unit: str) -> str:
-    """Return both terms of a ratio, « 154 sur 174 » or « 63 205 ÷ 3 254 »; nothing for a count."""
+    """Return both terms of a ratio, « 154 sur 174 » or « 63 205 divisé par 3 254 », or ""."""
     if value is None or not value.denominator:
         return ""
-    return (" sur " if unit == Unit.PERCENT else " ÷ ").join(
+    return (" sur " if unit == Unit.PERCENT else " divisé par ").join(
         format_indicator_value(term, Unit.COUNT) for term in value
     )
 

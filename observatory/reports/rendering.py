@@ -56,12 +56,12 @@ def get_figures_by_code(content: dict) -> dict[str, dict]:
 
 
 def get_figure_table(chapter: dict, year: int) -> dict:
-    """Return the figures of a chapter as a table in which each change follows from the two values beside it.
+    """Return the figures of a chapter as a table, one row each. The lines of a cell after the first are notes.
 
-    Where the totals cover different periods or structures, the change is on a row of its own. The lines of a
-    cell after the first are notes.
+    Where the totals cover different periods or structures, the two values compared are under the change. What
+    they cover is said once, under the table.
     """
-    rows, unknown = [], []
+    rows, unknown, marks = [], [], {}
     for figure in chapter["figures"]:
         if not (figure["value"] or figure["before"]):
             unknown.append(figure["label"])
@@ -71,26 +71,21 @@ def get_figure_table(chapter: dict, year: int) -> dict:
             figure["provisional"] and "provisoire",
             figure["target"] and f"cible : {figure['target']}",
         )
-        is_apart = figure["like_for_like"][:2] not in ([], [figure["value"], figure["before"]])
+        change = figure["change"] or UNKNOWN
+        if figure["like_for_like"][:2] not in ([], [figure["value"], figure["before"]]):
+            now, before, basis = figure["like_for_like"]
+            mark = marks.setdefault(basis, f"({len(marks) + 1})")
+            change = _join(change, f"{now} contre {before} {mark}")
         rows.append(
             [
                 _join(figure["label"], figure["source"] if figure["value"] else "Non disponible"),
                 _join(figure["value"], *notes) if figure["value"] else UNKNOWN,
                 _join(figure["before"], figure["limit_before"]) if figure["before"] else UNKNOWN,
-                "" if is_apart else figure["change"] or UNKNOWN,
+                change,
             ]
         )
-        if is_apart:
-            now, before, basis = figure["like_for_like"]
-            rows.append(
-                [
-                    _join(f"{figure['label']}, sur une base comparable", capfirst(basis)),
-                    now,
-                    before,
-                    figure["change"],
-                ]
-            )
-    note = f"Non disponible : {' ; '.join(unknown)}." if unknown else ""
+    bases = [f"{mark} {capfirst(basis)}." for basis, mark in marks.items()]
+    note = _join(*bases, f"Non disponible : {' ; '.join(unknown)}." if unknown else "", separator=" ")
     headings = ["Indicateur", str(year), str(year - 1), "Évolution"]
     return {"title": chapter["title"], "headings": headings, "rows": rows, "display": "table", "note": note}
 

@@ -8,10 +8,11 @@ from django.urls import reverse
 
 from care.care_services.needs import NEEDS_BY_CODE, find_needs
 from care.entries.services import changes
-from care.models import DirectorySettings
+from care.models import DirectorySettings, HelpPage
 from care.sharing import leaflets
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NetworkSettings
+from cms.site.pages.site_sections import get_all_sections
 from cms.site.search.models import SearchSettings
 from cms.site.search.synonyms import find_synonyms, get_default_table
 from newsletter.issues.issue_content import SECTION_BUILDERS
@@ -322,3 +323,17 @@ def test_services_for_professionals_are_listed_only_on_request(client):
     for_patients, for_professionals = client.get("/aide/").text.split("Annuaires destinés aux professionnels")
     assert "tumorotheques" not in for_patients
     assert "?type=tumorotheques" in for_professionals
+
+
+def test_new_help_page_says_who_can_help_until_a_search_is_made(client):
+    page = HelpPage.objects.get()
+    page.body = next(section for section in get_all_sections() if section.page is HelpPage).values["body"]
+    page.save_revision().publish()
+    assert "À qui parler de quoi" in client.get("/aide/").text
+    assert "À qui parler de quoi" not in client.get("/aide/?pour=parler").text
+
+
+def test_licence_is_named_without_its_acronym(client):
+    page = client.get(f"/etablissements/{making.facility('Hôpital du Lac', 'ME042').slug}/").text
+    assert "traitement de l’adulte" in page
+    assert "TMSC" not in page

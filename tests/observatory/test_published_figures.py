@@ -83,8 +83,8 @@ def test_report_prints_coverage_and_compared_values_in_text_pdf_and_csv():
     )
     words = plain(read_pdf(render_pdf(rendering.build_document(data, "Essai"))).words)
     assert "Dossiers présentés en RCP 1 RCP sur 3, provisoire +1,4 % : 23 322 contre 23 000" in words
-    assert "26 000 1 RCP sur 3 Dossiers présentés en RCP, sur une base comparable" in words
-    assert "23 322 23 000 +1,4 %" in words
+    assert "26 000 1 RCP sur 3 +1,4 % 23 322 contre 23 000 (1)" in words
+    assert words.count("(1) Pour la même RCP et les mêmes quinzaines") == 1
     (row,) = [row for row in rendering.get_figure_rows(data) if row[0] == "rcp.dossiers"]
     assert "23 322 contre 23 000" in plain(row[-1])
 

@@ -20,6 +20,7 @@ from care.entries.professionals import is_professional
 from care.sharing import open_data
 from care.sharing.news import changes_since
 from cms.core.dated import today
+from cms.site.pages.fields import BodyField
 from cms.site.pages.models import BasePage
 from cms.site.pages.pagination import paginate
 
@@ -45,6 +46,9 @@ PROFESSIONAL_FIELDS = (
 
 class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
+    body = BodyField(
+        verbose_name="conseils", blank=True, help_text="Affichés sous les besoins, avant toute recherche."
+    )
     missions = models.TextField(
         "documents d’information : présentation du réseau", max_length=2000, default=NETWORK_MISSIONS_TEXT
     )
@@ -56,7 +60,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     )
 
     template = "care/help.html"
-    searched_fields = ("intro", "also_holds")
+    searched_fields = ("intro", "body", "also_holds")
     also_holds = (
         "Dépliants et affiches à imprimer pour une salle d’attente, liste à intégrer, données ouvertes."
     )
@@ -76,7 +80,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     subpage_types = []
     content_panels = [
         *BasePage.content_panels,
-        *map(FieldPanel, ("intro", "missions", "for_users", "for_professionals")),
+        *map(FieldPanel, ("intro", "body", "missions", "for_users", "for_professionals")),
     ]
 
     class Meta:

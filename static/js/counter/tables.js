@@ -12,7 +12,7 @@ const MEASURES = {
   physicians: "Médecins présents",
   mean_physicians: "Médecins présents, en moyenne",
   meetings: "Nombre de séances",
-  held: "Séance tenue (oui ou non)",
+  held: "Statut (ignorer les lignes annulées)",
   quorum: "Quorum (oui ou non)",
 };
 const ROLES = { "": "Ne pas lire", date: "Date ou période", until: "Fin de la période", board: "Nom de la RCP", place: "Établissement", ...MEASURES, measure: "Nature du chiffre" };

@@ -155,7 +155,7 @@ def test_administrator_sees_only_urgent_high_priority_tasks_of_colleagues(staff_
     assert (panel.title, panel.assigned_to) == ("high and urgent", Role.MEMBERSHIP_ADMINISTRATOR.label)
 
 
-def test_agreement_to_renew_is_a_task_of_its_owner_and_a_deadline(client, staff):
+def test_agreement_to_renew_is_a_task_of_its_owner_or_else_a_deadline(client, staff):
     staff(Role.GOVERNANCE_SECRETARY)
     director = staff(Role.NETWORK_ADMINISTRATOR)
     client.force_login(director)
@@ -166,6 +166,13 @@ def test_agreement_to_renew_is_a_task_of_its_owner_and_a_deadline(client, staff)
     label.owner = director
     label.save()
     assert "Conventions à renouveler" in get_titles(client)
+    assert client.get("/admin/").context["deadlines"] == []
+
+
+def test_agreement_that_ends_today_without_renewal_is_a_deadline(staff_client):
+    grant = steering.agreement(last_on=steering.day(0), not_renewed=True)
+    [deadline] = staff_client(Role.NETWORK_ADMINISTRATOR).get("/admin/").context["deadlines"]
+    assert deadline.url == grant.get_backoffice_url()
 
 
 def test_key_figures_are_for_administrators_and_match_their_list(staff_client):
