@@ -11,7 +11,7 @@ from django.utils.text import slugify
 
 from association.organisations.backoffice import sections
 from care.entries.services import batches
-from care.entries.status import get_entry_status
+from care.entries.status import format_entry_status
 from care.gaps import DirectoryGaps
 from care.models import (
     CareService,
@@ -150,7 +150,7 @@ def organisation_boards_section(organisation: Organisation, user: User) -> Table
     boards = (
         TumorBoard.objects.involving(organisation).select_related("organisation").prefetch_related("changes")
     )
-    rows = [[link_to_record(board), board.schedule, get_entry_status(board)] for board in boards]
+    rows = [[link_to_record(board), board.schedule, format_entry_status(board)] for board in boards]
     return TableSection("RCP", ["RCP", "Rythme", "Statut"], rows, tab="Offre de soins") if rows else None
 
 
@@ -160,7 +160,7 @@ def organisation_services_section(organisation: Organisation, user: User) -> Tab
         return None
     services = CareService.objects.filter(organisation=organisation).select_related("organisation")
     rows = [
-        [link_to_record(service, service.title), service.get_kind_display(), get_entry_status(service)]
+        [link_to_record(service, service.title), service.get_kind_display(), format_entry_status(service)]
         for service in services.prefetch_related("changes")
     ]
     return (

@@ -11,13 +11,14 @@ from association.people.backoffice.choosers import person_chooser
 from association.people.backoffice.fields import validate_not_impostor
 from association.reference.backoffice import VocabularyViewSet
 from care.boards.forms import BoardForm
+from care.boards.services.sessions import check_board_is_open
 from care.boards.session_forms import SESSION_FORMS, RestoreSessionsForm
 from care.entries.backoffice.entries import EntryDetailView, EntryFilterSet, EntryViewSet
 from care.entries.forms import CONTACT_FIELDS, SUSPENSION_FIELDS
 from care.entries.models.contacts import CENTRE_TYPE_CODE
-from care.entries.status import get_entry_status
+from care.entries.status import get_entry_status, get_entry_tone
 from care.models import BoardCode, BoardSession, CentreAttachment, TumorBoard, YearlyReview
-from cms.backoffice.display import AbsoluteDateColumn, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import RelatedRecordsFilter
 from cms.backoffice.search import Number
@@ -53,10 +54,14 @@ class SessionActionView(TransitionView):
     """Base class for the back-office views that wrap a form of SESSION_FORMS."""
 
     icon = "date"
+    guard = staticmethod(check_board_is_open)
 
     @classmethod
     def is_possible(cls, board: TumorBoard) -> bool:
-        return not board.is_closed and (cls.form_class is not RestoreSessionsForm or board.has_exceptions)
+        """Offer to restore a session only if one was changed by hand."""
+        return super().is_possible(board) and (
+            cls.form_class is not RestoreSessionsForm or board.has_exceptions
+        )
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"board": self.object}
@@ -122,7 +127,7 @@ class BoardViewSet(EntryViewSet):
         "title",
         Column("organisation", label="Établissement", sort_key="organisation__search_text"),
         Column("schedule", label="Rythme"),
-        Column("status", label="Statut", accessor=get_entry_status),
+        StatusColumn("status", label="Statut", accessor=get_entry_status, tone=get_entry_tone),
         AbsoluteDateColumn("confirmed_on", label="Confirmée le", sort_key="confirmed_on"),
     ]
     export = [

@@ -20,10 +20,10 @@ from care.care_services.forms import ServiceForm
 from care.care_services.kinds import SERVICE_KINDS_BY_CODE, SUPPORT, kind_choices
 from care.care_services.services import crises, service_contacts
 from care.entries.backoffice.entries import CreateEntryView, EntryDetailView, EntryFilterSet, EntryViewSet
-from care.entries.status import get_entry_status
+from care.entries.status import get_entry_status, get_entry_tone
 from care.models import CareService, CrisisDirectory
 from cms.backoffice import dashboard, detail_buttons
-from cms.backoffice.display import AbsoluteDateColumn, display_value
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, display_value
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import RelatedRecordsField
 from cms.backoffice.search import Number
@@ -209,10 +209,7 @@ class RequestConfirmationView(TransitionView):
     consequences = (
         "Le responsable de la fiche reçoit un lien pour la confirmer ou la corriger, sans créer de compte.",
     )
-
-    @classmethod
-    def is_possible(cls, service: CareService) -> bool:
-        return not (service.is_closed or service.awaits_email_verification)
+    guard = staticmethod(service_contacts.check_can_ask_to_confirm)
 
 
 class RecordWithdrawalView(TransitionView):
@@ -224,10 +221,7 @@ class RecordWithdrawalView(TransitionView):
         "prochains dépliants.",
         "Le nom et les coordonnées sont définitivement effacés. Seule la date du retrait est conservée.",
     )
-
-    @classmethod
-    def is_possible(cls, service: CareService) -> bool:
-        return service.is_private_practice and not service.withdrawn_on
+    guard = staticmethod(service_contacts.check_can_withdraw)
 
     def perform(self, data):
         super().perform(data)
@@ -262,7 +256,7 @@ class ServiceViewSet(EntryViewSet):
         "title",
         Column("organisation", label="Établissement", sort_key="organisation__search_text"),
         Column("get_kind_display", label="Nature", sort_key="kind"),
-        Column("status", label="Statut", accessor=get_entry_status),
+        StatusColumn("status", label="Statut", accessor=get_entry_status, tone=get_entry_tone),
         AbsoluteDateColumn("confirmed_on", label="Confirmée le", sort_key="confirmed_on"),
     ]
     export = [

@@ -16,13 +16,14 @@ from care.coverage.measures import FAR_KM, NEAR_KM, RegionalCoverage
 from care.coverage.services import (
     NO_OPEN_NEEDS_MESSAGE,
     answer_need,
+    check_can_forward,
     forward_need_to_inca,
     get_requester_email,
     send_needs,
 )
 from care.models import RegionalNeed, ValidationBatch
 from cms.backoffice import reports
-from cms.backoffice.display import AbsoluteDateColumn, link, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, link_to_record, tone_by
 from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.editing import RecordCreateView
@@ -173,9 +174,12 @@ class AnswerNeedForm(forms.Form):
 
 class AnswerNeedView(TransitionView):
     slug, label, icon = "repondre", "Répondre", "comment"
-    is_primary = True
     service, service_argument = staticmethod(answer_need), "need"
     form_class = AnswerNeedForm
+
+    @classmethod
+    def is_next_step(cls, need):
+        return need.closed_on is None
 
     def get_consequences(self):
         if not self.object.organisation:
@@ -198,10 +202,7 @@ class ForwardNeedView(TransitionView):
     service, service_argument = staticmethod(forward_need_to_inca), "need"
     form_class = ForwardNeedForm
     consequences = ["L’e-mail contient le besoin, ses précisions et le nom du membre demandeur."]
-
-    @classmethod
-    def is_possible(cls, need):
-        return need.topic == RegionalNeed.Topic.NATIONAL and not (need.sent_on or need.closed_on)
+    guard = staticmethod(check_can_forward)
 
 
 class RegionalNeedForm(WagtailAdminModelForm):
@@ -240,7 +241,17 @@ class NeedViewSet(RecordViewSet):
         "title",
         Column("get_topic_display", label="Sujet"),
         Column("organisation", label="Demandé par"),
-        Column("get_state_display", label="Statut", sort_key="state"),
+        StatusColumn(
+            "get_state_display",
+            label="Statut",
+            sort_key="state",
+            tone=tone_by(
+                "state",
+                warning=[RegionalNeed.State.RECEIVED],
+                info=[RegionalNeed.State.WORKING],
+                success=[RegionalNeed.State.DONE],
+            ),
+        ),
         AbsoluteDateColumn("sent_on", label="Transmis le", sort_key="sent_on", classname="bo-wide"),
     ]
     export = [

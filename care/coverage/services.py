@@ -101,6 +101,11 @@ def withdraw_need(*, need: RegionalNeed, user: User) -> None:
         _set_state(open_need, RegionalNeed.State.WITHDRAWN, open_need.outcome, user)
 
 
+def check_can_forward(need: RegionalNeed) -> None:
+    if need.topic != RegionalNeed.Topic.NATIONAL or need.sent_on or need.closed_on:
+        raise BusinessRuleError("Ce besoin est déjà transmis, clos, ou ne concerne pas l’INCa.")
+
+
 @transaction.atomic
 def forward_need_to_inca(*, need: RegionalNeed, to: str, cover_note: str, user: User | None = None) -> None:
     """E-mail INCa about a missing national recommendation.
@@ -109,10 +114,10 @@ def forward_need_to_inca(*, need: RegionalNeed, to: str, cover_note: str, user: 
         cover_note: A note to include in the e-mail. It may be empty.
 
     Raises:
-        BusinessRuleError: The need is already sent or closed.
+        BusinessRuleError: The need is already sent or closed, or has another topic.
     """
-    if not RegionalNeed.objects.filter(pk=need.pk, sent_on=None, closed_on=None).update(sent_on=today()):
-        raise BusinessRuleError("Ce besoin est déjà transmis, ou clos.")
+    check_can_forward(RegionalNeed.objects.select_for_update().get(pk=need.pk))
+    RegionalNeed.objects.filter(pk=need.pk).update(sent_on=today())
     queue_email(
         kind="care.needs",
         to=to,

@@ -4,11 +4,20 @@ from datetime import timedelta
 
 from care.entries.values import get_entry_values
 from care.models import Change, Entry
+from cms.backoffice.display import Tone, status_tag
 from cms.core.dated import today
 from cms.core.french import french_date
 
 #: How long a refused change stays visible to directory contacts.
 REFUSAL_DISPLAY_PERIOD = timedelta(days=90)
+#: The other statuses are those of a change under way.
+STATUS_TONES = {
+    "Publiée": Tone.SUCCESS,
+    "Fermée": Tone.NEUTRAL,
+    "Suspendue": Tone.WARNING,
+    "À compléter": Tone.WARNING,
+    Change.State.PROPOSED.label: Tone.WARNING,
+}
 
 
 def get_entry_status(entry: Entry) -> str:
@@ -27,6 +36,15 @@ def get_entry_status(entry: Entry) -> str:
         return "Publiée, modification en cours" if waiting else "Publiée"
     opening = next((change for change in waiting if not change.field), None)
     return opening.get_state_display() if opening else "À compléter"
+
+
+def get_entry_tone(entry: Entry) -> Tone:
+    return STATUS_TONES.get(get_entry_status(entry), Tone.INFO)
+
+
+def format_entry_status(entry: Entry) -> str:
+    """Return the status as HTML, in the colour of its meaning."""
+    return status_tag(get_entry_status(entry), get_entry_tone(entry))
 
 
 def get_unpublished_reasons(entry: Entry) -> list[str]:

@@ -6,10 +6,10 @@ from wagtail.admin.ui.tables import Column
 from association.organisations.backoffice.organisations import organisation_chooser
 from care.entries.backoffice.entries import ConfirmEntryView, CreateEntryView, EditEntryView, EntryViewSet
 from care.entries.forms import CONTACT_FIELDS, SUSPENSION_FIELDS, EntryForm
-from care.entries.status import get_entry_status
-from care.facilities.detail_sections import FacilityRecordViewSet, get_requested_facility
+from care.entries.status import get_entry_status, get_entry_tone
+from care.facilities.detail_sections import FacilityRecordViewSet, get_requested_facility, get_threshold_tone
 from care.models import AssociatedSite, DccDeployment, DeclaredActivity
-from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
 
 
 class AssociatedSiteForm(EntryForm):
@@ -46,7 +46,7 @@ class AssociatedSiteViewSet(EntryViewSet):
         "organisation",
         Column("partner", label="Établissement autorisé"),
         AbsoluteDateColumn("agreed_on", label="Convention du", sort_key="agreed_on"),
-        Column("status", label="Statut", accessor=get_entry_status),
+        StatusColumn("status", label="Statut", accessor=get_entry_status, tone=get_entry_tone),
     ]
     export = [
         ("Site associé", "organisation"),
@@ -84,7 +84,7 @@ class DeclaredActivityViewSet(FacilityRecordViewSet):
         Column("activity", label="Activité"),
         Column("year", label="Année", sort_key="year", accessor=lambda declared: str(declared.year)),
         Column("count", label="Déclaré"),
-        Column("threshold_status", label="Seuil"),
+        StatusColumn("threshold_status", label="Seuil", tone=get_threshold_tone),
     ]
     sections = [
         (
@@ -111,7 +111,16 @@ class DccViewSet(FacilityRecordViewSet):
     select_related = ("organisation",)
     list_display = [
         "organisation",
-        Column("get_stage_display", label="Avancement", sort_key="stage"),
+        StatusColumn(
+            "get_stage_display",
+            label="Avancement",
+            sort_key="stage",
+            tone=tone_by(
+                "stage",
+                info=[DccDeployment.Stage.PLANNED, DccDeployment.Stage.TRAINING],
+                success=[DccDeployment.Stage.IN_USE],
+            ),
+        ),
         AbsoluteDateColumn("in_use_on", label="En service le", sort_key="in_use_on"),
         Column("trained_count", label="Personnes formées", sort_key="trained_count"),
         Column("accounts", label="Comptes", sort_key="accounts"),

@@ -11,9 +11,9 @@ from django.urls import reverse
 
 from association.organisations.backoffice import sections
 from association.organisations.models import Organisation
-from care.entries.status import get_entry_status
+from care.entries.status import format_entry_status
 from care.models import AssociatedSite, CentreAttachment, DccDeployment, DeclaredActivity
-from cms.backoffice.display import link_to_record
+from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.views.editing import RecordCreateView, RecordEditView
 from cms.backoffice.views.inspection import Tab, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -30,6 +30,12 @@ OFFER_TAB, ACTIVITY_TAB = "Offre de soins", "Activité"
 def get_requested_facility(request: HttpRequest) -> Organisation | None:
     """Return the facility that `?etablissement=<pk>` preselects in a form."""
     return Organisation.objects.filter(pk=parse_pk(request.GET.get("etablissement"))).first()
+
+
+def get_threshold_tone(declared: DeclaredActivity) -> Tone:
+    if declared.minimum is None:
+        return Tone.WARNING
+    return Tone.DANGER if declared.count < declared.minimum else Tone.SUCCESS
 
 
 class FacilityRecordFormMixin:
@@ -98,7 +104,7 @@ def build_associated_sites_section(organisation: Organisation, user: User) -> Ta
             link_to_record(site, str(site.organisation)),
             link_to_record(site.partner),
             french_date(site.agreed_on),
-            get_entry_status(site),
+            format_entry_status(site),
         ]
         for site in sites.prefetch_related("changes", "partner__licences__activity")
     ]
@@ -117,7 +123,7 @@ def build_declared_activity_section(organisation: Organisation, user: User) -> T
             link_to_record(declared, str(declared.activity)),
             str(declared.year),
             declared.count,
-            declared.threshold_status,
+            status_tag(declared.threshold_status, get_threshold_tone(declared)),
         ]
         for declared in activities.order_by("-year", "pk")
     ]

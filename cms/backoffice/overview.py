@@ -133,7 +133,7 @@ def get_figures(user: AbstractUser, today: date) -> list[Figure]:
 
 
 def get_deadlines(user: AbstractUser, today: date, tasks: Iterable[DashboardPanel]) -> list[Deadline]:
-    """Return the nearest deadlines that the user may see, except the records that their tasks already name."""
+    """Return the nearest deadlines that the user may see, except those that their tasks already name."""
     listed_urls = {url for task in tasks for url in task.listed_urls}
     deadlines = [
         deadline

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.text import capfirst
 from wagtail.admin.ui.tables import Column
 
-from cms.backoffice.display import link
+from cms.backoffice.display import StatusColumn, link, tone_by
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -41,7 +41,7 @@ class ExplainAlertForm(forms.Form):
 
 
 class ExplainAlertView(TransitionView):
-    slug, label, icon, is_primary = "expliquer", "Expliquer", "edit", True
+    slug, label, icon = "expliquer", "Expliquer", "edit"
     button_label = "Enregistrer l’explication"
     form_class = ExplainAlertForm
     service, service_argument = staticmethod(explain_alert), "alert"
@@ -49,16 +49,16 @@ class ExplainAlertView(TransitionView):
         "L’alerte pourra ensuite être transmise à l’ARS ou à l’INCa. Rien n’est envoyé à cette étape."
     ]
 
+    @classmethod
+    def is_next_step(cls, alert):
+        return not alert.cause
+
     def get_initial(self):
         return {name: getattr(self.object, name) for name in ExplainAlertForm.base_fields}
 
 
 class ForwardAlertView(ForwardToAuthorityView):
     service_argument = "alert"
-
-    @classmethod
-    def is_possible(cls, alert):
-        return bool(alert.cause)
 
     def proposed_text(self) -> str:
         alert = self.object
@@ -118,7 +118,12 @@ class AlertViewSet(RecordViewSet):
         "label",
         Column("period", label="Quinzaine", accessor=lambda alert: capfirst(alert.period)),
         Column("gap", label="Écart"),
-        Column("cause", label="Cause", accessor=lambda alert: alert.get_cause_display() or "À expliquer"),
+        StatusColumn(
+            "cause",
+            label="Cause",
+            accessor=lambda alert: alert.get_cause_display() or "À expliquer",
+            tone=tone_by("cause", warning=[""]),
+        ),
     ]
     export = [
         ("Lieu", "label"),

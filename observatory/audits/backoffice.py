@@ -4,7 +4,7 @@ from django import forms
 from django.urls import reverse
 from wagtail.admin.panels import FieldRowPanel, InlinePanel
 
-from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.display import AbsoluteDateColumn, Tone, status_tag
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -47,7 +47,12 @@ class AuditDetailView(RecordInspectView):
 
     def get_sections(self):
         rows = [
-            [measure.criterion, measure.result, measure.target, "Sous la cible" if measure.is_missed else ""]
+            [
+                measure.criterion,
+                measure.result,
+                measure.target,
+                status_tag("Sous la cible", Tone.DANGER) if measure.is_missed else "",
+            ]
             for measure in self.object.measures.all()
         ]
         results = TableSection("Résultats", ["Critère", "Résultat", "Cible", "Écart"], rows)

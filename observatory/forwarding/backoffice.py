@@ -8,7 +8,7 @@ from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import TableSection
 from cms.core.dated import today
 from cms.core.french import french_date
-from observatory.forwarding.services import forward
+from observatory.forwarding.services import check_can_forward, forward
 from observatory.models import Forwarding
 from observatory.texts import make_patient_free_text_field
 
@@ -42,6 +42,7 @@ class ForwardToAuthorityView(TransitionView):
     button_label = "Transmettre"
     form_class = ForwardToAuthorityForm
     service = staticmethod(forward)
+    guard = staticmethod(check_can_forward)
     success_message = "la transmission est enregistrée."
     consequences = [
         "Si vous indiquez une adresse e-mail, ce message est envoyé tel quel et vous recevrez la réponse. "

@@ -16,6 +16,11 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
+def check_can_forward(subject: Alert | Difficulty) -> None:
+    if isinstance(subject, Alert) and not subject.cause:
+        raise BusinessRuleError("Expliquez cette alerte avant de la transmettre.")
+
+
 @transaction.atomic
 def forward(
     *,
@@ -35,8 +40,9 @@ def forward(
     subject = alert or difficulty
     if subject:
         subject = type(subject).objects.select_for_update(of=("self",)).filter(pk=subject.pk).first()
-    if subject is None or (isinstance(subject, Alert) and not subject.cause):
+    if subject is None:
         raise BusinessRuleError("Cet élément ne peut plus être transmis. Actualisez la page.")
+    check_can_forward(subject)
     fields = {
         "alert": alert,
         "difficulty": difficulty,

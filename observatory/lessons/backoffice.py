@@ -13,8 +13,9 @@ from wagtail.admin.widgets.button import Button
 
 from association.people.backoffice.choosers import person_chooser
 from association.people.services.follow_up_tasks import notify_responsible
+from association.records.follow_up_tasks import FollowUpTask
 from cms.backoffice import detail_buttons
-from cms.backoffice.display import AbsoluteDateColumn, link
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, Tone, link, status_tag
 from cms.backoffice.views.editing import RecordCreateView
 from cms.backoffice.views.inspection import TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -25,6 +26,13 @@ from observatory.models import Indicator, Lesson, PracticeAudit
 
 if TYPE_CHECKING:
     from association.people.models import User
+
+
+def get_task_tone(task: FollowUpTask) -> Tone:
+    """Return the tone of a lesson's action, or of a project's step."""
+    if task.done_on:
+        return Tone.SUCCESS
+    return {"En retard": Tone.DANGER, "À faire": Tone.INFO}.get(task.status_display, Tone.NEUTRAL)
 
 
 class LessonCreateView(RecordCreateView):
@@ -67,7 +75,7 @@ class LessonViewSet(RecordViewSet):
         "title",
         Column("responsible", label="Responsable"),
         AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on"),
-        Column("status_display", label="Statut"),
+        StatusColumn("status_display", label="Statut", tone=get_task_tone),
     ]
     export = [
         ("À propos de", lambda lesson: lesson.crisis or lesson.audit or lesson.indicator),
@@ -101,7 +109,7 @@ def build_lessons_section(record: PracticeAudit | Indicator, name: str) -> Table
             link(lesson, lesson.get_backoffice_url()),
             lesson.responsible or "",
             french_date(lesson.due_on),
-            lesson.status_display,
+            status_tag(lesson.status_display, get_task_tone(lesson)),
         ]
         for lesson in record.lessons.select_related("responsible")
     ]

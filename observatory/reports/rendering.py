@@ -56,7 +56,7 @@ def get_figures_by_code(content: dict) -> dict[str, dict]:
 
 
 def get_figure_table(chapter: dict, year: int) -> dict:
-    """Return the figures of a chapter as a table, one row each. The lines of a cell after the first are notes.
+    """Return the figures of a chapter as a table. The lines of a cell after the first are notes.
 
     Where the totals cover different periods or structures, the two values compared are under the change. What
     they cover is said once, under the table.

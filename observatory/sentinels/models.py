@@ -64,6 +64,10 @@ class CycleQuerySet(models.QuerySet):
     def published(self) -> Self:
         return self.exclude(published_on=None)
 
+    def with_counts(self) -> Self:
+        """Annotate how many organisations were `asked`, and how many have `answered`."""
+        return self.annotate(asked=models.Count("answers"), answered=models.Count("answers__answered_at"))
+
     def current(self) -> "Cycle | None":
         """Return the cycle that accepts answers: the latest, until its synthesis is first published."""
         latest = self.first()
@@ -79,6 +83,9 @@ class Cycle(DetailPageMixin, models.Model):
     figures = models.JSONField("chiffres", default=dict)
     published_on = models.DateField("publiée le", null=True)
     published_by = account_field("publiée par")
+
+    #: It is annotated by `with_counts()`.
+    answered: int
 
     objects = CycleQuerySet.as_manager()
 

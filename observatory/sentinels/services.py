@@ -280,15 +280,42 @@ def appoint_sentinel(
     return sentinel
 
 
+def _lock_sentinel(sentinel: Sentinel) -> Sentinel:
+    return Sentinel.objects.select_for_update().get(pk=sentinel.pk)
+
+
+def check_in_office(sentinel: Sentinel) -> None:
+    if sentinel.end_on:
+        raise BusinessRuleError("Ce rôle a déjà pris fin.")
+
+
+def check_can_replace(sentinel: Sentinel) -> None:
+    if not sentinel.successor_name:
+        check_in_office(sentinel)
+
+
+def check_has_successor(sentinel: Sentinel) -> None:
+    if not sentinel.successor_name:
+        raise BusinessRuleError("Aucun remplaçant n’est proposé.")
+
+
 @transaction.atomic
-def end_sentinel_role(*, sentinel: Sentinel, user: User | None = None) -> bool:
-    """End an appointment today, which invalidates its link. Return False if it had already ended."""
-    ended = Sentinel.objects.filter(pk=sentinel.pk, end_on=None).update(
-        end_on=max(today(), sentinel.start_on)
-    )
-    if ended:
-        audit.record(sentinel, "observatory.end_sentinel", user=user)
-    return bool(ended)
+def replace_sentinel(
+    *, sentinel: Sentinel, organisation: Organisation, person: Person, role: str, user: User | None = None
+) -> Sentinel:
+    """Appoint the successor of a sentinel, and forget the one that was proposed."""
+    ObservatorySettings.locked()
+    check_can_replace(_lock_sentinel(sentinel))
+    Sentinel.objects.filter(pk=sentinel.pk).update(successor_name="", successor_email="")
+    return appoint_sentinel(organisation=organisation, person=person, role=role, user=user)
+
+
+@transaction.atomic
+def end_sentinel_role(*, sentinel: Sentinel, user: User | None = None) -> None:
+    """End an appointment today, which invalidates its link."""
+    check_in_office(_lock_sentinel(sentinel))
+    Sentinel.objects.filter(pk=sentinel.pk).update(end_on=max(today(), sentinel.start_on))
+    audit.record(sentinel, "observatory.end_sentinel", user=user)
 
 
 @transaction.atomic
@@ -297,12 +324,15 @@ def hand_over(*, sentinel: Sentinel, name: str = "", email: str = "") -> None:
 
     `name` and `email` are those of a proposed successor, if any, for staff to appoint.
     """
-    if end_sentinel_role(sentinel=sentinel):
+    if _lock_sentinel(sentinel).end_on is None:
+        end_sentinel_role(sentinel=sentinel)
         Sentinel.objects.filter(pk=sentinel.pk).update(successor_name=name, successor_email=email)
         notify_observatory_team("left", {"sentinel": sentinel, "named": bool(name)}, key=sentinel.pk)
 
 
+@transaction.atomic
 def clear_successor(*, sentinel: Sentinel, user: User | None = None) -> None:
+    check_has_successor(_lock_sentinel(sentinel))
     Sentinel.objects.filter(pk=sentinel.pk).update(successor_name="", successor_email="")
 
 
@@ -363,6 +393,18 @@ def get_anonymity_error(cycle: Cycle, text: str) -> str:
     return ""
 
 
+def check_can_publish(cycle: Cycle) -> None:
+    if cycle.published_on:
+        raise BusinessRuleError("Cette synthèse est déjà publiée.")
+    if cycle.answered < rules.MIN_ANSWERS_TO_PUBLISH:
+        raise BusinessRuleError(TOO_FEW_ANSWERS_MESSAGE)
+
+
+def check_is_published(cycle: Cycle) -> None:
+    if not cycle.published_on:
+        raise BusinessRuleError("Cette synthèse n’est pas publiée.")
+
+
 @transaction.atomic
 def publish_synthesis(
     *, cycle: Cycle, text: str, displayed_version: dict | None = None, user: User | None = None
@@ -381,8 +423,8 @@ def publish_synthesis(
     ObservatorySettings.locked()
     cycle.refresh_from_db()
     figures, first_time = get_cycle_figures(cycle), not cycle.figures
-    if figures["answers"] < rules.MIN_ANSWERS_TO_PUBLISH:
-        raise BusinessRuleError(TOO_FEW_ANSWERS_MESSAGE)
+    if not cycle.published_on:
+        check_can_publish(Cycle.objects.with_counts().get(pk=cycle.pk))
     if displayed_version not in (None, figures):
         raise BusinessRuleError(ANSWERS_CHANGED_MESSAGE)
     if reason := get_anonymity_error(cycle, text):
@@ -417,5 +459,6 @@ def _notify_sentinels(cycle: Cycle, path: str) -> None:
 @transaction.atomic
 def withdraw_synthesis(*, cycle: Cycle, user: User | None = None) -> None:
     """Unpublish a synthesis. It can be published again."""
+    check_is_published(Cycle.objects.select_for_update().get(pk=cycle.pk))
     Cycle.objects.filter(pk=cycle.pk).update(published_on=None)
     audit.record(cycle, "observatory.withdraw_synthesis", user=user)

@@ -17,7 +17,7 @@ from wagtail.permissions import policy_registry
 
 from association.organisations.backoffice import sections
 from care.models import YearlyReview
-from cms.backoffice.display import AbsoluteDateColumn, link
+from cms.backoffice.display import AbsoluteDateColumn, link, status_tag, tone_by
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
@@ -42,6 +42,9 @@ if TYPE_CHECKING:
 
 
 State = Submission.State
+get_submission_tone = tone_by(
+    "state", info=Submission.OPEN_STATES, warning=[State.SUBMITTED], success=[State.VALIDATED]
+)
 
 
 class IndicatorsField(forms.ModelMultipleChoiceField):
@@ -112,10 +115,11 @@ class CloseCollectionView(TransitionView):
         "Les réponses et les relances sont arrêtées. Les totaux deviennent définitifs.",
         "Les données déjà transmises peuvent encore être validées.",
     ]
+    guard = staticmethod(services.check_is_open)
 
     @classmethod
-    def is_possible(cls, collection):
-        return collection.closed_on is None
+    def is_next_step(cls, collection):
+        return collection.closed_on is None and collection.due_on < today()
 
     def perform(self, data):
         services.set_closed(
@@ -127,10 +131,7 @@ class CloseCollectionView(TransitionView):
 class ReopenCollectionView(CloseCollectionView):
     slug, label, icon = "rouvrir", "Rouvrir la collecte", "lock-open"
     consequences = ["Les liens déjà envoyés permettent à nouveau de répondre. Personne n’est prévenu."]
-
-    @classmethod
-    def is_possible(cls, collection):
-        return collection.closed_on is not None
+    guard = staticmethod(services.check_is_closed)
 
 
 def get_reviews_section(submissions: list[Submission], year: int, **options) -> TableSection:
@@ -339,7 +340,7 @@ class CollectionViewSet(RecordViewSet):
         Column(
             "sent",
             label="Réponses",
-            accessor=lambda collection: f"{collection.sent} sur {collection.expected}",
+            accessor=lambda collection: f"{collection.sent} / {collection.expected}",
         ),
         AbsoluteDateColumn("due_on", label="Échéance"),
         AbsoluteDateColumn("closed_on", label="Close le"),
@@ -370,7 +371,7 @@ def get_submissions_section(organisation: Organisation, user: User) -> TableSect
     rows = [
         [
             link(submission.collection, submission.get_backoffice_url()),
-            submission.get_state_display(),
+            status_tag(submission.get_state_display(), get_submission_tone(submission)),
             french_date(submission.submitted_on),
         ]
         for submission in Submission.objects.filter(organisation=organisation)

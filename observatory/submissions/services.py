@@ -173,9 +173,21 @@ def send_reminders(on: date | None = None) -> None:
             send_submission_emails(list(awaited), "reminder")
 
 
+def check_is_open(collection: Collection) -> None:
+    if collection.closed_on:
+        raise BusinessRuleError("Cette collecte est déjà close.")
+
+
+def check_is_closed(collection: Collection) -> None:
+    if not collection.closed_on:
+        raise BusinessRuleError("Cette collecte est déjà ouverte.")
+
+
 @transaction.atomic
 def set_closed(*, collection: Collection, closed: bool, user: User | None = None) -> None:
     """Close a collection, which stops submissions and makes its totals final, or reopen it."""
+    check = check_is_open if closed else check_is_closed
+    check(Collection.objects.select_for_update().get(pk=collection.pk))
     Collection.objects.filter(pk=collection.pk).update(closed_on=today() if closed else None)
     audit.record(
         collection, "observatory.close_collection" if closed else "observatory.open_collection", user=user

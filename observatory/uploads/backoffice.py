@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils.text import capfirst
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
-from wagtail.admin.widgets.button import HeaderButton
+from wagtail.admin.widgets.button import Button, HeaderButton
 
 from care.models import TumorBoard
 from cms.backoffice import reports
@@ -61,19 +61,13 @@ class WithdrawExtractView(TransitionView):
         "Les chiffres de cet import sont supprimés et les précédents sont restaurés.",
         "Les bulletins déjà publiés ne changent pas.",
     ]
-
-    @classmethod
-    def is_possible(cls, extract):
-        return extract.withdrawn_on is None
+    guard = staticmethod(services.check_can_withdraw)
 
 
 class ExtractDetailView(RecordInspectView):
     def get_notices(self):
-        reason = services.get_withdrawal_error(self.object)
+        reason = WithdrawExtractView.get_refusal(self.object)
         return [Notice(reason, "info")] if reason else []
-
-    def get_action_buttons(self):
-        return [] if services.get_withdrawal_error(self.object) else super().get_action_buttons()
 
     def get_sections(self):
         boards = self.object.boards.select_related("organisation", "centre")
@@ -90,8 +84,8 @@ class ExtractIndexView(RecordIndexView):
         return [deposit] if self.user_has_permission("add") else []
 
     def get_list_more_buttons(self, instance):
-        """Keep only the first button, because only the detail page checks whether withdrawal is possible."""
-        return super().get_list_more_buttons(instance)[:1]
+        """Leave the withdrawal to the detail page, because its guard makes a query."""
+        return [Button("Voir la fiche", url=self.get_record_url("inspect", instance), icon_name="view")]
 
 
 class ExtractViewSet(RecordViewSet):

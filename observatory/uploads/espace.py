@@ -10,7 +10,7 @@ from django.urls import path
 from django.views.generic import TemplateView
 
 from association.people.espace.pages import PersonalAreaMixin
-from cms.core.errors import BusinessRuleError
+from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.primary_keys import parse_pk
 from observatory.activity import rules
 from observatory.activity.services import get_due_fortnight, get_submission_status
@@ -62,7 +62,7 @@ class UploadActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
                 for board, item in quality.get_submission_quality(boards, due, lambda board: board).items()
             ],
             "extracts": extracts,
-            "undoable": last if last and not services.get_withdrawal_error(last) else None,
+            "undoable": last if last and not get_refusal(services.check_can_withdraw, last) else None,
         }
 
     def post(self, request):

@@ -95,10 +95,10 @@ def _mark_replaced(model: type[MeetingCount | FortnightTotal], keys: list[int], 
         model.objects.filter(pk__in=keys[start : start + BATCH_SIZE]).update(replaced_by=extract)
 
 
-def get_withdrawal_error(extract: Extract) -> str:
-    """Return the French reason why an extract cannot be withdrawn, or "" if it can."""
+def check_can_withdraw(extract: Extract) -> None:
+    """Refuse an extract that is withdrawn, or that a later one overlaps. This makes one query."""
     if extract.withdrawn_on:
-        return "Cet import est déjà annulé."
+        raise BusinessRuleError("Cet import est déjà annulé.")
     span = rules.get_overlapping_fortnights(extract.first_on, extract.last_on)
     later = Extract.objects.filter(
         pk__gt=extract.pk,
@@ -108,11 +108,10 @@ def get_withdrawal_error(extract: Extract) -> str:
         last_on__gte=rules.first_day(span[0]),
     ).first()
     if later:
-        return (
+        raise BusinessRuleError(
             f"Un import plus récent porte sur les mêmes RCP (« {later} ») : annulez-le d’abord, ou "
             "importez un fichier corrigé."
         )
-    return ""
 
 
 @transaction.atomic
@@ -124,8 +123,7 @@ def withdraw_extract(*, extract: Extract, user: User | None = None) -> None:
     """
     ObservatorySettings.locked()
     extract.refresh_from_db()
-    if reason := get_withdrawal_error(extract):
-        raise BusinessRuleError(reason)
+    check_can_withdraw(extract)
     for model in (MeetingCount, FortnightTotal):
         model.objects.filter(extract=extract).delete()
         model.objects.filter(replaced_by=extract).update(replaced_by=None)

@@ -8,7 +8,7 @@ from wagtail.admin.ui.tables import Column
 
 from association.groups.models import WorkingGroup
 from association.membership.models import FoundingText
-from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.display import AbsoluteDateColumn, Tone, status_tag
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
@@ -88,10 +88,7 @@ class OpenRoundTransitionView(TransitionView):
     """The base view of the actions that are only available while a round is open."""
 
     service_argument = "round"
-
-    @classmethod
-    def is_possible(cls, round):
-        return round.is_open
+    guard = staticmethod(services.check_round_is_open)
 
 
 class AskNewcomersView(OpenRoundTransitionView):
@@ -113,8 +110,8 @@ class RecordAcknowledgementsView(OpenRoundTransitionView):
     ]
 
     @classmethod
-    def is_possible(cls, round):
-        return round.is_open and round.read < round.asked
+    def is_next_step(cls, round):
+        return round.read < round.asked
 
     def get_form(self):
         form = super().get_form()
@@ -142,22 +139,22 @@ class CloseReadingRoundView(OpenRoundTransitionView):
     service = staticmethod(services.close_reading_round)
     consequences = ["Les confirmations et les relances sont arrêtées. La liste est conservée."]
 
-
-def format_reading_progress(round: AcknowledgementRound) -> str:
-    return f"{round.read} sur {round.asked}"
+    @classmethod
+    def is_next_step(cls, round):
+        return round.read == round.asked
 
 
 def describe_acknowledgement_status(acknowledgement: Acknowledgement) -> str:
     if not acknowledgement.read_on:
-        return "En attente" if acknowledgement.address else "En attente, sans adresse e-mail"
-    return f"Lu le {french_date(acknowledgement.read_on)}" + (
-        f", enregistré par {acknowledgement.noted_by}" if acknowledgement.noted_by else ""
-    )
+        label = "En attente" if acknowledgement.address else "En attente, sans adresse e-mail"
+        return status_tag(label, Tone.WARNING)
+    byline = f", enregistré par {acknowledgement.noted_by}" if acknowledgement.noted_by else ""
+    return status_tag(f"Lu le {french_date(acknowledgement.read_on)}{byline}", Tone.SUCCESS)
 
 
 class AcknowledgementRoundDetailView(RecordInspectView):
     def get_summary(self):
-        return f"{self.object.readers} · lu par {format_reading_progress(self.object)}"
+        return f"{self.object.readers} · lu par {self.object.read} sur {self.object.asked}"
 
     def get_notices(self):
         if self.object.is_open or self.object.closed_on:
@@ -194,7 +191,7 @@ class RoundViewSet(RecordViewSet):
         "__str__",
         Column("readers", label="Destinataires"),
         AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on", classname="bo-wide"),
-        Column("progress", label="Lu", accessor=format_reading_progress),
+        Column("progress", label="Lu", accessor=lambda round: f"{round.read} / {round.asked}"),
     ]
     export = [
         ("Texte", str),

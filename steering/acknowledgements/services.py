@@ -129,14 +129,20 @@ def open_acknowledgement_round(
     return ask_newcomers(round=AcknowledgementRound.objects.create(due_on=due_on, **round_fields), user=user)
 
 
+def check_round_is_open(round: AcknowledgementRound) -> None:
+    if not round.is_open:
+        raise BusinessRuleError("Cette demande est close, ou son texte n’est plus en vigueur.")
+
+
 @transaction.atomic
 def ask_newcomers(*, round: AcknowledgementRound, user: User | None = None) -> AcknowledgementRound:
     """Send the request to the members of the audience who have not been asked yet.
 
     Raises:
-        BusinessRuleError: There is nobody to ask.
+        BusinessRuleError: The round is over, or there is nobody to ask.
     """
-    if not (acknowledgements := build_missing_acknowledgements(lock_record(round))):
+    check_round_is_open(lock_record(round))
+    if not (acknowledgements := build_missing_acknowledgements(round)):
         raise BusinessRuleError("Il n’y a aucun destinataire.")
     Acknowledgement.objects.bulk_create(acknowledgements)
     _email_pending_readers(round)
@@ -153,6 +159,7 @@ def acknowledge(
     noted_by: User | None = None,
 ) -> None:
     """Mark readings as read on a date, today by default. A date already recorded is not changed."""
+    check_round_is_open(round)
     unread = round.acknowledgements.filter(
         pk__in=[acknowledgement.pk for acknowledgement in acknowledgements], read_on=None
     )
@@ -167,8 +174,9 @@ def acknowledge(
 
 @transaction.atomic
 def close_reading_round(*, round: AcknowledgementRound, user: User | None = None) -> None:
-    if AcknowledgementRound.objects.filter(pk=round.pk, closed_on=None).update(closed_on=today()):
-        audit.record(round, "steering.close", user=user)
+    check_round_is_open(lock_record(round))
+    AcknowledgementRound.objects.filter(pk=round.pk).update(closed_on=today())
+    audit.record(round, "steering.close", user=user)
 
 
 def send_acknowledgement_reminders() -> None:

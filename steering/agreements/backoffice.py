@@ -7,11 +7,11 @@ from dateutil.relativedelta import relativedelta
 from django import forms
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 
 from association.governance.models import Resolution
 from association.people.backoffice.choosers import person_chooser
-from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES, checkbox_filter
 from cms.backoffice.transitions import TransitionView
@@ -82,17 +82,17 @@ class RenewAgreementForm(forms.Form):
 
 class RenewAgreementView(TransitionView):
     slug, label, icon = "renouveler", "Renouveler", "rotate"
-    is_primary = True
     form_class = RenewAgreementForm
     success_message = "le renouvellement est enregistré. Joignez le nouveau texte."
     consequences = [
         "Une nouvelle fiche est créée avec ces dates. L’ancienne conserve ses documents et prend fin au "
         "plus tard la veille, sans reconduction tacite."
     ]
+    guard = staticmethod(services.check_not_renewed)
 
     @classmethod
-    def is_possible(cls, agreement):
-        return not hasattr(agreement, "renewal")
+    def is_next_step(cls, agreement):
+        return bool(agreement.renewal_alert_level) and not agreement.is_settled
 
     def get_initial(self):
         """Propose a new term of the same length, starting the day after the current one ends."""
@@ -125,10 +125,7 @@ class EndAgreementView(TransitionView):
         "Plus aucun rappel ne sera envoyé.",
         "Les autres signataires ne sont pas prévenus automatiquement : pensez à les informer.",
     ]
-
-    @classmethod
-    def is_possible(cls, agreement):
-        return not agreement.is_settled
+    guard = staticmethod(services.check_not_settled)
 
     def get_initial(self):
         return {"last_on": self.object.ends_on or today()}
@@ -214,11 +211,17 @@ class AgreementViewSet(RecordViewSet):
         Column("get_kind_display", label="Nature", sort_key="kind", classname="bo-wide"),
         Column("parties", label="Partenaire", classname="bo-wide"),
         AbsoluteDateColumn("ends_on", label="Jusqu’au", sort_key="last_on"),
-        StatusTagColumn(
+        StatusColumn(
             "status_display",
             label="Statut",
             width="9rem",
-            primary=lambda agreement: agreement.status_display in ("À renouveler", "Échue"),
+            tone=tone_by(
+                "status_display",
+                info=["À venir"],
+                success=["En vigueur"],
+                warning=["À renouveler"],
+                danger=["Échue"],
+            ),
         ),
     ]
     export = [

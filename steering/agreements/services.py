@@ -39,6 +39,11 @@ def _set_last_day(agreement: Agreement, last_on: date, action: str, user: User |
     agreement.save()
 
 
+def check_not_renewed(agreement: Agreement) -> None:
+    if hasattr(agreement, "renewal"):
+        raise BusinessRuleError("Cette convention est déjà renouvelée.")
+
+
 @transaction.atomic
 def renew_agreement(
     *,
@@ -56,8 +61,7 @@ def renew_agreement(
         BusinessRuleError: The agreement is already renewed, or the dates or terms are invalid.
     """
     agreement = lock_record(agreement)
-    if hasattr(agreement, "renewal"):
-        raise BusinessRuleError("Cette convention est déjà renouvelée.")
+    check_not_renewed(agreement)
     copied = {name: getattr(agreement, name) for name in FIELDS_COPIED_ON_RENEWAL}
     renewal = Agreement(**copied, **terms, start_on=start_on)
     renewal.renews_tacitly = renewal.renews_tacitly and renewal.last_on is not None
@@ -77,6 +81,11 @@ def renew_agreement(
     return renewal
 
 
+def check_not_settled(agreement: Agreement) -> None:
+    if agreement.is_settled:
+        raise BusinessRuleError("Le renouvellement ou la fin de cette convention est déjà enregistré.")
+
+
 @transaction.atomic
 def end_agreement(*, agreement: Agreement, last_on: date, user: User | None = None) -> None:
     """End an agreement on a given day, without renewal.
@@ -85,8 +94,7 @@ def end_agreement(*, agreement: Agreement, last_on: date, user: User | None = No
         BusinessRuleError: It is already renewed or ended, or the day is before its start.
     """
     agreement = lock_record(agreement)
-    if agreement.is_settled:
-        raise BusinessRuleError("Le renouvellement ou la fin de cette convention est déjà enregistré.")
+    check_not_settled(agreement)
     agreement.not_renewed = True
     _set_last_day(agreement, last_on, "steering.end", user)
 

@@ -8,10 +8,10 @@ from django import forms
 from django.urls import reverse
 from wagtail.admin.admin_url_finder import AdminURLFinder
 from wagtail.admin.panels import FieldPanel, ObjectList
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets import AdminPageChooser
 
-from cms.backoffice.display import AbsoluteDateColumn, link
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, tone_by
 from cms.backoffice.link_permissions import get_current_user
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.viewsets import RecordViewSet
@@ -68,8 +68,10 @@ class PublicationScheduleViewSet(RecordViewSet):
         Column("frequency_label", label="Fréquence", classname="bo-wide"),
         Column("owner", label="Responsable", classname="bo-wide"),
         AbsoluteDateColumn("due_on", label="Prochaine échéance"),
-        StatusTagColumn(
-            "status_display", label="Statut", primary=lambda schedule: schedule.status_display == "À publier"
+        StatusColumn(
+            "status_display",
+            label="Statut",
+            tone=tone_by("status_display", success=["À jour"], warning=["À publier"]),
         ),
     ]
     export = [

@@ -3,18 +3,19 @@
 from django import forms
 from django.urls import reverse
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 
 from association.people.backoffice.choosers import person_chooser
 from association.people.services.follow_up_tasks import notify_responsible
 from care.page_urls import get_public_page_url
-from cms.backoffice.display import AbsoluteDateColumn, link, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, link_to_record, status_tag, tone_by
 from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.views.editing import RecordCreateView
 from cms.backoffice.views.inspection import Notice, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import euros, french_date
 from cms.core.primary_keys import parse_pk
+from observatory.lessons.backoffice import get_task_tone
 from steering.backoffice import child_tables
 from steering.backoffice.kinds import KindCreateView, KindDependentForm, OwnedRecordForm
 from steering.fields import format_amount
@@ -22,6 +23,9 @@ from steering.models import Call, Project, ProjectsPage
 
 Kind = Project.Kind
 PERSON_CHOOSER = person_chooser.widget_class
+get_call_tone = tone_by(
+    "status_display", warning=["À déposer"], info=["Déposé"], success=["Retenu"], danger=["Refusé"]
+)
 
 PHASES_TABLE = child_tables.ChildTable(
     "phases", "Phases", "Ajouter une phase", dict.fromkeys(["name", "on"]),
@@ -58,7 +62,7 @@ def build_steps_table(kind: str) -> child_tables.ChildTable:
             "Intitulé": "title",
             "Responsable": "responsible",
             "Échéance": "due_on",
-            "Statut": "status_display",
+            "Statut": lambda step: status_tag(step.status_display, get_task_tone(step)),
             "Résultat": "outcome",
         },
         related=("responsible",),
@@ -119,7 +123,12 @@ class ProjectDetailView(child_tables.DetailViewWithChildTables):
         if not can_view_model(Call):
             return []
         rows = [
-            [link_to_record(call), call.funder, french_date(call.closes_on), call.status_display]
+            [
+                link_to_record(call),
+                call.funder,
+                french_date(call.closes_on),
+                status_tag(call.status_display, get_call_tone(call)),
+            ]
             for call in self.object.calls.all()
         ]
         headings = ["Appel", "Financeur", "Date limite", "Statut"]
@@ -243,9 +252,7 @@ class CallViewSet(RecordViewSet):
         "title",
         Column("funder", label="Financeur", classname="bo-wide"),
         AbsoluteDateColumn("closes_on", label="Date limite", sort_key="closes_on"),
-        StatusTagColumn(
-            "status_display", label="Statut", primary=lambda call: call.status_display == "À déposer"
-        ),
+        StatusColumn("status_display", label="Statut", tone=get_call_tone),
     ]
     export = [
         ("Appel", "title"),

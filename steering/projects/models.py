@@ -99,7 +99,7 @@ class Project(DetailPageMixin, models.Model):
 
     @property
     def progress(self) -> str:
-        return f"{self.done} sur {self.to_do}" if self.to_do else ""
+        return f"{self.done} / {self.to_do}" if self.to_do else ""
 
     @property
     def steps_heading(self) -> str:

@@ -10,9 +10,11 @@ from openpyxl import load_workbook
 
 from association.merging.services.merging import merge
 from association.privacy.services.erasure import erase_person
+from care.boards.services.sessions import cancel_sessions
 from care.care_services.services import service_contacts
 from care.entries.services import batches, changes
 from care.entries.services.batches import ValidationLink
+from care.entries.services.confirmations import record_reported_confirmation
 from care.models import Change, DirectorySettings, TumorBoard, ValidationBatch
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
@@ -237,3 +239,20 @@ def test_professional_withdrawal_keeps_batch_link_recipient():
     get_batch_link(batches.make_batch())
     service_contacts.withdraw(service=making.in_town(contact_email="ars@exemple.invalid"))
     assert Message.objects.get(kind="care.batch").address == "ars@exemple.invalid"
+
+
+def test_staff_cannot_confirm_an_entry_that_its_contact_could_not():
+    board = making.board()
+    record_reported_confirmation(entry=board)
+    changes.propose(entry=board, values={"place": "Salle 2"}, checked=False)
+    assert not TumorBoard.objects.confirmable().exists()
+    with pytest.raises(BusinessRuleError, match="sans modification en cours"):
+        record_reported_confirmation(entry=board)
+    assert board.confirmations.count() == 1
+
+
+def test_sessions_of_a_closed_board_cannot_be_changed():
+    board = making.board()
+    TumorBoard.objects.update(closed_on=making.day(0))
+    with pytest.raises(BusinessRuleError, match="est fermée"):
+        cancel_sessions(session=board.sessions.last())

@@ -77,7 +77,7 @@ def test_alert_is_explained_before_external_notification(manager):
         "text": "Bloc fermé.",
         "on": date(2027, 3, 1),
     }
-    with pytest.raises(BusinessRuleError, match="ne peut plus être transmis"):
+    with pytest.raises(BusinessRuleError, match="Expliquez cette alerte"):
         forward(alert=alert, **forward_data)
     explanation_data = {
         "cause": "real",

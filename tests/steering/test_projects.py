@@ -3,6 +3,7 @@
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
+from cms.backoffice.display import Tone, status_tag
 from cms.backoffice.roles import Role
 from steering.models import Attachment, Call, Project, Step
 from steering.services import save_child_row
@@ -166,5 +167,5 @@ def test_project_page_lists_its_calls_and_preselects_itself_in_a_new_one(directo
     Call.objects.create(title="Appel régional", funder="ARS", closes_on=factories.today(), project=project)
     sections = director.get(project.get_backoffice_url()).context["sections"]
     (calls,) = (section for section in sections if section.heading == "Appels à projets")
-    assert [row[-1] for row in calls.rows] == ["À déposer"]
+    assert [row[-1] for row in calls.rows] == [status_tag("À déposer", Tone.WARNING)]
     assert director.get(calls.add_link[1]).context["form"].initial["project"] == project.pk

@@ -360,8 +360,15 @@ def _get_other_sessions_on(board: TumorBoard, session: BoardSession, day: date) 
     return board.sessions.filter(starts_at__date=day).exclude(pk=session.pk)
 
 
+def check_board_is_open(board: TumorBoard) -> None:
+    if board.is_closed:
+        raise BusinessRuleError("Cette RCP est fermée.")
+
+
 def _lock_board(board_id: int) -> TumorBoard:
-    return Entry.objects.select_for_update(of=("self",), no_key=True).get(pk=board_id).tumorboard
+    board = Entry.objects.select_for_update(of=("self",), no_key=True).get(pk=board_id).tumorboard
+    check_board_is_open(board)
+    return board
 
 
 def _lock_session(session: BoardSession) -> tuple[TumorBoard, BoardSession]:

@@ -69,13 +69,19 @@ def send_link(*, address: str) -> None:
         _send_link_email(address.lower(), "link")
 
 
+def check_can_ask_to_confirm(service: CareService) -> None:
+    if service.is_closed or service.awaits_email_verification:
+        raise BusinessRuleError("Cette fiche est fermée, ou son adresse e-mail n’est pas confirmée.")
+
+
 @transaction.atomic
 def ask_to_confirm(*, service: CareService, user: User | None = None) -> None:
     """Ask the contact of a service by e-mail to confirm it, at most once a day.
 
     Raises:
-        BusinessRuleError: The service has no contact.
+        BusinessRuleError: The service is closed, or has no verified contact.
     """
+    check_can_ask_to_confirm(service)
     if not email_entry_contacts([service], "confirm", key=f"{service.pk}:{today()}"):
         raise BusinessRuleError("Aucun destinataire : indiquez l’adresse e-mail du responsable de la fiche.")
     audit.record(service, "care.ask_confirmation", user=user)
@@ -120,6 +126,14 @@ def verify_listing_request(*, service: CareService) -> None:
         _delete_requests(waiting)
 
 
+def check_can_withdraw(service: CareService) -> None:
+    if service.withdrawn_on or not service.is_private_practice:
+        raise BusinessRuleError(
+            "Seul un professionnel de ville qui y figure peut être retiré de l’annuaire. Pour un "
+            "établissement, enregistrez une fermeture."
+        )
+
+
 @transaction.atomic
 def withdraw(*, service: CareService, user: User | None = None) -> None:
     """Remove a private practitioner from every directory immediately, and erase their personal data.
@@ -130,13 +144,9 @@ def withdraw(*, service: CareService, user: User | None = None) -> None:
         BusinessRuleError: The service belongs to an organisation, so the authority must validate its closure.
     """
     service = changes.lock_entry(service)
-    if not service.is_private_practice:
-        raise BusinessRuleError(
-            "Seul un professionnel de ville peut être retiré de l’annuaire. Pour un établissement, "
-            "enregistrez une fermeture."
-        )
     if service.withdrawn_on:
         return
+    check_can_withdraw(service)
     service.changes.filter(state__in=Change.PENDING_STATES).delete()
     service.changes.update(value=None, before="", after="")
     service.changes.exclude(reason="").update(reason=REDACTED_PLACEHOLDER)

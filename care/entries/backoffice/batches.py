@@ -57,10 +57,7 @@ class OpenBatchActionView(TransitionView):
 
     permission_required = "manage"
     service_argument = "batch"
-
-    @classmethod
-    def is_possible(cls, batch):
-        return batch.decided_on is None
+    guard = staticmethod(batches.check_batch_is_open)
 
 
 class SendBatchForm(forms.Form):
@@ -68,7 +65,7 @@ class SendBatchForm(forms.Form):
 
 
 class SendBatchView(OpenBatchActionView):
-    slug, label, icon, is_primary = "envoyer", "Envoyer le lien", "mail", True
+    slug, label, icon = "envoyer", "Envoyer le lien", "mail"
     form_class = SendBatchForm
     success_message = "l’e-mail à l’autorité de tutelle est en cours d’envoi."
     service = staticmethod(batches.send_link)
@@ -77,6 +74,10 @@ class SendBatchView(OpenBatchActionView):
         f"{batches.VALIDATION_LINK_MAX_AGE.days} jours.",
         "Le lien déjà envoyé pour ce lot sera désactivé.",
     )
+
+    @classmethod
+    def is_next_step(cls, batch):
+        return batch.sent_on is None
 
     def get_initial(self):
         return {"to": ValidationBatch.objects.exclude(sent_to="").values_list("sent_to", flat=True).first()}

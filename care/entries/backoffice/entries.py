@@ -3,14 +3,18 @@
 import django_filters
 from django import forms
 from django.utils.functional import cached_property
+from django.utils.html import format_html
 from wagtail.admin.filters import WagtailFilterSet
 
 from care.entries.forms import ChangeReviewForm
 from care.entries.services import changes
-from care.entries.services.confirmations import confirm_entries
+from care.entries.services.confirmations import (
+    check_can_confirm,
+    record_reported_confirmation,
+)
 from care.entries.status import get_entry_status, get_unpublished_reasons, open_changes
-from care.models import Change, DirectorySettings, EntryConfirmation
-from cms.backoffice.display import display_value, link_to_record
+from care.models import Change, DirectorySettings
+from cms.backoffice.display import display_value, link_to_record, status_tag, tone_by
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import (
     CollapsedTableSection,
@@ -66,12 +70,8 @@ class CreateEntryView(EntryFormMixin, ActionView):
 
 
 class EditEntryView(EntryFormMixin, TransitionView):
-    slug, label, icon = "modifier", "Modifier", "edit"
-
-    @classmethod
-    def is_possible(cls, entry):
-        """Forbid editing the entry of a professional who has withdrawn from the directory."""
-        return not (entry.is_closed and entry.organisation_id is None)
+    slug, label, icon, is_primary = "modifier", "Modifier", "edit", True
+    guard = staticmethod(changes.check_can_edit)
 
 
 class CheckChangesForm(ChangeReviewForm):
@@ -90,10 +90,7 @@ class CheckChangesView(TransitionView):
     button_label = "Enregistrer la vérification"
     form_class = CheckChangesForm
     template_name = "backoffice/care/change_review_form.html"
-
-    @classmethod
-    def is_possible(cls, entry):
-        return any(change.state == Change.State.PROPOSED for change in entry.changes.all())
+    guard = staticmethod(changes.check_has_proposals)
 
     @cached_property
     def lines(self):
@@ -130,16 +127,8 @@ class ConfirmEntryView(TransitionView):
         "L’établissement vous a confirmé aujourd’hui, par téléphone ou par écrit, que la fiche est exacte.",
         "La date de confirmation apparaîtra sur le site d’ici un quart d’heure.",
     )
-
-    @classmethod
-    def is_possible(cls, entry):
-        return entry.validated_on is not None and not entry.is_closed
-
-    def perform(self, data):
-        confirm_entries(
-            entries=[self.object], method=EntryConfirmation.Method.REPORTED_TO_STAFF, user=self.request.user
-        )
-        return self.object
+    service, service_argument = staticmethod(record_reported_confirmation), "entry"
+    guard = staticmethod(check_can_confirm)
 
 
 class EntryFilterSet(WagtailFilterSet):
@@ -203,6 +192,15 @@ class EntryDetailView(RecordInspectView):
         return []
 
 
+get_change_tone = tone_by(
+    "state",
+    warning=[Change.State.PROPOSED],
+    info=[Change.State.CHECKED, Change.State.SENT],
+    success=[Change.State.ACCEPTED],
+    danger=[Change.State.REFUSED],
+)
+
+
 def _make_changes_section(section_class, heading, lines, tab=""):
     rows = [
         [
@@ -210,7 +208,7 @@ def _make_changes_section(section_class, heading, lines, tab=""):
             line.label,
             display_value(line.before),
             display_value(line.after),
-            f"Refusée : {line.reason}" if line.reason else line.get_state_display(),
+            format_html("{} {}", status_tag(line.get_state_display(), get_change_tone(line)), line.reason),
             link_to_record(line.batch) if line.batch else "",
         ]
         for line in lines

@@ -4,7 +4,7 @@ from django import forms
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 
-from care.entries.services.error_reports import answer_report
+from care.entries.services.error_reports import answer_report, check_unanswered
 from care.models import ErrorReport
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.filters import checkbox_filter
@@ -21,10 +21,7 @@ class AnswerErrorReportView(TransitionView):
     permission_required = "answer"
     form_class = AnswerErrorReportForm
     service, service_argument = staticmethod(answer_report), "report"
-
-    @classmethod
-    def is_possible(cls, report):
-        return report.answered_on is None
+    guard = staticmethod(check_unanswered)
 
     def get_consequences(self):
         if self.object.email:

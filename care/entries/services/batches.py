@@ -207,10 +207,16 @@ def _lock_entries(lines: Iterable[Change]) -> dict[int, Entry]:
     return {entry.pk: entry.specific for entry in rows}
 
 
+def check_batch_is_open(batch: ValidationBatch) -> None:
+    if batch.decided_on:
+        raise BusinessRuleError("Ce lot a déjà reçu sa réponse.")
+
+
 def _lock_open_batch(batch: ValidationBatch) -> ValidationBatch:
     locked_batch = ValidationBatch.objects.select_for_update(of=("self",)).filter(pk=batch.pk).first()
-    if locked_batch is None or locked_batch.decided_on:
-        raise BusinessRuleError("Ce lot a déjà reçu sa réponse." if locked_batch else "Ce lot a été retiré.")
+    if locked_batch is None:
+        raise BusinessRuleError("Ce lot a été retiré.")
+    check_batch_is_open(locked_batch)
     return locked_batch
 
 

@@ -104,6 +104,11 @@ def _check_draft_limit(model: type[Entry], organisation_id: int | None) -> None:
         )
 
 
+def check_can_edit(entry: Entry) -> None:
+    if entry.is_closed and entry.organisation_id is None:
+        raise BusinessRuleError("Cette personne s’est retirée de l’annuaire.")
+
+
 @transaction.atomic
 def propose(*, entry: Entry, values: dict[str, object], checked: bool, user: User | None = None) -> Entry:
     """Request new values for an entry, and return the reloaded entry.
@@ -120,8 +125,7 @@ def propose(*, entry: Entry, values: dict[str, object], checked: bool, user: Use
             that has too many, or a contact would replace a change requested by staff.
     """
     entry = lock_entry(entry)
-    if entry.is_closed and entry.organisation_id is None:
-        raise BusinessRuleError("Cette personne s’est retirée de l’annuaire.")
+    check_can_edit(entry)
     requested = get_requested_values(entry)
     values = {name: value for name, value in values.items() if value != requested[name]}
     audit_changes = {
@@ -202,6 +206,11 @@ def needs_authority_validation(entry: Entry, name: str) -> bool:
     return name not in entry.PRACTICAL_FIELDS or DirectorySettings.is_strict()
 
 
+def check_has_proposals(entry: Entry) -> None:
+    if not any(change.state == State.PROPOSED for change in entry.changes.all()):
+        raise BusinessRuleError("Ces modifications ont changé : il n’y en a plus à vérifier.")
+
+
 @transaction.atomic
 def check_proposals(
     *,
@@ -220,8 +229,9 @@ def check_proposals(
         BusinessRuleError: The proposed changes differ from those that were displayed.
     """
     entry = lock_entry(entry)
+    check_has_proposals(entry)
     changes = list(entry.changes.filter(state=State.PROPOSED))
-    if not changes or {change.pk for change in changes} != set(read):
+    if {change.pk for change in changes} != set(read):
         raise BusinessRuleError(STALE_CHANGES_MESSAGE)
     sent = set(entry.changes.filter(state=State.SENT).values_list("field", flat=True))
     immediate_values: dict[str, object] = {}

@@ -9,9 +9,11 @@ from django.db import transaction
 from django.db.models import F, Max, OuterRef, Q, Subquery
 
 from care.entries import rules
+from care.entries.services.changes import lock_entry
 from care.entries.services.contacts import email_entry_contacts
-from care.models import Entry, EntryConfirmation
+from care.models import Change, Entry, EntryConfirmation
 from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -26,6 +28,20 @@ def confirm_entries(
         [EntryConfirmation(entry_id=entry.pk, method=method, noted_by=user) for entry in entries],
         ignore_conflicts=True,
     )
+
+
+def check_can_confirm(entry: Entry) -> None:
+    """Refuse an entry that `confirmable()` leaves out for its contacts."""
+    is_changing = any(change.state in Change.PENDING_STATES for change in entry.changes.all())
+    if entry.validated_on is None or entry.is_closed or is_changing:
+        raise BusinessRuleError("Seule une fiche publiée, sans modification en cours, peut être confirmée.")
+
+
+@transaction.atomic
+def record_reported_confirmation(*, entry: Entry, user: User | None = None) -> None:
+    """Record a confirmation that a contact gave to staff, by telephone or in writing."""
+    check_can_confirm(lock_entry(entry))
+    confirm_entries(entries=[entry], method=EntryConfirmation.Method.REPORTED_TO_STAFF, user=user)
 
 
 def publish_confirmations() -> None:

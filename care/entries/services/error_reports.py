@@ -36,6 +36,11 @@ def report_error(
         ErrorReport.objects.create(**values)
 
 
+def check_unanswered(report: ErrorReport) -> None:
+    if report.answered_on:
+        raise BusinessRuleError("Ce signalement est déjà traité.")
+
+
 @transaction.atomic
 def answer_report(*, report: ErrorReport, answer: str, user: User | None = None) -> None:
     """Record the answer to a report, e-mail it to the sender if they left an address, and erase that address.
@@ -44,8 +49,7 @@ def answer_report(*, report: ErrorReport, answer: str, user: User | None = None)
         BusinessRuleError: The report is already answered.
     """
     report = ErrorReport.objects.select_for_update(of=("self",)).get(pk=report.pk)
-    if report.answered_on:
-        raise BusinessRuleError("Ce signalement est déjà traité.")
+    check_unanswered(report)
     report.answer, report.answered_on, report.answered_by = answer, today(), user
     if report.email:
         queue_email(

@@ -152,9 +152,13 @@ class IndicatorValueForm(forms.Form):
 
 
 class RecordValueView(TransitionView):
-    slug, label, icon, is_primary = "valeur", "Saisir une valeur", "plus", True
+    slug, label, icon = "valeur", "Saisir une valeur", "plus"
     form_class = IndicatorValueForm
     service, service_argument = staticmethod(services.record_value), "indicator"
+
+    @classmethod
+    def is_next_step(cls, indicator):
+        return indicator.code not in INDICATOR_SOURCES
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"indicator": self.object}

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from django import forms
 from django.contrib import messages
-from django.db.models import Count, Q
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
@@ -15,7 +14,7 @@ from django.utils.html import format_html, format_html_join
 from django.utils.safestring import mark_safe
 from wagtail.admin.ui.tables import Column
 
-from cms.backoffice.display import AbsoluteDateColumn, link
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, status_tag, tone_by
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -76,10 +75,7 @@ class PublishSynthesisView(TransitionView):
     template_name = "backoffice/observatory/synthesis.html"
     service, service_argument = staticmethod(services.publish_synthesis), "cycle"
     success_message = "la synthèse est publiée."
-
-    @classmethod
-    def is_possible(cls, cycle):
-        return cycle.answered >= rules.MIN_ANSWERS_TO_PUBLISH and cycle.published_on is None
+    guard = staticmethod(services.check_can_publish)
 
     @cached_property
     def figures(self):
@@ -118,10 +114,7 @@ class PublishSynthesisView(TransitionView):
 
 class CorrectSynthesisView(PublishSynthesisView):
     slug, label, icon, is_primary = "corriger", "Corriger la synthèse", "edit", False
-
-    @classmethod
-    def is_possible(cls, cycle):
-        return cycle.published_on is not None
+    guard = staticmethod(services.check_is_published)
 
 
 class WithdrawSynthesisView(TransitionView):
@@ -130,10 +123,7 @@ class WithdrawSynthesisView(TransitionView):
     consequences = [
         "La synthèse ne sera plus visible sur le site. Elle pourra être corrigée et publiée à nouveau."
     ]
-
-    @classmethod
-    def is_possible(cls, cycle):
-        return cycle.published_on is not None
+    guard = staticmethod(services.check_is_published)
 
 
 class PhoneAnswerView(ActionView):
@@ -251,7 +241,7 @@ class CycleDetailView(RecordInspectView):
             [
                 link(record.get_theme_display(), record.get_backoffice_url()),
                 record.answer.organisation,
-                format_severity_html(record),
+                status_tag(describe_severity(record), get_severity_tone(record)),
                 record.text,
                 format_phone_contacts(
                     sentinels.get(record.answer.organisation_id, ()), record.answer.organisation
@@ -303,14 +293,12 @@ class CycleDetailView(RecordInspectView):
         return sections
 
 
-def format_severity_html(difficulty: Difficulty) -> str:
-    """Return the description of the severity, in bold for a severe difficulty."""
-    is_severe = difficulty.severity == Difficulty.Severity.SEVERE
-    return (
-        format_html("<strong>{}</strong>", describe_severity(difficulty))
-        if is_severe
-        else describe_severity(difficulty)
-    )
+get_severity_tone = tone_by(
+    "severity",
+    success=[Difficulty.Severity.SOLVED],
+    warning=[Difficulty.Severity.SERIOUS],
+    danger=[Difficulty.Severity.SEVERE],
+)
 
 
 def describe_severity(difficulty: Difficulty) -> str:
@@ -329,7 +317,7 @@ class CycleViewSet(RecordViewSet):
     transitions = (PublishSynthesisView, CorrectSynthesisView, WithdrawSynthesisView)
     list_display = [
         "__str__",
-        Column("answers", label="Réponses", accessor=lambda cycle: f"{cycle.answered} sur {cycle.asked}"),
+        Column("answers", label="Réponses", accessor=lambda cycle: f"{cycle.answered} / {cycle.asked}"),
         AbsoluteDateColumn("published_on", label="Synthèse publiée le"),
     ]
     export = [
@@ -341,12 +329,15 @@ class CycleViewSet(RecordViewSet):
     extra_views = (("reponse/<int:pk>/", PhoneAnswerView, "call"),)
 
     def get_queryset(self, request):
-        answered = Count("answers", filter=Q(answers__answered_at__isnull=False))
-        return Cycle.objects.annotate(asked=Count("answers"), answered=answered).order_by("-opened_on")
+        return Cycle.objects.with_counts().order_by("-opened_on")
 
 
 class ForwardDifficultyView(ForwardToAuthorityView):
     service_argument = "difficulty"
+
+    @classmethod
+    def is_next_step(cls, difficulty):
+        return difficulty.severity == Difficulty.Severity.SEVERE and not difficulty.forwardings.exists()
 
     def get_detail_url(self, record):
         return record.answer.cycle.get_backoffice_url()
@@ -381,7 +372,7 @@ class DifficultyViewSet(RecordViewSet):
     transitions = (ForwardDifficultyView,)
     list_display = [
         "__str__",
-        Column("severity", label="Gravité", accessor=describe_severity),
+        StatusColumn("severity", label="Gravité", accessor=describe_severity, tone=get_severity_tone),
         Column("answer.cycle", label="Enquête"),
     ]
     export = [

@@ -59,13 +59,14 @@ class AppointSentinelView(ActionView):
 
 
 class ReplaceSentinelView(TransitionView):
-    slug, label, icon, is_primary = "relais", "Remplacer", "user", True
+    slug, label, icon = "relais", "Remplacer", "user"
     permission_required = "add"
     form_class = AppointSentinelForm
+    guard = staticmethod(services.check_can_replace)
 
     @classmethod
-    def is_possible(cls, sentinel):
-        return sentinel.end_on is None or bool(sentinel.successor_name)
+    def is_next_step(cls, sentinel):
+        return bool(sentinel.successor_name)
 
     def get_initial(self):
         sentinel = self.object
@@ -80,19 +81,14 @@ class ReplaceSentinelView(TransitionView):
         return [*consequences, *AppointSentinelView.consequences]
 
     def perform(self, data):
-        sentinel = services.appoint_sentinel(user=self.request.user, **data)
-        services.clear_successor(sentinel=self.object)
-        return sentinel
+        return services.replace_sentinel(sentinel=self.object, user=self.request.user, **data)
 
 
 class DeclineSuccessorView(TransitionView):
     slug, label, icon = "ecarter", "Refuser ce remplaçant", "cross"
     service, service_argument = staticmethod(services.clear_successor), "sentinel"
     consequences = ["Son nom et son adresse sont effacés. Personne n’est prévenu."]
-
-    @classmethod
-    def is_possible(cls, sentinel):
-        return bool(sentinel.successor_name)
+    guard = staticmethod(services.check_has_successor)
 
 
 class EndSentinelRoleView(TransitionView):
@@ -101,10 +97,7 @@ class EndSentinelRoleView(TransitionView):
     consequences = [
         "Cette personne ne sera plus interrogée et son lien sera désactivé. Ses réponses sont conservées."
     ]
-
-    @classmethod
-    def is_possible(cls, sentinel):
-        return sentinel.end_on is None
+    guard = staticmethod(services.check_in_office)
 
 
 class SentinelDetailView(RecordInspectView):
