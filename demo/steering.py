@@ -9,8 +9,6 @@ from association.governance.models import Body, Resolution
 from association.groups.models import GroupRole, WorkingGroup
 from association.membership.models import FoundingText, Membership
 from association.organisations.models import Organisation
-from association.people.models import Person
-from association.people.models.reference import GENERAL_PRACTICE_CODES
 from cms.core.dated import today
 from cms.site.pages.models import HomePage, NewsIndexPage
 from demo.drugs import document, render_demo_pdf
@@ -131,10 +129,6 @@ def _projects(leads, content):
             )
     for member in invented:
         created["plan"].partners.create(organisation=member, contribution="Une garde sur trois")
-    for doctor in (
-        Person.objects.filter(specialties__code__in=GENERAL_PRACTICE_CODES).distinct().order_by("pk")[:8]
-    ):
-        created["suivi"].participants.create(person=doctor, start_on=day(-300))
     for kind, title in (
         ("suivi", "Fiche de suivi à un an, vierge"),
         ("evaluation", "Rapport de l’évaluateur"),

@@ -8,7 +8,6 @@ registry.register_relations(
     MergeRelation("steering.Agreement", "person", singular="convention", plural="conventions"),
     MergeRelation("steering.Project", "lead", singular="projet mené", plural="projets menés"),
     MergeRelation("steering.Step", "responsible", singular="étape de projet", plural="étapes de projets"),
-    MergeRelation("steering.Participant", "person", singular="suivi partagé", plural="suivis partagés"),
     MergeRelation("steering.Acknowledgement", "person", singular="texte à lire", plural="textes à lire"),
 )
 registry.register_relations(

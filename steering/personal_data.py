@@ -11,10 +11,6 @@ ARCHIVE_RETENTION_POLICY = {
     "retention": "Sans limite : archives de l’association",
     "erasure": Erasure.ANONYMISE,
 }
-DELETED_WITH_PERSON = {
-    "retention": "Aussi longtemps que la fiche ou le compte de la personne",
-    "erasure": Erasure.DELETE,
-}
 
 declare_table(
     "steering.Agreement",
@@ -64,19 +60,11 @@ declare_table(
     export_columns={"Titre": "title", "Ajouté le": "added_on"},
 )
 declare_table(
-    "steering.Participant",
-    "Suivis partagés auxquels la personne prend part",
-    purpose="Savoir quels médecins de ville prennent part à un suivi partagé",
-    **DELETED_WITH_PERSON,
-    person=("person",),
-    active_filter=active_until("last_on"),
-    export_columns={"Suivi": "project__title", "Depuis le": "start_on", "Jusqu’au": "last_on"},
-)
-declare_table(
     "steering.Acknowledgement",
     "Textes que la personne a dû lire",
     purpose="Prouver que les procédures sont connues des personnes concernées",
-    **DELETED_WITH_PERSON,
+    retention="Aussi longtemps que la fiche ou le compte de la personne",
+    erasure=Erasure.DELETE,
     person=("person",),
     account=("account",),
     export_columns={"Demandé le": "round__opened_on", "Lu le": "read_on"},

@@ -1,6 +1,5 @@
 """The public pages of the projects (with hosted units and linked networks) and of the funders."""
 
-from django.db.models import Q
 from django.shortcuts import get_object_or_404
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 
@@ -40,17 +39,11 @@ class ProjectsPage(RoutablePageMixin, IntroducedPage):
         project = get_object_or_404(
             Project.objects.with_progress().select_related("body", "group"), pk=pk, public=True
         )
-        doctors = project.participants.filter(
-            Q(last_on=None) | Q(last_on__gte=today()), start_on__lte=today()
-        )
         context = {
             "project": project,
             "partners": project.partners.select_related("organisation"),
             "funding": [(funder, euros(amount)) for _, funder, amount in project.funding()],
             "attachments": project.attachments.filter(public=True),
-            "doctors": doctors.filter(person__departed_on=None).count()
-            if project.kind == Project.Kind.FOLLOW_UP
-            else 0,
             "breadcrumbs": [*self.breadcrumbs(request), (project.title, request.path)],
         }
         return self.render(request, template="steering/project.html", context_overrides=context)

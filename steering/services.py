@@ -1,4 +1,4 @@
-"""Services that save and delete the child rows of a record: phases, partners, steps, participants, files."""
+"""Services that save and delete the child rows of a record: phases, partners, steps, files."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ from django.db.models import Model
 from cms.backoffice.changes import format_child_row
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
-from steering.models import Attachment, Participant, Partner, Phase, Step
+from steering.models import Attachment, Partner, Phase, Step
 
 if TYPE_CHECKING:
     from association.people.models import User
 
 
 ModelT = TypeVar("ModelT", bound=Model)
-ChildRow = Attachment | Participant | Partner | Phase | Step
+ChildRow = Attachment | Partner | Phase | Step
 
 
 def lock_record(record: ModelT) -> ModelT:

@@ -118,9 +118,7 @@ class ChildRowView(TransitionView):
 
     def get_consequences(self):
         is_public = (
-            isinstance(self.object, Project)
-            and self.object.public
-            and self.table.name not in ("attachments", "participants")
+            isinstance(self.object, Project) and self.object.public and self.table.name != "attachments"
         )
         warning = (
             "Cette fiche est publique : ces informations seront affichées sur le site, sauf le responsable "

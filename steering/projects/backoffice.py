@@ -36,13 +36,6 @@ PARTNERS_TABLE = child_tables.ChildTable(
     "contribution"]),
     {"Organisation": "organisation", "Rôle et moyens": "contribution"}, related=("organisation",),
 )  # fmt: skip
-PARTICIPANTS_TABLE = child_tables.ChildTable(
-    "participants", "Médecins participants", "Ajouter un médecin", dict.fromkeys(["person", "start_on",
-    "last_on"]),
-    {"Médecin": "person", "Depuis le": "start_on", "Jusqu’au": "last_on"},
-    related=("person",), widgets={"person": PERSON_CHOOSER},
-    outcome=("Seul le nombre de médecins est affiché sur le site.",),
-)  # fmt: skip
 ATTACHMENT_HEADINGS = {Kind.EVALUATION: "Rapport et documents", Kind.FOLLOW_UP: "Fiches de suivi vierges"}
 
 
@@ -207,7 +200,6 @@ class ProjectViewSet(RecordViewSet):
     def get_child_tables(self, project):
         kind = project.kind
         return [
-            *([PARTICIPANTS_TABLE] if kind == Kind.FOLLOW_UP else []),
             build_steps_table(kind),
             PHASES_TABLE,
             *([] if kind in (Kind.EVALUATION, Kind.REVIEW) else [PARTNERS_TABLE]),

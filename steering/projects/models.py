@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import Count, F, OuterRef, Q, Subquery
+from django.db.models import Count, OuterRef, Subquery
 
 from association.governance.models import Body
 from association.groups.models import WorkingGroup
@@ -50,7 +50,7 @@ class Project(DetailPageMixin, models.Model):
         Kind.STUDY: "Une étude du réseau : sa méthode, son cadre, ses résultats.",
         Kind.EVALUATION: "L’évaluateur, son rapport, ses recommandations et leur suivi.",
         Kind.REVIEW: "Un texte national à relire : les correspondants de la région, et leurs retours.",
-        Kind.FOLLOW_UP: "Médecins participants et fiches de suivi vierges, sans donnée de patient.",
+        Kind.FOLLOW_UP: "Partenaires et fiches de suivi vierges, sans donnée de patient.",
     }
     #: For each kind, the heading of its steps and the name of a single step.
     STEP_HEADINGS = {
@@ -211,32 +211,6 @@ class Step(FollowUpTask):
         """The e-mail address of the project's lead, who receives the replies to messages about the step."""
         lead = self.project.lead
         return (lead and lead != self.responsible and not lead.departed_on and lead.preferred_email) or ""
-
-
-class Participant(models.Model):
-    """A community doctor who takes part in a shared follow-up programme."""
-
-    UNIQUE_FIELDS = ("person", "last_on")
-
-    project = project_foreign_key("participants")
-    person = models.ForeignKey(Person, models.CASCADE, related_name="+", verbose_name="médecin")
-    start_on = models.DateField("depuis le", default=today, validators=[validate_plausible_date])
-    last_on = optional_date_field("jusqu’au")
-
-    class Meta:
-        verbose_name = "médecin participant"
-        ordering = ["person__search_text", "pk"]
-        default_permissions = ()
-        constraints = [
-            models.CheckConstraint(
-                condition=Q(last_on=None) | Q(last_on__gte=F("start_on")),
-                name="participant_ends_after_it_starts",
-                violation_error_message="La date de fin doit être postérieure à la date de début.",
-            )
-        ]
-
-    def __str__(self):
-        return str(self.person)
 
 
 class CallQuerySet(models.QuerySet):

@@ -61,10 +61,10 @@ def test_step_assignee_is_notified_once_then_when_late_unless_project_ended(dire
     assert "Ligne retirée" in director.get(f"/admin/project/history/{review.pk}/").text
 
 
-def test_child_record_is_reachable_only_through_its_parent_and_kind(director):
+def test_child_record_is_reachable_only_through_its_parent(director):
     plan, other = making.project(), making.project()
     step = other.steps.create(title="Ailleurs")
-    for url in (line(plan, "steps", step), line(plan, "participants"), line(plan, "agreements")):
+    for url in (line(plan, "steps", step), line(plan, "agreements")):
         assert director.post(url, {"title": "Volé"}).status_code == 404
 
 
@@ -73,7 +73,6 @@ def test_public_project_page_hides_people_and_private_attachments(director, site
     doctor = factories.person(last_name="Discret")
     project = making.project(kind="suivi", public=True, lead=doctor)
     project.steps.create(title="Former", responsible=doctor)
-    director.post(line(project, "participants"), {"person": doctor.pk, "start_on": day(-3)})
     for title, public in (("Fiche vierge", "on"), ("Budget", "")):
         file = SimpleUploadedFile("a.pdf", making.PDF)
         director.post(line(project, "attachments"), {"title": title, "file": file, "public": public})

@@ -8,7 +8,6 @@ from newsletter.issues.models import IssuePage, Newsletter
 from observatory.models import Indicator
 from steering.models import Agreement, Call, Project, PublicationSchedule, Step
 from steering.search import get_project_entries
-from tests import factories
 from tests.public_site import publish, reserve
 from tests.routes import filter_found, get_route_context, make_request
 from tests.steering import making
@@ -123,15 +122,6 @@ def test_attachment_is_served_only_if_both_it_and_its_project_are_public(site, e
         lambda row: page.attachment(make_request(), row.pk).file_to_stream.close(), [shown, *hidden]
     )
     assert served == {shown}
-
-
-def test_follow_up_page_counts_the_doctors_who_take_part_today(site):
-    follow_up = project(kind="suivi", public=True)
-    periods = [(0, None), (-9, day(0)), (1, None), (-9, day(-1))]
-    for start, last_on in periods:
-        follow_up.participants.create(person=factories.person(), start_on=day(start), last_on=last_on)
-    follow_up.participants.create(person=factories.person(departed_on=day(0)))
-    assert get_route_context(making.page(site.home), f"{follow_up.pk}/")["doctors"] == 2
 
 
 def test_funders_page_lists_only_public_funding_that_has_started(site):

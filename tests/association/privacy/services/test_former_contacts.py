@@ -57,7 +57,6 @@ LINKS = {
     "people.Affiliation": ending("end_on"),
     "people.InterestDeclaration": declarations,
     "registration.Registration": registrations,
-    "steering.Participant": ending("last_on"),
     "steering.Step": ending("done_on", starts=False),
 }
 POLICIES = {policy.model: policy for policy in get_table_policies() if policy.active_filter}

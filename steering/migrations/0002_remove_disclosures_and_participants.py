@@ -26,6 +26,20 @@ class Migration(migrations.Migration):
                 'Étude': 'project__title',
             },
         ),
+        save_rows(
+            'steering.Participant',
+            'Médecins des suivis partagés',
+            {
+                'Suivi': 'project__title',
+                'Nom': 'person__last_name',
+                'Prénom': 'person__first_name',
+                'Depuis le': 'start_on',
+                'Jusqu’au': 'last_on',
+            },
+        ),
+        migrations.DeleteModel(
+            name='Participant',
+        ),
         migrations.RemoveField(
             model_name='watchitem',
             name='issue',
