@@ -13,7 +13,6 @@ from demo import submissions
 from demo.writing import apply_typography
 from observatory.models import Edition, EditionDelivery, FinanceLine, Highlight
 from observatory.reports import drafts
-from observatory.reports.member_summaries import MemberSummaries
 from observatory.reports.models import Chapter
 from observatory.reports.services.editions import (
     approve_edition,
@@ -115,14 +114,12 @@ def _publish(year, staff):
         set_published(edition=edition, published=True, user=staff)
         Edition.objects.filter(pk=edition.pk).update(published_on=published_on)
         if is_report and year == YEARS[1]:
-            pages = MemberSummaries(year)
             EditionDelivery.objects.bulk_create(
                 EditionDelivery(
                     edition=edition,
                     to=EditionDelivery.RecipientType.MEMBER,
                     organisation=member,
                     address=f"membre{member.pk}@demo.invalid",
-                    page=pages.for_member(member.pk),
                     is_queued=True,
                     asked_on=published_on,
                     delivered_on=published_on,

@@ -1,4 +1,4 @@
-"""The « Données et rapports » page of Mon espace: the submissions and reports of a user's organisations."""
+"""The « Données et rapports » page of Mon espace: a user's submissions, and a link to the reports."""
 
 from __future__ import annotations
 
@@ -7,11 +7,9 @@ from typing import TYPE_CHECKING
 from django.db.models import QuerySet
 from django.views.generic import TemplateView
 
-from association.organisations.models import Organisation
 from association.people.espace.pages import PersonalAreaMixin
 from care.boards.querysets import get_managed_organisation_ids
-from observatory.models import Edition, EditionDelivery, ObservatoryPage, Submission
-from observatory.reports.services.deliveries import MemberReportLink
+from observatory.models import ObservatoryPage, Submission
 from observatory.submissions.services import SubmissionLink
 
 if TYPE_CHECKING:
@@ -31,29 +29,13 @@ def get_user_submissions(user: User) -> QuerySet[Submission]:
     )
 
 
-def get_user_report_deliveries(user: User) -> QuerySet[EditionDelivery]:
-    """Return the deliveries of published reports to the organisations that a user represents."""
-    deliveries = EditionDelivery.objects.filter(
-        organisation__in=Organisation.objects.represented_by(user).values("pk"),
-        edition__kind=Edition.Kind.REPORT,
-        edition__published_on__isnull=False,
-    )
-    return (
-        deliveries.select_related("edition", "organisation")
-        .defer("page", "edition__content")
-        .order_by("-edition__year", "pk")
-    )
-
-
 class DataAndReportsView(PersonalAreaMixin, TemplateView):
     title = "Données et rapports"
     template_name = "observatory/espace/data.html"
 
     def get_context_data(self, **kwargs):
         user = self.request.user
-        latest = {(row.edition.year, row.organisation_id): row for row in get_user_report_deliveries(user)}
         return super().get_context_data(**kwargs) | {
             "returns": [(row, SubmissionLink(row, user.person).path) for row in get_user_submissions(user)],
             "observatory": ObservatoryPage.address(),
-            "pages": [(row, MemberReportLink(row, user.person).path) for row in latest.values()],
         }

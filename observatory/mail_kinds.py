@@ -25,6 +25,6 @@ kinds.register("observatory.chapter", "Chapitre du rapport d’activité à écr
 kinds.register(
     "observatory.edition",
     "Rapport d’activité ou tableau de bord",
-    resend_advice="Le membre retrouve sa page dans Mon espace.",
+    resend_advice="Le document est aussi sur le site.",
 )
 kinds.register("observatory.requested", "Rapport demandé sur le site", has_unverified_recipient=True)

@@ -3,7 +3,7 @@
 from django.urls import include, path
 
 from observatory.espace import DataAndReportsView
-from observatory.reports.public_views import MemberSummaryView, ReportRequestSentView, ReportRequestView
+from observatory.reports.public_views import ReportRequestSentView, ReportRequestView
 from observatory.submissions.views import SubmissionLinkView
 
 urlpatterns = [
@@ -11,7 +11,6 @@ urlpatterns = [
     path("espace/rapports/", DataAndReportsView.as_view(), name="espace_reports"),
     path("sentinelle/", include("observatory.sentinels.link_views")),
     path("donnees-a-rendre/<str:token>/", SubmissionLinkView.as_view(), name="submission_form"),
-    path("votre-annee/<str:token>/", MemberSummaryView.as_view(), name="member_summary"),
     path("demander-le-rapport/<int:pk>/", ReportRequestView.as_view(), name="report_request"),
     path("demander-le-rapport/<int:pk>/merci/", ReportRequestSentView.as_view(), name="report_request_sent"),
 ]

@@ -24,6 +24,6 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='helppage',
             name='body',
-            field=cms.site.pages.fields.BodyField([], blank=True, help_text='Affichés sous les besoins, avant toute recherche.', verbose_name='conseils'),
+            field=cms.site.pages.fields.BodyField([], blank=True, help_text='Affichés sous les annuaires, avant toute recherche.', verbose_name='conseils'),
         ),
     ]

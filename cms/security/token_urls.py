@@ -39,7 +39,6 @@ TOKEN_PATH_PREFIXES = (
     "seances",
     "sentinelle",
     "vote/recus",
-    "votre-annee",
 )
 #: A URL may be percent-encoded inside another one: /compte/login/?next=%2Fseances%2F…
 SLASH_PATTERN = "(?:/|%(?:25)*2F)"

@@ -53,7 +53,6 @@ ACCOUNT_RATE_LIMITS = {
     "interest_declaration": "30/h/key",
     "guideline_review": "30/h/key",
     "minutes_download": "60/h/key",
-    "observatory_report": "20/h/key",
     "observatory_submission": "120/h/key",
     "sentinel_answer": "30/h/key",
     #

@@ -232,10 +232,7 @@ class Edition(models.Model):
 
 
 class EditionDelivery(models.Model):
-    """The delivery of an edition to one recipient, kept as proof that it was sent.
-
-    For a member, `page` stores its yearly summary as it was when sent.
-    """
+    """The delivery of an edition to one recipient, kept as proof that it was sent."""
 
     class RecipientType(models.TextChoices):
         MEMBER = "member", "Membre"
@@ -250,7 +247,6 @@ class EditionDelivery(models.Model):
     #: Empty for a member that has no e-mail recipient.
     address = models.EmailField("adresse e-mail", blank=True)
     name = models.CharField("nom, organisme", max_length=160, blank=True)
-    page = models.JSONField("votre année", default=list)
     asked_on = models.DateField("demandé le", default=today)
     is_queued = models.BooleanField("écrit", default=False)
     message = models.ForeignKey(Message, models.SET_NULL, null=True, related_name="+")

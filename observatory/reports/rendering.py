@@ -1,11 +1,10 @@
-"""Rendering of an edition as a document or as spreadsheet rows, and of a member's summary as a PDF."""
+"""Rendering of an edition as a document or as spreadsheet rows."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from django.conf import settings
 from django.utils.html import escape, format_html
@@ -13,17 +12,11 @@ from django.utils.text import capfirst
 
 from association.membership.directory.maps import get_department_rings
 from association.organisations.territory import network_departments
-from cms.documents import pdf
 from cms.documents.blocks import Block, BlockDocument, Cover
 from cms.documents.html_parts import html_to_parts
-from cms.mail.services import AttachmentFile
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.share_card import get_logo_png
 from observatory.indicators.models import Topic
-
-if TYPE_CHECKING:
-    from observatory.reports.models import EditionDelivery
-
 
 UNKNOWN = "–"
 LEGEND = (
@@ -231,22 +224,3 @@ def get_figure_rows(content: dict) -> list[list]:
         + [figure["terms"], figure["compared"]]
         for figure in get_figures_by_code(content).values()
     ]
-
-
-def render_member_summary_pdf(delivery: EditionDelivery) -> AttachmentFile:
-    year = delivery.edition.year
-    parts = [
-        {
-            "heading": table["title"],
-            "text": "" if table["rows"] else table["empty"],
-            "headings": table["headings"],
-            "rows": table["rows"],
-        }
-        for table in delivery.page
-    ]
-    data = {
-        "title": f"Votre année {year} dans le réseau : {delivery.organisation}",
-        "about": str(delivery.edition),
-        "parts": parts,
-    }
-    return AttachmentFile(f"votre-annee-{year}.pdf", "application/pdf", pdf.compile("tables", data))

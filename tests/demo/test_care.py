@@ -21,7 +21,7 @@ class TestCare(DemoTestCase):
 
     def test_every_care_page_has_medical_disclaimer(self):
         pages = self.pages()
-        assert len(pages) == 14
+        assert len(pages) == 13
         for page in pages:
             text = str(getattr(page, "body", "")) + str(getattr(page, "sections", ""))
             assert "ne pas utiliser pour soigner" in text, page

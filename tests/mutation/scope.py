@@ -107,7 +107,6 @@ SCOPE = {
         "observatory/audits/models.py::*.public_result",
         "observatory/espace.py::get_user_*",
         "observatory/reports/public_views.py::*.load_object",
-        "observatory/reports/services/deliveries.py::*.get_queryset",
         "observatory/search.py::get_edition_entries",
         "steering/public.py",
         "steering/search.py::get_project_entries",

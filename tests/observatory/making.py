@@ -6,14 +6,12 @@ from decimal import Decimal
 from django.core.files.base import ContentFile
 from django.utils.html import escape
 
-from association.membership.representatives.services import get_organisation_recipients
 from care.models import TumorBoard
 from observatory.activity import rules
 from observatory.activity import services as activity_services
 from observatory.indicators.rules import Value
 from observatory.indicators.services import install_default_indicators, record_value
 from observatory.models import Cycle, FinanceLine, Indicator, ObservatoryPage, Sentinel
-from observatory.reports.services.deliveries import MemberReportLink
 from observatory.reports.services.editions import freeze_edition, set_published
 from observatory.reports.services.reports import attach_annex, open_report
 from observatory.sentinels import services as sentinels_services
@@ -151,11 +149,6 @@ def get_submission_link(submission):
     return SubmissionLink(
         submission, submission.address or return_links.get_submission_recipients([key])[key][0].reader
     ).path
-
-
-def get_member_report_link(sent):
-    key = _with_an_address(sent.organisation)
-    return MemberReportLink(sent, get_organisation_recipients([key])[key].reader).path
 
 
 def _with_an_address(organisation):

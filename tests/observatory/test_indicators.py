@@ -18,7 +18,6 @@ from observatory.indicators.small_counts import get_suppressed_cells
 from observatory.indicators.sources import INDICATOR_SOURCES
 from observatory.models import Indicator, IndicatorValue, Lesson, PracticeAudit, Target
 from observatory.reports.content import EditionContent
-from observatory.reports.member_summaries import MemberSummaries
 from tests.care import making as care
 from tests.knowledge import making as knowledge
 from tests.observatory import making
@@ -267,7 +266,6 @@ def test_centre_submission_replaces_computed_value(usual):
         for item in chapter["tables"]
     ]
     assert sorted(row[0] for row in tables[0]["rows"] if row[1] == "masqué") == ["3C B", "Autres structures"]
-    assert [row[2] for row in MemberSummaries(2026).for_member(counted.pk)[-1]["rows"]] == ["masqué"] * 2
 
 
 def test_mistaken_series_break_is_undone_by_next_definition(usual):

@@ -25,7 +25,6 @@ from observatory.models import Alert, Bulletin, Indicator, PracticeAudit
 from observatory.reports import rendering
 from observatory.reports import rules as reports_rules
 from observatory.reports.content import EditionContent
-from observatory.reports.member_summaries import MemberSummaries
 from observatory.submissions.lines import get_submission_lines
 from steering.models import Project
 from tests.care import making as care
@@ -189,10 +188,6 @@ def test_partial_board_counts_are_not_used_as_centre_total():
     assert line.typed == (None, None)
     assert "520 (1 RCP sur 2)" in read(Client(), making.get_submission_link(submission))
     assert "3C Sud" not in str(EditionContent("tableau", 2026).serialize())
-    assert [row[2:] for row in MemberSummaries(2026).for_member(centre.pk)[-1]["rows"]] == [
-        ["520", "27 sur 27"],
-        ["–", "0 sur 27"],
-    ]
     making.deliver_2026({other: 520})
     assert get_submission_lines(submission)[0].typed == (1040, None)
 

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from observatory.espace import get_user_report_deliveries, get_user_submissions
+from observatory.espace import get_user_submissions
 from observatory.models import (
     Collection,
     Cycle,
@@ -22,7 +22,6 @@ from observatory.models import (
     Submission,
 )
 from observatory.reports.public_views import ReportRequestView
-from observatory.reports.services.deliveries import MemberReportLink
 from observatory.search import get_edition_entries
 from observatory.uploads import espace as uploads_espace
 from observatory.uploads import views as uploads_views
@@ -112,18 +111,6 @@ def test_audit_result_is_published_without_a_sample_that_reveals_fewer_than_five
 def test_audit_of_fewer_than_five_cases_publishes_no_result():
     assert PracticeMeasure(compliant_count=4, sample=4).public_result == "Trop peu de dossiers"
     assert PracticeMeasure(compliant_count=5, sample=5).public_result.startswith("100")
-
-
-def test_representative_gets_the_published_reports_sent_to_their_organisation():
-    user, report = factories.UserFactory(), edition()
-    own = factories.representative(factories.person(user=user)).organisation
-    delivery = report.deliveries.create(to="member", organisation=own)
-    of_other_member = report.deliveries.create(to="member", organisation=facility())
-    dashboard = edition(kind="tableau").deliveries.create(to="member", organisation=own)
-    edition(2024, published=False).deliveries.create(to="member", organisation=own)
-    report.deliveries.create(to="request", address="curieux@exemple.invalid")
-    assert list(get_user_report_deliveries(user)) == [delivery]
-    assert set(MemberReportLink.get_queryset()) == {delivery, of_other_member, dashboard}
 
 
 def test_contact_sees_the_submissions_of_their_organisation_and_of_its_sites():

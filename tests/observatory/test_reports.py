@@ -15,7 +15,7 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.rich_text import html_to_text
 from cms.mail.models import Message
-from observatory.models import Edition, EditionDelivery, FinanceLine, Highlight, Indicator, Report
+from observatory.models import Edition, FinanceLine, Highlight, Indicator, Report
 from observatory.reports import rules
 from observatory.reports.content import EditionContent
 from observatory.reports.services.deliveries import (
@@ -35,7 +35,6 @@ from steering.models import Project
 from tests import factories
 from tests.association.governance import voting
 from tests.cms.documents.reading import read as read_pdf
-from tests.cms.mail.reading import link_in
 from tests.observatory import making
 from tests.observatory.test_activity import mails, read
 from tests.observatory.test_assessments import plain
@@ -165,12 +164,11 @@ def test_private_indicator_is_absent_from_edition(site):
     )
 
 
-def test_each_member_is_sent_report_once_with_own_page_and_proof(manager):
-    group_member, other_member, without_email = (
+def test_each_member_is_sent_report_once_with_proof(manager):
+    *_, without_email = (
         factories.member(factories.OrganisationFactory(email=item)).organisation
         for item in ("a@x.invalid", "b@x.invalid", "")
     )
-    factories.group_role(factories.working_group(name="Thorax"), organisation=group_member)
     edition = making.published_report(2026)
     for _ in range(2):
         manager.post(
@@ -179,12 +177,6 @@ def test_each_member_is_sent_report_once_with_own_page_and_proof(manager):
         queue_pending_edition_emails(edition.pk)
     by_address = {item.address: item for item in mails("edition")}
     assert (len(mails("edition")), set(by_address)) == (3, {"a@x.invalid", "b@x.invalid", "ars@x.invalid"})
-    assert "Thorax 1 0" in read_pdf(bytes(by_address["a@x.invalid"].attachments.get().content)).words
-    pages = {
-        item.organisation: read(Client(), making.get_member_report_link(item))
-        for item in EditionDelivery.objects.filter(to="member")
-    }
-    assert ("Thorax" in pages[group_member], "Thorax" in pages[other_member]) == (True, False)
     Message.objects.update(state="accepted", settled_at=factories.now())
     update_edition_deliveries()
     Message.objects.all().delete()
@@ -195,22 +187,7 @@ def test_each_member_is_sent_report_once_with_own_page_and_proof(manager):
     update_edition_deliveries()
     assert [item.address for item in mails("edition")] == ["c@x.invalid"]
     manager.post(reverse("edition:retirer", args=[edition.pk]))
-    assert (
-        Client()
-        .get(making.get_member_report_link(EditionDelivery.objects.filter(to="member").first()))
-        .status_code
-        == 410
-    )
-
-
-def test_former_representative_loses_access_to_member_page(manager):
-    holder = factories.representative(factories.person(email="a@x.invalid"), factories.member().organisation)
-    send_edition(edition=making.published_report(2026), members=True)
-    update_edition_deliveries()
-    link = link_in(mails("edition")[0], "/votre-annee/")
-    assert Client().get(link).status_code == 200
-    holder.delete()
-    assert Client().get(link).status_code == 410
+    assert Client().get(f"/observatoire/rapports/{edition.pk}/").status_code == 404
 
 
 def test_repeated_report_request_is_emailed_once_and_logged(manager):

@@ -76,10 +76,6 @@ def submission_token():
     return making.get_submission_link(Submission.objects.first()).split("/")[-2]
 
 
-def member_report_token():
-    return making.get_member_report_link(EditionDelivery.objects.get()).split("/")[-2]
-
-
 def published():
     return Edition.objects.published().get()
 
@@ -102,7 +98,6 @@ def inside(path):
 
 URL_PARAMETERS = {
     ("/donnees-a-rendre/", "token"): submission_token,
-    ("/votre-annee/", "token"): member_report_token,
     ("/demander-le-rapport/", "pk"): lambda: published().pk,
     ("/admin/collection/rendu/", "pk"): lambda: Submission.objects.first().pk,
     ("/admin/collection/remplir/", "pk"): lambda: Submission.objects.first().pk,

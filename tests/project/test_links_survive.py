@@ -105,7 +105,6 @@ def get_sent_links():
         # These links are tied to an e-mail address, not to a person record.
         "care_validation": (care_world.token(), None),
         "submission_form": (observatory_world.submission_token(), None),
-        "member_summary": (observatory_world.member_report_token(), None),
         "care_contact_services": (care_world.contact_token(), None),
         "follow_application": application,
         "correct_application": application,

@@ -86,10 +86,9 @@ def test_public_project_page_hides_people_and_private_attachments(director, site
         Attachment.objects.all(),
     )
     assert (
-        "1 médecin" in page,
         "Fiche vierge" in page,
         page.count("900 €") + page.count("900,00 €"),
-    ) == (True, True, 1)
+    ) == (True, 1)
     assert "Discret" not in page
     assert "Budget" not in page
     assert director.get(f"/projets/pieces/{summary_document.pk}/").getvalue() == making.PDF

@@ -47,7 +47,7 @@ PROFESSIONAL_FIELDS = (
 class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
     body = BodyField(
-        verbose_name="conseils", blank=True, help_text="Affichés sous les besoins, avant toute recherche."
+        verbose_name="conseils", blank=True, help_text="Affichés sous les annuaires, avant toute recherche."
     )
     missions = models.TextField(
         "documents d’information : présentation du réseau", max_length=2000, default=NETWORK_MISSIONS_TEXT

@@ -227,13 +227,8 @@ class SendEditionView(EditionActionView):
 
     def get_consequences(self):
         recipients = list(get_pending_member_recipients(self.object).values())
-        summary_note = (
-            ", chacun avec sa page « Votre année dans le réseau »"
-            if self.object.kind == Edition.Kind.REPORT
-            else ""
-        )
         consequences = [
-            f"Envoi à {format_count(sum(map(bool, recipients)), 'membre')}{summary_note}. Personne ne "
+            f"Envoi à {format_count(sum(map(bool, recipients)), 'membre')}. Personne ne "
             "reçoit deux fois la même version."
         ]
         return consequences + (
@@ -268,7 +263,7 @@ class EditionFileView(PermissionCheckedMixin, View):
 def get_delivery_rows(edition: Edition) -> list[list[str]]:
     """Return one row per delivery of an edition, in the order of SENDING_COLUMNS."""
     deliveries = edition.deliveries.select_related("organisation", "message").defer(
-        "page", "message__text", "message__html"
+        "message__text", "message__html"
     )
     return [
         [

@@ -6,13 +6,11 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
-from django.db.models import Q, QuerySet
+from django.db.models import Q
 from django.utils import timezone
 from django_tasks import task
 
 from association.membership.representatives.services import (
-    get_link_recipients,
-    get_organisation_recipient,
     get_organisation_recipients,
 )
 from association.organisations.models import Organisation
@@ -20,7 +18,6 @@ from association.people.recipients import Recipient
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.links.tokens import PersonalLink
 from cms.mail.models import State
 from cms.mail.services import AttachmentFile, queue_email
 from cms.ops.jobs.recovery import resumable
@@ -29,42 +26,15 @@ from observatory.models import (
     EditionDelivery,
     ObservatoryPage,
 )
-from observatory.reports import rendering
-from observatory.reports.member_summaries import MemberSummaries
 from observatory.reports.services.editions import check_is_published, lock_edition
 
 if TYPE_CHECKING:
-    from association.people.models import Person, User
+    from association.people.models import User
 
 
 RecipientType = EditionDelivery.RecipientType
 #: A larger PDF is not attached. The link in the e-mail is enough.
 MAX_ATTACHED_PDF_BYTES = 5 * 1024 * 1024
-
-
-class MemberReportLink(PersonalLink):
-    """The link to a member's summary in a published report, valid while its recipient represents it."""
-
-    target: EditionDelivery
-    purpose = "observatory.own_page"
-    url_name = "member_summary"
-
-    @classmethod
-    def get_queryset(cls) -> QuerySet[EditionDelivery]:
-        deliveries = EditionDelivery.objects.filter(
-            to=RecipientType.MEMBER, edition__published_on__isnull=False
-        )
-        return deliveries.select_related("edition", "organisation").defer("edition__content")
-
-    def get_allowed_recipients(self) -> Iterable[Person | str]:
-        # A delivery to a member always has an organisation.
-        return get_link_recipients(cast(Organisation, self.target.organisation))
-
-
-def _get_link_recipient(delivery: EditionDelivery) -> Person | str:
-    """Return the owner of a delivery's e-mail address, or the address if it is no longer the member's."""
-    recipient = get_organisation_recipient(delivery.organisation) if delivery.organisation else None
-    return recipient.reader if recipient and recipient.address == delivery.address else delivery.address
 
 
 def get_pending_member_recipients(edition: Edition) -> dict[int, Recipient | None]:
@@ -135,7 +105,6 @@ def send_edition(
         for recipient in sorted(set(authorities) - already_sent)
     ]
     if members and (pending := get_pending_member_recipients(edition)):
-        summaries = MemberSummaries(edition.year) if edition.kind == Edition.Kind.REPORT else None
         edition.deliveries.filter(organisation__in=pending, address="").delete()
         deliveries += [
             EditionDelivery(
@@ -143,7 +112,6 @@ def send_edition(
                 to=RecipientType.MEMBER,
                 organisation_id=member_id,
                 address=recipient.address if recipient else "",
-                page=summaries.for_member(member_id) if summaries else [],
             )
             for member_id, recipient in pending.items()
         ]
@@ -155,7 +123,7 @@ def send_edition(
 
 
 def queue_pending_edition_emails(edition_id: int) -> None:
-    """Queue the e-mails of an edition that are not queued yet, one transaction and one PDF at a time."""
+    """Queue the e-mails of an edition that are not queued yet, one transaction each."""
     pending = EditionDelivery.objects.filter(edition=edition_id, is_queued=False).exclude(address="")
     edition, page_url = Edition.objects.defer("content").get(pk=edition_id), ObservatoryPage.address()
     if not (page_url and edition.published_on):
@@ -179,10 +147,8 @@ def write_later(edition_id: int) -> None:
 
 
 def _queue_edition_email(delivery: EditionDelivery, page_url: str) -> None:
-    edition, attachments = (
-        delivery.edition,
-        [rendering.render_member_summary_pdf(delivery)] if delivery.page else [],
-    )
+    edition = delivery.edition
+    attachments = []
     if delivery.to == RecipientType.AUTHORITY and edition.file.size <= MAX_ATTACHED_PDF_BYTES:
         with edition.file.open("rb") as file:
             attachments = [
@@ -195,7 +161,6 @@ def _queue_edition_email(delivery: EditionDelivery, page_url: str) -> None:
         context={
             "delivery": delivery,
             "path": f"{page_url}rapports/{edition.pk}/",
-            "own": MemberReportLink(delivery, _get_link_recipient(delivery)).path if delivery.page else "",
         },
         attachments=attachments,
         recipient=delivery.organisation,

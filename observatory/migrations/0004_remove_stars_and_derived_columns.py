@@ -10,6 +10,10 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
+        migrations.RemoveField(
+            model_name='editiondelivery',
+            name='page',
+        ),
         migrations.AlterModelOptions(
             name='highlight',
             options={'default_permissions': (), 'ordering': ['on', 'pk'], 'verbose_name': 'fait marquant', 'verbose_name_plural': 'faits marquants'},
