@@ -21,6 +21,7 @@ from association.governance.models import (
     WrittenVote,
 )
 from association.merging.steps import ChangeStep, ConflictNotice, DropStep, MergeObstacle
+from cms.core.french import elide
 
 #: If only the absorbed participant can vote, these fields are copied to the surviving one.
 VOTING_RIGHT_FIELDS = ("college_id", "vote_weight", "no_vote_reason")
@@ -148,7 +149,7 @@ def _move_held_proxies(
     if excess:
         givers = ", ".join(str(row.giver) for row in excess)
         outcome = "redeviennent en blanc" if blank else "ne comptent plus"
-        message = f"des pouvoirs au-delà du nombre permis {outcome}, ceux de {givers}."
+        message = f"des pouvoirs au-delà du nombre permis {outcome}, ceux {elide('de', givers)}."
         steps.append(ConflictNotice(f"« {survivor.meeting} » : {message}"))
     return steps
 

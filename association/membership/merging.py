@@ -26,6 +26,7 @@ from association.organisations.contact_details import CONTACT_DETAILS
 from association.organisations.models import Organisation
 from association.organisations.rules.duplicates import REASON_LABELS
 from association.organisations.services.duplicates import find_duplicate_organisations
+from cms.core.french import elide
 
 LEGAL_ENTITY = Organisation.Kind.LEGAL_ENTITY
 
@@ -184,7 +185,7 @@ def plan_affiliations_merge(sides: MergeSides) -> list:
     steps = get_period_steps(sides, periods)
     if duplicates:
         number = len(duplicates)
-        people_label = f"de {duplicates[0].row.person}" if number == 1 else f"de {number} personnes"
+        people_label = elide("de", duplicates[0].row.person) if number == 1 else f"de {number} personnes"
         steps.append(
             ConflictNotice(f"Le poste {people_label} figure sur les deux fiches : un seul est conservé.")
         )

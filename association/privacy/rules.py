@@ -2,6 +2,8 @@
 
 from datetime import date
 
+from cms.core.french import format_count
+
 #: A request is urgent when this many days or fewer remain.
 URGENT_WITHIN_DAYS = 7
 
@@ -15,5 +17,5 @@ def format_time_left(due_on: date, today: date) -> str:
     days = (due_on - today).days
     if days == 0:
         return "aujourd’hui"
-    duration = f"{abs(days)} jour{'s' if abs(days) > 1 else ''}"
+    duration = format_count(abs(days), "jour")
     return duration if days > 0 else f"en retard de {duration}"

@@ -1,4 +1,4 @@
-"""French formatting for screens, e-mails and PDF files: plurals, lists, money, dates and times.
+"""French formatting for screens, e-mails and PDF files: elision, plurals, lists, money, dates and times.
 
 Only the first day of a month is an ordinal ("1er"), and the "h" of a time has a non-breaking space on each
 side (Lexique des règles typographiques en usage à l’Imprimerie nationale).
@@ -64,8 +64,43 @@ def format_list(items: Iterable[str]) -> str:
     return f"{', '.join(first)} et {last}" if first else last
 
 
+#: A vowel or a mute "h". "Y" is a vowel only before a consonant: « d’Yves », « de Yann ».
+VOWEL_SOUND_PATTERN = re.compile(
+    r"(?!haut|hameau|hall|hongr|holland|hors\b|huit|onz)(?:h?[aàâæeéèêëiîïoôœuùû]|hy|y[^aeéèiou])",
+    re.IGNORECASE,
+)
+#: By article, the titles and the first words of organisations' names that need one in a sentence.
+NOUNS_BY_ARTICLE = {
+    "le": "Dr Pr CH CHU CHR CHRU CHI GCS GHT Cabinet Cancéropôle Centre Collectif Collège Comité Conseil "
+    "Établissement Groupe Groupement Hôpital Institut Laboratoire Pôle Registre Réseau Service Syndicat",
+    "la": "ARS CPTS URPS Agence Association Clinique Commission Fédération Fondation Ligue Maison Mutualité "
+    "Polyclinique Société Union Université",
+    "les": "Cliniques Hôpitaux Hospices Laboratoires",
+}
+ARTICLES = {noun: article for article, nouns in NOUNS_BY_ARTICLE.items() for noun in nouns.split()}
+CONTRACTIONS = {("de", "le"): "du", ("de", "les"): "des", ("à", "le"): "au", ("à", "les"): "aux"}
+
+
+def elide(word: str, name: object) -> str:
+    """Join « de », « à », « que », « le » or « la » to a name: « d’Albi », « au Havre », « du Dr Martin ».
+
+    The usual first words of an organisation's name get their article: « de l’Association… », « à la
+    Clinique… ». Other names get none. An "h" is mute except in a few words (« de Haute-Garonne »). Acronyms
+    are read as words, not letter by letter. A leading « Le » or « Les » always contracts, so do not pass
+    a surname alone, or the title of a text: quote a title instead.
+    """
+    text = str(name)
+    first, _, rest = text.partition(" ")
+    if first in ARTICLES and word not in NOUNS_BY_ARTICLE:
+        return elide(word, elide(ARTICLES[first], text))
+    if contraction := CONTRACTIONS.get((word, first.lower())):
+        return f"{contraction} {rest}"
+    is_elided = word in ("de", "que", "le", "la") and VOWEL_SOUND_PATTERN.match(text)
+    return f"{word[:-1]}’{text}" if is_elided else f"{word} {text}"
+
+
 def format_count(number: int, words: str) -> str:
-    """Format a number and a noun phrase: "1 lettre partie", "2 lettres parties".
+    """Format a number and a noun phrase: "1 facture émise", "2 factures émises".
 
     From two upwards, an "s" is added to every word that does not end in "s", "x" or "z"
     ("x" after "eau").
@@ -75,17 +110,17 @@ def format_count(number: int, words: str) -> str:
         word if word.endswith(invariable_endings) else word + ("x" if word.endswith("eau") else "s")
         for word in words.split()
     ]
-    return f"{number} {_agree(number, words, ' '.join(plural_words))}"
+    return f"{number} {agree(number, words, ' '.join(plural_words))}"
 
 
 def format_large_count(number: int, singular: str, plural: str) -> str:
     """Format a number with thousands separators, and words whose plural is given: "1 200 messages ont"."""
-    return f"{format_thousands(number)} {_agree(number, singular, plural)}"
+    return f"{format_thousands(number)} {agree(number, singular, plural)}"
 
 
-def _agree(number: int, singular: str, plural: str) -> str:
-    """Return the form that agrees with a number. In French, 0 and 1 take the singular."""
-    return plural if number > 1 else singular
+def agree(number: float | Decimal, singular: str, plural: str) -> str:
+    """Return the form that agrees with a number. In French, the plural starts at 2."""
+    return plural if number >= 2 else singular
 
 
 def format_thousands(number: int) -> str:

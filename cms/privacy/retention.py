@@ -22,6 +22,8 @@ from dateutil.relativedelta import relativedelta
 from django.core.exceptions import ImproperlyConfigured
 from django.db.models import QuerySet
 
+from cms.core.french import format_count
+
 
 @dataclass(frozen=True)
 class RetentionRule:
@@ -55,7 +57,7 @@ class RetentionRule:
         """Format a period in this rule's unit, such as "12 mois" or "1 jour"."""
         if self.months:
             return f"{length} mois"
-        return f"{length} jour{'s' if length > 1 else ''}"
+        return format_count(length, "jour")
 
     def cutoff(self, now: datetime, length: int) -> datetime:
         """Return the time before which rows have expired, for a period of `length` months or days."""

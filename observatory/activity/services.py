@@ -14,6 +14,7 @@ from care.models import TumorBoard
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.french import format_count
 from cms.mail.services import queue_email
 from observatory.activity import rules
 from observatory.activity.rules import MIN_COVERAGE, AlertLevel, FortnightComparison
@@ -245,7 +246,10 @@ def describe_change_since(bulletin: Bulletin) -> str:
             before, after = (
                 "–" if count is None else rules.format_figure(count) for count in (row["cases"], total)
             )
-            return f"{rules.format_fortnight(row['fortnight'])}, {after} dossiers au lieu de {before}"
+            return (
+                f"{rules.format_fortnight(row['fortnight'])}, {format_count(after, 'dossier')} au "
+                f"lieu de {before}"
+            )
     return ""
 
 

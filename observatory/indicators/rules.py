@@ -9,6 +9,8 @@ from typing import NamedTuple
 
 from django.db.models import TextChoices
 
+from cms.core.french import format_count
+
 # Values and their formatting. A ratio keeps its numerator and denominator, so that ratios can be pooled.
 
 #: A median of fewer values would let a contributor deduce the others.
@@ -204,7 +206,7 @@ def describe_response_rate(expected: Sequence[ExpectedResponse]) -> str:
         return ""
     asked, counted = len(expected), sum(response.counted for response in expected)
     text = (
-        f"{counted} réponse{'s' * (counted > 1)} sur {asked} ({_format_percent(counted, asked)}), "
+        f"{format_count(counted, 'réponse')} sur {asked} ({_format_percent(counted, asked)}), "
         f"{_format_percent(sum(response.on_time for response in expected), asked)} à temps"
     )
     known = [response.weight for response in expected if response.weight is not None]

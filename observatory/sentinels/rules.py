@@ -106,7 +106,7 @@ def _could_identify_facility(group: Sequence[AnswerSummary]) -> bool:
 def describe_participation(figures: dict) -> str:
     asked, answers, troubled = figures["asked"], figures["answers"], figures["troubled"]
     if not answers:
-        return f"Aucune réponse, sur {asked} attendue{'s' * (asked > 1)}."
+        return f"Aucune réponse, sur {format_count(asked, 'attendue')}."
     prefix = f"{format_count(answers, 'réponse')} sur {asked} ({format_percent(answers, asked)}) : "
     if not troubled:
         return f"{prefix}aucune difficulté n’est signalée."

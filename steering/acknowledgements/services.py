@@ -15,7 +15,7 @@ from association.people.models import User
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.core.french import french_date
+from cms.core.french import elide, french_date
 from cms.links.tokens import PersonalLink
 from cms.reminders import get_due_reminder
 from steering.models import Acknowledgement, AcknowledgementRound
@@ -90,7 +90,7 @@ def _email_pending_readers(round: AcknowledgementRound, occasion: str = "") -> N
                 acknowledgement.address,
                 f"{'Rappel' if occasion else 'À lire'} : {round}",
                 f"Ce texte du réseau vous concerne : « {round} ». Merci de le lire{deadline}, puis de "
-                f"confirmer votre lecture. Ce lien personnel est destiné à {acknowledgement}.",
+                f"confirmer votre lecture. Ce lien personnel est destiné {elide('à', acknowledgement)}.",
                 key=f"reading:{acknowledgement.pk}:{occasion}",
                 path=AcknowledgementLink(acknowledgement).path,
                 button_label="Lire et confirmer",

@@ -31,7 +31,7 @@ def test_member_replies_gives_proxy_and_checks_in(open_page, sound):
     page.get_by_label("Clinique de l’Étoile").check()
     sound(page)
     page.get_by_role("button", name="Donner pouvoir").click()
-    expect(page.get_by_text("Vous donnez pouvoir à Clinique de l’Étoile")).to_be_visible()
+    expect(page.get_by_text("Vous donnez pouvoir à la Clinique de l’Étoile")).to_be_visible()
 
     code = get_arrival_code(move_start_to_now(meeting))
     page.reload()
@@ -50,4 +50,4 @@ def test_proxy_holder_list_works_without_javascript(open_page):
     expect(page.get_by_label("Chercher un nom")).to_be_hidden()
     page.get_by_label("Hôpitaux 7").check()
     page.get_by_role("button", name="Donner pouvoir").click()
-    expect(page.get_by_text("Vous donnez pouvoir à Hôpitaux 7")).to_be_visible()
+    expect(page.get_by_text("Vous donnez pouvoir aux Hôpitaux 7")).to_be_visible()

@@ -12,6 +12,7 @@ from association.governance.models import Body, GovernancePage, ItemKind, Regist
 from association.governance.votes.services import resolutions
 from association.membership.models import College
 from cms.backoffice.roles import Role
+from cms.core.french import elide
 from tests.association.governance.coming_in import create_account_for
 from tests.association.governance.making import assembly, get_participant, mark_present, opened, seat
 from tests.association.governance.screens import meeting_action_url
@@ -153,7 +154,7 @@ def sign_in_with_voting_code(page, phone, meeting, name):
     page.goto(f"{console_url(meeting)}?membre={get_participant(meeting, name).pk}")
     page.get_by_role("link", name="Code de vote").click()
     page.get_by_role("button", name="Générer un code").click()
-    expect_console_status(page, f"Code de vote de {name}")
+    expect_console_status(page, f"Code de vote {elide('de', name)}")
     phone.goto("/vote/")
     phone.get_by_label("Code de vote").fill(
         re.search(r"[A-Z]{4} [A-Z]{4} [A-Z]{2}", page.locator(CONSOLE_STATUS).text_content())[0]

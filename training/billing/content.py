@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 
 from association.finance.models import FinanceSettings
 from association.finance.services.invoices import describe_seller
-from cms.core.french import euros, format_list, french_date, french_time
-from cms.site.pages.templatetags.figures import figure, plural
+from cms.core.french import agree, euros, format_list, french_date, french_time
+from cms.site.pages.templatetags.figures import figure
 from training.billing.models import Fee
 from training.catalogue.rules import as_text
 from training.catalogue.timetable import get_attended_timetable
@@ -51,7 +51,7 @@ def describe_sale(session: CourseSession, payer: Payer, is_prorated: bool = Fals
         is_prorated: Each line states the hours and days of its person, so they are not stated once for all.
     """
     nature = "Action de formation" if session.course.is_training else "Participation à l’événement"
-    duration = f"{figure(session.hours)} heure{plural(session.hours)}"
+    duration = f"{figure(session.hours)} {agree(session.hours, 'heure', 'heures')}"
     sentences = [
         f"{nature}. Seules les heures suivies sont facturées."
         if is_prorated
@@ -66,7 +66,7 @@ def describe_sale(session: CourseSession, payer: Payer, is_prorated: bool = Fals
 def format_attended_hours(fee: Fee) -> str:
     """Return, for example, « 7 heures suivies sur 14 »."""
     hours = fee.attended_hours
-    ending = plural(hours)
+    ending = agree(hours, "", "s")
     return f"{figure(hours)} heure{ending} suivie{ending} sur {figure(fee.registration.session.hours)}"
 
 

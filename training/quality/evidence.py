@@ -15,6 +15,7 @@ from django.db.models import Count, Exists, Model, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
+from cms.core.french import format_count
 from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.models import Course, CourseSession, CourseTrainer, Trainer, TrainingNeed
 from training.quality.models import (
@@ -101,7 +102,7 @@ def list_gaps(
     gaps = [(get_message(record), get_url(record)) for record in records[:MAX_LISTED_RECORDS]]
     if len(gaps) == MAX_LISTED_RECORDS and (others := _count(records) - MAX_LISTED_RECORDS):
         label, url = gaps[-1]
-        gaps[-1] = (f"{label}, et {others} autre{'s' if others > 1 else ''}", url)
+        gaps[-1] = (f"{label}, et {format_count(others, 'autre')}", url)
     return gaps
 
 

@@ -19,10 +19,10 @@ from django.utils.text import capfirst
 
 from association.finance.documents import render_invoice
 from cms.core.dated import today
-from cms.core.french import euros, french_date
+from cms.core.french import agree, euros, french_date
 from cms.documents import pdf
 from cms.mail import identity
-from cms.site.pages.templatetags.figures import figure, plural
+from cms.site.pages.templatetags.figures import figure
 from training.billing.documents import render_billing_pdf
 from training.billing.services.fees import get_session_invoices
 from training.catalogue.models import CourseSession, Trainer
@@ -152,7 +152,7 @@ def _summary(session: CourseSession) -> Iterator[dict]:
 
 def _programme(session: CourseSession) -> Iterator[dict]:
     course = session.course
-    hours = f"{figure(session.hours)} heure{plural(session.hours)}"
+    hours = f"{figure(session.hours)} {agree(session.hours, 'heure', 'heures')}"
     yield _section(course.public_title(), f"{course.provider.name}\n{hours}")
     texts = {
         "Créneaux": "\n".join(f"{slot} : {slot.venue.location_display}" for slot in session.slots.all()),

@@ -11,10 +11,10 @@ from django.urls import reverse
 from django.utils.text import Truncator
 
 from cms.core.dated import today
-from cms.core.french import french_date, french_time
+from cms.core.french import agree, french_date, french_time
 from cms.documents import pdf
 from cms.documents.qr_codes import qr_code_svg
-from cms.site.pages.templatetags.figures import figure, plural
+from cms.site.pages.templatetags.figures import figure
 from training.registration.rules.certificate_codes import format_certificate_code
 from training.registration.services import attendance
 
@@ -78,7 +78,7 @@ def certificate_pdf(certificate: Certificate) -> bytes:
         "dates": f"le {french_date(first)}"
         if first == last
         else f"du {french_date(first)} au {french_date(last)}",
-        "hours": f"{figure(hours)} heure{plural(hours)}",
+        "hours": f"{figure(hours)} {agree(hours, 'heure', 'heures')}",
         "signatory": provider.signatory,
         "city": provider.signing_city,
         "has_stamp": bool(provider.stamp) and not certificate.revoked_at,

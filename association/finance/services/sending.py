@@ -14,7 +14,7 @@ from association.people.recipients import get_billing_recipient
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.core.french import euros
+from cms.core.french import euros, format_count
 from cms.mail.services import AttachmentFile, queue_email
 from cms.reminders import can_remind
 
@@ -84,7 +84,7 @@ def send_reminder(*, invoice: Invoice, on: date | None = None, user: User | None
     if not can_remind(invoice.reminded_on, on, min_days=max(settings.reminder_days, 1)):
         raise BusinessRuleError(
             f"Une relance a été envoyée le {invoice.reminded_on:%d/%m/%Y} : le délai entre deux relances est "
-            f"de {settings.reminder_days} jours."
+            f"de {format_count(settings.reminder_days, 'jour')}."
         )
     check_payment_instructions()
     if send_invoice(invoice, "reminder") is None:

@@ -24,7 +24,7 @@ from association.governance.meetings.services.participants import HolderAndDeput
 from association.governance.models import AgendaItem, Answer, Meeting, Participant, Presence, Proxy
 from association.governance.votes.services.written_votes import is_written_voting_open
 from association.meetings.schedule import format_meeting_place, format_meeting_time
-from cms.core.french import french_time
+from cms.core.french import elide, french_time
 
 if TYPE_CHECKING:
     from association.people.models import Person
@@ -184,7 +184,7 @@ class Convocation:
         if self.proxy:
             holder = self.proxy.holder
             return (
-                f"Vous donnez pouvoir à {get_name_and_details(holder)[0]}."
+                f"Vous donnez pouvoir {elide('à', get_name_and_details(holder)[0])}."
                 if holder
                 else "Vous donnez pouvoir en blanc."
             )
@@ -248,7 +248,7 @@ class Convocation:
                 "Vous n’avez pas voix délibérative : ces textes vous sont transmis pour information.",
             )
         if not self.can_answer:
-            return "info", "", f"C’est à {self.representatives.holder.formal_name} de voter."
+            return "info", "", f"C’est {elide('à', self.representatives.holder.formal_name)} de voter."
         if self.latest_answer:
             return "success", "Votre vote est enregistré", "Vous pouvez le modifier jusqu’à la clôture."
         return None
@@ -259,7 +259,7 @@ class Convocation:
         if presence is None:
             holder = self.proxy and self.proxy.holder
             return (
-                f"Vous aviez donné pouvoir à {get_name_and_details(holder)[0]}."
+                f"Vous aviez donné pouvoir {elide('à', get_name_and_details(holder)[0])}."
                 if holder
                 else "Vous n’y avez pas participé."
             )

@@ -27,6 +27,7 @@ from association.meetings.emails import make_calendar_file
 from cms.backoffice.private_files import NO_STORE_HEADERS, stored_file_response
 from cms.backoffice.uploaded_documents import document_response
 from cms.core.errors import BusinessRuleError
+from cms.core.french import elide
 from cms.security.rate_limits import is_rate_limited
 
 if TYPE_CHECKING:
@@ -86,7 +87,9 @@ class BaseConvocationView(TemplateView):
         """Record the answer. There is no success message, because the next page shows the answer."""
         convocation = Convocation(self.participant, self.person)
         if not convocation.can_answer:
-            raise BusinessRuleError(f"C’est à {convocation.representatives.holder.formal_name} de répondre.")
+            raise BusinessRuleError(
+                f"C’est {elide('à', convocation.representatives.holder.formal_name)} de répondre."
+            )
         ConvocationAnswerForm(data, participant=self.participant).send(
             via=self.via, by=self.person, user=self.user
         )
@@ -129,7 +132,7 @@ class BaseConvocationView(TemplateView):
         convocation = Convocation(self.participant, self.person)
         if not (convocation.can_answer or convocation.is_expected_deputy):
             raise BusinessRuleError(
-                f"C’est à {convocation.representatives.holder.formal_name} de refuser ce pouvoir."
+                f"C’est {elide('à', convocation.representatives.holder.formal_name)} de refuser ce pouvoir."
             )
         for proxy, giver in convocation.held_proxies:
             if str(proxy.pk) == data.get("proxy"):

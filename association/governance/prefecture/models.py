@@ -4,7 +4,7 @@ from django.db import models
 from django.urls import reverse
 
 from association.people.models import Person
-from cms.core.french import french_date
+from cms.core.french import elide, french_date
 from cms.storage.private_storage import private_storage
 
 
@@ -47,4 +47,4 @@ class OfficerDetails(models.Model):
         default_permissions = ()
 
     def __str__(self):
-        return f"Coordonnées de {self.person}"
+        return f"Coordonnées {elide('de', self.person)}"

@@ -24,7 +24,7 @@ from cms.backoffice.views.inspection import (
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import has_ended, today
-from cms.core.french import format_count, french_date
+from cms.core.french import elide, format_count, french_date
 
 Status = StatusPeriod.Status
 
@@ -223,7 +223,7 @@ def get_role_cells(row: GroupRole) -> list[str]:
 
 
 def get_end_role_link(role: GroupRole) -> str:
-    label = f"Terminer le rôle de {role.person}, {role.get_role_display().lower()}"
+    label = f"Terminer le rôle {elide('de', role.person)}, {role.get_role_display().lower()}"
     url = reverse("grouprole:terminer", args=[role.pk])
     return format_html('<a href="{}" aria-label="{}">Terminer</a>', url, label)
 

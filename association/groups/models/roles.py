@@ -12,6 +12,7 @@ from association.organisations.models import Organisation
 from association.people.models import Person
 from association.records.terms import Term
 from cms.core.dated import Dated, end_after_start_constraint
+from cms.core.french import elide
 
 
 class GroupRole(Dated):
@@ -67,7 +68,7 @@ class GroupRole(Dated):
         indexes = [models.Index(fields=["person", "end_on"]), models.Index(fields=["group", "end_on"])]
 
     def __str__(self):
-        return f"{self.person}, {self.get_role_display().lower()} de {self.group}"
+        return f"{self.person}, {self.get_role_display().lower()} {elide('de', self.group)}"
 
     @property
     def term(self) -> Term:

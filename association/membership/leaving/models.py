@@ -8,6 +8,7 @@ from association.membership.joining.models.texts import private_storage
 from association.membership.leaving.rules import OPEN_STATES, ProcedureState
 from association.membership.models.memberships import Membership
 from cms.core.account_field import account_field
+from cms.core.french import elide
 
 
 class Resignation(models.Model):
@@ -37,7 +38,7 @@ class Resignation(models.Model):
         ]
 
     def __str__(self):
-        return f"Démission de {self.membership}"
+        return f"Démission {elide('de', self.membership)}"
 
 
 class ExclusionProcedure(models.Model):

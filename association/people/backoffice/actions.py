@@ -11,6 +11,7 @@ from association.people.services import affiliations, consents, duplicates, publ
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import TransitionView
 from cms.core.dated import ends_after_q, today
+from cms.core.french import elide
 
 
 class StaffBeginAffiliationForm(BeginAffiliationForm):
@@ -108,8 +109,9 @@ class ConfirmIdentityView(PersonActionView):
                 for address in third_party_addresses
             ),
             *(
-                f"La fiche {item.reference} est déjà celle de {item} : il peut s’agir d’une usurpation "
-                "d’identité. Demandez-lui, à une adresse que le réseau connaît, si c’est bien son compte."
+                f"La fiche {item.reference} est déjà celle {elide('de', item)} : il peut s’agir "
+                "d’une usurpation d’identité. Demandez-lui, à une adresse que le réseau connaît, si c’est "
+                "bien son compte."
                 for item in namesakes
             ),
             (

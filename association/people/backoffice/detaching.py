@@ -5,6 +5,7 @@ from django import forms
 from association.people.accounts.middleware import ReauthenticationRequiredMixin
 from association.people.backoffice.actions import PersonActionView
 from association.people.services import account_detaching
+from cms.core.french import elide
 
 
 class DetachAccountForm(forms.Form):
@@ -45,8 +46,8 @@ class DetachAccountView(ReauthenticationRequiredMixin, PersonActionView):
         removed_emails = account_detaching.get_emails_verified_by_account(person)
         sentences = [
             (
-                f"Le compte {account.email} n’a plus accès à cette fiche et ne peut plus agir au nom de "
-                f"{person}. Il reste ouvert, et son titulaire est prévenu par e-mail."
+                f"Le compte {account.email} n’a plus accès à cette fiche et ne peut plus agir au nom "
+                f"{elide('de', person)}. Il reste ouvert, et son titulaire est prévenu par e-mail."
             ),
             *(
                 f"L’adresse {email} est retirée de la fiche, pour que le compte n’y soit pas relié de "

@@ -15,6 +15,7 @@ from association.people.models import Affiliation, Person, PersonEmail
 from association.people.rules.imported_affiliations import AffiliationData
 from association.people.rules.names import make_person_name_key
 from association.people.services.people_import import IMPORTED_PERSON_FIELDS
+from cms.core.french import elide
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -94,7 +95,7 @@ class ExistingPeople:
         ]
         if len(namesakes) > 1:
             line_result.add_error(
-                f"Ce nom et cette adresse sont ceux de {_format_people(namesakes)} "
+                f"Ce nom et cette adresse sont ceux {elide('de', _format_people(namesakes))} "
                 ": indiquez la référence de la "
                 "personne.",
                 EMAILS_COLUMN,
@@ -121,8 +122,8 @@ class ExistingPeople:
             ]
         if len(candidates) > 1 or (candidates and organisation is None and candidates[0].affiliations.all()):
             line_result.add_error(
-                f"Ce nom est celui de {_format_people(candidates)} : indiquez la référence de la personne"
-                + ("." if organisation else ", ou son organisation."),
+                f"Ce nom est celui {elide('de', _format_people(candidates))} : indiquez la référence "
+                "de la personne" + ("." if organisation else ", ou son organisation."),
                 "Nom",
             )
             return None

@@ -25,7 +25,7 @@ from association.people.rules.names import (
 from association.people.services.people_import import PersonPlan, snapshot_related_records, write_people
 from association.people.services.people_import_undo import undo_people_import
 from association.records.names import is_same_spelling
-from cms.core.french import format_list, format_since
+from cms.core.french import elide, format_list, format_since
 from cms.imports.audit_entries import CHANGE, CREATE, RESTORE
 from cms.imports.formats import LineReader, LineResult
 from cms.imports.models import ImportBatch, ImportEffect
@@ -232,7 +232,7 @@ class PersonReader(LineReader):
         organisation_resolved = organisation or not any(map(cells.get, ORGANISATION_FIELDS))
         person = recorded.person(cells, organisation, line_result, placed=organisation_resolved)
         if person and not is_lookalike_name(person, Person(last_name=line_result.title)):
-            line_result.title = f"{line_result.title} (fiche de {person})".strip()[-250:]
+            line_result.title = f"{line_result.title} (fiche {elide('de', person)})".strip()[-250:]
         if person and organisation and person.has_departed(cells.get("end_on")):
             line_result.add_error(person.departure_message)
         if person and person.is_erased:

@@ -23,7 +23,7 @@ from association.records.names import normalize_for_search
 from cms.core.cleaners import canonical_email, clean_phone
 from cms.core.errors import BusinessRuleError
 from cms.core.fields import CleanedField
-from cms.core.french import french_date
+from cms.core.french import elide, french_date
 
 
 class Person(CustomValuesModel, ClusterableModel):
@@ -240,8 +240,8 @@ class Person(CustomValuesModel, ClusterableModel):
     @property
     def unverified_identity_message(self) -> str:
         return (
-            f"Personne n’a encore vérifié que cette fiche est bien celle de {self} : faites d’abord "
-            "confirmer son identité, sur sa fiche."
+            f"Personne n’a encore vérifié que cette fiche est bien celle {elide('de', self)} : "
+            "faites d’abord confirmer son identité, sur sa fiche."
         )
 
     @property

@@ -12,6 +12,7 @@ from association.people.services.declarations import get_latest_declaration
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.french import elide
 from cms.links.tokens import PersonalLink
 from cms.mail.services import queue_email
 
@@ -52,7 +53,7 @@ def request_declaration(*, person: Person, user: User) -> Person:
     latest = get_latest_declaration(person)
     if latest and get_declaration_status(latest.declared_on, latest.valid_until, today()) == "valid":
         raise BusinessRuleError(
-            f"La déclaration de {person} est à jour, jusqu’au {latest.valid_until:%d/%m/%Y}."
+            f"La déclaration {elide('de', person)} est à jour, jusqu’au {latest.valid_until:%d/%m/%Y}."
         )
     address = person.preferred_email
     if not address:

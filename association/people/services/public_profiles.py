@@ -14,6 +14,7 @@ from association.people.services.consents import has_consented, record_consent
 from association.records.names import slug_for
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.french import elide
 from cms.mail.services import queue_email
 
 VISIBILITY_FIELDS = (
@@ -63,7 +64,7 @@ def check_awaits_confirmation(person: Person) -> None:
     """Raise BusinessRuleError unless the person is still there and staff must confirm their identity."""
     person.check_not_departed()
     if not person.needs_staff_confirmation:
-        raise BusinessRuleError(f"L’identité de {person} est déjà confirmée.")
+        raise BusinessRuleError(f"L’identité {elide('de', person)} est déjà confirmée.")
 
 
 @transaction.atomic

@@ -22,6 +22,7 @@ from io import BytesIO
 from pathlib import Path, PurePosixPath
 from typing import Any, BinaryIO, Self, cast
 
+from cms.core.french import format_count
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.signature import CHUNK_BYTES, DAMAGED_MESSAGE, SigningWriter
 
@@ -241,7 +242,7 @@ class ArchiveReader:
                     "modifiée."
                 )
         if missing := expected.keys() - set(names):
-            description = f"{len(missing)} fichier(s), dont {min(missing)}"
+            description = f"{format_count(len(missing), 'fichier')}, dont {min(missing)}"
             raise BackupError(f"Il manque dans l’archive {description} : aucune donnée n’a été modifiée.")
         if sorted(names) != sorted(expected) or not expected.keys() >= set(database_members):
             raise BackupError(DAMAGED_MESSAGE)

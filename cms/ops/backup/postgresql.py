@@ -16,6 +16,7 @@ from psycopg2.extensions import connection as Connection
 from psycopg2.extensions import cursor as Cursor
 from psycopg2.extensions import make_dsn
 
+from cms.core.french import format_count
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.excluded_data import excluded_tables, redactions
 from cms.ops.backup.id_gap import SKIPPED_IDS
@@ -208,8 +209,8 @@ def check_not_in_use() -> None:
         )
         if connection_count := cursor.fetchone()[0]:
             raise BackupError(
-                f"La base est en service ({connection_count} connexion(s)) : arrêtez le site, le worker et "
-                "l’expéditeur, puis recommencez."
+                f"La base est en service ({format_count(connection_count, 'connexion')}) : arrêtez le site, "
+                "le worker et l’expéditeur, puis recommencez."
             )
 
 

@@ -21,6 +21,7 @@ from django.db.migrations.loader import MigrationLoader
 from django.template.defaultfilters import filesizeformat
 from django.utils import timezone
 
+from cms.core.french import format_count
 from cms.ops.backup import bucket, conversion, encryption, postgresql, sqlite, storages
 from cms.ops.backup.archive import (
     ARCHIVE_PREFIX,
@@ -66,7 +67,8 @@ class BackupSummary:
     def __str__(self) -> str:
         """Return the counts in one or two lines of French, for the terminal."""
         text = (
-            f"{self.tables} tables, {self.rows} lignes, {self.files} fichier(s), {filesizeformat(self.size)}."
+            f"{self.tables} tables, {self.rows} lignes, {format_count(self.files, 'fichier')}, "
+            f"{filesizeformat(self.size)}."
         )
         if self.remote_storages:
             text += (
@@ -236,7 +238,8 @@ def _check_empty_or_forced(database: ModuleType, folders: Mapping[str, Path], fo
     files = sum(map(storages.count_files, folders.values()))
     if (tables or files) and not force:
         raise BackupError(
-            f"L’installation n’est pas vide ({tables} table(s), {files} fichier(s)) : aucune donnée n’a été "
+            f"L’installation n’est pas vide ({format_count(tables, 'table')}, "
+            f"{format_count(files, 'fichier')}) : aucune donnée n’a été "
             "modifiée. Avec --force, la restauration remplace tout."
         )
 

@@ -18,7 +18,7 @@ from cms.backoffice.display import FormattedColumn
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
-from cms.core.french import french_date
+from cms.core.french import format_count, french_date
 from cms.site.pages.models import Theme
 from knowledge.guidelines.backoffice.guideline_actions import GUIDELINE_ACTION_VIEWS, AskDeclarationsView
 from knowledge.guidelines.backoffice.guideline_detail import GuidelineInspectView, public_status_label
@@ -123,9 +123,7 @@ def summarize_blockers(lifecycle: GuidelineLifecycle) -> str:
     if not lifecycle.blocked:
         return ""
     more = len(lifecycle.blocked) - 1
-    return (
-        f"{lifecycle.blocked[0]} (et {more} autre{'s' if more > 1 else ''})" if more else lifecycle.blocked[0]
-    )
+    return f"{lifecycle.blocked[0]} (et {format_count(more, 'autre')})" if more else lifecycle.blocked[0]
 
 
 class GuidelineViewSet(RecordViewSet):

@@ -17,7 +17,7 @@ from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.uploaded_documents import DocumentField
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection, get_transition_buttons
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.french import french_date
+from cms.core.french import format_count, french_date
 from cms.core.rich_text import html_to_text
 from observatory.indicators.backoffice.actions import year_field
 from observatory.models import Chapter, Edition, Report
@@ -226,7 +226,7 @@ class ReportDetailView(RecordInspectView):
             )
         chapters = self.content.chapters
         return (
-            f"{sum(bool(chapter.text and chapter.written_at) for chapter in chapters)} chapitres écrits "
+            f"{format_count(sum(bool(row.text and row.written_at) for row in chapters), 'chapitre écrit')} "
             f"sur {len(chapters)}. Les chiffres sont mis à jour automatiquement."
         )
 

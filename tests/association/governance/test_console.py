@@ -112,7 +112,9 @@ def test_overlong_badge_code_matches_nobody(secretary, meeting):
 def test_undoing_arrival_restores_proxy(secretary, meeting):
     giver, holder = get_participant(meeting, "Hôpitaux 2"), get_participant(meeting, "Hôpitaux 1")
     proxies.give_proxy(giver=giver, holder=holder, via="link")
-    assert "Son pouvoir donné à Hôpitaux 1 ne compte plus" in post_check_in(secretary, meeting, "hopitaux 2")
+    assert "Son pouvoir donné aux Hôpitaux 1 ne compte plus" in post_check_in(
+        secretary, meeting, "hopitaux 2"
+    )
     page = secretary.post(console_url(meeting, "presence"), {"annule": giver.pk}, headers=HTMX)
     assert "arrivée annulée" in read(page)
     assert not Presence.objects.exists() and Proxy.objects.get().ended_at is None

@@ -121,7 +121,7 @@ def test_worker_sends_each_convocation_once_even_after_a_crash(secretary, monkey
         secretary.post(meeting_action_url(meeting, "convoquer"), follow=True)
     )
     assert not Message.objects.exists(), "nobody waits for them"
-    assert "0 e-mails préparés sur 6" in get_meeting_detail(secretary, meeting)
+    assert "0 e-mail préparé sur 6" in get_meeting_detail(secretary, meeting)
     with monkeypatch.context() as patch:
         loaders = iter([email_batches.load_participant_and_person] * 3)
         patch.setattr(email_batches, "load_participant_and_person", lambda *keys: next(loaders)(*keys))
@@ -296,7 +296,7 @@ def test_secretary_records_answer_given_by_phone(secretary):
     assert refused.status_code == 200 and not Proxy.objects.exists(), "another college may not hold it"
     secretary.post(url, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
     page = get_meeting_detail(secretary, meeting)
-    assert "Je donne pouvoir à Hôpitaux 2" in page
+    assert "Je donne pouvoir aux Hôpitaux 2" in page
     assert "Secrétariat" in page
     assert Answer.objects.filter(via=Answer.Via.STAFF, answered_by__isnull=False).count() == 2
     other = assembly(colleges=("Experts",), per_college=1)

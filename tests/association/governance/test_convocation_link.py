@@ -93,7 +93,7 @@ def test_proxy_holder_is_chosen_among_eligible_members(client, meeting):
     page = client.post(
         path, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 4").pk}, follow=True
     )
-    assert "Vous donnez pouvoir à Hôpitaux 4" in shown(page)
+    assert "Vous donnez pouvoir aux Hôpitaux 4" in shown(page)
     assert (
         last_message("proxy_received").address
         == get_participant(meeting, "Hôpitaux 4").person.preferred_email
@@ -213,7 +213,7 @@ def test_only_proxy_can_be_given_after_meeting_opens(client, meeting):
     page = client.post(
         path, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk}, follow=True
     )
-    assert "Vous donnez pouvoir à Hôpitaux 2" in shown(page)
+    assert "Vous donnez pouvoir aux Hôpitaux 2" in shown(page)
 
 
 def test_forged_or_expired_link_shows_message_and_changes_nothing(client, meeting):

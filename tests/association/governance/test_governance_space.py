@@ -73,7 +73,9 @@ def test_paper_proxy_counts_as_answer_and_cancelled_meeting_needs_none(client, m
     client.force_login(create_account_for(giver.person))
     proxies.give_proxy(giver=giver, holder=get_participant(meeting, "Hôpitaux 2"), via="staff")
     assert "Je donne pouvoir" in shown(client.get(SPACE)) and "Répondre" not in shown(client.get(SPACE))
-    assert "Vous donnez pouvoir à Hôpitaux 2" in shown(client.get(get_convocation_url(meeting, "Hôpitaux 1")))
+    assert "Vous donnez pouvoir aux Hôpitaux 2" in shown(
+        client.get(get_convocation_url(meeting, "Hôpitaux 1"))
+    )
     proxies.revoke_proxy(giver=giver)
     convocation.cancel(meeting=meeting, reason="Grève des trains")
     page = shown(client.get(SPACE))

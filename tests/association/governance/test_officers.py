@@ -88,7 +88,7 @@ def test_vice_president_chairs_signs_and_settles_tie_if_president_is_absent(secr
     )
     secretary.post(console_url(meeting, "act"), {"point": meeting.items.filter(kind="decision").first().pk})
     by_hand(reload_meeting(meeting), hands(1, 1, 1))
-    assert "La voix de Dr Paul Petit, qui préside, est prépondérante" in read(
+    assert "La voix du Dr Paul Petit, qui préside, est prépondérante" in read(
         secretary.get(console_url(meeting))
     )
     ballot = Resolution.objects.get().ballots.get()

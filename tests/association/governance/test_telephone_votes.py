@@ -38,7 +38,7 @@ def test_open_vote_is_shown_to_voter_and_editable_until_close():
     phone = signed_in(meeting, "Hôpitaux 1")
     for choice, label in (("for", "Pour"), ("blanc", "Abstention"), ("against", "Contre")):
         page = read(phone.post(PAGE, vote_form_data(phone, choice), follow=True))
-        assert f"Votre vote est enregistré : {label} , au nom de Hôpitaux 1" in page
+        assert f"Votre vote est enregistré : {label} , au nom des Hôpitaux 1" in page
     form = vote_form_data(phone, "for")
     ballots.close_phone_voting(ballot=ballot)
     assert "n’est pas enregistré" in read(phone.post(PAGE, form))

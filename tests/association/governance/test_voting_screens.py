@@ -131,7 +131,7 @@ def test_check_in_code_enables_voting_on_one_phone(secretary):
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     member = get_participant(meeting, "Hôpitaux 2")
     text = read(secretary.post(f"{console_url(meeting, 'code')}?membre={member.pk}", headers=HTMX))
-    code = re.search(r"Code de vote de Hôpitaux 2\s: ([A-Z ]{12})", text)[1]
+    code = re.search(r"Code de vote des Hôpitaux 2\s: ([A-Z ]{12})", text)[1]
     phone, other_phone = Client(), Client()
     error_pages = [read(phone.post("/vote/", {"code": "BBBB BBBB BB"})) for _ in range(3)]
     assert all("n’est pas valide" in page for page in error_pages)

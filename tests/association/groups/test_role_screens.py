@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from association.groups.models import GroupRole
 from association.groups.services.roles import roles
+from cms.core.french import elide
 from tests import factories
 from tests.cms.backoffice.forms import get_actions, shown
 
@@ -62,7 +63,7 @@ def test_unusual_role_shows_warning_and_needs_confirmation(staffer, thorax):
 
 def test_role_can_be_ended_once_and_is_then_listed_as_ended(staffer, thorax, hospital):
     row = factories.group_role(thorax, known(hospital))
-    assert f"Terminer le rôle de {row.person}" in detail_page(staffer, thorax)
+    assert f"Terminer le rôle {elide('de', row.person)}" in detail_page(staffer, thorax)
     url = reverse("grouprole:terminer", args=[row.pk])
     assert "jusqu’à cette date incluse" in shown(staffer.get(url))
     staffer.post(url, {"on": "30/04/2025"})

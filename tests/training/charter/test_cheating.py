@@ -179,7 +179,7 @@ TRIED = {
     "lower the amount to one euro": (lambda scene: amended(scene, amount=Decimal(1)), ""),
     "put the line under the name of an association": (
         lambda scene: amended(scene, funder=making.funder("Association amie", "foundation")),
-        "signé au nom de Laboratoires Fictiva",
+        "signé au nom des Laboratoires Fictiva",
     ),
     "change the nature of the company alone": (
         lambda scene: of_another_nature(scene, scene.author),

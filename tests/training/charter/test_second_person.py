@@ -95,7 +95,7 @@ def test_reviewer_sees_changes_and_items_to_check(line, client, secretary):
         "Laboratoire Exemple, objet : Location de la salle devient Repas.",
         "Part des entreprises : 10 % devient 5 %.",
         "Deux journées",
-        "figure dans une version signée sous le nom de Laboratoire Exemple (Entreprise de produits de "
+        "figure dans une version signée sous le nom du Laboratoire Exemple (Entreprise de produits de "
         "santé).",
         "n’a pas de n° SIREN",
     ):

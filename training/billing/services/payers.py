@@ -11,7 +11,7 @@ from association.finance.models import InvoiceLine
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person
 from association.people.rules.names import TITLE_PATTERN, make_person_name_key
-from cms.core.french import ZERO_EUROS
+from cms.core.french import ZERO_EUROS, elide
 from training.billing.models import ATTENDANCE_LOOKUPS, BillingDocumentLine, Fee
 from training.billing.rules import ELIGIBLE_STATES_BY_KIND, BillingDocumentKind
 from training.charter.companies import CompanySeat, get_company_seats
@@ -78,7 +78,7 @@ class Payer:
                 "d’inscription ») doit d’abord figurer au registre, dans le dossier de l’année de la session."
             )
         if len(self.lines) < 2:
-            return f"Il manque l’adresse de {self}."
+            return f"Il manque l’adresse {elide('de', self)}."
         no_employer = self.kind == Fee.Payer.FUND and not self.employer
         return f"Indiquez l’employeur pour lequel {self} paie." if no_employer else ""
 

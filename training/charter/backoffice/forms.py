@@ -6,7 +6,7 @@ from decimal import Decimal
 from django import forms
 
 from cms.backoffice.fields import DatePickerField
-from cms.core.french import euros
+from cms.core.french import elide, euros
 from training.charter.backoffice.content_approval import ContentApprovalForm
 from training.charter.backoffice.funders import funder_chooser
 from training.charter.models import FundingLine, ProgrammeInterest
@@ -148,7 +148,7 @@ class ReceivedAmountsForm(forms.Form):
         for line in lines:
             withdrawn = ", financement retiré" if line.withdrawn else ""
             self.fields[line.reference] = forms.DecimalField(
-                label=f"Reçu de {line.payer} ({line.category.lower()})",
+                label=f"Reçu {elide('de', line.payer)} ({line.category.lower()})",
                 min_value=Decimal(0),
                 max_digits=10,
                 decimal_places=2,

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from django.urls import reverse
 
 from cms.backoffice.link_permissions import link_if_allowed
-from cms.core.french import euros
+from cms.core.french import elide, euros
 from training.charter.documents import format_percent
 from training.charter.rules.completeness import CharterRequirement, UnmetRequirement
 from training.charter.rules.independence import IndustryShare
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from training.charter.models import FundingCharter
 
 
-#: For each kind of missing item: (French sentence, where {} is its subject; screen that fixes it; id of the
+#: For each kind of missing item: (sentence for describe_missing_item(); screen that fixes it; id of the
 #: field on that screen).
 MISSING_ITEM_MESSAGES = {
     CharterRequirement.TEXT: ("Faire adopter un texte de la charte", "text", ""),
@@ -24,8 +24,8 @@ MISSING_ITEM_MESSAGES = {
     CharterRequirement.OBJECTIVES: ("Renseigner les objectifs", "course", "id_objectives"),
     CharterRequirement.TEAM: ("Ajouter les intervenants", "course", "id_team-FORMS"),
     CharterRequirement.LEAD: ("Désigner un responsable scientifique", "course", "id_team-FORMS"),
-    CharterRequirement.TITLE: ("Retirer du titre le nom d’une entreprise : {}", "course", "id_title"),
-    CharterRequirement.COMMITMENT: ("Engagement à prendre : {}", "budget", "id_commitments"),
+    CharterRequirement.TITLE: ("Retirer du titre le nom d’une entreprise : {name}", "course", "id_title"),
+    CharterRequirement.COMMITMENT: ("Engagement à prendre : {name}", "budget", "id_commitments"),
     CharterRequirement.BUDGET: ("Indiquer le budget de la formation", "budget", "id_budget"),
     CharterRequirement.OVER_BUDGET: (
         "Corriger le budget : les financements le dépassent",
@@ -37,12 +37,12 @@ MISSING_ITEM_MESSAGES = {
         "budget",
         "id_nothing_received",
     ),
-    CharterRequirement.UNSIGNED_FUNDER: ("Faire signer la charte en vigueur à {}", "funder", "id_signed_on"),
-    CharterRequirement.AGREEMENT: ("Indiquer la convention signée avec {}", "line", "id_agreement"),
-    CharterRequirement.DECLARATION: ("Demander ses liens d’intérêts à {}", "ask", ""),
-    CharterRequirement.EXAMINATION: ("Examiner les liens d’intérêts de {}", "examine", "id_relevance"),
+    CharterRequirement.UNSIGNED_FUNDER: ("Faire signer la charte en vigueur {to}", "funder", "id_signed_on"),
+    CharterRequirement.AGREEMENT: ("Indiquer la convention signée avec {name}", "line", "id_agreement"),
+    CharterRequirement.DECLARATION: ("Demander ses liens d’intérêts {to}", "ask", ""),
+    CharterRequirement.EXAMINATION: ("Examiner les liens d’intérêts {of}", "examine", "id_relevance"),
     CharterRequirement.MITIGATION: (
-        "Indiquer la mesure prise pour les liens de {}",
+        "Indiquer la mesure prise pour les liens {of}",
         "examine",
         "id_mitigation",
     ),
@@ -64,7 +64,7 @@ def describe_missing_item(item: UnmetRequirement) -> str:
     return (
         _describe_excess(item.subject, sentence)
         if isinstance(item.subject, IndustryShare)
-        else sentence.format(item.subject)
+        else sentence.format(name=item.subject, of=elide("de", item.subject), to=elide("à", item.subject))
     )
 
 

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from association.records.names import normalize_for_search
 from cms.core.dated import today
-from cms.core.french import euros, format_count, format_list
+from cms.core.french import elide, euros, format_count, format_list
 from training.charter.backoffice.legal_routes import describe_legal_route
 from training.charter.companies import (
     get_named_companies,
@@ -102,15 +102,16 @@ def _get_funder_warnings(payers: Mapping[int, Funder]) -> Iterator[str]:
         now = payer.name, payer.get_kind_display()
         if signed_as.get(key, now) != now:
             yield (
-                f"{payer} ({now[1]}) figure dans une version signée sous le nom de {signed_as[key][0]} "
-                f"({signed_as[key][1]})."
+                f"{payer} ({now[1]}) figure dans une version signée sous le nom "
+                f"{elide('de', signed_as[key][0])} ({signed_as[key][1]})."
             )
         if payer.kind != Funder.Kind.INDUSTRY and not payer.siren:
             yield f"{payer} ({now[1]}) n’a pas de n° SIREN : vérifiez que ce n’est pas une entreprise."
         elif payer.kind == Funder.Kind.PUBLIC and not payer.siren.startswith(PUBLIC_SIREN_PREFIXES):
             yield (
-                f"Le n° SIREN de {payer} ({payer.siren}) ne commence ni par 1 ni par 2, contrairement à "
-                "celui de la plupart des organismes publics : vérifiez-le dans l’Annuaire des entreprises."
+                f"Le n° SIREN {elide('de', payer)} ({payer.siren}) ne commence ni par 1 ni par 2, "
+                "contrairement à celui de la plupart des organismes publics : vérifiez-le dans l’Annuaire "
+                "des entreprises."
             )
 
 

@@ -11,6 +11,7 @@ from django.db import transaction
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.french import elide
 from training.charter.models import Funder, FundingCharter, FundingLine
 from training.charter.services.content import get_applicable_text, get_year_funding
 from training.charter.services.transitions import (
@@ -143,8 +144,8 @@ def change_line(*, line: FundingLine, user: User | None = None, **values: Any) -
         return FundingLine.objects.get(pk=line.pk)
     if "funder" in changes and (charter.is_signed or line.origin_id):
         raise BusinessRuleError(
-            f"Ce financement est signé au nom de {line.funder} : retirez-le, puis ajoutez celui de "
-            f"{values['funder']}."
+            f"Ce financement est signé au nom {elide('de', line.funder)} : retirez-le, puis ajoutez celui "
+            f"{elide('de', values['funder'])}."
         )
     line = _get_editable_line(line, user)
     _check_funder_has_signed(line.charter, values.get("funder", line.funder))
@@ -172,7 +173,7 @@ def _get_editable_line(line: FundingLine, user: User | None) -> FundingLine:
     charter = lock_charter(line.charter)
     if not charter.is_signed:
         return charter.lines.select_related("funder", "charter").get(pk=line.pk)
-    reason = f"Changement du financement de {line.funder}."
+    reason = f"Changement du financement {elide('de', line.funder)}."
     amendment = open_version(course=charter.course, reason=reason, user=user)
     copy = (
         amendment.lines.filter(origin=line.origin_id or line.pk).select_related("funder", "charter").first()

@@ -14,6 +14,7 @@ from django.views.generic import View
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.meetings.emails import describe_email_count
+from cms.core.french import format_count
 from cms.core.modules import is_available
 from training.billing.services.fees import fees_to_invoice
 from training.catalogue.event_access import filter_allowed
@@ -78,9 +79,7 @@ class CloseAttendanceView(CourseSessionActionView):
 
     def perform(self, data):
         count = attendance.close(session=self.session, user=self.request.user)
-        self.success_message = (
-            f"{count} certificat{'s' if count > 1 else ''} délivré{'s' if count > 1 else ''}."
-        )
+        self.success_message = f"{format_count(count, 'certificat délivré')}."
         return self.session
 
 

@@ -9,7 +9,7 @@ from django.utils.functional import cached_property
 
 from cms.backoffice.display import link
 from cms.backoffice.views.inspection import FieldsSection, Notice, TableSection
-from cms.core.french import format_count, french_time
+from cms.core.french import elide, format_count, french_time
 from cms.core.modules import Module, is_enabled
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.catalogue.event_access import MANAGE_EVENTS
@@ -133,7 +133,7 @@ class RegistrationsPart(DetailPart):
         ]
         return tasks + [
             (
-                f"Délivrer de nouveau le certificat de {certificate.registration.person}, "
+                f"Délivrer de nouveau le certificat {elide('de', certificate.registration.person)}, "
                 "dont le nom ou l’organisation a été corrigé",
                 reverse("registration:certify_again", args=[certificate.registration_id]),
             )

@@ -12,6 +12,7 @@ from django.utils.functional import cached_property
 
 from cms.backoffice.uploaded_documents import DocumentField
 from cms.core.errors import BusinessRuleError
+from cms.core.french import elide
 from training.catalogue.models import CourseSession, SessionSlot
 from training.registration.backoffice.session_views import CourseSessionActionView
 from training.registration.connection_log import read_log
@@ -62,7 +63,7 @@ class RollCallForm(forms.Form):
         self.rows = rows
         for row in rows:
             self.fields[f"came_{row.pk}"] = forms.TypedChoiceField(
-                label=f"Présence de {row.person}",
+                label=f"Présence {elide('de', row.person)}",
                 choices=[("oui", "Présent"), ("non", "Absent")],
                 coerce=PRESENCE_BY_CHOICE.get,
                 empty_value=None,
@@ -72,7 +73,7 @@ class RollCallForm(forms.Form):
             )
             if remote:
                 self.fields[f"minutes_{row.pk}"] = forms.IntegerField(
-                    label=f"Minutes de connexion de {row.person}",
+                    label=f"Minutes de connexion {elide('de', row.person)}",
                     min_value=0,
                     max_value=1440,
                     required=False,

@@ -264,8 +264,7 @@ def sign(*, slot: SessionSlot, signatory: str, user: User | None = None) -> Slot
     missing = get_expected_registrations(session).exclude(pk__in=presence_by_registration).count()
     if missing:
         raise BusinessRuleError(
-            f"Il reste {missing} personne{'s' if missing > 1 else ''} dont la présence ou l’absence est à "
-            "saisir."
+            f"Il reste {format_count(missing, 'personne')} dont la présence ou l’absence est à saisir."
         )
     audit.record(session, "registration.sign", user=user, data={"slot": slot.pk})
     text = json.dumps(sorted(presence_by_registration.items()))

@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError, apply_to_each
+from cms.core.french import format_count
 from cms.mail.services import queue_email
 from training.registration.models import Registration
 from training.registration.services import cancelling, registering
@@ -38,7 +39,7 @@ class BulkResult:
 
     def __str__(self) -> str:
         """Summarize the result: « 3 personnes. Pas possible pour Anne Martin : … »."""
-        message = f"{self.number} personne{'s' if self.number > 1 else ''}."
+        message = f"{format_count(self.number, 'personne')}."
         for person, reason in self.refused:
             message += f" Action impossible pour {person} : {reason[:1].lower()}{reason[1:]}"
         return message

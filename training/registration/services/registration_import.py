@@ -6,6 +6,7 @@ from django.db.models import F
 
 from association.organisations.models import Organisation
 from association.people.models import Person
+from cms.core.french import elide
 from cms.core.models import AuditEntry
 from cms.imports.audit_entries import CREATE, RESTORE, ImportAuditBuilder
 from cms.imports.models import ImportEffect, ImportRow
@@ -65,7 +66,7 @@ def get_undo_blockers(effects: Sequence[ImportEffect]) -> list[str]:
     registrations = Registration.objects.filter(pk__in=[effect.object_id for effect in effects])
     with_marks = registrations.exclude(marks=None).distinct().in_bulk()
     return [
-        f"Ligne {effect.row.line} : la présence de {with_marks[effect.object_id].person} est déjà "
+        f"Ligne {effect.row.line} : la présence {elide('de', with_marks[effect.object_id].person)} est déjà "
         "enregistrée."
         for effect in effects
         if effect.object_id in with_marks

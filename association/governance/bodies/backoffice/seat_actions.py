@@ -21,7 +21,7 @@ from association.people.backoffice.fields import PersonField
 from cms.backoffice.fields import DatePickerField, LastDayField
 from cms.backoffice.transitions import TransitionView
 from cms.core.dated import has_ended, today
-from cms.core.french import format_count, french_date
+from cms.core.french import elide, format_count, french_date
 
 if TYPE_CHECKING:
     from association.people.models import Person
@@ -247,8 +247,8 @@ class BaseAppointToSeatView(TransitionView):
         sentences = []
         if last and last.end_on > today():
             sentences.append(
-                f"Le mandat de {last.person} prend fin le {french_date(last.last_day)} : le suivant commence "
-                "le lendemain."
+                f"Le mandat {elide('de', last.person)} prend fin le {french_date(last.last_day)} : le "
+                "suivant commence le lendemain."
             )
         if seat.college:
             sentences.append(

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, cast
 
 from association.governance.bodies.rules.statutes import Statutes, VoteWeight
 from association.governance.votes.rules.seat_allocation import ElectionMethod
+from cms.core.french import format_count
 
 if TYPE_CHECKING:
     from association.governance.meetings.rules.quorum import QuorumRule
@@ -362,7 +363,7 @@ def format_article_reference(article: str) -> str:
 
 
 def _format_days(number: int) -> str:
-    return f"{number} jour{'s' if number > 1 else ''}"
+    return format_count(number, "jour")
 
 
 def _join_alternatives(names: Sequence[str]) -> str:

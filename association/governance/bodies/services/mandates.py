@@ -22,6 +22,7 @@ from association.records.terms import TermConflict
 from cms.core import audit
 from cms.core.dated import has_ended
 from cms.core.errors import BusinessRuleError
+from cms.core.french import elide
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -139,8 +140,8 @@ def validate_seat_holder(seat: Seat, person: Person, organisation: Organisation 
         raise BusinessRuleError(person.unverified_identity_message)
     if not can_hold_seat(seat, person):
         raise BusinessRuleError(
-            f"Ce siège est réservé à un médecin généraliste : la fiche de {person} n’indique pas cette "
-            "spécialité."
+            f"Ce siège est réservé à un médecin généraliste : la fiche {elide('de', person)} "
+            "n’indique pas cette spécialité."
         )
 
 
@@ -157,8 +158,8 @@ def validate_seat_college(seat: Seat, organisation: Organisation | None, on: dat
         raise BusinessRuleError(f"{organisation} n’est pas membre du réseau le {on:%d/%m/%Y}.")
     if membership.college_id != seat.college_id:
         raise BusinessRuleError(
-            f"Ce siège est réservé au collège « {seat.college} », alors que {organisation} appartient au "
-            f"collège « {membership.college_name} »."
+            f"Ce siège est réservé au collège « {seat.college} », alors {elide('que', organisation)} "
+            f"appartient au collège « {membership.college_name} »."
         )
 
 

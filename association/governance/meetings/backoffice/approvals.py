@@ -10,7 +10,7 @@ from association.governance.meetings.backoffice.actions import (
 from association.governance.meetings.services import approvals, minutes_distribution
 from association.governance.models import Approval, Meeting
 from cms.backoffice.views.inspection import Notice
-from cms.core.french import french_date
+from cms.core.french import elide, french_date
 
 Subject = Approval.Subject
 NEXT_STEPS_MESSAGE = (
@@ -29,7 +29,7 @@ def get_approval_notices(meeting: Meeting) -> list[Notice]:
         return [Notice(f"{approval.person} demande une modification : « {approval.comment} »")]
     if approval.approved_at is None:
         since = french_date(approval.requested_at)
-        return [Notice(f"{approval} : en attente de {approval.person} depuis le {since}.", "info")]
+        return [Notice(f"{approval} : en attente {elide('de', approval.person)} depuis le {since}.", "info")]
     text = f"{approval.get_subject_display()} {approval.statement[0].lower()}{approval.statement[1:]}"
     if approvals.is_up_to_date(approval):
         return [Notice(f"{text}.", "info")]

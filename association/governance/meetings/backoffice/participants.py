@@ -17,6 +17,7 @@ from association.governance.models import Answer, Meeting, Participant, Proxy
 from cms.backoffice.display import link_to_record
 from cms.backoffice.mail.undelivered import add_undelivered_tag, with_email_state
 from cms.backoffice.views.inspection import SUMMARY_TAB, CollapsedTableSection, TableSection
+from cms.core.french import elide
 from cms.mail import kinds
 from cms.mail.models import Message, State
 
@@ -112,20 +113,26 @@ class ParticipantSections:
         )
 
     def describe_answer(self, line: Participant, answer: Answer | None, proxy: Proxy | None) -> str:
-        """Describe an answer (« Je donne pouvoir à CHU de Toulouse »). It is empty if it no longer counts."""
+        """Describe an answer (« Je donne pouvoir au CHU de Nîmes »). It is empty if it no longer counts."""
         if not line.answer:
             return ""
         label = answer.get_kind_display()
         if answer.deputy:
             return f"{label} : {answer.deputy}"
         if proxy and line.answer == Answer.Kind.PROXY:
-            return f"{label} à {self.named[proxy.holder_id]}" if proxy.holder_id else f"{label} en blanc"
+            return (
+                f"{label} {elide('à', self.named[proxy.holder_id])}"
+                if proxy.holder_id
+                else f"{label} en blanc"
+            )
         return label
 
     def get_record_answer_link(self, participant: Participant) -> str:
         url = reverse("meeting:reponse", args=[self.meeting.pk, participant.pk])
         return format_html(
-            '<a href="{}">Saisir<span class="w-sr-only"> la réponse de {}</span></a>', url, participant
+            '<a href="{}">Saisir<span class="w-sr-only"> la réponse {}</span></a>',
+            url,
+            elide("de", participant),
         )
 
     def evidence(self) -> list[TableSection | CollapsedTableSection]:

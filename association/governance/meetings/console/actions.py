@@ -24,7 +24,7 @@ from association.governance.meetings.services.meeting_state import is_action_all
 from association.governance.models import AgendaItem, Meeting
 from association.people.models import Person
 from cms.core.errors import BusinessRuleError
-from cms.core.french import format_count, format_list, french_time
+from cms.core.french import elide, format_count, format_list, french_time
 from cms.core.primary_keys import get_submitted_record, parse_pk
 
 
@@ -167,7 +167,7 @@ class RecordPresenceView(ConsoleActionView):
         message = f"{line.title} : arrivée enregistrée" + (", à distance" if is_remote else "")
         message += f", {person} siège." if person and str(person) != line.title else "."
         if line.proxy:
-            holder = f" à {line.proxy.holder.title}" if line.proxy.holder else ""
+            holder = f" {elide('à', line.proxy.holder.title)}" if line.proxy.holder else ""
             message += f" Son pouvoir donné{holder} ne compte plus."
         return message
 

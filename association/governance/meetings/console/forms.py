@@ -22,6 +22,7 @@ from association.governance.models import AgendaItem, Answer, Participant
 from cms.core.cleaners import normalize_text
 from cms.core.date_input import normalize_time_input
 from cms.core.errors import BusinessRuleError
+from cms.core.french import elide
 from cms.core.primary_keys import parse_pk
 
 if TYPE_CHECKING:
@@ -115,7 +116,7 @@ class RecordProxyView(ConsoleFormView):
             via=Answer.Via.STAFF,
             user=user,
         )
-        return f"{self.giver.title} donne pouvoir {f'à {holder.title}' if holder else 'en blanc'}."
+        return f"{self.giver.title} donne pouvoir {elide('à', holder.title) if holder else 'en blanc'}."
 
 
 class ItemNotesView(ConsoleFormView):

@@ -27,7 +27,7 @@ from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
-from cms.core.french import french_date
+from cms.core.french import elide, french_date
 
 State = Resolution.State
 
@@ -96,9 +96,9 @@ class ResolutionInspectView(RecordInspectView):
                 return [Notice("Aucune candidature pour le moment.")]
             return [
                 Notice(
-                    f"La fiche de {candidate} indique désormais « {candidate.changed_names} ». Les bulletins "
-                    "conservent le nom d’origine : pour le corriger, retirez la candidature puis "
-                    "ajoutez-la de nouveau avant le vote."
+                    f"La fiche {elide('de', candidate)} indique désormais « {candidate.changed_names} ». "
+                    "Les bulletins conservent le nom d’origine : pour le corriger, retirez la candidature "
+                    "puis ajoutez-la de nouveau avant le vote."
                 )
                 for candidate in candidates
                 if candidate.changed_names

@@ -12,7 +12,7 @@ from association.governance.votes.result_wording import describe_ballot_result
 from association.governance.votes.services import ballots, corrections, interests, resolutions, voting_codes
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
-from cms.core.french import format_count
+from cms.core.french import elide, format_count
 from cms.core.primary_keys import get_submitted_record, parse_pk
 
 
@@ -198,6 +198,6 @@ class IssueVotingCodeView(ConsoleFormView):
     def perform(self) -> str:
         code = voting_codes.issue_code(participant=self.subject, user=self.request.user)
         return (
-            f"Code de vote de {self.subject} : {format_code_in_groups(code)}. Notez-le et remettez-le en "
-            "main propre : il ne sera plus affiché. Il est valable sur un seul téléphone."
+            f"Code de vote {elide('de', self.subject)} : {format_code_in_groups(code)}. Notez-le et "
+            "remettez-le en main propre : il ne sera plus affiché. Il est valable sur un seul téléphone."
         )

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from django.db.models import TextChoices
 
 from association.governance.bodies.rules.shares import RequiredFraction
+from cms.core.french import elide
 
 
 class MajorityBase(TextChoices):
@@ -39,7 +40,7 @@ class MajorityRule:
         part = self.share.fraction_label
         if not self.share.strict:
             return part
-        return f"plus d’{part}" if part.startswith("un ") else f"plus de {part}"
+        return f"plus {elide('de', part)}"
 
     def needed(self, base_votes: int) -> int:
         """Return the number of votes in favour required out of the counted votes. It is at least 1."""

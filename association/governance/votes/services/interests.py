@@ -12,6 +12,7 @@ from association.governance.meetings.services.vote_warnings import notify_vote_a
 from association.governance.models import AgendaItem, Interest, Participant
 from cms.core.cleaners import normalize_line
 from cms.core.errors import BusinessRuleError
+from cms.core.french import elide
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -31,7 +32,9 @@ def declare_interest(
     if not reason.strip():
         raise BusinessRuleError("Précisez le lien d’intérêts : il figurera au procès-verbal.")
     if item.interests.filter(participant=participant).exists():
-        raise BusinessRuleError(f"Un lien d’intérêts de {participant} est déjà déclaré pour ce point.")
+        raise BusinessRuleError(
+            f"Un lien d’intérêts {elide('de', participant)} est déjà déclaré pour ce point."
+        )
     _check_voting_not_started(item)
     interest = Interest.objects.create(
         item=item, participant=participant, reason=normalize_line(reason)[:300], declared_by=user

@@ -25,7 +25,7 @@ from association.people.models import Person, User
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.core.french import format_list
+from cms.core.french import elide, format_list
 from cms.mail.services import queue_email
 
 if TYPE_CHECKING:
@@ -207,7 +207,7 @@ def add_candidate(
         raise BusinessRuleError("Le suppléant doit être une autre personne que le candidat.")
     former = election.candidates.filter(person=person).first()
     if former and not former.withdrawn:
-        raise BusinessRuleError(f"La candidature de {person} est déjà enregistrée.")
+        raise BusinessRuleError(f"La candidature {elide('de', person)} est déjà enregistrée.")
     if former and not election.ballots.exists():
         former.delete()  # A person who stands again goes to the end of the list.
     values = {

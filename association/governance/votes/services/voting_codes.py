@@ -19,6 +19,7 @@ from association.governance.meetings.rules.printed_codes import CODE_ALPHABET, n
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.models import Meeting, Participant, VotingCode
 from cms.core.errors import BusinessRuleError
+from cms.core.french import elide
 from cms.security.keys import make_signatures
 
 if TYPE_CHECKING:
@@ -55,7 +56,7 @@ def issue_code(*, participant: Participant, user: User | None = None) -> str:
     if not participant.has_vote:
         raise BusinessRuleError(f"{participant} ne vote pas à cette séance.")
     if not participant.presences.filter(left_at=None).exists():
-        raise BusinessRuleError(f"Enregistrez d’abord l’arrivée de {participant}.")
+        raise BusinessRuleError(f"Enregistrez d’abord l’arrivée {elide('de', participant)}.")
     [code] = _replace_codes([participant], user)
     log_meeting_action(meeting, "governance.issue_voting_code", user, data={"participant": participant.pk})
     return code

@@ -13,6 +13,7 @@ from association.organisations.models import Organisation
 from association.people.models import Person
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import TransitionView
+from cms.core.french import elide
 
 NEW_PERSON = "new"
 
@@ -48,12 +49,13 @@ class AcceptApplicationForm(forms.Form):
         choices = [
             (
                 str(person.pk),
-                f"La fiche de {person} ({person.reference}, {person.preferred_email or 'sans adresse'}), "
+                f"La fiche {elide('de', person)} ({person.reference}, "
+                f"{person.preferred_email or 'sans adresse'}), "
                 + ("identité non vérifiée" if person.has_unverified_identity else "déjà connue"),
             )
             for person in people
         ]
-        choices.append((NEW_PERSON, f"Une nouvelle fiche au nom de {name}, {address}"))
+        choices.append((NEW_PERSON, f"Une nouvelle fiche au nom {elide('de', name)}, {address}"))
         # Anyone can create an account under any name, so only a matching e-mail address preselects a person.
         email_match = (
             Person.objects.with_email(address).filter(pk__in=[person.pk for person in people]).first()

@@ -10,6 +10,7 @@ from association.membership.joining.rules.campaigns import CampaignState
 from association.membership.models.memberships import Membership
 from association.people.models import Person
 from cms.core.account_field import account_field
+from cms.core.french import elide
 
 
 class SignatureCampaign(models.Model):
@@ -104,7 +105,7 @@ class SigningLink(models.Model):
         ]
 
     def __str__(self):
-        return f"Lien de signature de {self.membership}"
+        return f"Lien de signature {elide('de', self.membership)}"
 
 
 class OnlineSignature(models.Model):

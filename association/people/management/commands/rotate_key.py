@@ -8,11 +8,12 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from association.people.accounts.second_factors import SecretDecryptionError, reencrypt_authenticator_data
+from cms.core.french import format_count
 from cms.security import security_log
 from cms.security.models import SecurityEvent
 
 UNREADABLE_FACTORS_MESSAGE = (
-    "{} second(s) facteur(s) ne se lisent avec aucune clé connue. Ajoutez la clé d’avant à "
+    "Aucune clé connue ne permet de lire {}. Ajoutez la clé d’avant à "
     "DATA_KEY_FALLBACKS et recommencez ; si elle est perdue, « rotate_key --forget unreadable » les retire, "
     "et chacun en installe un autre."
 )
@@ -42,7 +43,8 @@ class Command(BaseCommand):
         )  # Passkeys store no secret on the server.
         if forget == "all":
             self.stdout.write(
-                f"{delete_factors(encrypted)} second(s) facteur(s) retiré(s) : chacun en installe un autre."
+                f"{format_count(delete_factors(encrypted), 'second facteur retiré')} : chacun en "
+                "installe un autre."
             )
             return
         reencrypted_count, unreadable_ids = 0, []
@@ -54,12 +56,17 @@ class Command(BaseCommand):
                 continue
             factor.save(update_fields=["data"])
             reencrypted_count += 1
-        self.stdout.write(f"{reencrypted_count} second(s) facteur(s) chiffré(s) avec la clé d’aujourd’hui.")
+        self.stdout.write(
+            f"{format_count(reencrypted_count, 'second facteur chiffré')} avec la clé d’aujourd’hui."
+        )
         if unreadable_ids and forget:
             delete_factors(encrypted.filter(pk__in=unreadable_ids))
-            self.stdout.write(f"{len(unreadable_ids)} retiré(s).")
+            self.stdout.write(f"{format_count(len(unreadable_ids), 'retiré')}.")
         elif unreadable_ids:
-            self.stdout.write(UNREADABLE_FACTORS_MESSAGE.format(len(unreadable_ids)))
+            self.stdout.write(
+                UNREADABLE_FACTORS_MESSAGE.format(format_count(len(unreadable_ids), "second facteur"))
+            )
         self.stdout.write(
-            "La dernière clé de DATA_KEY_FALLBACKS reste : elle reconnaît les adresses écartées des lettres."
+            "La dernière clé de DATA_KEY_FALLBACKS reste : elle reconnaît les adresses bloquées des "
+            "newsletters."
         )

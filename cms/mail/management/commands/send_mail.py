@@ -3,6 +3,7 @@ import threading
 
 from django.core.management.base import BaseCommand, CommandParser
 
+from cms.core.french import format_count
 from cms.mail.queues import QUEUES_BY_NAME
 from cms.mail.sender import drain, sending_in_background
 from cms.ops.jobs.heartbeat import registered_worker
@@ -18,7 +19,7 @@ class Command(BaseCommand):
 
     def handle(self, *, once: bool, **options: object) -> None:
         if once:
-            self.stdout.write(f"{sum(map(drain, QUEUES_BY_NAME.values()))} e-mail(s) traité(s).")
+            self.stdout.write(f"{format_count(sum(map(drain, QUEUES_BY_NAME.values())), 'e-mail traité')}.")
             return
         stop = threading.Event()
         for signal_number in (signal.SIGTERM, signal.SIGINT):

@@ -1,4 +1,4 @@
-"""Template filters for French number formatting and plurals."""
+"""Template filters for French number formatting."""
 
 from decimal import Decimal
 
@@ -18,19 +18,6 @@ def figure(number: int | float | Decimal | None) -> str:
     whole, _, decimals = text.partition(".")
     decimals = decimals.rstrip("0")
     return whole.replace(",", NARROW_NBSP).replace("-", "−") + (f",{decimals}" if decimals else "")
-
-
-@register.filter
-def plural(count: int | float | Decimal, endings: str = "s") -> str:
-    """Return the French suffix of a word after a number: « 0 membre », « 1 membre », « 2 membres ».
-
-    Django's pluralize is not used because it treats 0 as plural, as English does.
-
-    Args:
-        endings: The plural suffix, or the singular and plural suffixes separated by a comma ("t,sent").
-    """
-    singular_ending, _, plural_ending = endings.rpartition(",")
-    return plural_ending if count >= 2 else singular_ending
 
 
 @register.filter

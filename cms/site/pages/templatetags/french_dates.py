@@ -1,11 +1,13 @@
-"""French date and time filters (see cms/core/french.py), which the settings load in every template."""
+"""French filters for dates, times, plurals and elision (cms/core/french.py), loaded in every template."""
 
 import datetime
+from collections.abc import Sized
+from decimal import Decimal
 
 from django import template
 from django.template import defaultfilters
 
-from cms.core.french import format_since, format_start_date, french_date, french_time
+from cms.core.french import agree, elide, format_since, format_start_date, french_date, french_time
 
 register = template.Library()
 
@@ -22,6 +24,24 @@ def date(value: datetime.date | datetime.time | str | None, form: str | None = N
 def hour(value):
     """Format a time the French way: « 18 h », « 18 h 30 »."""
     return french_time(value)
+
+
+@register.filter
+def pluralize(value: float | Decimal | Sized | None, endings: str = "s") -> str:
+    """Replace Django's `pluralize` filter, which takes 0 for a plural: « 0 membre », « 2 membres ».
+
+    Args:
+        value: A number, or a collection to count.
+        endings: The plural ending, or the singular and plural ones separated by a comma ("t,sent").
+    """
+    singular, _, plural = endings.rpartition(",")
+    return agree(len(value) if isinstance(value, Sized) else value or 0, singular, plural)
+
+
+@register.filter("elide")
+def elide_filter(name: object, word: str) -> str:
+    """Put a word before a name: `près {{ town|elide:"de" }}` gives « près d’Albi », « près du Vigan »."""
+    return elide(word, name)
 
 
 register.filter("since", format_start_date)

@@ -48,7 +48,7 @@ def test_second_factors_are_reencrypted_and_need_only_new_key(site, settings, ch
     change_key(keeps_old_key=True)
     assert sign_in_with_totp_code(user, recovery[0])
     call_command("rotate_key")
-    assert "2 second(s) facteur(s)" in capsys.readouterr().out
+    assert "2 seconds facteurs" in capsys.readouterr().out
     settings.DATA_KEY_FALLBACKS = []
     assert sign_in_with_totp_code(user, recovery[1])
     assert sign_in_with_totp_code(user, code())
@@ -87,7 +87,7 @@ def test_undecryptable_factors_are_reported_then_removed_on_request(site, change
     activate_totp(user)
     change_key(keeps_old_key=False)
     call_command("rotate_key")
-    assert "1 second(s) facteur(s) ne se lisent avec aucune clé" in capsys.readouterr().out
+    assert "Aucune clé connue ne permet de lire 1 second facteur." in capsys.readouterr().out
     assert user.authenticator_set.exists()
     call_command("rotate_key", "--forget", "unreadable")
     assert not user.authenticator_set.exists()

@@ -9,7 +9,8 @@ from hypothesis import strategies as st
 
 from cms.site.pages import rules
 from cms.site.pages.rules import is_file_name
-from cms.site.pages.templatetags.figures import figure, plural
+from cms.site.pages.templatetags.figures import figure
+from cms.site.pages.templatetags.french_dates import pluralize
 
 FIRST = datetime(2020, 1, 1, tzinfo=UTC)
 MOMENTS = st.integers(0, 10**8).map(lambda seconds: FIRST + timedelta(seconds=seconds))
@@ -53,7 +54,7 @@ def test_non_numbers_are_rejected(text):
     ("count", "expected"), [(0, "0 membre suffit"), (1, "1 membre suffit"), (2, "2 membres suffisent")]
 )
 def test_zero_is_singular_in_french(count, expected):
-    assert f"{count} membre{plural(count)} suffi{plural(count, 't,sent')}" == expected
+    assert f"{count} membre{pluralize(count)} suffi{pluralize(count, 't,sent')}" == expected
 
 
 @given(st.lists(NUMBERS, min_size=1, max_size=30))
