@@ -3,7 +3,9 @@
 from wagtail.admin.panels import FieldPanel, FieldRowPanel
 from wagtail.admin.ui.tables import BooleanColumn, Column
 
+from cms.backoffice.fields import LastDayPanel
 from cms.backoffice.viewsets import RecordViewSet
+from cms.core.dated import is_exclusive_end
 
 
 class VocabularyViewSet(RecordViewSet):
@@ -24,7 +26,10 @@ class VocabularyViewSet(RecordViewSet):
         return [
             FieldPanel("label"),
             FieldRowPanel([FieldPanel("code"), FieldPanel("order")]),
-            *(FieldPanel(name) for name in self.own_fields),
+            *(
+                (LastDayPanel if is_exclusive_end(self.model, name) else FieldPanel)(name)
+                for name in self.own_fields
+            ),
             FieldPanel("in_use"),
             FieldPanel("source"),
         ]
@@ -43,6 +48,8 @@ class VocabularyViewSet(RecordViewSet):
 
     def get_display_attribute(self, name: str) -> str:
         """Return the attribute that displays a field: `get_<name>_display` if it has choices, or its name."""
+        if is_exclusive_end(self.model, name):
+            return "last_day"
         return f"get_{name}_display" if hasattr(self.model, f"get_{name}_display") else name
 
     def get_field_heading(self, name: str) -> str:
@@ -61,4 +68,8 @@ class VocabularyViewSet(RecordViewSet):
 
     @property
     def sections(self):
-        return [("Valeur", ["label", "code", "order", *self.own_fields, "in_use", "source"])]
+        own_rows = [
+            ("Jusqu’au", "last_day") if is_exclusive_end(self.model, name) else name
+            for name in self.own_fields
+        ]
+        return [("Valeur", ["label", "code", "order", *own_rows, "in_use", "source"])]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from django.db.models import Q
@@ -83,7 +82,7 @@ def build_attachments_section(organisation: Organisation, user: User) -> TableSe
             link_to_record(attachment, str(attachment.facility)),
             link_to_record(attachment.centre),
             french_date(attachment.start_on),
-            french_date(attachment.end_on - timedelta(days=1)) if attachment.end_on else "",
+            french_date(attachment.last_day),
         ]
         for attachment in attachments.select_related("facility", "centre")
     ]

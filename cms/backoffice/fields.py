@@ -70,8 +70,10 @@ class DateField(forms.DateField):
 class DatePickerField(DateField):
     """`DateField` with Wagtail's date picker, for back-office forms."""
 
+    widget = AdminDateInput
+
     def __init__(self, label, **options):
-        super().__init__(label=label, widget=AdminDateInput, **options)
+        super().__init__(label=label, **options)
 
 
 class LastDayField(DatePickerField):
@@ -87,6 +89,19 @@ class LastDayField(DatePickerField):
     def clean(self, value):
         last_day = super().clean(value)
         return last_day + timedelta(days=1) if last_day else None
+
+    def has_changed(self, initial: date | None, data: str | None) -> bool:
+        return super().has_changed(self.prepare_value(initial), data)
+
+
+class LastDayPanel(FieldPanel):
+    """Panel for the exclusive end of a period, which shows and asks for the last day included."""
+
+    def __init__(self, field_name: str = "end_on", **kwargs: Any) -> None:
+        super().__init__(field_name, **{"heading": "Jusqu’au (inclus)"} | kwargs)
+
+    def get_form_options(self) -> dict[str, Any]:
+        return super().get_form_options() | {"field_classes": {self.field_name: LastDayField}}
 
 
 def parse_plausible_date(text: str) -> date | None:

@@ -11,6 +11,7 @@ from django.utils.dateparse import parse_date
 from wagtail.log_actions import LogFormatter
 
 from cms.core import audit
+from cms.core.dated import get_last_day, is_exclusive_end
 
 if TYPE_CHECKING:
     from cms.core.models import AuditEntry
@@ -90,7 +91,8 @@ def format_logged_value(field: Field | ForeignObjectRel | None, value: object) -
     text = str(value)
     day = parse_iso_date(text)
     if day:
-        return f"{day:%d/%m/%Y}"
+        is_end = field is not None and is_exclusive_end(field.model, field.name)
+        return f"{get_last_day(day) if is_end else day:%d/%m/%Y}"
     return text if len(text) <= MAX_VALUE_LENGTH else f"{text[: MAX_VALUE_LENGTH - 1]}…"
 
 

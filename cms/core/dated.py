@@ -54,7 +54,27 @@ def get_last_day(end_on: date) -> date:
     return end_on - timedelta(days=1)
 
 
-class Dated(models.Model):
+class ExclusiveEndMixin:
+    """A mixin for a model whose period is stored with an exclusive end, which no reader must see.
+
+    Lists, detail pages, exports and texts show `last_day`. Forms use `LastDayField` or `LastDayPanel`.
+    """
+
+    exclusive_end_field = "end_on"
+
+    @property
+    def last_day(self) -> date | None:
+        """The last day of the period, which is the day before the stored end."""
+        end_on = getattr(self, self.exclusive_end_field)
+        return get_last_day(end_on) if end_on else None
+
+
+def is_exclusive_end(model: object, name: str) -> bool:
+    """Return whether a field of a model, or of a record, is the exclusive end of its period."""
+    return name == getattr(model, "exclusive_end_field", None)
+
+
+class Dated(ExclusiveEndMixin, models.Model):
     """An abstract model that is valid from `start_on` (included) to `end_on` (excluded)."""
 
     start_on = models.DateField("à partir du", default=today)
@@ -64,11 +84,6 @@ class Dated(models.Model):
 
     class Meta:
         abstract = True
-
-    @property
-    def last_day(self) -> date | None:
-        """The last day of the period, which is the day before `end_on`. Screens show and ask for this one."""
-        return get_last_day(self.end_on) if self.end_on else None
 
     def is_active(self, on: date | None = None) -> bool:
         """Return whether the period includes a day."""

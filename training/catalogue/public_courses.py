@@ -20,7 +20,7 @@ def charter_in_force(on: date | None = None, prefix: str = "") -> Q:
     Args:
         prefix: The lookup path from the filtered model to its charters, such as "charters__" for courses.
     """
-    return Q(**{f"{prefix}state": CharterState.PUBLISHED, f"{prefix}valid_until__gt": on or today()})
+    return Q(**{f"{prefix}state": CharterState.PUBLISHED, f"{prefix}valid_until__gte": on or today()})
 
 
 @dataclass(frozen=True)

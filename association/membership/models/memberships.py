@@ -11,10 +11,10 @@ from association.membership.querysets import MembershipQuerySet
 from association.membership.rules.lifecycle import EventKind, Status
 from association.organisations.models.organisations import Organisation
 from cms.core.account_field import account_field
-from cms.core.dated import DatedQuerySet, get_last_day
+from cms.core.dated import DatedQuerySet, ExclusiveEndMixin
 
 
-class Membership(models.Model):
+class Membership(ExclusiveEndMixin, models.Model):
     """An organisation's membership of the network, from its application to its end.
 
     `status`, `active_from` and `ended_on` are derived from the events and the signatures (see
@@ -45,6 +45,7 @@ class Membership(models.Model):
     created_at = models.DateTimeField("saisie le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
+    exclusive_end_field = "ended_on"
     objects = MembershipQuerySet.as_manager()
 
     class Meta:
@@ -68,11 +69,6 @@ class Membership(models.Model):
     def __str__(self):
         return str(self.organisation)
 
-    @property
-    def last_day(self) -> date | None:
-        """The last day of the membership, which is the day before `ended_on`. Screens show this one."""
-        return get_last_day(self.ended_on) if self.ended_on else None
-
     def get_backoffice_url(self) -> str:
         return reverse("organisation:inspect", args=[self.organisation_id])
 
@@ -88,7 +84,7 @@ class Membership(models.Model):
         return ""
 
 
-class CollegePeriod(models.Model):
+class CollegePeriod(ExclusiveEndMixin, models.Model):
     """The college of a membership from `start_on` (inclusive) to `end_on` (exclusive).
 
     A change of college closes the current period and adds a new one.

@@ -278,7 +278,7 @@ class OrganisationInspectView(RecordInspectView):
                 link_to_record(partnership, partnership.get_kind_display()),
                 partnership.subject,
                 french_date(partnership.start_on),
-                french_date(partnership.end_on) if partnership.end_on else "",
+                french_date(partnership.last_day),
             ]
             for partnership in self.object.partnerships.all()
         ]
@@ -295,7 +295,7 @@ def licences_section(organisation: Organisation) -> TableSection:
             format_activity(licence.activity),
             licence.number,
             french_date(licence.start_on),
-            french_date(licence.end_on) if licence.end_on else "",
+            french_date(licence.last_day),
             licence.source,
         ]
         for licence in sorted(licences, key=lambda row: row.end_on is not None)

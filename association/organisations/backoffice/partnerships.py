@@ -8,6 +8,7 @@ from wagtail.admin.ui.tables import Column
 
 from association.organisations.models import Partnership
 from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.fields import LastDayPanel
 from cms.backoffice.filters import checkbox_filter
 from cms.backoffice.viewsets import RecordViewSet
 
@@ -38,23 +39,23 @@ class PartnershipViewSet(RecordViewSet):
         FieldPanel("organisation"),
         FieldPanel("kind"),
         FieldPanel("subject"),
-        FieldRowPanel([FieldPanel("start_on"), FieldPanel("end_on")]),
+        FieldRowPanel([FieldPanel("start_on"), LastDayPanel()]),
     ]
     list_display = [
         "organisation",
         Column("get_kind_display", label="Nature", sort_key="kind"),
         Column("subject", label="Objet"),
         AbsoluteDateColumn("start_on", label="Depuis le", sort_key="start_on"),
-        AbsoluteDateColumn("end_on", label="Jusqu’au", sort_key="end_on"),
+        AbsoluteDateColumn("last_day", label="Jusqu’au", sort_key="end_on"),
     ]
     export = [
         ("Organisation", "organisation"),
         ("Nature", "get_kind_display"),
         ("Objet", "subject"),
         ("Depuis le", "start_on"),
-        ("Jusqu’au", "end_on"),
+        ("Jusqu’au", "last_day"),
     ]
-    sections = [("Partenariat", ["organisation", "kind", "subject", "start_on", "end_on"])]
+    sections = [("Partenariat", ["organisation", "kind", "subject", "start_on", ("Jusqu’au", "last_day")])]
 
 
 partnership_viewset = PartnershipViewSet()

@@ -15,6 +15,7 @@ from association.organisations.models import (
 )
 from association.reference.backoffice import VocabularyViewSet
 from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.fields import LastDayPanel
 from cms.backoffice.viewsets import RecordViewSet
 
 
@@ -90,7 +91,7 @@ class AuthorityViewSet(RecordViewSet):
     panels = [
         FieldRowPanel([FieldPanel("name"), FieldPanel("short_name")]),
         FieldPanel("region"),
-        FieldRowPanel([FieldPanel("start_on"), FieldPanel("end_on")]),
+        FieldRowPanel([FieldPanel("start_on"), LastDayPanel()]),
         FieldPanel("website"),
     ]
     list_display = [
@@ -98,17 +99,19 @@ class AuthorityViewSet(RecordViewSet):
         Column("short_name", label="Sigle", sort_key="short_name"),
         Column("region", label="Région", sort_key="region__name"),
         AbsoluteDateColumn("start_on", label="Depuis le", sort_key="start_on"),
-        AbsoluteDateColumn("end_on", label="Jusqu’au", sort_key="end_on"),
+        AbsoluteDateColumn("last_day", label="Jusqu’au", sort_key="end_on"),
     ]
     export = [
         ("Nom", "name"),
         ("Sigle", "short_name"),
         ("Région", "region"),
         ("Depuis le", "start_on"),
-        ("Jusqu’au", "end_on"),
+        ("Jusqu’au", "last_day"),
         ("Site internet", "website"),
     ]
-    sections = [("Autorité", ["name", "short_name", "region", "start_on", "end_on", "website"])]
+    sections = [
+        ("Autorité", ["name", "short_name", "region", "start_on", ("Jusqu’au", "last_day"), "website"])
+    ]
 
 
 VIEWSETS = (

@@ -4,10 +4,10 @@ from django.db import models
 from django.db.models import F, Q
 
 from association.organisations.models.organisations import Organisation
-from cms.core.dated import DatedQuerySet
+from cms.core.dated import DatedQuerySet, ExclusiveEndMixin
 
 
-class Partnership(models.Model):
+class Partnership(ExclusiveEndMixin, models.Model):
     class Kind(models.TextChoices):
         INSTITUTION = "institution", "Institution"
         NETWORK = "network", "Autre réseau"

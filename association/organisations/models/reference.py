@@ -3,6 +3,7 @@
 from django.db import models
 
 from association.reference.models import ReferenceEntry, ShippedDataModel
+from cms.core.dated import ExclusiveEndMixin
 
 
 class Region(ShippedDataModel):
@@ -37,7 +38,7 @@ class Department(ShippedDataModel):
         return f"{self.name} ({self.code})"
 
 
-class Authority(ShippedDataModel):
+class Authority(ExclusiveEndMixin, ShippedDataModel):
     """A supervising authority. Authorities are dated rows, not constants, because reforms rename them.
 
     Those shipped with the product have a code. Those added by the network have none.

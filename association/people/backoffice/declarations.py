@@ -38,7 +38,7 @@ from cms.backoffice.display import Tone, status_tag
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 from cms.core.cleaners import normalize_text
-from cms.core.dated import active_on_q, today
+from cms.core.dated import active_on_q, get_last_day, today
 from cms.core.errors import BusinessRuleError
 from cms.documents import exports
 
@@ -122,7 +122,7 @@ class DeclarationListView(DeclarationViewMixin, TemplateView):
                 person.last_name,
                 person.first_name,
                 person.declared_on,
-                person.declared_until,
+                person.declared_until and get_last_day(person.declared_until),
                 get_declaration_status_label(person),
             ]
             for person in self.people().iterator(chunk_size=1000)
@@ -138,6 +138,7 @@ class DeclarationListView(DeclarationViewMixin, TemplateView):
             "rows": [
                 (
                     person,
+                    person.declared_until and get_last_day(person.declared_until),
                     status_tag(label := get_declaration_status_label(person), STATUS_TONES[label]),
                     label != STATUS_LABELS["valid"],
                 )

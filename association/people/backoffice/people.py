@@ -46,7 +46,7 @@ from cms.backoffice.views.inspection import (
 )
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.dated import today
+from cms.core.dated import get_last_day, today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_start_date, french_date
 from cms.mail.models import Message
@@ -234,7 +234,7 @@ class PersonInspectView(RecordInspectView):
         rows = [
             [
                 french_date(declaration.declared_on),
-                french_date(declaration.valid_until),
+                french_date(declaration.last_day),
                 status_tag("En cours", Tone.SUCCESS)
                 if declaration.valid_until > today()
                 else status_tag("Expirée", Tone.NEUTRAL),
@@ -379,7 +379,11 @@ class PersonViewSet(CustomColumnsMixin, RecordViewSet):
         ("Adresse e-mail", "preferred_email"),
         ("Fonction", "main_function"),
         ("Organisation", "main_organisation"),
-        ("Déclaration valable jusqu’au", "declared_until", "people.view_interestdeclaration"),
+        (
+            "Déclaration valable jusqu’au",
+            lambda person: person.declared_until and get_last_day(person.declared_until),
+            "people.view_interestdeclaration",
+        ),
         ("Compte", "has_account"),
     ]
 

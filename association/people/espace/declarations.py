@@ -61,7 +61,7 @@ def declaration_panel(request: HttpRequest) -> EspacePanel | None:
         STATUS_MESSAGES[status],
         reverse("espace_declare"),
         action="Déclarer" if status == "missing" else "Renouveler",
-        due=declaration.valid_until if status == "expiring" else None,
+        due=declaration.last_day if status == "expiring" else None,
         is_urgent=status == "expired",
     )
 

@@ -9,6 +9,7 @@ from django.db.models import F, Q
 
 from association.people.models.people import Person
 from cms.core.account_field import account_field
+from cms.core.dated import ExclusiveEndMixin
 from cms.security.keys import make_stable_hash
 
 
@@ -37,7 +38,7 @@ class DeclarationQuerySet(models.QuerySet):
         return self.filter(is_own)
 
 
-class InterestDeclaration(models.Model):
+class InterestDeclaration(ExclusiveEndMixin, models.Model):
     """A declaration of interests. Never edited: a change is a new declaration."""
 
     class Source(models.TextChoices):
@@ -56,6 +57,7 @@ class InterestDeclaration(models.Model):
     #: Hash of the person's e-mail address on the day of the declaration (hash_declarant_email), or empty.
     declarant_email_hash = models.CharField(max_length=64, blank=True, editable=False)
 
+    exclusive_end_field = "valid_until"
     objects = DeclarationQuerySet.as_manager()
 
     class Meta:

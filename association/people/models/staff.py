@@ -6,7 +6,7 @@ from django.db.models import Q
 
 from cms.backoffice.roles import Role
 from cms.core.account_field import account_field
-from cms.core.dated import Dated, end_after_start_constraint
+from cms.core.dated import Dated, ExclusiveEndMixin, end_after_start_constraint
 
 
 class RoleAssignment(Dated):
@@ -37,7 +37,7 @@ class RoleAssignment(Dated):
         return f"{self.get_role_display()} : {self.user}"
 
 
-class Invitation(models.Model):
+class Invitation(ExclusiveEndMixin, models.Model):
     """A single-use, expiring invitation to join the staff. Only a hash of its key is stored."""
 
     email = models.EmailField("adresse e-mail")
@@ -58,6 +58,8 @@ class Invitation(models.Model):
     accepted_at = models.DateTimeField("acceptée le", null=True, blank=True)
     accepted_by = account_field("compte ouvert", editable=True)
     revoked_at = models.DateTimeField("annulée le", null=True, blank=True)
+
+    exclusive_end_field = "roles_end_on"
 
     class Meta:
         verbose_name = "invitation"

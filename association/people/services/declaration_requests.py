@@ -53,7 +53,7 @@ def request_declaration(*, person: Person, user: User) -> Person:
     latest = get_latest_declaration(person)
     if latest and get_declaration_status(latest.declared_on, latest.valid_until, today()) == "valid":
         raise BusinessRuleError(
-            f"La déclaration {elide('de', person)} est à jour, jusqu’au {latest.valid_until:%d/%m/%Y}."
+            f"La déclaration {elide('de', person)} est à jour, jusqu’au {latest.last_day:%d/%m/%Y}."
         )
     address = person.preferred_email
     if not address:

@@ -33,7 +33,7 @@ def grant_role_and_notify(*, user: User, role: str, by: User, end_on: date | Non
     context = {
         "by": by,
         "role": Role(role).label,
-        "end_on": end_on,
+        "last_day": assignment.last_day,
         "other_ways": describe_other_sign_in_methods(user),
     }
     _send_account_notice(user, "account/role_given", context)

@@ -26,7 +26,7 @@ from association.people.models import Invitation, RoleAssignment, User
 from association.people.rules import staff_ranks
 from cms.backoffice.roles import Role
 from cms.core import audit
-from cms.core.dated import ends_after_q, has_ended, today
+from cms.core.dated import ends_after_q, get_last_day, has_ended, today
 from cms.core.errors import BusinessRuleError
 from cms.mail.services import queue_email
 from cms.security import alerts, security_log
@@ -136,7 +136,7 @@ def notify_of_new_administrator(*, user: User, by: User, end_on: date | None = N
             kind="backoffice.security_alert",
             to=email,
             template="security/new_administrator",
-            context={"account": user, "by": by, "end_on": end_on},
+            context={"account": user, "by": by, "last_day": end_on and get_last_day(end_on)},
         )
 
 

@@ -19,6 +19,7 @@ from django.utils.text import capfirst
 
 from association.people.models import Person, User
 from association.privacy.services.subjects import get_linked_subjects
+from cms.core.dated import is_exclusive_end
 from cms.privacy.table_policies import Erasure, TablePolicy, get_table_policies
 
 if TYPE_CHECKING:
@@ -183,6 +184,8 @@ def _get_export_value(row: Model, path: str | Callable) -> object:
     *through, name = path.split("__")
     for step in through:
         row = getattr(row, step)
+    if is_exclusive_end(row, name):
+        name = "last_day"
     display = getattr(row, f"get_{name}_display", None)
     value = display() if display else getattr(row, name)
     if isinstance(value, Manager):

@@ -8,12 +8,13 @@ from care.entries.services.contacts import send_contact_welcome
 from care.facilities.detail_sections import FacilityRecordViewSet
 from care.models import CentreAttachment, DirectoryContact
 from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.fields import LastDayPanel
 from cms.backoffice.viewsets import RecordViewSet
 
-PERIOD_PANEL = FieldRowPanel([FieldPanel("start_on"), FieldPanel("end_on", help_text="Date exclue.")])
+PERIOD_PANEL = FieldRowPanel([FieldPanel("start_on"), LastDayPanel()])
 PERIOD_COLUMNS = [
     AbsoluteDateColumn("start_on", label="À partir du", sort_key="start_on"),
-    AbsoluteDateColumn("end_on", label="Jusqu’au", sort_key="end_on"),
+    AbsoluteDateColumn("last_day", label="Jusqu’au", sort_key="end_on"),
 ]
 
 
@@ -30,9 +31,9 @@ class AttachmentViewSet(FacilityRecordViewSet):
         ("Établissement", "facility"),
         ("3C", "centre"),
         ("À partir du", "start_on"),
-        ("Jusqu’au", "end_on"),
+        ("Jusqu’au", "last_day"),
     ]
-    sections = [("Rattachement", ["facility", "centre", "start_on", "end_on"])]
+    sections = [("Rattachement", ["facility", "centre", "start_on", ("Jusqu’au", "last_day")])]
 
     def after_save(self, attachment, user):
         update_board_centres(user)
@@ -55,9 +56,9 @@ class DirectoryContactViewSet(RecordViewSet):
         ("Personne", "person"),
         ("3C ou établissement", "organisation"),
         ("À partir du", "start_on"),
-        ("Jusqu’au", "end_on"),
+        ("Jusqu’au", "last_day"),
     ]
-    sections = [("Accès", ["person", "organisation", "start_on", "end_on"])]
+    sections = [("Accès", ["person", "organisation", "start_on", ("Jusqu’au", "last_day")])]
 
     def after_save(self, contact, user):
         send_contact_welcome(contact)

@@ -159,7 +159,7 @@ class SentinelViewSet(RecordViewSet):
         "organisation",
         Column("person", label="Personne"),
         Column("get_role_display", label="Rôle"),
-        AbsoluteDateColumn("end_on", label="Jusqu’au"),
+        AbsoluteDateColumn("last_day", label="Jusqu’au"),
     ]
     export = [
         ("Structure", "organisation"),
@@ -167,12 +167,20 @@ class SentinelViewSet(RecordViewSet):
         ("Rôle", "get_role_display"),
         ("Adresse e-mail", "person.preferred_email"),
         ("Depuis le", "start_on"),
-        ("Jusqu’au", "end_on"),
+        ("Jusqu’au", "last_day"),
     ]
     sections = [
         (
             "Sentinelle",
-            ["organisation", "person", "role", "start_on", "end_on", "successor_name", "successor_email"],
+            [
+                "organisation",
+                "person",
+                "role",
+                "start_on",
+                ("Jusqu’au", "last_day"),
+                "successor_name",
+                "successor_email",
+            ],
         )
     ]
 

@@ -54,7 +54,7 @@ CONTEXT = {
     "invitation": SimpleNamespace(first_name="Éva", last_name="Durand", invited_by="Hugo Petit"),
     "roles": ["Communication", "Formations"],
     "role": "Communication",
-    "end_on": date(2027, 3, 2),
+    "last_day": date(2027, 3, 2),
     "by": "Hugo Petit",
     "purpose": "Droit à l’image",
     "account": "autre@chu.invalid",
@@ -66,6 +66,7 @@ CONTEXT = {
     "declaration": SimpleNamespace(
         declared_on=date(2025, 12, 1),
         valid_until=date.today() + timedelta(days=20),  # noqa: DTZ011
+        last_day=date.today() + timedelta(days=19),  # noqa: DTZ011
     ),
 }
 

@@ -33,8 +33,8 @@ def test_course_and_its_sessions_are_online_while_a_published_charter_is_valid()
         models = (Course.objects.online, CourseSession.objects.online, FundingCharter.objects.in_force)
         return [row for get_rows in models for row in get_rows(on)]
 
-    assert get_online() == get_online(charter.valid_until - DAY) == [course, session, charter]
-    assert get_online(charter.valid_until) == []
+    assert get_online() == get_online(charter.valid_until) == [course, session, charter]
+    assert get_online(charter.valid_until + DAY) == []
     for state in ("signed", "amended", "closed"):
         course.charters.update(state=state)
         assert get_online() == []

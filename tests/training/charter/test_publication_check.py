@@ -36,7 +36,7 @@ def assert_published_courses_are_signed():
         charter = FundingCharter.objects.get(course=offered.course, state=CharterState.PUBLISHED)
         assert charter.signatory and charter.signed_at and charter.reviewed_at
         assert len({charter.opened_by_id, charter.reviewed_by_id, charter.signed_by_id}) == 3
-        assert charter.valid_until > today()
+        assert charter.valid_until >= today()
         assert bool(charter.content["nothing_received"]) != any(
             line["industry"] for line in charter.content["funding"]
         )
@@ -66,7 +66,7 @@ ACTIONS = {
     "shell: title": lambda charter, actors: Course.objects.update(title="Promotion"),
     "review by who declared": lambda charter, actors: approval.review(charter=charter, user=actors[2]),
     "money": lambda charter, actors: making.line(charter.course, actors[3], user=actors[2]),
-    "a year later": lambda charter, actors: _forced(charter, valid_until=today()),
+    "a year later": lambda charter, actors: _forced(charter, valid_until=today() - timedelta(days=1)),
 }  # fmt: skip
 
 

@@ -51,9 +51,7 @@ class CharterPart(DetailPart):
         if charter.state == CharterState.SIGNED:
             return "le dossier de financement est signé, il reste à le mettre en ligne."
         if charter.state == CharterState.PUBLISHED:
-            return (
-                f"le dossier de financement n’est plus valable depuis le {french_date(charter.valid_until)}."
-            )
+            return f"le dossier de financement était valable jusqu’au {french_date(charter.valid_until)}."
         if charter.state in (CharterState.CLOSED, CharterState.AMENDED):
             return "le dossier de financement est clôturé."
         if self.can_self_declare:

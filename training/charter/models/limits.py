@@ -5,6 +5,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from association.reference.models import ReferenceEntry
+from cms.core.dated import ExclusiveEndMixin
 from training.charter.querysets import LegalFigureQuerySet, ThresholdsQuerySet
 from training.charter.rules.independence import ShareLimit
 
@@ -75,7 +76,7 @@ class IndependenceThresholds(models.Model):
         ]
 
 
-class LegalFigure(ReferenceEntry):
+class LegalFigure(ExclusiveEndMixin, ReferenceEntry):
     """An amount or a notice period of the law on benefits, as set by ministerial order for a date range."""
 
     class Unit(models.TextChoices):

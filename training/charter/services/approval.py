@@ -288,7 +288,7 @@ def publish(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     list(CharterText.objects.select_for_update(no_key=True).order_by("pk").values_list("pk"))
     charter = lock_charter(charter)
     check_action_allowed(charter, CharterAction.PUBLISH)
-    if charter.valid_until is None or charter.valid_until <= today():
+    if charter.valid_until is None or charter.valid_until < today():
         raise BusinessRuleError("Ce dossier n’est plus valable : créez une nouvelle version.")
     if is_premature(charter):
         raise BusinessRuleError(

@@ -18,7 +18,7 @@ from association.people.rules import staff_ranks
 from association.people.services import account_recovery, email_verification, invitations, staff
 from association.people.services.role_notices import end_role_and_notify, grant_role_and_notify
 from cms.backoffice import detail_buttons
-from cms.backoffice.fields import DatePickerField
+from cms.backoffice.fields import LastDayField
 from cms.backoffice.roles import ROLE_DESCRIPTIONS, get_available_roles
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.base import AuthenticatedRequest
@@ -32,9 +32,9 @@ def get_grantable_role_choices(user: User) -> list[tuple[str, str]]:
     ]
 
 
-def build_end_date_field() -> DatePickerField:
-    help_text = "Facultatif. Les droits prennent fin à cette date."
-    return DatePickerField("Jusqu’au", required=False, help_text=help_text)
+def build_end_date_field() -> LastDayField:
+    help_text = "Facultatif. Dernier jour des droits, inclus."
+    return LastDayField("Jusqu’au", required=False, help_text=help_text)
 
 
 class RoleDescriptionMixin:

@@ -60,7 +60,7 @@ def describe_roles(user: User) -> str:
     current_assignments = [assignment for assignment in user.role_assignments.all() if assignment.is_active()]
     names = [
         assignment.get_role_display()
-        + (f" (jusqu’au {assignment.end_on:%d/%m/%Y})" if assignment.end_on else "")
+        + (f" (jusqu’au {assignment.last_day:%d/%m/%Y})" if assignment.end_on else "")
         for assignment in current_assignments
     ]
     roles_with_assignment = {assignment.role for assignment in user.role_assignments.all()}

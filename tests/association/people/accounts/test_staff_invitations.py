@@ -259,8 +259,8 @@ class TestInvitationLifecycle:
         invite(office, roles_end_on=end.isoformat())
         accept()
         user = User.objects.get(email=ADDRESS)
-        assert team.get_roles(user, on=end - timedelta(days=1)) == {Role.TRAINING_MANAGER}
-        assert team.get_roles(user, on=end) == set()
+        assert team.get_roles(user, on=end) == {Role.TRAINING_MANAGER}
+        assert team.get_roles(user, on=end + timedelta(days=1)) == set()
 
     def test_key_is_not_stored_in_plain_text(self, office):
         invite(office)
