@@ -25,7 +25,6 @@ from cms.site.pages.api.urls import router as api
 from cms.site.pages.backoffice import WorkflowTasksView
 from cms.site.pages.image_serving import serve_rendition
 from cms.site.pages.shared_passwords import collection_password_view, page_password_view
-from cms.site.pages.views import style_guide
 from cms.site.search.sitemap import serve_sitemap
 from cms.site.traffic.views import record_visit_beacon
 from knowledge.library.serving import serve_document
@@ -110,7 +109,6 @@ urlpatterns = [
     path("robots.txt", views.robots_txt, name="robots"),
     path("peut-envoyer/", views.check_upload_permission, name="may_send_files"),
     path("media/images/<path:path>", serve_rendition, name="page_image"),
-    path("style/", style_guide, name="style_guide"),
     path("", include("training.catalogue.public")),
     path("", include("training.charter.public")),
     path("", include("cms.site.pages.urls")),

@@ -12,11 +12,12 @@ from association.people.models import Affiliation, Person
 from association.people.services import staff
 from association.people.services.affiliations import end_affiliation
 from cms.core.dated import ends_after_q, today
+from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count
 from cms.core.models import AuditEntry
 from cms.mail import kinds
 from cms.mail.models import Message, State
-from cms.mail.services import MessageActionError, cancel
+from cms.mail.services import cancel
 
 
 class AffiliationDepartureHandler(DepartureHandler):
@@ -99,7 +100,7 @@ class QueuedEmailDepartureHandler(DepartureHandler):
 
     def end(self, person, on, user):
         for message in self.held_by(person):
-            with suppress(MessageActionError):  # It has been sent in the meantime.
+            with suppress(BusinessRuleError):  # It has been sent in the meantime.
                 cancel(message=message, user=user)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from email.utils import make_msgid, parseaddr
@@ -18,6 +18,7 @@ from django.db.models import Model, Q
 from django.utils import timezone
 
 from cms.core.cleaners import canonical_email, strip_plus_tag
+from cms.core.errors import BusinessRuleError
 from cms.core.modules import is_mail_kind_available
 from cms.mail import identity, rules
 from cms.mail.kinds import get_kind, get_resend_advice, get_warning_codes
@@ -48,10 +49,6 @@ class AttachmentFile:
     name: str
     content_type: str
     content: bytes
-
-
-class MessageActionError(Exception):
-    """An action is not allowed on the message in its current state. The French text is shown to staff."""
 
 
 def queue_email(
@@ -245,24 +242,24 @@ def resend(*, message: Message, user: User | None) -> Message:
     """Queue an uncertain or rejected message again, with the same Message-ID.
 
     Raises:
-        MessageActionError: The message is in another state, its confidential body was erased, or its address
+        BusinessRuleError: The message is in another state, its confidential body was erased, or its address
             is invalid.
     """
     return _apply_staff_action(
         message,
         user,
-        allowed=(State.UNCERTAIN, State.REJECTED),
+        guard=check_can_resend,
         event=MessageEvent.Kind.RESENT,
         changes={"state": State.QUEUED, "attempts": 0, "not_before": None, "settled_at": None},
     )
 
 
 def mark_delivered(*, message: Message, user: User | None) -> Message:
-    """Record that an uncertain message was delivered. Raise MessageActionError in any other state."""
+    """Record that an uncertain message was delivered. Raise BusinessRuleError in any other state."""
     return _apply_staff_action(
         message,
         user,
-        allowed=(State.UNCERTAIN,),
+        guard=check_uncertain,
         event=MessageEvent.Kind.DELIVERED,
         changes={"state": State.ACCEPTED, "settled_at": timezone.now()},
     )
@@ -274,14 +271,12 @@ def cancel(*, message: Message, user: User | None) -> Message:
     A sender that has already claimed it sees the cancellation in its last check (MailQueue.mark_sending).
 
     Raises:
-        MessageActionError: The message is in another state, or is a security warning.
+        BusinessRuleError: The message is in another state, or is a security warning.
     """
-    if message.kind in get_warning_codes():
-        raise MessageActionError("Cet e-mail est une alerte de sécurité : son envoi ne peut pas être annulé.")
     return _apply_staff_action(
         message,
         user,
-        allowed=(State.QUEUED, State.CLAIMED),
+        guard=check_can_cancel,
         event=MessageEvent.Kind.CANCELLED,
         changes={"state": State.CANCELLED, "settled_at": timezone.now()},
     )
@@ -292,18 +287,13 @@ def _apply_staff_action(
     message: Message,
     user: User | None,
     *,
-    allowed: Collection[State],
+    guard: Callable[[Message], None],
     event: MessageEvent.Kind,
     changes: Mapping[str, object],
 ) -> Message:
-    """Lock the message, check that its state is allowed, apply the changes and record the event."""
+    """Lock the message, call the guard, apply the changes and record the event."""
     message = Message.objects.select_for_update(of=("self",)).get(pk=message.pk)
-    if message.state not in allowed:
-        raise MessageActionError(
-            f"Cet e-mail a maintenant le statut « {message.get_state_display().lower()} »."
-        )
-    if changes["state"] == State.QUEUED:
-        _check_can_resend(message)
+    guard(message)
     for name, value in changes.items():
         setattr(message, name, value)
     message.lease_owner = message.lease_until = None
@@ -314,14 +304,35 @@ def _apply_staff_action(
     return message
 
 
-def _check_can_resend(message: Message) -> None:
+def _check_state(message: Message, *allowed: State) -> None:
+    if message.state not in allowed:
+        raise BusinessRuleError(
+            f"Cet e-mail a maintenant le statut « {message.get_state_display().lower()} »."
+        )
+
+
+def check_uncertain(message: Message) -> None:
+    """Raise BusinessRuleError unless the delivery of a message is uncertain."""
+    _check_state(message, State.UNCERTAIN)
+
+
+def check_can_cancel(message: Message) -> None:
+    """Raise BusinessRuleError if a message is a security warning, or no longer waits to be sent."""
+    if message.kind in get_warning_codes():
+        raise BusinessRuleError("Cet e-mail est une alerte de sécurité : son envoi ne peut pas être annulé.")
+    _check_state(message, State.QUEUED, State.CLAIMED)
+
+
+def check_can_resend(message: Message) -> None:
+    """Raise BusinessRuleError unless a message failed or is uncertain, and has a body and a valid address."""
+    _check_state(message, State.UNCERTAIN, State.REJECTED)
     if message.is_body_erased:
-        raise MessageActionError(
+        raise BusinessRuleError(
             "Le texte de cet e-mail confidentiel a été effacé : il ne peut pas être renvoyé. "
             + get_resend_advice(message.kind)
         )
     if rules.to_envelope_address(message.address) is None:
-        raise MessageActionError(INVALID_ADDRESS_ERROR)
+        raise BusinessRuleError(INVALID_ADDRESS_ERROR)
 
 
 def erase_secret_body(message: Message) -> None:

@@ -161,6 +161,14 @@ def save_shared_items(network: OtherNetwork, rows: Iterable[SharedItem]) -> None
 # Importing another network's publication as a draft page that credits its source.
 
 
+def check_can_import(item: SharedItem) -> None:
+    """Raise BusinessRuleError if an item is already imported, or has a warning."""
+    if item.page_id:
+        raise BusinessRuleError("Cette publication est déjà reprise dans une page.")
+    if item.warning:
+        raise BusinessRuleError(item.warning)
+
+
 @transaction.atomic
 def import_as_draft(*, item: SharedItem, user: User) -> SharedItem:
     """Create a draft from an item: a guideline page for a guideline, a news page for anything else.
@@ -173,10 +181,7 @@ def import_as_draft(*, item: SharedItem, user: User) -> SharedItem:
             page is missing or the user cannot add a page to it.
     """
     item = SharedItem.objects.select_for_update().get(pk=item.pk)
-    if item.page_id:
-        raise BusinessRuleError("Cette publication est déjà reprise dans une page.")
-    if item.warning:
-        raise BusinessRuleError(item.warning)
+    check_can_import(item)
     is_guideline = item.kind == SharedItem.Kind.GUIDELINE
     if is_guideline and not is_available(GuidelinePage):
         raise BusinessRuleError("Pour reprendre un référentiel, activez le module « Référentiels ».")

@@ -93,15 +93,6 @@ def get_matching_conditions(
     return next((alternative for alternative in alternatives if all(values for _, values in alternative)), [])
 
 
-def get_excluding_conditions(
-    lines: Iterable[dict], facts: Mapping[str, set[str]]
-) -> list[tuple[str, list[str]]]:
-    """Return the EXCEPT conditions that a person meets, as (criterion, matching values) pairs."""
-    exclusions = [(line["is"], sorted(facts.get(line["is"], set()) & set(line["of"]))) for line in lines
-            if line["join"] == EXCEPT]  # fmt: skip
-    return [(code, values) for code, values in exclusions if values]
-
-
 def resolve_preference(
     for_newsletter: tuple[datetime, bool] | None, for_all: tuple[datetime, bool] | None
 ) -> bool | None:

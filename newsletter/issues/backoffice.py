@@ -16,10 +16,11 @@ from django.utils.functional import cached_property
 from django.utils.html import format_html
 from wagtail import hooks
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 from wagtail.models import Page
 
+from cms.backoffice.display import StatusColumn, Tone, status_tag, tone_by
 from cms.backoffice.fields import NamePanel, SlugPanel, parse_plausible_date
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.inspection import PrimaryButton, RecordInspectView, TableSection
@@ -176,9 +177,10 @@ def _format_edit_link(issue: IssuePage) -> str:
 
 def _format_status(issue: IssuePage) -> str:
     if issue.scheduled_at:
-        return f"Programmé le {french_date(issue.scheduled_at, 'j F Y à H:i')}"
-    is_published = issue.live and issue.first_published_at
-    return f"Publié le {french_date(issue.first_published_at)}" if is_published else "Brouillon"
+        return status_tag(f"Programmé le {french_date(issue.scheduled_at, 'j F Y à H:i')}", Tone.INFO)
+    if issue.live and issue.first_published_at:
+        return status_tag(f"Publié le {french_date(issue.first_published_at)}", Tone.SUCCESS)
+    return status_tag("Brouillon", Tone.NEUTRAL)
 
 
 def get_new_issue_url() -> str | None:
@@ -198,11 +200,11 @@ class NewsletterViewSet(RecordViewSet):
         "name",
         Column("get_cadence_display", label="Fréquence", sort_key="cadence"),
         Column("get_legal_basis_display", label="Destinataires", sort_key="legal_basis", classname="bo-wide"),
-        StatusTagColumn(
+        StatusColumn(
             "in_use",
             label="Statut",
             accessor=lambda newsletter: "Active" if newsletter.in_use else "Inactive",
-            primary=lambda newsletter: newsletter.in_use,
+            tone=tone_by("in_use", success=[True]),
         ),
     ]
     export = [

@@ -227,7 +227,7 @@ def record_answer(
     for message in Message.objects.filter(
         key__startswith=get_survey_email_key_prefix(answer), state__in=(State.QUEUED, State.CLAIMED)
     ):
-        with suppress(outbox.MessageActionError):
+        with suppress(BusinessRuleError):
             outbox.cancel(message=message, user=None)
     audit.record(answer, "observatory.answer", user=user)
     return answer

@@ -57,20 +57,14 @@ def test_a_message_is_read_and_its_link_followed(open_page, letter):
     expect(popup.value.get_by_role("heading", level=1)).to_be_visible()
 
 
-def test_message_screens_are_accessible_and_uncertain_message_is_resolved(
-    enter, letter, defects_at_both_widths
-):
+def test_message_screens_are_accessible(enter, letter, defects_at_both_widths):
     page = enter(Role.NETWORK_ADMINISTRATOR)
     problems = []
     for url in (reverse("message:index"), reverse("message:annuler", args=[letter.pk])):
         page.goto(url)
         problems += defects_at_both_widths(page)
     Message.objects.update(state=State.UNCERTAIN, settled_at=letter.created_at)
-    for url in (reverse("message:inspect", args=[letter.pk]), reverse("message:uncertain")):
+    for url in (reverse("message:inspect", args=[letter.pk]), reverse("message:index")):
         page.goto(url)
         problems += defects_at_both_widths(page)
     assert problems == []
-    page.get_by_label("Rejoignez l’équipe du réseau, à eva@chu.invalid").check()
-    page.get_by_role("button", name="Marquer comme délivrés").click()
-    expect(page.get_by_text("1 e-mail est marqué comme délivré.")).to_be_visible()
-    expect(page.get_by_text("Aucun e-mail à vérifier")).to_be_visible()

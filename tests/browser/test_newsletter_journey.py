@@ -15,7 +15,6 @@ from newsletter.audiences.models import SubscriptionPreference
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.issues.models import Newsletter, NewsletterIndexPage
 from newsletter.sending.mail_queue import newsletter_queue
-from newsletter.sending.models import Campaign
 from tests import factories
 from tests.browser.conftest import NARROW
 from tests.newsletter.conftest import add_news
@@ -145,9 +144,3 @@ def test_newsletter_is_built_from_site_news_and_delivered(newsletter, readers, e
     write_issue(page, newsletter, "Ce qui change en avril")
     page.get_by_role("button", name="Ajouter des contenus").click()
     expect(page.get_by_text("Aucun nouveau contenu")).to_be_visible()
-    campaign = Campaign.objects.get()
-    page.goto(
-        reverse("segment:reasons") + f"?lettre={newsletter.pk}&qui=anne&segment={campaign.segments.get().pk}"
-    )
-    expect(page.get_by_text("Désinscription de cette newsletter")).to_be_visible()
-    sound(page, fits=True)

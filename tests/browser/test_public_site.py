@@ -21,10 +21,8 @@ def site(site):
     return site
 
 
-def test_style_guide_is_accessible_and_staff_trigger_no_csp_violation(signed_in, site, sound):
+def test_staff_trigger_no_csp_violation(signed_in, site):
     page = signed_in(factories.UserFactory(is_superuser=True))
-    page.goto("/style/")
-    sound(page, fits=True)
     page.goto("/", wait_until="networkidle")
     expect(page.get_by_role("link", name="Administration")).to_be_visible()
     assert page.evaluate("window.refusals") == []

@@ -290,7 +290,7 @@ class TestTheStages:
         internal, external = reviewer("dedans@exemple.invalid"), reviewer("dehors@exemple.invalid")
         first, second = asked(status, internal), asked(status, external, "external")
         assert not Message.objects.filter(**REQUESTS).exists()
-        with pytest.raises(BusinessRuleError, match="n’a pas commencé"):
+        with pytest.raises(BusinessRuleError, match="Aucune relecture n’est en cours"):
             review_requests.resend_review_link(lifecycle=status, review=second)
         reviews.submit(lifecycle=status)
         assert [email.address for email in Message.objects.filter(**REQUESTS)] == ["dedans@exemple.invalid"]

@@ -34,18 +34,6 @@ def sent(issue, reader, sink):
     return campaign
 
 
-def test_view_explains_why_person_is_included_or_excluded(manager, newsletter, reader):
-    factories.person(first_name="Paul", last_name="Noël", email="paul@exemple.invalid")
-    page = manager.get(reverse("segment:reasons"), {"lettre": newsletter.pk, "qui": "noel"}).text
-    assert "2 personnes" in page.replace("\u00a0", " ")
-    assert "Vous avez demandé à la recevoir" in page
-    assert "Hors segment et sans abonnement" in page
-    assert (
-        "Aucun résultat dans le réseau"
-        in manager.get(reverse("segment:reasons"), {"lettre": newsletter.pk, "qui": "inconnu"}).text
-    )
-
-
 def test_newsletter_detail_page_counts_subscribers(manager, newsletter, reader):
     facts = dict(manager.get(newsletter.get_backoffice_url()).context["sections"][0].rows)
     assert facts["Abonnés"] == "1"

@@ -20,7 +20,7 @@ def uncertain_messages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     return dashboard.DashboardPanel(
         "E-mails dont l’envoi est à vérifier",
         messages.count(),
-        reverse("message:uncertain"),
+        reverse("message:index", query={"state": State.UNCERTAIN}),
         _get_links(messages),
         is_urgent=True,
     )

@@ -9,17 +9,16 @@ from django import forms
 from django.urls import path, reverse
 from django.utils import timezone
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, DateColumn, StatusTagColumn
-from wagtail.admin.widgets import AdminDateInput, HeaderButton
+from wagtail.admin.ui.tables import Column, DateColumn
+from wagtail.admin.widgets import AdminDateInput
 from wagtail.permissions import policy_registry
 
-from cms.backoffice.display import link_to_record
+from cms.backoffice.display import StatusColumn, link_to_record, tone_by
 from cms.backoffice.mail.actions import (
     CancelView,
     MarkDeliveredView,
     MessagePreviewView,
     ResendView,
-    UncertainMessagesView,
 )
 from cms.backoffice.views.inspection import (
     FieldsSection,
@@ -28,7 +27,6 @@ from cms.backoffice.views.inspection import (
     TimelineEvent,
     TimelineSection,
 )
-from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.mail import kinds, preview
 from cms.mail.models import Message, State
@@ -64,16 +62,6 @@ class EmailPreviewSection:
     heading: str = "Aperçu de l’e-mail"
     sandbox: str = preview.SANDBOX
     template_name = "backoffice/sections/email_preview.html"
-
-
-class MessageIndexView(RecordIndexView):
-    @property
-    def header_more_buttons(self):
-        if not self.permission_policy.user_has_permission(self.request.user, "resolve"):
-            return super().header_more_buttons
-        url = reverse(self.viewset.get_url_name("uncertain"))
-        button = HeaderButton("E-mails à vérifier", url=url, icon_name="warning", priority=5)
-        return [*super().header_more_buttons, button]
 
 
 class MessageInspectView(RecordInspectView):
@@ -161,7 +149,6 @@ class MessageViewSet(RecordViewSet):
     icon = "mail"
     add_enabled = edit_enabled = False
     exclude_form_fields = ["id"]
-    index_view_class = MessageIndexView
     inspect_view_class = MessageInspectView
     filterset_class = MessageFilterSet
     search_fields = ("address", "subject")
@@ -172,11 +159,17 @@ class MessageViewSet(RecordViewSet):
         Column("address", label="Destinataire", sort_key="address"),
         Column("kind", label="Type d’e-mail", accessor=get_message_kind_label, classname="bo-wide"),
         DateColumn("created_at", label="Créé le", sort_key="created_at", classname="bo-wide"),
-        StatusTagColumn(
+        StatusColumn(
             "state",
             label="Statut",
             accessor="get_state_display",
-            primary=lambda message: message.state in (State.UNCERTAIN, State.REJECTED),
+            tone=tone_by(
+                "state",
+                info=[State.QUEUED, State.CLAIMED, State.SENDING],
+                success=[State.ACCEPTED],
+                warning=[State.UNCERTAIN],
+                danger=[State.REJECTED],
+            ),
         ),
     ]
     export = [
@@ -194,11 +187,10 @@ class MessageViewSet(RecordViewSet):
         return Message.objects.defer("html")
 
     def get_urlpatterns(self):
-        extra_patterns = [
-            path("incertains/", self.construct_view(UncertainMessagesView), name="uncertain"),
-            path("mise-en-forme/<int:pk>/", self.construct_view(MessagePreviewView), name="preview"),
-        ]
-        return [*super().get_urlpatterns(), *extra_patterns]
+        preview_pattern = path(
+            "mise-en-forme/<int:pk>/", self.construct_view(MessagePreviewView), name="preview"
+        )
+        return [*super().get_urlpatterns(), preview_pattern]
 
 
 messages = MessageViewSet()

@@ -69,7 +69,7 @@ def start_crisis(*, crisis: Crisis, user: AbstractUser, announcement: Announceme
         BusinessRuleError: The crisis has already started, another one is on, or a part rejects it.
     """
     crisis = _lock_crisis(crisis)
-    _require_state(crisis, Crisis.State.PREPARED)
+    check_prepared(crisis)
     if Crisis.objects.filter(state=Crisis.State.ON).exists():
         raise BusinessRuleError(OTHER_CRISIS_MESSAGE)
     crisis.state, crisis.begun_at, crisis.begun_by = Crisis.State.ON, timezone.now(), user
@@ -97,7 +97,7 @@ def update_crisis(
         BusinessRuleError: The crisis is not on, it was updated meanwhile, or a part rejects the update.
     """
     crisis = _lock_crisis(crisis)
-    _require_state(crisis, Crisis.State.ON)
+    check_in_progress(crisis)
     if seen_version != crisis.version:
         raise BusinessRuleError("Cette crise vient d’être mise à jour : consultez sa dernière version.")
     changes = {"title": [crisis.title, announcement.title], "message": [crisis.message, announcement.message]}
@@ -122,7 +122,7 @@ def end_crisis(*, crisis: Crisis, user: AbstractUser) -> Crisis:
         BusinessRuleError: The crisis is not on, or a part rejects the change.
     """
     crisis = _lock_crisis(crisis)
-    _require_state(crisis, Crisis.State.ON)
+    check_in_progress(crisis)
     crisis.state, crisis.ended_at, crisis.ended_by = Crisis.State.OVER, timezone.now(), user
     crisis.save(update_fields=["state", "ended_at", "ended_by"])
     for part in crisis_kit.get_parts():
@@ -170,6 +170,16 @@ def _get_reminder_recipient(*candidates: AbstractUser | None) -> AbstractUser | 
 
 def _lock_crisis(crisis: Crisis) -> Crisis:
     return Crisis.objects.select_for_update(of=("self",)).select_related("page").get(pk=crisis.pk)
+
+
+def check_prepared(crisis: Crisis) -> None:
+    """Raise BusinessRuleError if a crisis has already been announced."""
+    _require_state(crisis, Crisis.State.PREPARED)
+
+
+def check_in_progress(crisis: Crisis) -> None:
+    """Raise BusinessRuleError unless a crisis is in progress."""
+    _require_state(crisis, Crisis.State.ON)
 
 
 def _require_state(crisis: Crisis, state: Crisis.State) -> None:

@@ -16,7 +16,6 @@ from wagtail.models import Page
 
 from cms.site.traffic.downloads import LINK_KIND_CODE, get_download_kinds
 from cms.site.traffic.models import Downloads, HistoricalFigure, MonthlyVisitors, PageVisits
-from cms.site.traffic.rules import get_percent_shares
 
 DELETED_PAGES_LABEL, DELETED_FILE_LABEL = "Pages supprimées depuis", "supprimé depuis"
 
@@ -65,7 +64,6 @@ class RankedItem:
     title: str
     url: str
     count: int
-    percent: int
     kind: str = ""
 
 
@@ -162,11 +160,7 @@ def get_most_visited(period: MonthRange, request: HttpRequest) -> list[RankedIte
     visited = _filter_by_period(period, PageVisits, "day").values_list("page").annotate(total=Sum("count"))
     counts = list(visited.order_by("-total", "page"))
     pages = {page.pk: page for page in Page.objects.filter(pk__in=[pk for pk, _ in counts if pk])}
-    percents = get_percent_shares([count for _, count in counts])
-    return [
-        RankedItem(*_get_title_and_url(pages.get(pk), request), count, percent)
-        for (pk, count), percent in zip(counts, percents, strict=True)
-    ]
+    return [RankedItem(*_get_title_and_url(pages.get(pk), request), count) for pk, count in counts]
 
 
 def _get_title_and_url(page: Page | None, request: HttpRequest) -> tuple[str, str]:
@@ -191,12 +185,11 @@ def get_most_downloaded(period: MonthRange) -> list[RankedItem]:
         for kind, ids in ids_by_kind.items()
         if kind in download_kinds
     }
-    percents = get_percent_shares([count for *_, count in counts])
     ranked = []
-    for (kind, pk, count), percent in zip(counts, percents, strict=True):
+    for kind, pk, count in counts:
         label = download_kinds[kind].label if kind in download_kinds else kind
         title, url = titles.get(kind, {}).get(pk, (f"{label} n° {pk}, {DELETED_FILE_LABEL}", ""))
-        ranked.append(RankedItem(title, url, count, percent, label))
+        ranked.append(RankedItem(title, url, count, label))
     return ranked
 
 

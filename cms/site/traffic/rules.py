@@ -3,7 +3,7 @@
 import ipaddress
 import math
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from decimal import ROUND_HALF_UP, Decimal
 
 # Which requests count as a visit or a download. Robots and partial downloads do not.
@@ -90,18 +90,6 @@ def format_percent_change(percent: Decimal | None) -> str:
         return ""
     sign = "+" if percent > 0 else "\u2212" if percent < 0 else ""
     return f"{sign}{abs(percent)}".replace(".", ",") + " %"
-
-
-def get_percent_shares(counts: Sequence[int]) -> list[int]:
-    """Return each count's share in whole percents that add up to 100 (largest remainder method)."""
-    total = sum(counts)
-    if not total:
-        return [0 for _ in counts]
-    floors = [count * 100 // total for count in counts]
-    by_remainder = sorted(range(len(counts)), key=lambda index: (-(counts[index] * 100 % total), index))
-    for index in by_remainder[: 100 - sum(floors)]:
-        floors[index] += 1
-    return floors
 
 
 # Unique visitors are estimated without being stored, with HyperLogLog (Flajolet, Fusy, Gandouet and Meunier,

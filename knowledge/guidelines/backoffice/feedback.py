@@ -4,6 +4,7 @@ from django_filters import ChoiceFilter
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column, DateColumn
 
+from cms.backoffice.display import StatusColumn, tone_by
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.viewsets import RecordViewSet
 from knowledge.guidelines.backoffice.guideline_forms import FeedbackOutcomeForm
@@ -32,17 +33,13 @@ class HandleFeedbackView(TransitionView):
     is_primary = True
     form_class = FeedbackOutcomeForm
     allows_bulk = True
+    service = staticmethod(feedback.mark_feedback_handled)
+    service_argument = "opinion"
+    guard = staticmethod(feedback.check_not_handled)
     success_message = "l’avis est traité."
-
-    @classmethod
-    def is_possible(cls, opinion):
-        return opinion.handled_at is None
 
     def get_consequences(self):
         return ["L’avis et la suite donnée sont gardés jusqu’à la fin de leur durée de conservation."]
-
-    def perform(self, data):
-        return feedback.mark_feedback_handled(opinion=self.object, user=self.request.user, **data)
 
 
 def format_handling_status(opinion: GuidelineFeedback) -> str:
@@ -65,7 +62,12 @@ class FeedbackViewSet(RecordViewSet):
         "__str__",
         Column("get_reader_type_display", label="Auteur"),
         Column("get_usefulness_display", label="Utile"),
-        Column("lifecycle", label="Statut", accessor=format_handling_status),
+        StatusColumn(
+            "lifecycle",
+            label="Statut",
+            accessor=format_handling_status,
+            tone=tone_by("handled_at", warning=[None]),
+        ),
         DateColumn("received_at", label="Reçu le", sort_key="received_at"),
     ]
     export = [

@@ -17,8 +17,15 @@ from cms.backoffice.views.inspection import CollapsedTableSection, TableSection
 from cms.core.errors import apply_to_each
 from cms.core.french import format_count, format_list, french_date
 from knowledge.guidelines.backoffice import guideline_forms as forms
-from knowledge.guidelines.rules import GuidelineAction, State, is_transition_allowed
-from knowledge.guidelines.services import dispatch, publication, review_requests, reviews, validation_checks
+from knowledge.guidelines.rules import GuidelineAction, State
+from knowledge.guidelines.services import (
+    dispatch,
+    publication,
+    review_requests,
+    reviews,
+    states,
+    validation_checks,
+)
 from knowledge.guidelines.services.recipients import dispatch_recipients
 from knowledge.guidelines.services.review_links import REVIEW_LINK_LIFETIME, STAGE_BY_STATE
 from knowledge.models import GuidelineDispatch, GuidelineReview
@@ -26,9 +33,6 @@ from knowledge.models import GuidelineDispatch, GuidelineReview
 if TYPE_CHECKING:
     from association.people.models import Person
     from knowledge.guidelines.models.versions import GuidelineLifecycle
-
-
-PREPARATION_STATES = State.editable_states() | State.review_states()
 
 
 REVIEW_LINK_LIFETIME_DAYS = REVIEW_LINK_LIFETIME.days
@@ -44,21 +48,16 @@ class GuidelineTransition(TransitionView):
     """Base view for an action whose availability depends on the guideline's state.
 
     Attributes:
-        transition: The transition that the default availability check looks up.
-        service: The service function, called with `lifecycle`, `user` and the form's cleaned data.
+        transition: The transition of the state table, for an action that has no `guard` of its own.
     """
 
     transition = None
     permission_required = "decide"
-    service = None
+    service_argument = "lifecycle"
 
     @classmethod
-    def is_possible(cls, lifecycle):
-        return is_transition_allowed(State(lifecycle.state), cls.transition, published=lifecycle.is_published)
-
-    def perform(self, data):
-        type(self).service(lifecycle=self.object, user=self.request.user, **data)
-        return self.object
+    def guard(cls, lifecycle):
+        states.check_action_allowed(lifecycle, cls.transition)
 
 
 class SubmitGuidelineView(GuidelineTransition):
@@ -81,10 +80,7 @@ class RequestReviewView(GuidelineTransition):
     form_class = forms.RequestReviewForm
     service = staticmethod(reviews.request_review)
     success_message = "la demande de relecture est enregistrée."
-
-    @classmethod
-    def is_possible(cls, lifecycle):
-        return lifecycle.state in PREPARATION_STATES
+    guard = staticmethod(states.check_in_preparation)
 
     def get_consequences(self):
         return [
@@ -99,10 +95,7 @@ class PendingReviewTransition(GuidelineTransition):
     """Base view for an action on a pending review request, which the user selects in the form."""
 
     permission_required = "submit"
-
-    @classmethod
-    def is_possible(cls, lifecycle):
-        return lifecycle.state in PREPARATION_STATES
+    guard = staticmethod(states.check_in_preparation)
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
@@ -125,10 +118,7 @@ class ResendReviewRequestView(PendingReviewTransition):
     form_class = forms.PendingReviewForm
     service = staticmethod(review_requests.resend_review_link)
     success_message = "l’e-mail est en cours d’envoi."
-
-    @classmethod
-    def is_possible(cls, lifecycle):
-        return lifecycle.state in State.review_states() and lifecycle.reviews_closed_on is None
+    guard = staticmethod(states.check_review_in_progress)
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
@@ -159,10 +149,7 @@ class CloseReviewView(GuidelineTransition):
     is_primary = True
     service = staticmethod(reviews.close_review)
     success_message = "la relecture est close."
-
-    @classmethod
-    def is_possible(cls, lifecycle):
-        return lifecycle.state in State.review_states() and lifecycle.reviews_closed_on is None
+    guard = staticmethod(states.check_review_in_progress)
 
     def get_consequences(self):
         if self.object.state == State.INTERNAL_REVIEW:
@@ -183,15 +170,11 @@ class SendBackView(GuidelineTransition):
 
 class ValidateGuidelineView(GuidelineTransition):
     slug, label, icon = "valider", "Valider", "success"
-    transition = GuidelineAction.VALIDATE
     is_primary = True
     form_class = forms.ValidateGuidelineForm
     service = staticmethod(publication.validate)
     success_message = "le référentiel est validé."
-
-    @classmethod
-    def is_possible(cls, lifecycle):
-        return super().is_possible(lifecycle) and lifecycle.reviews_closed_on is not None
+    guard = staticmethod(publication.check_can_validate)
 
     def get_consequences(self):
         return [
@@ -251,6 +234,7 @@ class DispatchGuidelineView(GuidelineTransition):
     slug, label, icon = "diffuser", "Diffuser", "mail"
     permission_required = "dispatch"
     service = staticmethod(dispatch.dispatch)
+    guard = staticmethod(dispatch.check_can_dispatch)
 
     def perform(self, data):
         before = dispatch.get_dispatch_messages(self.object.current_version).count()
@@ -258,10 +242,6 @@ class DispatchGuidelineView(GuidelineTransition):
         added = dispatch.get_dispatch_messages(self.object.current_version).count() - before
         self.success_message = f"{format_count(added, 'message')} de plus."
         return self.object
-
-    @classmethod
-    def is_possible(cls, lifecycle):
-        return lifecycle.state == State.PUBLISHED
 
     @cached_property
     def remaining_audiences(self) -> list[tuple[GuidelineDispatch.Audience, int]]:
@@ -300,6 +280,7 @@ class DispatchRecipientsView(GuidelineTransition):
     permission_required = "dispatch"
     template_name = "backoffice/knowledge/dispatch_recipients.html"
     http_method_names = ["get", "head"]
+    guard = None
 
     @classmethod
     def is_possible(cls, lifecycle):
@@ -347,10 +328,7 @@ class AskDeclarationsView(GuidelineTransition):
     slug, label, icon = "declarations", "Demander les déclarations d’intérêts", "mail"
     permission_required = "submit"
     success_message = "les déclarations sont demandées."
-
-    @classmethod
-    def is_possible(cls, lifecycle):
-        return lifecycle.state in PREPARATION_STATES
+    guard = staticmethod(states.check_in_preparation)
 
     @cached_property
     def people(self) -> list[Person]:

@@ -11,10 +11,10 @@ from django import forms
 from django.db.models import Q
 from django.urls import reverse
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, NumberColumn, StatusTagColumn
+from wagtail.admin.ui.tables import Column, NumberColumn
 from wagtail.admin.widgets.button import HeaderButton
 
-from cms.backoffice.display import FormattedColumn
+from cms.backoffice.display import FormattedColumn, StatusColumn, tone_by
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
@@ -148,11 +148,16 @@ class GuidelineViewSet(RecordViewSet):
     form_fields = ["state"]
     list_display = [
         "__str__",
-        StatusTagColumn(
+        StatusColumn(
             "state",
             label="Statut",
             accessor="get_state_display",
-            primary=lambda lifecycle: lifecycle.state == State.PUBLISHED,
+            tone=tone_by(
+                "state",
+                info=[*State.review_states(), State.UNDER_REVISION],
+                warning=[State.VALIDATED],
+                success=[State.PUBLISHED],
+            ),
         ),
         Column("public_status", label="Statut public", accessor=public_status_label),
         FormattedColumn(

@@ -44,6 +44,13 @@ def get_remaining_audiences(version: GuidelineVersion) -> list[Audience]:
     return [audience for audience in Audience if audience not in sent]
 
 
+def check_can_dispatch(lifecycle: GuidelineLifecycle) -> GuidelineVersion:
+    """Return the version to announce. Raise BusinessRuleError unless the guideline is published."""
+    if lifecycle.state != State.PUBLISHED or lifecycle.current_version is None:
+        raise BusinessRuleError("Seul un référentiel publié peut être diffusé.")
+    return lifecycle.current_version
+
+
 @transaction.atomic
 def dispatch(
     *,
@@ -58,9 +65,7 @@ def dispatch(
             received this version or has no recipients.
     """
     lifecycle = lock_guideline(lifecycle)
-    version = lifecycle.current_version
-    if lifecycle.state != State.PUBLISHED or version is None:
-        raise BusinessRuleError("Seul un référentiel publié peut être diffusé.")
+    version = check_can_dispatch(lifecycle)
     if not set(audiences) <= set(get_remaining_audiences(version)):
         raise BusinessRuleError("Cette version leur a déjà été diffusée.")
     mailing, _ = GuidelineDispatch.objects.get_or_create(

@@ -56,6 +56,12 @@ def record_feedback(
     return feedback
 
 
+def check_not_handled(opinion: GuidelineFeedback) -> None:
+    """Raise BusinessRuleError if feedback has already been handled."""
+    if opinion.handled_at:
+        raise BusinessRuleError("Cet avis est déjà traité.")
+
+
 @transaction.atomic
 def mark_feedback_handled(
     *, opinion: GuidelineFeedback, outcome: str, user: User | None = None
@@ -66,8 +72,7 @@ def mark_feedback_handled(
         BusinessRuleError: The feedback has already been handled.
     """
     opinion = GuidelineFeedback.objects.select_for_update(of=("self",)).get(pk=opinion.pk)
-    if opinion.handled_at:
-        raise BusinessRuleError("Cet avis est déjà traité.")
+    check_not_handled(opinion)
     opinion.handled_at, opinion.handled_by, opinion.outcome = timezone.now(), user, outcome.strip()
     opinion.save()
     audit.record(opinion, "knowledge.handle_feedback", user=user)

@@ -14,14 +14,13 @@ from cms.core.errors import BusinessRuleError
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import (
     GuidelineAction,
-    State,
     get_latest_review_date,
-    is_transition_allowed,
     is_valid_review_date,
 )
 from knowledge.guidelines.services.reviews import end_workflow
 from knowledge.guidelines.services.states import (
     apply_guideline_action,
+    check_action_allowed,
     check_unchanged_since_submission,
     lock_guideline,
     reset_validation,
@@ -31,6 +30,14 @@ from knowledge.models import GuidelineRevision
 
 if TYPE_CHECKING:
     from association.people.models import User
+
+
+def check_can_validate(lifecycle: GuidelineLifecycle) -> date:
+    """Return the day when the reviews were closed. Raise BusinessRuleError unless validation comes next."""
+    check_action_allowed(lifecycle, GuidelineAction.VALIDATE)
+    if not lifecycle.reviews_closed_on:
+        raise BusinessRuleError("Les relectures ne sont pas closes : clôturez-les avant de valider.")
+    return lifecycle.reviews_closed_on
 
 
 @transaction.atomic
@@ -55,13 +62,8 @@ def validate(
             (which include a valid declaration of interests from every author).
     """
     lifecycle, on = lock_guideline(lifecycle), on or today()
-    if not is_transition_allowed(
-        State(lifecycle.state), GuidelineAction.VALIDATE, published=lifecycle.is_published
-    ):
-        apply_guideline_action(lifecycle, GuidelineAction.VALIDATE)
-    if not lifecycle.reviews_closed_on:
-        raise BusinessRuleError("Les relectures ne sont pas closes : clôturez-les avant de valider.")
-    if on > today() or on < lifecycle.reviews_closed_on:
+    closed_on = check_can_validate(lifecycle)
+    if on > today() or on < closed_on:
         raise BusinessRuleError(
             "La date de validation doit être comprise entre la clôture des relectures et aujourd’hui."
         )
@@ -98,10 +100,7 @@ def publish(*, lifecycle: GuidelineLifecycle, user: User | None = None) -> Guide
             (an author's declaration of interests has expired).
     """
     lifecycle = lock_guideline(lifecycle)
-    if not is_transition_allowed(
-        State(lifecycle.state), GuidelineAction.PUBLISH, published=lifecycle.is_published
-    ):
-        apply_guideline_action(lifecycle, GuidelineAction.PUBLISH)
+    check_action_allowed(lifecycle, GuidelineAction.PUBLISH)
     revision = lifecycle.validated_revision
     if revision is None or revision.pk != lifecycle.page.latest_revision_id:
         raise BusinessRuleError(

@@ -12,7 +12,11 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from knowledge.guidelines.services.review_links import ReviewLink, is_review_open, send_review_link
 from knowledge.guidelines.services.reviews import record_review_answer
-from knowledge.guidelines.services.states import lock_guideline
+from knowledge.guidelines.services.states import (
+    check_in_preparation,
+    check_review_in_progress,
+    lock_guideline,
+)
 from knowledge.models import GuidelineReview
 
 if TYPE_CHECKING:
@@ -22,6 +26,7 @@ if TYPE_CHECKING:
 
 def _lock_pending_review(lifecycle: GuidelineLifecycle, review: GuidelineReview) -> GuidelineReview:
     """Reload a review request with a row lock, or raise BusinessRuleError if it is no longer pending."""
+    check_in_preparation(lifecycle)
     rows = lifecycle.page.reviews.select_for_update(of=("self",)).select_related("person")
     locked = rows.filter(pk=review.pk, version=lifecycle.next_number).first()
     if locked is None or locked.answered_on or locked.withdrawn_on:
@@ -41,6 +46,7 @@ def resend_review_link(
     """
     lifecycle = lock_guideline(lifecycle)
     review = _lock_pending_review(lifecycle, review)
+    check_review_in_progress(lifecycle)
     if not is_review_open(lifecycle, review):
         raise BusinessRuleError("Cette relecture n’a pas commencé : l’e-mail sera envoyé à son ouverture.")
     same_email = review.address == (review.person.preferred_email or "").lower()

@@ -25,6 +25,8 @@ from knowledge.guidelines.services.review_links import (
 )
 from knowledge.guidelines.services.states import (
     apply_guideline_action,
+    check_in_preparation,
+    check_review_in_progress,
     check_unchanged_since_submission,
     lock_guideline,
     reset_validation,
@@ -96,8 +98,7 @@ def request_review(
             e-mail address.
     """
     lifecycle = lock_guideline(lifecycle)
-    if lifecycle.state not in State.editable_states() | State.review_states():
-        raise BusinessRuleError("Une relecture ne peut être demandée que pour une version en préparation.")
+    check_in_preparation(lifecycle)
     if stage == Stage.EXTERNAL and person.pk in get_author_ids(
         get_latest_contents([lifecycle])[lifecycle.pk]
     ):
@@ -141,6 +142,7 @@ def record_review_answer(
             is before the request date or in the future.
     """
     lifecycle, on = lock_guideline(lifecycle), on or today()
+    check_in_preparation(lifecycle)
     locked = lifecycle.page.reviews.select_for_update(of=("self",)).filter(pk=review.pk).first()
     if locked is None or locked.version != lifecycle.next_number:
         raise BusinessRuleError("Cette relecture n’est pas celle de la version en préparation.")
@@ -171,11 +173,9 @@ def close_review(
             submitted.
     """
     lifecycle = lock_guideline(lifecycle)
-    stage = STAGE_BY_STATE.get(State(lifecycle.state))
-    if stage is None or lifecycle.reviews_closed_on:
-        raise BusinessRuleError("Aucune relecture n’est en cours.")
+    check_review_in_progress(lifecycle)
     check_unchanged_since_submission(lifecycle)
-    if not lifecycle.page.answered_reviews(stage).exists():
+    if not lifecycle.page.answered_reviews(STAGE_BY_STATE[State(lifecycle.state)]).exists():
         raise BusinessRuleError("Aucun relecteur n’a répondu : enregistrez d’abord une réponse.")
     _get_current_task_state(lifecycle).approve(user=user, comment=comment)
     return lock_guideline(lifecycle)

@@ -32,6 +32,27 @@ def lock_guideline(lifecycle: GuidelineLifecycle) -> GuidelineLifecycle:
     return rows.select_related("page", "current_version").get(pk=lifecycle.pk)
 
 
+def check_action_allowed(lifecycle: GuidelineLifecycle, action: GuidelineAction) -> State:
+    """Return the state that an action leads to. Raise BusinessRuleError if the current one forbids it."""
+    after = next_state(State(lifecycle.state), action, published=lifecycle.is_published)
+    if after is None:
+        label = lifecycle.get_state_display().lower()
+        raise BusinessRuleError(f"« {lifecycle} » a le statut « {label} » : cette action n’est pas possible.")
+    return after
+
+
+def check_in_preparation(lifecycle: GuidelineLifecycle) -> None:
+    """Raise BusinessRuleError unless a version is being written or reviewed."""
+    if lifecycle.state not in State.editable_states() | State.review_states():
+        raise BusinessRuleError("Cette action n’est possible que pour une version en préparation.")
+
+
+def check_review_in_progress(lifecycle: GuidelineLifecycle) -> None:
+    """Raise BusinessRuleError unless the internal or the external review is open."""
+    if lifecycle.state not in State.review_states() or lifecycle.reviews_closed_on:
+        raise BusinessRuleError("Aucune relecture n’est en cours.")
+
+
 def apply_guideline_action(
     lifecycle: GuidelineLifecycle,
     action: GuidelineAction,
@@ -50,10 +71,7 @@ def apply_guideline_action(
         BusinessRuleError: The action is not allowed in the current state.
     """
     before = lifecycle.state
-    after = next_state(State(before), action, published=lifecycle.is_published)
-    if after is None:
-        label = lifecycle.get_state_display().lower()
-        raise BusinessRuleError(f"« {lifecycle} » a le statut « {label} » : cette action n’est pas possible.")
+    after = check_action_allowed(lifecycle, action)
     lifecycle.state, lifecycle.state_since = after, on or today()
     lifecycle.save()
     changes = {"state": [State(before).label, after.label]} | (changes or {})

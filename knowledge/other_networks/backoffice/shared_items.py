@@ -9,12 +9,12 @@ from django.urls import reverse
 from django.utils.html import format_html
 from wagtail.admin.admin_url_finder import AdminURLFinder
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 from wagtail.rich_text import RichText
 
 from cms.backoffice import dashboard
-from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
 from cms.backoffice.filters import CHECKBOXES, checkbox_filter
 from cms.backoffice.link_permissions import can_open_url, get_current_user
 from cms.backoffice.transitions import ActionView, TransitionView
@@ -93,11 +93,8 @@ class MarkSeenView(ActionView):
 class ImportAsDraftView(TransitionView):
     slug, label, icon = "reprendre", "Reprendre dans un brouillon", "edit"
     is_primary = True
+    guard = staticmethod(services.check_can_import)
     success_message = "le brouillon est prêt, relisez-le avant de le publier."
-
-    @classmethod
-    def is_possible(cls, item):
-        return not item.page_id and not item.warning
 
     def get_consequences(self):
         item = self.object
@@ -150,8 +147,11 @@ class SharedItemViewSet(RecordViewSet):
         Column("network", label="Réseau", sort_key="network__name"),
         Column("get_kind_display", label="Nature", sort_key="kind"),
         AbsoluteDateColumn("published_on", label="Publié le", sort_key="published_on"),
-        StatusTagColumn(
-            "state", label="Statut", accessor=format_item_status, primary=lambda item: not item.is_seen
+        StatusColumn(
+            "state",
+            label="Statut",
+            accessor=format_item_status,
+            tone=tone_by("is_seen", info=[False]),
         ),
     ]
     export = [

@@ -12,6 +12,7 @@ from django.urls import path, reverse
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.panels import FieldPanel
 from wagtail.admin.ui.tables import Column
+from wagtail.admin.widgets.button import HeaderButton
 
 from association.people.backoffice import sections
 from cms.backoffice.display import AbsoluteDateColumn
@@ -19,9 +20,9 @@ from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.inspection import CollapsedTableSection, RecordInspectView, TableSection
+from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
-from newsletter.audiences.backoffice.index_button import IndexViewWithButton
 from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
 from newsletter.audiences.services.suppression_list import get_suppression_reason, suppress
 
@@ -102,8 +103,14 @@ class ContactViewSet(RecordViewSet):
         return Contact.objects.with_owner()
 
 
-class SuppressionIndexView(IndexViewWithButton):
-    button_url_name, label, icon, button_permission = "suppress", "Bloquer une adresse", "cross", "add"
+class SuppressionIndexView(RecordIndexView):
+    @property
+    def header_buttons(self):
+        url = reverse(self.viewset.get_url_name("suppress"))
+        button = HeaderButton("Bloquer une adresse", url=url, icon_name="cross")
+        return (
+            [*super().header_buttons, button] if self.user_has_permission("add") else super().header_buttons
+        )
 
 
 class SuppressEmailForm(forms.Form):

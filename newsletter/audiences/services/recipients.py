@@ -1,6 +1,6 @@
 """Selection of the recipients of a newsletter, with the reason why each one is included or excluded.
 
-The same code serves the live count of the segment editor, the actual sending and the recipient search.
+The same code serves the live count of the segment editor and the actual sending.
 """
 
 from __future__ import annotations

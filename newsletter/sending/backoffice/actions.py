@@ -5,11 +5,16 @@ from django import forms
 from cms.backoffice.transitions import TransitionView
 from cms.core.french import format_large_count
 from newsletter.issues.backoffice import get_issue_edit_url
-from newsletter.sending.models import Campaign, Delivery
-from newsletter.sending.rules import CampaignAction, is_action_allowed
-from newsletter.sending.services.campaign_actions import apply_campaign_action, send_to_all_now
+from newsletter.sending.models import Delivery
+from newsletter.sending.rules import CampaignAction
+from newsletter.sending.services.campaign_actions import (
+    apply_campaign_action,
+    check_action_allowed,
+    check_in_first_batch,
+    send_to_all_now,
+)
 from newsletter.sending.services.progress import get_campaign_progress
-from newsletter.sending.services.uncertain_messages import resolve_uncertain_deliveries
+from newsletter.sending.services.uncertain_messages import check_settling, resolve_uncertain_deliveries
 
 
 class CampaignActionView(TransitionView):
@@ -19,8 +24,8 @@ class CampaignActionView(TransitionView):
     permission_required = "approve"
 
     @classmethod
-    def is_possible(cls, campaign):
-        return is_action_allowed(campaign.state, cls.campaign_action)
+    def guard(cls, campaign):
+        check_action_allowed(campaign, cls.campaign_action)
 
     def perform(self, data):
         return apply_campaign_action(
@@ -42,10 +47,7 @@ class SendToRemainingView(CampaignActionView):
     slug, label, icon = "suite", "Envoyer aux autres maintenant", "mail"
     is_primary = True
     success_message = "l’envoi aux autres destinataires est lancé."
-
-    @classmethod
-    def is_possible(cls, campaign):
-        return campaign.is_in_first_batch
+    guard = staticmethod(check_in_first_batch)
 
     def perform(self, data):
         return send_to_all_now(campaign=self.object, user=self.request.user)
@@ -91,10 +93,7 @@ class ResolveUncertainDeliveriesView(CampaignActionView):
     is_primary = True
     form_class = ResolveUncertainDeliveriesForm
     success_message = "les e-mails à vérifier sont traités."
-
-    @classmethod
-    def is_possible(cls, campaign):
-        return campaign.state == Campaign.State.SETTLING
+    guard = staticmethod(check_settling)
 
     def get_consequences(self):
         number = get_campaign_progress(self.object).counts.get(Delivery.State.UNCERTAIN, 0)

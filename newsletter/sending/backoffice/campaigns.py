@@ -11,12 +11,12 @@ from django.utils import timezone
 from django.utils.html import format_html_join
 from django.utils.safestring import mark_safe
 from django.views.generic import View
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets.button import Button, HeaderButton
 
 from association.meetings.schedule import format_long_date
-from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
 from cms.backoffice.mail.viewsets import EmailPreviewSection
 from cms.backoffice.views.inspection import (
     CollapsedTableSection,
@@ -241,12 +241,17 @@ class CampaignViewSet(RecordViewSet):
         "subject",
         Column("newsletter", label="Newsletter", accessor="issue.newsletter", classname="bo-wide"),
         Column("audience", label="Cible", classname="bo-wide"),
-        StatusTagColumn(
+        StatusColumn(
             "state",
             label="Statut",
             accessor="get_state_display",
             sort_key="state",
-            primary=lambda campaign: campaign.state == Campaign.State.SENDING,
+            tone=tone_by(
+                "state",
+                info=[Campaign.State.SCHEDULED, Campaign.State.SENDING],
+                warning=[Campaign.State.PREPARED, Campaign.State.PAUSED, Campaign.State.SETTLING],
+                success=[Campaign.State.SENT],
+            ),
         ),
         AbsoluteDateColumn("created_at", label="Préparé le", sort_key="created_at"),
     ]

@@ -86,6 +86,12 @@ def _check_not_withdrawn(issue: IssuePage) -> None:
         )
 
 
+def check_action_allowed(campaign: Campaign, action: CampaignAction) -> None:
+    """Raise BusinessRuleError if the state of a campaign does not allow an action."""
+    if not is_action_allowed(campaign.state, action):
+        raise BusinessRuleError(f"Cet envoi est maintenant « {campaign.get_state_display().lower()} ».")
+
+
 @transaction.atomic
 def apply_campaign_action(
     *,
@@ -105,8 +111,7 @@ def apply_campaign_action(
         BusinessRuleError: The state does not allow the action, or the issue cannot be released.
     """
     campaign = Campaign.objects.select_for_update(of=("self",)).get(pk=campaign.pk)
-    if not is_action_allowed(campaign.state, action):
-        raise BusinessRuleError(f"Cet envoi est maintenant « {campaign.get_state_display().lower()} ».")
+    check_action_allowed(campaign, action)
     if action in (CampaignAction.APPROVE, CampaignAction.SCHEDULE):
         _check_not_withdrawn(campaign.issue)
         campaign.approved_by, campaign.approved_at, campaign.scheduled_at = user, timezone.now(), scheduled_at
@@ -127,6 +132,12 @@ def apply_campaign_action(
     return campaign
 
 
+def check_in_first_batch(campaign: Campaign) -> None:
+    """Raise BusinessRuleError unless a campaign is still limited to its first batch."""
+    if not campaign.is_in_first_batch:
+        raise BusinessRuleError("L’envoi à tous les destinataires a déjà commencé.")
+
+
 @transaction.atomic
 def send_to_all_now(*, campaign: Campaign, user: User | None = None) -> Campaign:
     """Start sending to the remaining recipients, without waiting for the delay after the first batch.
@@ -135,8 +146,7 @@ def send_to_all_now(*, campaign: Campaign, user: User | None = None) -> Campaign
         BusinessRuleError: The campaign is not in its first batch.
     """
     campaign = Campaign.objects.select_for_update(of=("self",)).get(pk=campaign.pk)
-    if not campaign.is_in_first_batch:
-        raise BusinessRuleError("L’envoi à tous les destinataires a déjà commencé.")
+    check_in_first_batch(campaign)
     campaign.remaining_start_at = timezone.now()
     campaign.save(update_fields=["remaining_start_at"])
     audit.record(campaign, "sending.open", user=user)

@@ -19,6 +19,12 @@ if TYPE_CHECKING:
 State = Delivery.State
 
 
+def check_settling(campaign: Campaign) -> None:
+    """Raise BusinessRuleError unless sending has ended and left uncertain deliveries."""
+    if campaign.state != Campaign.State.SETTLING:
+        raise BusinessRuleError("Aucun e-mail n’est à vérifier pour l’instant.")
+
+
 @transaction.atomic
 def resolve_uncertain_deliveries(*, campaign: Campaign, resend: bool, user: User | None = None) -> int:
     """Resend a campaign's uncertain deliveries, or mark them as accepted, and return their number.
@@ -27,13 +33,12 @@ def resolve_uncertain_deliveries(*, campaign: Campaign, resend: bool, user: User
         resend: Whether to resend them. They keep their Message-ID.
 
     Raises:
-        BusinessRuleError: No delivery is uncertain, or the issue cannot be released.
+        BusinessRuleError: The campaign is not settling, or the issue cannot be released.
     """
     campaign = Campaign.objects.select_for_update(of=("self",)).get(pk=campaign.pk)
+    check_settling(campaign)
     uncertain = campaign.deliveries.filter(state=State.UNCERTAIN)
     number = uncertain.count()
-    if not number:
-        raise BusinessRuleError("Aucun e-mail n’est à vérifier.")
     if not campaign.released_at:  # A restore undid the release of a scheduled campaign.
         release_campaign(campaign)
     if resend:

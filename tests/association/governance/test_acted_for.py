@@ -267,7 +267,7 @@ def test_notification_of_returned_proxy_cannot_be_cancelled(hers):
     holder = get_participant(hers.meeting, "Hôpitaux 2")
     proxies.give_proxy(giver=hers, holder=holder, via="space", by=hers.person)
     answers.record_answer(participant=holder, kind="absent", via="staff")
-    with pytest.raises(outbox.MessageActionError):
+    with pytest.raises(BusinessRuleError, match="alerte de sécurité"):
         outbox.cancel(message=mailed(hers.person.preferred_email)[-1], user=None)
 
 

@@ -24,7 +24,7 @@ from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message, State
-from cms.mail.services import MessageActionError, cancel
+from cms.mail.services import cancel
 from observatory.models import Sentinel
 from observatory.sentinels.services import appoint_sentinel
 from tests import factories
@@ -76,7 +76,7 @@ def test_declaration_is_readable_only_from_its_original_email(client, site, eva,
 def test_email_change_warning_cannot_be_cancelled(staff_client, eva):
     set_preferred_email(email=add_email(person=eva, address=HIS))
     (warning,) = mailed(HERS)
-    with pytest.raises(MessageActionError):
+    with pytest.raises(BusinessRuleError, match="alerte de sécurité"):
         cancel(message=warning, user=None)
     administrator = staff_client(Role.NETWORK_ADMINISTRATOR)
     assert "Annuler l’envoi" not in administrator.get(f"/admin/message/inspect/{warning.pk}/").text

@@ -101,7 +101,7 @@ def test_notice_to_person_marked_deceased_is_not_cancelled(staff):
     requests.grant_request(request=ErasureRequest.objects.get(pk=erasure_request.pk), by=administrator)
     notice = Message.objects.get(address="anne@chu.invalid")
     assert notice.subject == "Vos données sont effacées"
-    with pytest.raises(outbox.MessageActionError):
+    with pytest.raises(BusinessRuleError, match="alerte de sécurité"):
         outbox.cancel(message=notice, user=administrator)
 
 

@@ -11,6 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule, run_state_machine_as_test
 
+from cms.core.errors import BusinessRuleError
 from cms.mail import services
 from cms.mail.message_queue import message_queue
 from cms.mail.models import SETTLED_STATES, Message, State
@@ -22,7 +23,7 @@ from cms.mail.rules import (
     is_permanent_failure,
     to_envelope_address,
 )
-from cms.mail.services import MessageActionError, queue_raw_email
+from cms.mail.services import queue_raw_email
 from tests.examples import few_examples
 
 CODES = st.sampled_from([None, 421, 450, 452, 550, 554])
@@ -118,7 +119,7 @@ class Outbox(RuleBasedStateMachine):
         message = self.messages[which % len(self.messages)]
         try:
             getattr(services, action)(message=message, user=None)
-        except MessageActionError:
+        except BusinessRuleError:
             return
         # A resend by staff allows one more delivery. A message that staff mark as delivered may never have
         # been received.

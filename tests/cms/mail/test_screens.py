@@ -66,7 +66,7 @@ class TestList:
         assert "Convocation" in exported
         assert "Réponse du serveur" in exported
 
-    @pytest.mark.parametrize("address", ["/admin/message/", "/admin/message/incertains/", "/boite-locale/"])
+    @pytest.mark.parametrize("address", ["/admin/message/", "/boite-locale/"])
     def test_query_count_is_independent_of_row_count(self, administrator, make_message, address):
         for number in range(2):
             in_state(make_message(to=f"p{number}@chu.invalid"), State.UNCERTAIN)
@@ -149,52 +149,25 @@ class TestActions:
     def test_outdated_action_shows_error(self, administrator, make_message):
         message = in_state(make_message(), State.ACCEPTED)
         page = administrator.post(f"/admin/message/annuler/{message.pk}/", follow=True).text
-        assert "n’est pas possible" in page
+        assert "a maintenant le statut" in page
 
 
 class TestUncertain:
     def uncertain(self, make_message, **fields):
         return in_state(make_message(**fields), State.UNCERTAIN)
 
-    def test_all_uncertain_messages_are_listed(self, administrator, make_message):
-        for number in range(30):
-            self.uncertain(make_message, to=f"p{number}@chu.invalid")
-        make_message(to="autre@chu.invalid")
-        page = administrator.get("/admin/message/incertains/").text
-        assert all(f">p{number}@chu.invalid<" in page for number in range(30))
-        assert "autre@chu.invalid" not in page
-
     def test_selected_messages_are_resolved_together(self, administrator, make_message):
         messages = [self.uncertain(make_message, to=f"p{number}@chu.invalid") for number in range(3)]
         selected_ids = [message.pk for message in messages[:2]]
-        response = administrator.post(
-            "/admin/message/incertains/", {"chosen": selected_ids, "action": "marquer-remis"}, follow=True
-        )
-        assert "2 e-mails sont marqués comme délivrés." in response.text
+        administrator.post("/admin/message/marquer-remis/", {"selected": selected_ids})
         states = [Message.objects.get(pk=message.pk).state for message in messages]
         assert states == [State.ACCEPTED, State.ACCEPTED, State.UNCERTAIN]
-
-    def test_failed_items_are_reported_and_others_processed(self, administrator, make_message):
-        resendable = self.uncertain(make_message)
-        purged = in_state(
-            make_message(kind="tests.secret", subject="Lien"), State.UNCERTAIN, text="", html=""
-        )
-        form_data = {"chosen": [resendable.pk, purged.pk], "action": "renvoyer"}
-        page = administrator.post("/admin/message/incertains/", form_data, follow=True).text
-        assert "1 e-mail va être renvoyé." in page
-        assert "Demandez un nouveau lien." in page
-        assert Message.objects.get(pk=resendable.pk).state == State.QUEUED
-
-    def test_empty_selection_shows_message(self, administrator, make_message):
-        self.uncertain(make_message)
-        page = administrator.post("/admin/message/incertains/", {"action": "renvoyer"}).text
-        assert "Cochez au moins un e-mail." in page
 
     def test_dashboard_links_to_uncertain_messages(self, administrator, make_message):
         self.uncertain(make_message)
         page = administrator.get("/admin/").text
         assert "E-mails dont l’envoi est à vérifier" in page
-        assert "/admin/message/incertains/" in page
+        assert "/admin/message/?state=uncertain" in page
 
 
 class TestLocalMailbox:

@@ -8,11 +8,12 @@ import pytest
 from django.db import connection, transaction
 from django.utils import timezone
 
+from cms.core.errors import BusinessRuleError
 from cms.mail import services
 from cms.mail.message_queue import EXPIRED_LINK_ERROR, message_queue
 from cms.mail.models import Message, State
 from cms.mail.sender import drain
-from cms.mail.services import AttachmentFile, MessageActionError, queue_email, queue_raw_email
+from cms.mail.services import AttachmentFile, queue_email, queue_raw_email
 from cms.mail.tasks import expire_messages, send_messages
 from cms.mail.transports import ServerUnreachableError
 
@@ -131,7 +132,7 @@ class TestSecrets:
         sink.script_replies("rcpt", "550 unknown")
         drain(message_queue)
         assert self.is_forgotten(secret)
-        with pytest.raises(MessageActionError, match="effacé.*Demandez un nouveau lien"):
+        with pytest.raises(BusinessRuleError, match="effacé.*Demandez un nouveau lien"):
             services.resend(message=secret, user=None)
 
     def test_secret_is_purged_once_cancelled(self, secret):
@@ -154,7 +155,7 @@ class TestSecrets:
         expire_messages()
         assert self.is_forgotten(secret)
         assert secret.state == State.UNCERTAIN
-        with pytest.raises(MessageActionError, match="effacé"):
+        with pytest.raises(BusinessRuleError, match="effacé"):
             services.resend(message=secret, user=None)
 
     def test_expired_secret_is_rejected_but_late_notice_is_sent(self, secret, sink):
@@ -186,12 +187,12 @@ class TestStaffActions:
         message = make_message()
         for state in set(State) - possible:
             Message.objects.filter(pk=message.pk).update(state=state, lease_owner=message.uuid)
-            with pytest.raises(MessageActionError, match="maintenant"):
+            with pytest.raises(BusinessRuleError, match="maintenant"):
                 action(message=message, user=None)
 
     def test_invalid_address_is_not_retried(self, make_message):
         message = make_message(to="pas une adresse")
-        with pytest.raises(MessageActionError, match="n’est pas valide"):
+        with pytest.raises(BusinessRuleError, match="n’est pas valide"):
             services.resend(message=message, user=None)
 
     def test_history_records_acting_user(self, make_message, staff):

@@ -12,7 +12,6 @@ from newsletter.audiences.criteria import CRITERIA_BY_CODE, build_segment_filter
 from newsletter.audiences.rules import (
     build_condition_tree,
     evaluate_tree,
-    get_excluding_conditions,
     get_matching_conditions,
     matches_tree,
 )
@@ -109,8 +108,6 @@ def test_inclusion_reason_uses_values_of_person():
     facts = {"specialty": {"radio", "x"}, "department": {"30"}, "profession": {"dir"}}
     assert get_matching_conditions(lines, facts) == [("specialty", ["radio"]), ("department", ["30"])]
     assert get_matching_conditions(lines, {"group": {"thorax"}}) == [("group", ["thorax"])]
-    assert get_excluding_conditions(lines, facts) == [("profession", ["dir"])]
-    assert get_excluding_conditions(lines, {"profession": {"ide"}}) == []
 
 
 def test_condition_tree_is_described_in_text():

@@ -7,13 +7,13 @@ import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
-from association.people.models import PersonEmail, Profession
+from association.people.models import PersonEmail
 from association.people.services.consents import record_consent
 from cms.backoffice.roles import Role
 from cms.mail.sender import drain
 from cms.mail.tasks import send_messages
 from cms.ops.jobs.models import Worker
-from newsletter.audiences.models import Contact, Segment, SubscriptionPreference, Suppression
+from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
 from newsletter.audiences.services.links import load_subscription_token, make_subscription_token
 from newsletter.audiences.services.recipients import get_recipients
 from newsletter.audiences.services.suppression_list import suppress
@@ -193,20 +193,6 @@ def test_person_detail_page_shows_bounces_and_preferences(client, staff, issue, 
     assert "Abonnements aux newsletters" in page
     assert "Rebond : boîte pleine" in page
     assert "Rebonds" in client.get(campaign.get_backoffice_url()).text
-
-
-def test_exclusion_view_explains_segment_and_finds_contacts(manager, newsletter, reader, press):
-    reader.professions.add(profession := Profession.objects.get(code="10"))
-    line = {"join": "except", "is": "profession", "of": [str(profession.pk)]}
-    segment = Segment.objects.create(name="Sauf eux", lines=[line])
-    SubscriptionPreference.objects.all().delete()
-
-    def explain(name):
-        query = {"lettre": newsletter.pk, "segment": segment.pk, "qui": name}
-        return manager.get(reverse("segment:reasons"), query).text
-
-    assert "Exclusion par le segment (profession" in explain("noel")
-    assert "Contact hors segment" in explain("p1@chu")
 
 
 def test_programming_error_pauses_the_mailing_and_keeps_its_messages(issue, press, sink, monkeypatch):

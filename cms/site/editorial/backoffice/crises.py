@@ -4,10 +4,9 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from wagtail.admin.forms.models import WagtailAdminModelForm
 from wagtail.admin.panels import ObjectList
-from wagtail.admin.ui.tables import StatusTagColumn
 from wagtail.admin.widgets.button import Button, HeaderButton
 
-from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
@@ -108,11 +107,11 @@ class CrisisViewSet(RecordViewSet):
     edit_handler = ObjectList(["title", "message", "page", "remind_every"], base_form_class=CrisisForm)
     list_display = [
         "title",
-        StatusTagColumn(
+        StatusColumn(
             "get_state_display",
             label="Statut",
             sort_key="state",
-            primary=lambda crisis: crisis.state == Crisis.State.ON,
+            tone=tone_by("state", danger=[Crisis.State.ON]),
         ),
         AbsoluteDateColumn("begun_at", label="Déclenchée le", sort_key="begun_at"),
         AbsoluteDateColumn("ended_at", label="Terminée le", sort_key="ended_at"),

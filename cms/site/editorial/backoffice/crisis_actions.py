@@ -144,19 +144,13 @@ class AnnounceCrisisView(AnnouncementMixin, ActionView):
 
 class CrisisTransitionView(TransitionView):
     permission_required = "switch"
-    is_primary = True
-    required_state = Crisis.State.PREPARED
-
-    @classmethod
-    def is_possible(cls, crisis):
-        return crisis.state == cls.required_state
-
-    def get_unavailable_message(self):
-        return f"Cette crise est maintenant « {self.object.get_state_display().lower()} »."
+    guard = staticmethod(services.check_in_progress)
 
 
 class StartCrisisView(AnnouncementMixin, CrisisTransitionView):
     slug, label, icon = "declencher", "Annoncer la crise", "warning"
+    guard = staticmethod(services.check_prepared)
+    is_primary = True
     success_message = "l’annonce est en ligne."
     is_destructive = True
 
@@ -168,7 +162,7 @@ class StartCrisisView(AnnouncementMixin, CrisisTransitionView):
 
 class UpdateCrisisView(AnnouncementMixin, CrisisTransitionView):
     slug, label, icon = "mettre-a-jour", "Mettre à jour", "edit"
-    required_state = Crisis.State.ON
+    is_primary = True
     success_message = "la mise à jour est en ligne."
 
     def perform(self, data):
@@ -180,7 +174,6 @@ class UpdateCrisisView(AnnouncementMixin, CrisisTransitionView):
 
 class EndCrisisView(CrisisTransitionView):
     slug, label, icon = "terminer", "Terminer la crise", "check"
-    required_state = Crisis.State.ON
     success_message = "le bandeau est retiré, la page reste consultable."
 
     def get_consequences(self):

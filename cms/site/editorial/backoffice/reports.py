@@ -20,6 +20,7 @@ from wagtail.images.models import Image
 from wagtail.models import Page, ReferenceIndex
 from wagtail.permissions import policy_registry
 
+from cms.backoffice.display import Tone, status_tag
 from cms.core.french import format_count
 from cms.core.modules import filter_available_pages
 from cms.site.editorial.models import PageLink
@@ -236,7 +237,7 @@ class FollowUpReport(EditorsReport, PageReportView):
             accessor=lambda page: page.draft_title or page.title,
             get_url=get_page_edit_url,
         ),
-        Column("status", label="Statut", accessor=lambda page: describe_page_status(page)),
+        Column("status", label="Statut", accessor=lambda page: render_page_status(page)),
         Column(
             "changed",
             label="Modifiée le",
@@ -278,10 +279,12 @@ class FollowUpReport(EditorsReport, PageReportView):
         return self.queryset
 
 
-def describe_page_status(page: Page) -> str:
+def render_page_status(page: Page) -> str:
     if not page.live:
-        return "Brouillon"
-    return "Publiée, modifications en brouillon" if page.has_unpublished_changes else "Publiée"
+        return status_tag("Brouillon", Tone.NEUTRAL)
+    if page.has_unpublished_changes:
+        return status_tag("Publiée + brouillon", Tone.INFO)
+    return status_tag("Publiée", Tone.SUCCESS)
 
 
 # URLs and menu items.

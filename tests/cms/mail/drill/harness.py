@@ -60,4 +60,4 @@ class Drill(CrashDrill):
         )
         page, _ = process.communicate(timeout=60)
         uncertain = self.messages.filter(state=State.UNCERTAIN).values_list("address", flat=True)
-        return sum(f">{email}<" in page for email in uncertain)
+        return sum(f";{email};" in page for email in uncertain)

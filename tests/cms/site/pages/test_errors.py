@@ -1,9 +1,11 @@
 """Tests of the French error pages and their reference codes."""
 
 import pytest
+from django.core.exceptions import PermissionDenied
 from django.test import Client, RequestFactory
 
 from cms.site import views
+from cms.site.views import permission_denied
 from tests.factories import UserFactory
 
 
@@ -14,9 +16,10 @@ def test_not_found_page(client, site):
     assert page["X-Request-Reference"] in page.text
 
 
-def test_permission_denied_page(client, site):
-    client.force_login(UserFactory())
-    page = client.get("/style/")
+def test_permission_denied_page(rf, site):
+    request = rf.get("/")
+    request.user, request.reference = UserFactory(), "ABCD"
+    page = permission_denied(request, PermissionDenied())
     assert page.status_code == 403
     assert "Accès refusé" in page.text
 

@@ -52,7 +52,6 @@ def test_report_shows_top_pages_and_downloads(officer, read_site):
     page = shown(officer.get(REPORT))
     assert "1 500</strong> visites et <strong>42</strong> téléchargements" in page
     assert page.index("1 200") < page.index(">Missions</a>")
-    assert "80&nbsp;%" in page
     assert ">Livret d’accueil</a>" in page
     assert "Document n° 999 999, supprimé depuis" in page.replace("999999", "999 999")
 

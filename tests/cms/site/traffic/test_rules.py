@@ -11,7 +11,6 @@ from cms.site.traffic import rules
 from cms.site.traffic.rules import (
     format_percent_change,
     get_percent_change,
-    get_percent_shares,
     is_download,
     is_robot,
     truncate_ip_address,
@@ -121,10 +120,3 @@ def test_change_is_formatted_as_text():
     changes = (Decimal("-3.04").quantize(Decimal("0.1")), get_percent_change(5, 5), None)
     assert [format_percent_change(change) for change in changes] == ["\u22123,0 %", "0,0 %", ""]
     assert get_percent_change(0, 5) is get_percent_change(None, 5) is get_percent_change(5, None) is None
-
-
-@given(st.lists(st.integers(0, 10**9), max_size=30))
-def test_shares_add_up(counts):
-    computed_shares = get_percent_shares(counts)
-    assert sum(computed_shares) == (100 if sum(counts) else 0)
-    assert all(share >= 0 for share in computed_shares)
