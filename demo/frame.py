@@ -57,7 +57,7 @@ FOOTER_LINKS = [
     ("L’agenda", "agenda"),
     ("Questions fréquentes", "questions-frequentes"),
     ("Liens utiles", "liens-utiles"),
-    ("Lettres d’information", "lettres"),
+    ("Newsletters", "lettres"),
     ("Plan du site", "plan-du-site"),
 ]
 ONCOMIP = "Oncomip, présentation publique du réseau, 2016"

@@ -93,7 +93,7 @@ STEPS = (
     "Parcours et ressources",
     "Annuaires de soins",
     "Formations",
-    "Lettres",
+    "Newsletters",
     "Observatoire",
     "Rapports d’activité",
     "Index de recherche",
@@ -206,7 +206,7 @@ def _make(begin):
     bank.make()
     quality.make(teacher)
     congress.make(posts)
-    begin("Lettres")
+    begin("Newsletters")
     newsletters.make(correspondent)
     begin("Observatoire")
     activity.make(observer)

@@ -16,7 +16,8 @@ class Issue:
 
 NETWORK = [
     Issue(196, "Un réseau, treize départements", "Qui nous sommes, et qui appeler près de chez vous.",
-          "Cette lettre paraît chaque mois. Elle va droit au but : ce qui change, où le lire, à qui écrire."),
+          "Cette newsletter paraît chaque mois. Elle va droit au but : ce qui change, où le lire, "
+"à qui écrire."),
     Issue(165, "Réunions de concertation : ce qui fait gagner du temps", "Une fiche d’une page.",
           "Les secrétariats nous ont dit ce qui leur manque dans les demandes. Nous en avons fait une page."),
     Issue(134, "Les soins de support se rapprochent", "Trois permanences ouvrent ce mois-ci.",
@@ -42,7 +43,7 @@ TRAININGS = [
 
 NEXT = Issue(
     0, "Ce qui change ce mois-ci", "Deux nouveautés du site, et les rendez-vous des six semaines à venir.",
-    "Voici ce que le réseau a publié depuis la dernière lettre, et ce qui vous attend.",
+    "Voici ce que le réseau a publié depuis le dernier numéro, et ce qui vous attend.",
 )  # fmt: skip
 
 #: Contacts outside the member organisations: (kind, name, organisation, e-mail address).

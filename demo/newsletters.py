@@ -32,9 +32,7 @@ OPENED = "Carte remise au congrès d’exemple"
 
 def make(author):
     home = HomePage.objects.get()
-    page = NewsletterIndexPage(
-        title="Lettres d’information", slug="lettres", show_in_menus=False, owner=author
-    )
+    page = NewsletterIndexPage(title="Newsletters", slug="lettres", show_in_menus=False, owner=author)
     home.add_child(instance=page)
     network, trainings = _create_newsletters()
     segments = _segments()

@@ -63,11 +63,11 @@ def make(author):
         PressPage,
         "Presse",
         "presse",
-        "Journalistes : un contact, les communiqués, des chiffres avec leur source.",
+        "Journalistes : votre contact et nos communiqués.",
         contact_name="Anaïs Mazars",
         contact_role=apply_typography("Chargée de communication"),
         contact_email="presse@demo.invalid",
-        contact_phone="05 36 49 10 01",
+        contact_phone="05 36 49 10 02",
         releases=[
             (
                 "release",

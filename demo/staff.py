@@ -40,7 +40,7 @@ TEAM = [
     ]),
     ("Montpellier", "Pôle système d’information", [
         ("Quentin Abadie", "Administrateur des systèmes"),
-        ("Chloé Daumas", "Chargée des lettres d’information"),
+        ("Chloé Daumas", "Chargée des newsletters"),
         ("Noé Cabrol", "Développeur"),
     ]),
     ("Montpellier", "Pôle médical", [

@@ -4,6 +4,7 @@ from cms.backoffice.roles import Role, grant
 from cms.core import audit
 
 audit.register({"knowledge.take_over": "Repris dans un brouillon"})
-for role in (Role.COMMUNICATION_OFFICER, Role.EDITOR_IN_CHIEF):
-    grant(role, *(f"knowledge.{verb}_othernetwork" for verb in ("add", "change", "delete", "view")))
-    grant(role, "knowledge.view_shareditem", "knowledge.change_shareditem")
+grant(
+    Role.EDITOR_IN_CHIEF, *(f"knowledge.{verb}_othernetwork" for verb in ("add", "change", "delete", "view"))
+)
+grant(Role.EDITOR_IN_CHIEF, "knowledge.view_shareditem", "knowledge.change_shareditem")

@@ -1,4 +1,4 @@
-"""The « Mes lettres » page of Mon espace, where users manage their newsletter subscriptions."""
+"""The « Mes newsletters » page of Mon espace, where users manage their newsletter subscriptions."""
 
 from django.shortcuts import redirect
 from django.urls import path

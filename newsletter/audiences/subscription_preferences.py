@@ -1,4 +1,4 @@
-"""The subscription preferences page (« Mes lettres »), shared by Mon espace and e-mailed links."""
+"""The subscription preferences page (« Mes newsletters »), shared by Mon espace and e-mailed links."""
 
 from collections.abc import Iterable, Mapping
 

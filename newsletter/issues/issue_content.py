@@ -123,7 +123,7 @@ def _build_pages_section(value, now):
 def _build_page_item(pick, pages, public_ids, now):
     page = pages.get(pick["page"].pk) if pick["page"] else None
     if page is None:
-        return SectionItem(pick["title"] or "Page supprimée", error="Cette page a été supprimée.")
+        return SectionItem(pick["title"], error="Cette page a été supprimée du site.")
     image = pick["image"] or getattr(page, "metadata_image", None)
     notice = getattr(page, "search_notice", "")
     event = event_to_agenda_entry(page) if isinstance(page, EventPage) else None
@@ -231,7 +231,7 @@ def _build_documents_section(value, now):
 def _build_document_item(document):
     if get_document_if_public(document) is None:
         return SectionItem(
-            document.title if document else "Document supprimé",
+            document.title if document else "",
             error="Ce document est réservé, ou a été supprimé.",
         )
     return SectionItem(document.title, absolute_url(document.url), overline=document.file_extension.upper())

@@ -129,8 +129,10 @@ def _check_repeated_pages(issue: IssuePage) -> Iterator[PreflightProblem]:
 def _check_sections(parts: Iterable[IssueSection]) -> Iterator[PreflightProblem]:
     for number, part in enumerate(parts, start=1):
         name = f"« {part.title} »" if part.title else f"Le bloc {number}"
-        for item in part.invalid_items:
-            yield PreflightProblem(f"{item.title} : {item.error[:1].lower()}{item.error[1:]}")
+        for rank, item in enumerate(part.items, start=1):
+            if item.error:
+                subject = item.title or f"{name}, élément {rank}"
+                yield PreflightProblem(f"{subject} : {item.error[:1].lower()}{item.error[1:]}")
         for item in part.visible_items:
             if item.image and not item.alt:
                 yield PreflightProblem(f"L’image de « {item.title} » n’a pas de description.")

@@ -5,9 +5,9 @@ Building these statements with the ORM each time took longer than sending the e-
 
 from functools import cache
 
-#: Matches a recipient who is suppressed, or who opted out after the campaign was prepared. The choices of a
-#: contact are recorded for the person who has its address, even if that person was added since. A crisis
-#: alert does not rest on consent (GDPR art. 6.1.e), so withdrawing consent does not stop it.
+#: Matches a recipient who is suppressed, or who opted out after the campaign was prepared. The opt-out of any
+#: person who has the address counts: a colleague who shares the mailbox, or the person behind a contact. A
+#: crisis alert does not rest on consent (GDPR art. 6.1.e), so withdrawing consent does not stop it.
 HAS_OPTED_OUT = """(
     EXISTS (
         SELECT 1 FROM audiences_suppression
@@ -24,7 +24,7 @@ HAS_OPTED_OUT = """(
                  OR preference.newsletter_id = issues_issuepage.newsletter_id)
             AND preference.at > sending_campaign.prepared_at
     )
-    OR sending_delivery.contact_id IS NOT NULL AND EXISTS (
+    OR EXISTS (
         SELECT 1 FROM people_personemail AS email
         JOIN audiences_subscriptionpreference AS preference ON preference.person_id = email.person_id
         JOIN sending_campaign ON sending_campaign.id = sending_delivery.campaign_id

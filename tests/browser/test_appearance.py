@@ -68,13 +68,13 @@ def test_camera_file_name_is_refused_before_the_photo_is_sent(enter, site):
     page.goto(f"/admin/pages/{site.missions.pk}/edit/")
     page.get_by_role("tab", name="Référencement").click()
     page.get_by_role("button", name="Choisir une image").click()
-    page.get_by_role("tab", name="Transférer").click()
+    page.get_by_role("tab", name="Importer").click()
     page.locator(".modal [type=file]").set_input_files(
         {"name": "IMG_2041.png", "mimeType": "image/png", "buffer": png(400, 600)}
     )
-    page.get_by_role("button", name="Transférer").click()
+    page.get_by_role("button", name="Importer").click()
     expect(title := page.locator("[data-file-name-pattern]:invalid")).to_be_focused()
     title.fill("La présidente")
-    page.get_by_role("button", name="Transférer").click()
+    page.get_by_role("button", name="Importer").click()
     expect(page.locator(".modal [type=file]")).to_have_count(0)
     assert Image.objects.get().title == "La présidente"

@@ -212,24 +212,24 @@ def test_content_of_another_maillage_site_is_imported_with_attribution(site, oth
     assert "a retiré ce référentiel" in editor.get("/admin/").content.decode()
 
 
-def test_unlicensed_content_imports_only_summary_and_link(site, officer):
+def test_unlicensed_content_imports_only_summary_and_link(site, editor):
     item = follow().items.create(
         kind="news", url="https://voisins.invalid/a", title="A < B", summary="Le résumé", text="<p>Tout</p>",
         credit="Source : Voisins",
     )  # fmt: skip
-    officer.post(reverse("shareditem:reprendre", args=[item.pk]))
+    editor.post(reverse("shareditem:reprendre", args=[item.pk]))
     page = NewsPage.objects.get(title="A < B")
     assert page.summary == "Le résumé" and not page.live
     assert "Tout" not in str(page.body) and 'href="https://voisins.invalid/a">A &lt; B</a>' in str(page.body)
-    officer.post(reverse("shareditem:seen"))
+    editor.post(reverse("shareditem:seen"))
     assert not SharedItem.objects.filter(is_seen=False).exists()
 
 
-def test_adding_network_needs_only_name_and_domain(officer):
-    officer.post(reverse("othernetwork:add"), {"name": "Voisins", "url": "voisins.invalid"})
+def test_adding_network_needs_only_name_and_domain(editor):
+    editor.post(reverse("othernetwork:add"), {"name": "Voisins", "url": "voisins.invalid"})
     network = OtherNetwork.objects.get()
     assert network.url == "https://voisins.invalid"
-    detail_page = officer.get(reverse("othernetwork:inspect", args=[network.pk])).content.decode()
+    detail_page = editor.get(reverse("othernetwork:inspect", args=[network.pk])).content.decode()
     assert "La lecture des autres sites est désactivée" in detail_page
 
 

@@ -5,7 +5,7 @@ import re
 from django.utils.translation import trans_real
 
 #: Matches forms such as « créé(e) » or « le/la », which offer the reader two alternatives.
-CHOICE = re.compile(r"\w\((?:e|te|ne|es|elle|la)\)|\b\w+/(?:la|elle|cette)\b")
+CHOICE = re.compile(r"\w\((?:e|te|tte|ne|es|elle|la|le)\)|\b\w+/(?:la|elle|cette)\b")
 
 
 def test_no_translation_offers_alternative_word_forms():

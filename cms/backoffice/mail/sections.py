@@ -6,16 +6,24 @@ from typing import TYPE_CHECKING
 
 from django.db.models import QuerySet
 
-from cms.backoffice.display import link_to_record
+from cms.backoffice.display import link_to_record, status_tag, tone_by
 from cms.backoffice.views.inspection import TableSection
 from cms.core.french import french_date
 from cms.mail import kinds
-from cms.mail.models import Message
+from cms.mail.models import Message, State
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
 MAX_MESSAGES_SHOWN = 10
+#: The tone of an e-mail's state. It suits the deliveries of a newsletter too, whose states have these values.
+get_message_tone = tone_by(
+    "state",
+    info=[State.QUEUED, State.CLAIMED, State.SENDING],
+    success=[State.ACCEPTED],
+    warning=[State.UNCERTAIN],
+    danger=[State.REJECTED],
+)
 
 
 def build_messages_section(
@@ -29,7 +37,7 @@ def build_messages_section(
             link_to_record(message) if can_open else kinds.get_safe_title(message),
             *([message.address] if with_address else []),
             french_date(message.created_at),
-            message.get_state_display(),
+            status_tag(message.get_state_display(), get_message_tone(message)),
         ]
         for message in visible[:MAX_MESSAGES_SHOWN]
     ]

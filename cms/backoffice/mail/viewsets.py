@@ -13,13 +13,14 @@ from wagtail.admin.ui.tables import Column, DateColumn
 from wagtail.admin.widgets import AdminDateInput
 from wagtail.permissions import policy_registry
 
-from cms.backoffice.display import StatusColumn, link_to_record, tone_by
+from cms.backoffice.display import StatusColumn, link_to_record
 from cms.backoffice.mail.actions import (
     CancelView,
     MarkDeliveredView,
     MessagePreviewView,
     ResendView,
 )
+from cms.backoffice.mail.sections import get_message_tone
 from cms.backoffice.views.inspection import (
     FieldsSection,
     Notice,
@@ -163,13 +164,7 @@ class MessageViewSet(RecordViewSet):
             "state",
             label="Statut",
             accessor="get_state_display",
-            tone=tone_by(
-                "state",
-                info=[State.QUEUED, State.CLAIMED, State.SENDING],
-                success=[State.ACCEPTED],
-                warning=[State.UNCERTAIN],
-                danger=[State.REJECTED],
-            ),
+            tone=get_message_tone,
         ),
     ]
     export = [

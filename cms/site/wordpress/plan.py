@@ -32,7 +32,7 @@ VAGUE_LABEL_PATTERN = re.compile(
 )
 #: The post types that hold settings, or content that is imported with the pages that use it.
 TECHNICAL_TYPE_PATTERN = re.compile(
-    r"attachment|revision|custom_css|customize_changeset|oembed_cache|(wp_|acf-).*"
+    r"attachment|revision|custom_css|customize_changeset|oembed_cache|(wp_|acf-|elementor_|et_pb_).*"
 )
 #: The credit of a photograph, in the metadata that WordPress serializes with PHP.
 CREDIT_PATTERN = re.compile(r'"(?:credit|copyright)";s:[1-9]\d*:"(.{1,300}?)";')
@@ -170,7 +170,7 @@ class Plan:
             elif TECHNICAL_TYPE_PATTERN.fullmatch(post.type) or post.status == "auto-draft":
                 continue
             elif post.type not in ("post", "page"):
-                self.warn(post, f"Les contenus de type « {post.type} » ne sont pas repris ({post.link}).")
+                self.warn(post, f"Ce contenu d’une extension de WordPress n’est pas repris ({post.link}).")
             elif post.status == "trash":
                 self.warn(post, "Ce contenu était dans la corbeille : il n’est pas repris.")
             else:

@@ -68,7 +68,9 @@ def _expand_shortcode(match: re.Match[str], post: Post, export: Export, warn: Ca
         return f'<a href="{escape(urls[0])}">'
     if is_closing:
         return "</a>" if name.endswith("button") else ""
-    warn(f"Le code court {match[0][:150]} n’a pas d’équivalent : seul le texte qu’il entoure est repris.")
+    warn(
+        f"Le module WordPress {match[0][:150]} n’a pas d’équivalent : seul le texte qu’il entoure est repris."
+    )
     return f"<h3>{escape(attributes['title'])}</h3>" if is_enclosing and attributes.get("title") else ""
 
 

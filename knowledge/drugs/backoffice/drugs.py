@@ -5,6 +5,7 @@ from django.utils.html import format_html
 from wagtail.admin.panels import FieldPanel, FieldRowPanel
 from wagtail.admin.ui.tables import Column
 
+from cms.backoffice.display import Tone, status_tag
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -23,7 +24,9 @@ class DrugInspectView(RecordInspectView):
                 ),
                 sheet.get_variant_display(),
                 sheet.version,
-                "En ligne" if sheet.live else "Non publiée",
+                status_tag("En ligne", Tone.SUCCESS)
+                if sheet.live
+                else status_tag("Non publiée", Tone.NEUTRAL),
             ]
             for sheet in self.object.sheets.order_by("variant", "pk").defer_streamfields()
         ]

@@ -12,6 +12,8 @@ from django.utils.functional import cached_property
 
 from association.people.services.declaration_requests import DECLARATION_LINK_MAX_AGE as DECLARED_WITHIN
 from association.people.services.declaration_requests import request_declaration
+from cms.backoffice.display import status_tag
+from cms.backoffice.mail.sections import get_message_tone
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, TableSection
 from cms.core.errors import apply_to_each
@@ -301,7 +303,11 @@ class DispatchRecipientsView(GuidelineTransition):
             .order_by("-state", "address")
         ):
             rows[dispatch.get_message_audience(message)].append(
-                [message.get_state_display(), message.address, french_date(message.created_at)]
+                [
+                    status_tag(message.get_state_display(), get_message_tone(message)),
+                    message.address,
+                    french_date(message.created_at),
+                ]
             )
         sections = [
             TableSection(

@@ -11,7 +11,7 @@ from django.utils.timezone import localdate
 from wagtail.admin.widgets.button import Button, HeaderButton
 
 from association.people.backoffice.declarations import STATUS_LABELS
-from cms.backoffice.display import link_to_record
+from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.views.inspection import (
     CollapsedTableSection,
     FieldsSection,
@@ -243,7 +243,9 @@ class GuidelineInspectView(RecordInspectView):
                 link_to_record(row, french_date(localdate(row.received_at))),
                 row.get_reader_type_display(),
                 row.get_usefulness_display(),
-                "traité" if row.handled_at else "à traiter",
+                status_tag("Traité", Tone.NEUTRAL)
+                if row.handled_at
+                else status_tag("À traiter", Tone.WARNING),
             ]
             for row in self.object.page.feedback.all()[:50]
         ]

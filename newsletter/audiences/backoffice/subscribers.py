@@ -8,7 +8,7 @@ from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 
 from association.people.models import Person
-from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
 from cms.backoffice.search import EMAIL_SEARCH_FIELD, search_words
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
@@ -90,7 +90,11 @@ class SubscriberViewSet(RecordViewSet):
         Column("name", label="Nom"),
         Column("address", label="Adresse e-mail", classname="bo-wide"),
         Column("newsletter_name", label="Newsletter", accessor=get_newsletter_name),
-        Column("status", label="Statut"),
+        StatusColumn(
+            "status",
+            label="Statut",
+            tone=tone_by("status", success=["Abonné"], warning=["Abonné, adresse bloquée"]),
+        ),
         AbsoluteDateColumn("at", label="Date", sort_key="at", classname="bo-wide"),
         Column("get_source_display", label="Origine", sort_key="source", classname="bo-wide"),
     ]

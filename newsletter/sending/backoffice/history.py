@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING
 from django.db.models import Q
 
 from association.people.backoffice import sections
+from cms.backoffice.display import Tone, status_tag
+from cms.backoffice.mail.sections import get_message_tone
 from cms.backoffice.views.inspection import CollapsedTableSection
 from cms.core.french import french_date
 from newsletter.audiences.models import Contact
@@ -47,4 +49,6 @@ def delivery_history_section(person: Person, user: User) -> CollapsedTableSectio
 def describe_outcome(delivery: Delivery) -> str:
     """Return the label of a delivery's latest bounce, or else of its state."""
     bounce = next(iter(delivery.bounces.all()), None)
-    return f"Rebond : {bounce.get_kind_display().lower()}" if bounce else delivery.get_state_display()
+    if bounce:
+        return status_tag(f"Rebond : {bounce.get_kind_display().lower()}", Tone.DANGER)
+    return status_tag(delivery.get_state_display(), get_message_tone(delivery))

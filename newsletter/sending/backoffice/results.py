@@ -1,4 +1,4 @@
-"""Report of campaign results (« Résultats des lettres »): deliveries, bounces, opt-outs and clicks."""
+"""Report of campaign results (« Résultats »): deliveries, bounces, opt-outs and clicks."""
 
 from dataclasses import dataclass
 

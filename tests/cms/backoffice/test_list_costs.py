@@ -145,8 +145,8 @@ LISTS = {
 READERS = {
     "declarations": Role.GOVERNANCE_SECRETARY,
     "billingdocument:index": Role.TRAINING_MANAGER,
-    "othernetwork:index": Role.COMMUNICATION_OFFICER,
-    "shareditem:index": Role.COMMUNICATION_OFFICER,
+    "othernetwork:index": Role.EDITOR_IN_CHIEF,
+    "shareditem:index": Role.EDITOR_IN_CHIEF,
     "meeting:index": Role.GOVERNANCE_SECRETARY,
     "ruleset:index": Role.GOVERNANCE_SECRETARY,
     "securityevent:index": Role.NETWORK_ADMINISTRATOR,

@@ -67,6 +67,13 @@ def test_opt_out_or_suppression_since_preparation_stops_the_email(campaign, news
     assert start_sending(campaign) == {"silent", "earlier", "other", "renewed"}
 
 
+def test_opt_out_of_a_colleague_who_shares_the_mailbox_stops_the_email(campaign, newsletter):
+    for name, at in (("earlier", BEFORE), ("shared", AFTER)):
+        add_delivery(campaign, person(name))
+        choose(person(name), newsletter, False, at=at)
+    assert start_sending(campaign) == {"earlier"}
+
+
 def test_opt_out_of_somebody_who_only_claims_the_address_of_a_contact_stops_nothing(campaign):
     for name, verified_at in (("claimed", None), ("verified", moment(BEFORE))):
         add_delivery(campaign, contact(name))

@@ -59,7 +59,7 @@ def test_import_creates_pages_and_files_and_reports_the_rest(run):
     for reported in (
         "latest-posts",
         "contact-form-7",
-        "tribe_events",
+        "une extension de WordPress",
         "faux.pdf",
         "perdu.pdf",
         "gravity_forms",
