@@ -11,10 +11,10 @@ from django import forms
 from django.db.models import Q
 from django.urls import reverse
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, NumberColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 
-from cms.backoffice.display import FormattedColumn, StatusColumn, tone_by
+from cms.backoffice.display import FormattedColumn, StatusColumn, Tone, tone_by
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
@@ -109,6 +109,13 @@ def attach_blockers(lifecycles: Iterable[GuidelineLifecycle]) -> list[GuidelineL
     return lifecycles
 
 
+PUBLIC_TONES = {
+    PublicStatus.IN_FORCE: Tone.SUCCESS,
+    PublicStatus.UNDER_REVISION: Tone.INFO,
+    PublicStatus.OVERDUE: Tone.DANGER,
+}
+
+
 def published_version_getter(field_name: str) -> Callable[[GuidelineLifecycle], object]:
     """Return an accessor for a field of the published version, which gives None if there is no version."""
     return lambda lifecycle: getattr(lifecycle.current_version, field_name, None)
@@ -116,6 +123,10 @@ def published_version_getter(field_name: str) -> Callable[[GuidelineLifecycle], 
 
 def format_undeclared_authors(lifecycle: GuidelineLifecycle) -> str:
     return ", ".join(str(person) for person in lifecycle.undeclared)
+
+
+def get_public_tone(lifecycle: GuidelineLifecycle) -> Tone:
+    return PUBLIC_TONES.get(lifecycle.public_status_on(today()), Tone.NEUTRAL)
 
 
 def summarize_blockers(lifecycle: GuidelineLifecycle) -> str:
@@ -159,18 +170,15 @@ class GuidelineViewSet(RecordViewSet):
                 success=[State.PUBLISHED],
             ),
         ),
-        Column("public_status", label="Statut public", accessor=public_status_label),
+        StatusColumn(
+            "public_status", label="Statut public", accessor=public_status_label, tone=get_public_tone
+        ),
         FormattedColumn(
             "due",
             label="À réviser avant le",
             accessor=published_version_getter("review_due"),
             formatter=french_date,
             sort_key="current_version__review_due",
-        ),
-        NumberColumn(
-            "undeclared",
-            label="Déclarations manquantes",
-            accessor=lambda lifecycle: len(lifecycle.undeclared) or "",
         ),
         Column("blocked", label="Points bloquants", accessor=summarize_blockers, classname="bo-wide"),
     ]
