@@ -40,7 +40,6 @@ def get_cases():
     from knowledge.other_networks.html_cleaning import sanitize_imported_html
     from knowledge.other_networks.items import to_plain_line
     from observatory.reports.rules import fill_placeholders
-    from training.catalogue.imports.cells import ObjectivesCellWidget
 
     def read_html(html):
         return (
@@ -75,7 +74,6 @@ def get_cases():
         "heading": (stem_french_words, "n" + repeat("e") + "x"),
         "email": (clean_email, repeat("a")),
         "email_links": (clean_email, repeat("mailto:")),
-        "empty_lines": (ObjectivesCellWidget().clean, repeat("\n") + "x"),
         "bounce": (read_bounce, 'Content-Type: multipart/mixed; a="' + repeat(";", LONG)),
         "nested_feed": (read_feed, "<item>" * (LONG // 10) + "</item>" * (LONG // 10)),
         "long_feed": (read_feed, repeat("<item><title>x</title></item>", LONG)),

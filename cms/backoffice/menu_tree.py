@@ -246,14 +246,12 @@ TRAINING = Section(
         Screen("Besoins", "trainingneed:index", "catalogue.view_trainingneed"),
         Screen("Besoins et offre", "training_adequacy", "catalogue.view_trainingneed"),
         Screen("Organismes de formation", "trainingprovider:index", "catalogue.view_trainingprovider"),
-        make_import_screen("courses"),
         label="Catalogue",
         listed_for="catalogue.change_course",
     ),
     Subject(
         Screen("Sessions", "coursesession:index", "catalogue.view_coursesession", "dates émargement"),
         Screen("Devis et conventions", "billingdocument:index", "billing.view_billingdocument"),
-        make_import_screen("course-sessions"),
         listed_for="catalogue.change_coursesession",
     ),
     Subject(

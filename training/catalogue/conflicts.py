@@ -18,18 +18,12 @@ def get_schedule_conflicts(session: CourseSession, slots: Collection[SessionSlot
         slots: The half-days of the session, which need not be saved.
     """
     days = {slot.day for slot in slots}
-    places = {(slot.day, slot.venue.department_id) for slot in slots}
+    holidays = {slot.day for slot in slots if is_public_holiday(slot.day, slot.venue.department_id)}
     return [
-        *get_holiday_warnings(places),
+        *(f"Le {french_date(day, 'l j F Y')} est férié." for day in sorted(holidays)),
         *_get_room_warnings(session, slots),
         *_get_trainer_warnings(session, slots, days),
     ]
-
-
-def get_holiday_warnings(places: Iterable[tuple[date, str | None]]) -> Iterator[str]:
-    """Yield a warning for each public holiday among pairs of a day and a department code, or None."""
-    for day in sorted({day for day, department in places if is_public_holiday(day, department)}):
-        yield f"Le {french_date(day, 'l j F Y')} est férié."
 
 
 def _get_room_warnings(session: CourseSession, slots: Iterable[SessionSlot]) -> Iterator[str]:

@@ -3,44 +3,15 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
-from html import escape
 from html.parser import HTMLParser
 from typing import NamedTuple
 
 from django.db.models import TextChoices
 
 from cms.core.rich_text import flatten_scripts
-
-# Comparison of a record with a spreadsheet row.
-
-
-def get_changed_values(current: Mapping[str, object], imported: Mapping[str, object]) -> dict[str, list]:
-    """Return {field name: [current value, imported value]} for the values that differ.
-
-    Both arguments hold JSON-serialisable values, in the format of staged import rows.
-    """
-    return {
-        name: [current[name], new]
-        for name, new in imported.items()
-        if not _is_same_value(name, new, current[name])
-    }
-
-
-def _is_same_value(name: str, new: object, current: object) -> bool:
-    """Compare two values, ignoring the non-breaking spaces and blank lines that a cell does not preserve."""
-    if not (isinstance(new, str) and isinstance(current, str)):
-        return new == current
-    if name == "code":
-        return new.casefold() == current.casefold()
-    return _split_words(new) == _split_words(current)
-
-
-def _split_words(text: str) -> list[list[str]]:
-    return [words for line in text.splitlines() if (words := line.split())]
-
 
 # Half-days, the unit in which attendance is recorded and signed.
 
@@ -91,33 +62,16 @@ def get_slots_error(slots: Sequence[Slot]) -> str:
     return ""
 
 
-# Conversion of a course programme between rich text and a spreadsheet cell. A cell is plain text, so its
-# content is always escaped. Headings, lists and links, which a cell cannot hold, are lost only if the text
-# itself is changed.
-
-PARAGRAPH_BREAK_PATTERN = re.compile(r"\n[^\S\n]*\n\s*")
-#: Matches any tag that text_to_html() does not produce, and that therefore comes from the rich text editor.
-FORMATTING_TAG_PATTERN = re.compile(r"<(?!/?(?:p|br)\b)", re.IGNORECASE)
-
-
-def text_to_html(text: str) -> str:
-    """Convert plain text to HTML. A blank line separates paragraphs, and line breaks are preserved."""
-    paragraphs = PARAGRAPH_BREAK_PATTERN.split(text.strip()) if text.strip() else []
-    return "".join(f"<p>{'<br/>'.join(map(escape, paragraph.splitlines()))}</p>" for paragraph in paragraphs)
+# Conversion of a course programme to plain text, for documents.
 
 
 def as_text(html: str) -> str:
-    """Convert rich text to the plain text that text_to_html() reads. List items start with a dash."""
+    """Convert rich text to plain text. List items start with a dash."""
     reader = _TextExtractor()
     reader.feed(flatten_scripts(html))
     reader.close()
     text = "".join(reader.parts)
     return re.sub(r"\n{3,}", "\n\n", text).strip()
-
-
-def is_formatted(html: str) -> bool:
-    """Return whether rich text contains markup other than paragraphs and line breaks."""
-    return bool(FORMATTING_TAG_PATTERN.search(html))
 
 
 class _TextExtractor(HTMLParser):

@@ -2,8 +2,6 @@
 
 from collections.abc import Collection, Iterator
 
-from association.membership.search import get_ids_for_import
-from cms.imports.models import ImportBatch
 from cms.site.pages.audiences import Audience
 from cms.site.pages.models import Theme
 from cms.site.pages.search_kinds import SearchKind
@@ -47,7 +45,7 @@ registry.register(
         model=Course,
         kinds=(COURSE_SEARCH_KIND,),
         entries=get_course_entries,
-        dependencies=((ImportBatch, get_ids_for_import), (FundingCharter, get_charter_course_ids)),
+        dependencies=((FundingCharter, get_charter_course_ids),),
         page_type=CataloguePage,
     )
 )

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable
 from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 
@@ -16,13 +14,12 @@ from cms.core import audit
 from cms.core.cleaners import canonical_email
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.imports.models import ImportBatch, ImportEffect, ImportRow
 from cms.links.tokens import PersonalLink
 from cms.mail.services import queue_email
 from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.models import Course, CourseSession, SessionAlert, SessionSlot, TrainingNeed
 from training.catalogue.rules import SessionStatus
-from training.charter.services.years import update_funding_years
+from training.charter.services.years import update_funding_year
 from training.registration.services import attendance, cancelling, waiting_list
 
 if TYPE_CHECKING:
@@ -138,38 +135,6 @@ def _announce(session: CourseSession, now: datetime, catalogue_url: str) -> int:
     return len(alerts)
 
 
-# Detection of rows of one import file that a later import could not tell apart.
-def check_rows_distinguishable(
-    rows: Iterable[ImportRow], batch: ImportBatch, *, get_key: Callable[[dict], object], description: str
-) -> None:
-    """Reject an import in which two rows describe records that a later import could not tell apart.
-
-    The preview compares each row with the database only, not with the other rows. Rows of the batch that
-    are already written are included.
-
-    Args:
-        get_key: Returns what identifies a row apart from its provider code, given the row's values.
-        description: What the two rows have in common, in French, for the error message.
-
-    Raises:
-        BusinessRuleError: Several rows share a key, one of them is new, and one has no code.
-    """
-    written = ImportEffect.objects.filter(row__batch=batch).select_related("row").defer("row__raw")
-    rows_by_key = defaultdict(list)
-    for row in [*(effect.row for effect in written), *rows]:
-        rows_by_key[get_key(row.values)].append(row)
-    for group in rows_by_key.values():
-        if (
-            len(group) > 1
-            and any(row.state == ImportRow.State.NEW for row in group)
-            and not all(row.values["code"] for row in group)
-        ):
-            raise BusinessRuleError(
-                f"Rien n’a été importé. Lignes {group[0].line} et {group[1].line} : {description}. Donnez à "
-                "chacune sa référence, ou ignorez l’une des lignes."
-            )
-
-
 # Training needs.
 
 State = TrainingNeed.State
@@ -238,19 +203,15 @@ def record_need(
 def update_session_dates(session: CourseSession) -> CourseSession:
     """Recompute a session's start and end from its saved half-days, then update what depends on them."""
     session = CourseSession.objects.select_for_update(of=("self",)).get(pk=session.pk)
-    if set_dates(session, list(session.slots.all())):
+    slots = session.slots.all()
+    starts_at = min((slot.starts_at for slot in slots), default=None)
+    ends_at = max((slot.ends_at for slot in slots), default=None)
+    if (starts_at, ends_at) != (session.starts_at, session.ends_at):
+        session.starts_at, session.ends_at = starts_at, ends_at
         session.save(update_fields=["starts_at", "ends_at", "updated_at"])
-    update_funding_years([session.course_id])
+    update_funding_year(session.course_id)
     waiting_list.update(session)
     return session
-
-
-def set_dates(session: CourseSession, slots: Collection[SessionSlot]) -> bool:
-    """Set a session's start and end from half-days, without saving. Return whether they changed."""
-    before = session.starts_at, session.ends_at
-    session.starts_at = min((slot.starts_at for slot in slots), default=None)
-    session.ends_at = max((slot.ends_at for slot in slots), default=None)
-    return (session.starts_at, session.ends_at) != before
 
 
 @transaction.atomic
@@ -271,7 +232,7 @@ def cancel_session(*, session: CourseSession, reason: str, user: User | None = N
         raise BusinessRuleError("Cette session est déjà annulée.")
     if session.status() == SessionStatus.PAST and session.taken:
         raise BusinessRuleError("Cette session a déjà eu lieu : elle ne peut plus être annulée.")
-    if attendance.get_marked_slots([session.pk]) and session.slots.count() > 1:
+    if attendance.get_marked_slot_ids(session.pk) and session.slots.count() > 1:
         raise BusinessRuleError(
             "Cette session ne peut plus être annulée, car des présences y sont enregistrées. Supprimez les "
             "créneaux qui n’auront pas lieu."
@@ -283,7 +244,7 @@ def cancel_session(*, session: CourseSession, reason: str, user: User | None = N
     changes = {"cancelled_on": [None, today()], "cancellation_reason": ["", session.cancellation_reason]}
     audit.record(session, "catalogue.cancel_session", user=user, changes=changes)
     cancelling.cancel_all(session, user)
-    update_funding_years([session.course_id])
+    update_funding_year(session.course_id)
     return session
 
 

@@ -1,13 +1,65 @@
 """The columns of the registration import file, in which each row registers a person for a session."""
 
-from datetime import time
+import re
+from datetime import datetime, time
 
 from import_export import resources
 
 from association.people.imports.shared_columns import NOT_IMPORTED_HELP_TEXT, behalf_columns, person_columns
+from cms.backoffice.fields import IMPLAUSIBLE_DATE_MESSAGE, parse_plausible_date
 from cms.imports.columns import Column
-from cms.imports.widgets import TextCellWidget
-from training.catalogue.imports.cells import CourseReference, LocalDateTime
+from cms.imports.widgets import CellWidget, DateCellWidget, TextCellWidget
+
+COURSE_REFERENCE_PATTERN = re.compile(r"F0*([1-9]\d{0,9})(?:\s*[–-].*)?", re.IGNORECASE)
+DATE_PATTERN = r"(\d{1,4}[/.-]\d{1,2}[/.-]\d{1,4}|(?:[^\W\d]+\s+)?\d{1,2}(?:er)?\s+[^\W\d]+\.?\s+\d{4})"
+TIME_PATTERN = r"(\d{1,2})(?:\s*[h:]\s*(\d{2})?)?"
+DATE_AND_TIME_PATTERN = re.compile(
+    rf"{DATE_PATTERN}(?:\s*(?:T|à|,)?\s*{TIME_PATTERN}(?::\d\d)?)?", re.IGNORECASE
+)
+
+
+class CourseReference(CellWidget):
+    """The network's reference of a course, such as F00012. Any text after a dash is ignored."""
+
+    def clean(self, value, row=None, **kwargs):
+        if not value:
+            return None
+        if not (match := COURSE_REFERENCE_PATTERN.fullmatch(value)):
+            raise ValueError(
+                "La référence d’une formation est la lettre F suivie d’un numéro, par exemple F00012."
+            )
+        return int(match[1])
+
+    def render(self, value, obj=None, **kwargs):
+        return f"F{value:05d}" if value else ""
+
+
+class LocalDateTime(CellWidget):
+    """A date and time in the site's time zone, cleaned to a naive ISO string.
+
+    A cell that has only a date gives midnight.
+    """
+
+    def clean(self, value, row=None, **kwargs):
+        if not value:
+            return None
+        if not (match := DATE_AND_TIME_PATTERN.fullmatch(" ".join(value.split()))):
+            raise ValueError("Indiquez la date puis l’heure, par exemple 01/02/2027 9:00.")
+        day, hour, minute = match.groups()
+        parsed_day = DateCellWidget().clean(day)
+        if not parse_plausible_date(parsed_day.isoformat()):
+            raise ValueError(IMPLAUSIBLE_DATE_MESSAGE)
+        return datetime.combine(parsed_day, parse_time(hour or "0", minute)).isoformat()
+
+    def render(self, value, obj=None, **kwargs):
+        return f"{datetime.fromisoformat(value):%d/%m/%Y %H:%M}" if value else ""
+
+
+def parse_time(hour: str, minute: str | None) -> time:
+    try:
+        return time(int(hour), int(minute or 0))
+    except ValueError:
+        raise ValueError(f"{hour}:{minute or '00'} n’est pas une heure valide.") from None
 
 
 class RegistrationResource(resources.Resource):
@@ -36,7 +88,7 @@ class RegistrationResource(resources.Resource):
     session = Column(
         "Session",
         "session",
-        widget=LocalDateTime(time(0, 0)),
+        widget=LocalDateTime(),
         required=True,
         help="Date du premier jour, avec l’heure si deux sessions commencent ce jour-là.",
         example="12/03/2027",

@@ -16,7 +16,7 @@ from training.catalogue import rules
 from training.catalogue.backoffice.courses import course_chooser
 from training.catalogue.conflicts import get_schedule_conflicts
 from training.catalogue.models import CourseSession, CourseTrainer, SessionSlot, Trainer
-from training.registration.services.attendance import get_marked_slots
+from training.registration.services.attendance import get_marked_slot_ids
 
 #: The default hours suggested for each day, which suit most sessions.
 USUAL_HOURS = [["09:00", "12:30"], ["13:30", "17:00"]]
@@ -138,7 +138,7 @@ class SessionForm(WagtailAdminModelForm):
     def check_attended_slots_unchanged(self) -> None:
         """Reject changes to a half-day with recorded attendance, because it serves as evidence."""
         formset = self.formsets["slots"]
-        noted = dict(get_marked_slots([self.instance.pk])) if self.instance.pk else {}
+        noted = get_marked_slot_ids(self.instance.pk) if self.instance.pk else ()
         for form in formset.forms:
             if form.instance.pk in noted and (form.has_changed() or form in formset.deleted_forms):
                 raise ValidationError(

@@ -335,10 +335,7 @@ def _build_panel(
 
 @dashboard.register(permission="charter.change_fundingcharter")
 def charters_to_complete_panel(user: User) -> dashboard.DashboardPanel:
-    """List the draft charters of courses with an upcoming session.
-
-    Other drafts are omitted, because a whole catalogue may have been imported without any dates.
-    """
+    """List the draft charters of courses with an upcoming session."""
     dated = CourseSession.objects.not_cancelled().filter(
         course=OuterRef("course"), starts_at__gt=timezone.now()
     )

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
@@ -26,7 +25,7 @@ from training.charter.services.content import (
     serialize_programme,
 )
 from training.charter.services.transitions import apply_charter_action, lock_course, reset_checks
-from training.charter.services.years import get_funding_years
+from training.charter.services.years import get_funding_year
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -72,7 +71,7 @@ def open_version(
                 "abandonnez-la."
             )
         return previous
-    year = year or (previous.year if previous else get_funding_years([course.pk])[course.pk])
+    year = year or (previous.year if previous else get_funding_year(course.pk))
     if year < (previous.year if previous else today().year - 1):
         raise BusinessRuleError("Impossible de créer un dossier pour une année déjà clôturée.")
     if previous and previous.state == CharterState.SIGNED:
@@ -191,79 +190,25 @@ def update_charter(*, course: Course, user: User | None = None) -> FundingCharte
     Returns:
         The unsigned version, or None if the charter is signed and needs no amendment.
     """
-    return update_charters(courses=[course], user=user)[course.pk]
-
-
-@transaction.atomic
-def update_charters(
-    *, courses: Iterable[Course], user: User | None = None
-) -> dict[int, FundingCharter | None]:
-    """Do what update_charter() does for several courses, and return the results by course primary key.
-
-    The number of queries depends on the amendments opened, not on the number of courses.
-    """
-    locked_courses = Course.objects.select_for_update(of=("self",)).filter(
-        pk__in=[record.pk for record in courses]
-    )
-    locked_courses = locked_courses.order_by("pk").select_related("provider")
-    courses = list(locked_courses.prefetch_related("themes", "professions", "team__trainer"))
-    latest = {
-        charter.course_id: charter
-        for charter in FundingCharter.objects.filter(course__in=courses)
-        .order_by("version")
-        .prefetch_related("interests")
-    }
-    # If the latest version was closed, compare the course with the published version instead.
-    online = {
-        record.course_id: record for record in FundingCharter.objects.in_force().filter(course__in=courses)
-    }
-    published_instead = {
-        course_id: online[course_id]
-        for course_id, record in latest.items()
-        if record.state == CharterState.CLOSED and course_id in online
-    }
-    latest |= published_instead
-    first_versions = _create_first_versions(
-        [record for record in courses if record.pk not in latest and not record.team.all()], user
-    )
-    unreviewed = get_unreviewed_companies(charter for charter in latest.values() if charter.is_signed)
-    names = {charter.course_id: unreviewed.get(charter.pk, []) for charter in latest.values()}
-    return first_versions | {
-        record.pk: _sync_with_course(record, latest.get(record.pk), names.get(record.pk, []), user)
-        for record in courses
-        if record.pk not in first_versions
-    }
-
-
-def _create_first_versions(courses: list[Course], user: User | None) -> dict[int, FundingCharter]:
-    """Bulk-create the first charter version of courses that have no team yet."""
-    years = get_funding_years([course.pk for course in courses])
-    charters = FundingCharter.objects.bulk_create(
-        FundingCharter(course=course, version=1, year=years[course.pk], opened_by=user) for course in courses
-    )
-    audit.record_all(charters, "charter.open", user=user, data={"version": 1})
-    return {charter.course_id: charter for charter in charters}
-
-
-def _sync_with_course(
-    course: Course, charter: FundingCharter | None, unreviewed_companies: list[str], user: User | None
-) -> FundingCharter | None:
+    course = lock_course(course)
+    charter = latest_charter(course)
     if charter is None:
         return open_version(course=course, user=user)
-    charter.course = course
+    if charter.state == CharterState.CLOSED:
+        # The course is then compared with the published version, if there is one.
+        charter = FundingCharter.objects.in_force().filter(course=course).first()
+        if charter is None:
+            return None
     if not charter.is_signed:
-        if {row.trainer.person_id for row in course.team.all()} != {
-            row.person_id for row in charter.interests.all()
-        }:
-            sync_interests_with_team(charter)
+        sync_interests_with_team(charter)
         if (
             charter.state == CharterState.REVIEWED
             and compute_checksum(build_content_to_sign(charter)) != charter.reviewed_checksum
         ):
             reset_checks(charter)
         return charter
-    changed = get_changed_programme_labels(charter) if charter.state != CharterState.CLOSED else []
-    if unreviewed_companies and charter.state != CharterState.CLOSED:
+    changed = get_changed_programme_labels(charter)
+    if unreviewed_companies := get_unreviewed_companies([charter]).get(charter.pk):
         changed.append(f"la mention de {format_list(unreviewed_companies)}")
     if not changed:
         return None

@@ -1,8 +1,5 @@
 """The year of a course's first charter, which follows the dates of its sessions until it is signed."""
 
-from collections import defaultdict
-from collections.abc import Collection
-
 from django.utils import timezone
 
 from cms.core.dated import today
@@ -12,26 +9,20 @@ from training.charter.rules.lifecycle import CharterState
 from training.charter.rules.sessions import choose_funding_year
 
 
-def get_funding_years(course_ids: Collection[int]) -> dict[int, int]:
-    """Return the year in which the first charter of each course counts, by course id, in one query."""
-    sessions = CourseSession.objects.not_cancelled().dated().filter(course__in=course_ids)
-    years = defaultdict(set)
-    for course_id, year in sessions.values_list("course", "starts_at__year"):
-        years[course_id].add(year)
-    return {course_id: choose_funding_year(years[course_id], today().year) for course_id in course_ids}
+def get_funding_year(course_id: int) -> int:
+    """Return the year in which the first charter of a course counts."""
+    sessions = CourseSession.objects.not_cancelled().dated().filter(course=course_id)
+    return choose_funding_year(set(sessions.values_list("starts_at__year", flat=True)), today().year)
 
 
-def update_funding_years(course_ids: Collection[int]) -> None:
-    """Move the unsigned first charters of some courses to the year in which they take place.
+def update_funding_year(course_id: int) -> None:
+    """Move the first charter of a course, if it is unsigned, to the year in which the course takes place.
 
     The year is part of the reviewed content, so a charter that moves after its review is reviewed again.
     """
-    courses_by_year = defaultdict(list)
-    for course_id, year in get_funding_years(course_ids).items():
-        courses_by_year[year].append(course_id)
+    year = get_funding_year(course_id)
     unsigned = FundingCharter.objects.filter(version=1, state__in=CharterState.unsigned_states())
-    for year, courses in courses_by_year.items():
-        unsigned.filter(course__in=courses).exclude(year=year).update(year=year)
+    unsigned.filter(course=course_id).exclude(year=year).update(year=year)
 
 
 def get_next_session_year(course_id: int) -> int:

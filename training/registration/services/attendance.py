@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from datetime import datetime
 from typing import TYPE_CHECKING
 
@@ -60,10 +60,9 @@ def get_presences(session: CourseSession) -> dict[tuple[int, int], bool]:
     return {(mark.registration_id, mark.slot_id): mark.present for mark in marks}
 
 
-def get_marked_slots(sessions: Iterable[CourseSession | int]) -> QuerySet:
-    """Return (slot id, session id) for each half-day that has at least one attendance mark."""
-    marks = AttendanceMark.objects.filter(slot__session__in=sessions).order_by()
-    return marks.values_list("slot", "slot__session").distinct()
+def get_marked_slot_ids(session_id: int) -> set[int]:
+    """Return the ids of the half-days of a session that have at least one attendance mark."""
+    return set(AttendanceMark.objects.filter(slot__session=session_id).values_list("slot", flat=True))
 
 
 def has_begun(slot: SessionSlot) -> bool:
