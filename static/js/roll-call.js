@@ -1,18 +1,7 @@
-// « Noter les présences », in the back office: everybody present at one touch, and a list sent without a network kept
-// until it returns. What is kept has no name in it. Without this, one ticks line by line.
-const AGAIN = 5000;
-const notice = document.getElementById("roll-kept");
+// The staff roll call: one button ticks all the remaining lines. Without this script, they are ticked one by one.
 const { form } = document.querySelector("[name=seen]");
 const all = document.getElementById("roll-all");
 const undo = document.getElementById("roll-undo");
-const KEPT = `${window.location.pathname} ${form.elements["demi-journee"].value}`;
-
-function say(what) {
-  notice.hidden = !what;
-  for (const words of notice.querySelectorAll("[data-kept]")) {
-    words.hidden = words.dataset.kept !== what;
-  }
-}
 
 // One button ticks the remaining lines, except those that ask a question: present, or absent after a connection log.
 let ticked = [];
@@ -39,43 +28,16 @@ undo?.addEventListener("click", () => {
   showButtons();
 });
 
-// The list waits here for the network, with what its page showed: the site tells what was noted since.
-function keep() {
-  const lines = [...new FormData(form)].filter(([name]) => /^(seen|came_|minutes_)/.test(name));
-  localStorage.setItem(KEPT, JSON.stringify(lines));
-}
-
-function bringBack() {
-  const lines = JSON.parse(localStorage.getItem(KEPT) || "[]");
-  for (const [name, value] of lines) {
-    if (form.elements[name]) {
-      form.elements[name].value = value;
-    }
-  }
-  say(lines.length ? "back" : "");
-}
-
-async function send() {
-  try {
-    await fetch(window.location.href, { method: "HEAD" });
-  } catch {
-    keep();
-    say("lost");
-    setTimeout(send, AGAIN);
-    return;
-  }
-  localStorage.removeItem(KEPT);
-  form.submit();
-}
-
+// Without a network, the browser would replace the list with its error page.
 form.addEventListener("submit", (event) => {
-  if (event.submitter?.name !== "read") {
+  const notice = document.getElementById("roll-not-saved");
+  notice.hidden = navigator.onLine;
+  if (!navigator.onLine) {
     event.preventDefault();
-    send();
+    notice.scrollIntoView({ block: "center" });
   }
 });
 
 if (all) {
   showButtons();
 }
-bringBack();

@@ -43,7 +43,6 @@ class SendAttendanceSheetView(CourseSessionActionView):
         ]
         return [
             "Chaque intervenant reçoit un lien personnel, qui ouvre la liste des inscrits sur son téléphone.",
-            "Après une première ouverture, le lien fonctionne même sans connexion.",
             "Il est valable jusqu’à une semaine après la session, tant que la personne y intervient.",
             *(
                 f"{person} n’a pas d’adresse e-mail : faites signer la feuille imprimée."

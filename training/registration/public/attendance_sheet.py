@@ -7,7 +7,6 @@ or on which a member of staff is signed in.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping
 from datetime import timedelta
 from typing import TYPE_CHECKING
@@ -30,7 +29,6 @@ from training.registration.models import AttendanceMark, Registration
 from training.registration.rules.attendance import is_check_in_open
 from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import AttendanceSheetLink
-from training.registration.services.offline_attendance import AttendanceTap, record_offline_taps
 
 if TYPE_CHECKING:
     from training.catalogue.models import SessionSlot
@@ -48,23 +46,6 @@ def get_requested_slot(request: HttpRequest, slots: Iterable[SessionSlot]) -> Se
     return next((slot for slot in slots if str(slot.pk) == slot_id), None)
 
 
-#: How static/js/attendance-sheet.js sends a tap: the fields of AttendanceTap, with `ago` in seconds.
-TAP_PATTERN = re.compile(r"(\d{1,17}) (\d{1,17}) (present|absent) (\d{1,17}) (\d{1,7})", re.ASCII)
-
-
-def parse_tap(line: str) -> AttendanceTap:
-    """Parse a tap sent by a phone, or raise BusinessRuleError if it is malformed."""
-    match = TAP_PATTERN.fullmatch(line)
-    if match is None:
-        raise BusinessRuleError(
-            "Une présence envoyée par ce téléphone n’a pas pu être lue : vérifiez la liste."
-        )
-    slot, registration, word, seen, ago = match.groups()
-    return AttendanceTap(
-        int(slot), int(registration), word == "present", int(seen), timedelta(seconds=int(ago))
-    )
-
-
 def get_seen_mark_id(data: Mapping[str, str]) -> int | None:
     """Return the id of the latest mark known to the page that submitted the form, if it is given."""
     seen = data.get("seen", "")
@@ -72,17 +53,12 @@ def get_seen_mark_id(data: Mapping[str, str]) -> int | None:
 
 
 class AttendanceSheetView(PersonalLinkMixin, TemplateView):
-    """The trainer's attendance sheet.
-
-    Without JavaScript, each tap submits the form. With it, the phone stores the taps and sends them when it
-    is online.
-    """
+    """The trainer's attendance sheet. Each tap submits the form, and is saved at once or refused."""
 
     template_name = "registration/attendance_sheet.html"
     link_class = AttendanceSheetLink
     target_name = "session"
     invalid_link_template = "registration/invalid_link.html"
-    refused = ()
 
     def dispatch(self, request, *args, **kwargs):
         response = super().dispatch(request, *args, **kwargs)
@@ -107,7 +83,7 @@ class AttendanceSheetView(PersonalLinkMixin, TemplateView):
         )
 
     def get_context_data(self, **kwargs):
-        now, slot, slots = timezone.now(), self.slot, list(self.session.slots.select_related("signature"))
+        now, slot, slots = timezone.now(), self.slot, self.session.slots.all()
         # The last mark id is read first, so that a mark recorded between the two queries counts as unseen.
         seen, presences = attendance.get_last_mark_id(self.session), attendance.get_presences(self.session)
         rows = (
@@ -118,7 +94,6 @@ class AttendanceSheetView(PersonalLinkMixin, TemplateView):
             if slot
             else []
         )
-        signed = [session_slot for session_slot in slots if hasattr(session_slot, "signature")]
         return super().get_context_data(**kwargs) | {
             "session": self.session,
             "slot": slot,
@@ -127,24 +102,17 @@ class AttendanceSheetView(PersonalLinkMixin, TemplateView):
             "seen": seen,
             "present": sum(bool(present) for _, present in rows),
             "to_note": sum(present is None for _, present in rows),
-            "signed": slot in signed,
-            "all_signed": len(signed) == len(slots),
+            "signed": hasattr(slot, "signature"),
             "open": slot is not None and is_check_in_open(slot.starts_at, slot.ends_at, now),
             "over": slot is not None and slot.ends_at <= now,
             "signatory": self.personal_link.person.formal_name,
-            "refused": self.refused,
         }
 
     def post(self, request, token):
         try:
-            if "tap" in request.POST:
-                taps = [parse_tap(line) for line in request.POST.getlist("tap")]
-                self.refused = record_offline_taps(session=self.session, taps=taps)
-                return self.render_to_response(self.get_context_data())
             self.perform(request.POST)
         except BusinessRuleError as error:
-            self.refused = [str(error)]
-            return self.render_to_response(self.get_context_data())
+            return self.render_to_response(self.get_context_data(refusal=str(error)))
         return redirect(request.get_full_path())
 
     def perform(self, data):
@@ -233,14 +201,7 @@ class ScannedBadgeView(TemplateView):
         return redirect("training_sheet", token=self.sheet_token)
 
 
-#: The service worker that reopens the sheet offline. Its scope is limited to its own URL directory, so it is
-#: served here.
-service_worker = TemplateView.as_view(
-    template_name="registration/attendance_service_worker.js", content_type="text/javascript; charset=utf-8"
-)
-
 urlpatterns = [
-    path("hors-ligne.js", service_worker, name="training_attendance_service_worker"),
     path("code/<str:code>/", ScannedBadgeView.as_view(), name="training_badge"),
     path("<str:token>/", AttendanceSheetView.as_view(), name="training_sheet"),
 ]

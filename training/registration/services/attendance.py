@@ -15,7 +15,7 @@ from django.utils import timezone
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError, apply_to_each
-from cms.core.french import format_count, french_date, french_time
+from cms.core.french import format_count, french_time
 from training.registration.models import AttendanceMark, Registration, SlotSignature
 from training.registration.rules.attendance import CHECK_IN_BEFORE_START, is_check_in_open
 from training.registration.rules.lifecycle import RegistrationTransition, State
@@ -100,7 +100,6 @@ def record_attendance(
     minutes: int | None = None,
     user: User | None = None,
     last_seen_mark_id: int | None = None,
-    made_at: datetime | None = None,
 ) -> AttendanceMark:
     """Record whether a participant attended a half-day and return the mark.
 
@@ -113,7 +112,6 @@ def record_attendance(
             period and before signing.
         last_seen_mark_id: The value of get_last_mark_id() when the page was rendered. A conflicting mark
             recorded since then is not overwritten.
-        made_at: When the mark was entered, if the phone was offline at the time.
 
     Raises:
         BusinessRuleError: The person is not expected, the half-day has not begun, or one of the conditions
@@ -127,7 +125,7 @@ def record_attendance(
         return existing_mark
     if registration.state not in EXPECTED_STATES:
         raise BusinessRuleError("Cette personne n’est pas inscrite à cette session.")
-    if user is None and not is_check_in_open(slot.starts_at, slot.ends_at, made_at or timezone.now()):
+    if user is None and not is_check_in_open(slot.starts_at, slot.ends_at, timezone.now()):
         raise BusinessRuleError(
             "La saisie des présences n’est possible que pendant la formation. Contactez le réseau pour "
             "une correction."
@@ -148,7 +146,7 @@ def record_attendance(
         present=present,
         method=method,
         minutes=minutes,
-        reason=reason.strip()[:200] or _describe_offline_mark(slot, made_at),
+        reason=reason.strip()[:200],
         marked_by=user,
     )
     if (
@@ -186,13 +184,6 @@ def _find_equivalent_mark(
         f"{french_time(newer_mark.marked_at)}. Votre saisie « {rejected_label} » n’a pas été prise en "
         "compte : recommencez si elle est exacte."
     )
-
-
-def _describe_offline_mark(slot: SessionSlot, made_at: datetime | None) -> str:
-    """Return the remark stored with an offline mark received after check-in closed, or an empty string."""
-    if made_at is None or is_check_in_open(slot.starts_at, slot.ends_at, timezone.now()):
-        return ""
-    return f"Saisie hors connexion le {french_date(made_at, 'j F Y à H:i')}"
 
 
 @transaction.atomic

@@ -1,4 +1,4 @@
-"""Tests that attendance recorded offline syncs later, once, without overwriting anyone else's entries."""
+"""Tests that a trainer and staff record attendance without overwriting each other's entries."""
 
 from datetime import timedelta
 
@@ -35,57 +35,20 @@ def morning(session, **later):
     return time_machine.travel(session.slots.first().starts_at + timedelta(**later), tick=False)
 
 
-def tap(row, status, *, seen=0, **ago):
-    """Return one attendance entry in the format that the phone sends."""
-    slot = row.session.slots.first()
-    return f"{slot.pk} {row.pk} {status} {seen} {int(timedelta(**ago).total_seconds())}"
-
-
 def get_attendance_marks():
     return list(AttendanceMark.objects.order_by("pk").values_list("registration", "present"))
 
 
-def test_only_latest_of_many_taps_on_one_person_are_recorded(client, session, sheet):
-    first, _ = attendance.get_expected_registrations(session)
-    with morning(session, hours=1):
-        client.post(sheet, {"tap": [tap(first, status) for status in ("present", "absent") * 200]})
-    assert get_attendance_marks() == [(first.pk, True), (first.pk, False)] * 2
-
-
-def test_offline_entries_are_applied_in_order_and_once(client, session, sheet):
-    first, second = attendance.get_expected_registrations(session)
-    with morning(session, hours=8):
-        entries = [(first, "present"), (second, "present"), (second, "absent")]
-        taps = [tap(row, status, hours=7) for row, status in entries]
-        for _ in range(2):  # The first response was lost.
-            assert "alert--error" not in client.post(sheet, {"tap": taps}).text.partition('id="waiting"')[0]
-        assert get_attendance_marks() == [(first.pk, True), (second.pk, True), (second.pk, False)]
-        assert "Saisie hors connexion le" in AttendanceMark.objects.first().reason
-        late = client.post(sheet, {"tap": [tap(first, "absent", seen=99, hours=2)]})
-        assert "n’est possible que pendant la formation. Contactez" in late.text
-
-
 def test_conflicting_entry_by_someone_else_is_reported_and_kept(client, session, sheet):
-    first, second = attendance.get_expected_registrations(session)
+    first, _ = attendance.get_expected_registrations(session)
     with morning(session, minutes=30):
         slot, user = session.slots.first(), factories.UserFactory()
         attendance.record_attendance(registration=first, slot=slot, present=False, method="paper", user=user)
-        page = client.post(sheet, {"tap": [tap(first, "present", minutes=20), tap(second, "present")]})
+        page = client.post(sheet, {"present": first.pk, "seen": 0})
         assert "« absent » a été enregistré entre-temps par le réseau, à 9 h 30" in page.text
-        assert get_attendance_marks() == [(first.pk, False), (second.pk, True)]
+        assert get_attendance_marks() == [(first.pk, False)]
         client.post(sheet, {"present": first.pk, "seen": page.context["seen"]})
     assert get_attendance_marks()[-1] == (first.pk, True), "corrected by somebody who saw it"
-
-
-def test_invalid_tap_records_nothing(client, session, sheet):
-    stranger = signed_up(making.session(session.course, days=31), professional(3))[0]
-    with morning(session, minutes=5):
-        assert "n’a pas pu être lue" in client.post(sheet, {"tap": ["1 2 peut-être 0 0"]}).text
-        assert (
-            "ne correspond plus à cette session"
-            in client.post(sheet, {"tap": [tap(stranger, "present")]}).text
-        )
-    assert get_attendance_marks() == []
 
 
 def test_one_tap_marks_all_remaining_people_present(client, session, sheet):
@@ -116,3 +79,10 @@ def test_staff_roll_call_does_not_overwrite_trainer_entries(client, staff, sessi
         assert [form[f"came_{row.pk}"].value() for row in (first, second)] == ["non", "oui"]
         client.post(url, form_data | {"seen": page.context["seen"]})
     assert get_attendance_marks()[1:] == [(first.pk, True), (second.pk, True)]
+
+
+def test_person_of_another_session_cannot_be_marked(client, session, sheet):
+    [stranger] = signed_up(making.session(session.course, days=31), professional(3))
+    with morning(session, minutes=5):
+        assert "n’est pas inscrite à cette session" in client.post(sheet, {"present": stranger.pk}).text
+    assert get_attendance_marks() == []

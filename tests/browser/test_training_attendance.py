@@ -1,4 +1,4 @@
-"""Attendance recorded offline is sent automatically, once, when the connection returns."""
+"""Attendance is saved at once, and a save that fails is shown."""
 
 from datetime import timedelta
 
@@ -18,7 +18,6 @@ from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import AttendanceSheetLink, get_session_trainers
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
-QUEUED_LABEL = "en attente d’envoi"
 
 
 @pytest.fixture
@@ -34,7 +33,7 @@ def session(live_server, monkeypatch):
         yield new_session
 
 
-def test_offline_attendance_is_sent_on_reconnection(session, open_page, sound):
+def test_tap_is_saved_in_place_or_reported_as_not_saved(session, open_page, sound):
     first, second, third = attendance.get_expected_registrations(session)
     phone = open_page(NARROW)
 
@@ -42,41 +41,29 @@ def test_offline_attendance_is_sent_on_reconnection(session, open_page, sound):
         return phone.get_by_role("button", name=f"{presences} , {row.person}", exact=True)
 
     phone.goto(AttendanceSheetLink(session, *get_session_trainers(session)).path)
-    phone.wait_for_function("navigator.serviceWorker.ready")
-    phone.wait_for_load_state("networkidle")
-    sound(phone, fits=True)
-    phone.set_viewport_size(NARROW)
-
     phone.context.set_offline(True)
-    phone.get_by_role("button", name="Tous présents", exact=True).click()
-    phone.get_by_role("button", name="Annuler « Tous présents »").click()
+    button("Présent", first).click()
+    failure = phone.get_by_role("alert").filter(has_text="Saisie non enregistrée")
+    expect(failure).to_contain_text(str(first.person))
     expect(button("Présent", first)).to_have_attribute("aria-pressed", "false")
-    for row in (first, second, third):
-        button("Présent", row).click()
-    button("Absent", third).click()
-    expect(phone.get_by_text(QUEUED_LABEL)).to_be_visible()
-
-    assert not AttendanceMark.objects.exists()
-
-    slot, user = session.slots.first(), factories.UserFactory()
-    attendance.record_attendance(registration=first, slot=slot, present=False, method="paper", user=user)
-    # The queued attendance survives a reload while offline.
-    phone.reload()
-    expect(phone.get_by_text(f"{QUEUED_LABEL} : 4")).to_be_visible()
-    expect(button("Absent", third)).to_have_attribute("aria-pressed", "true")
-    sound(phone, fits=True)
 
     phone.context.set_offline(False)
+    slot, user = session.slots.first(), factories.UserFactory()
+    attendance.record_attendance(registration=second, slot=slot, present=False, method="paper", user=user)
+    button("Présent", second).click()
     expect(phone.get_by_text("a été enregistré entre-temps par le réseau")).to_be_visible()
-    expect(phone.get_by_text(QUEUED_LABEL)).to_be_hidden()
-    expect(button("Absent", first)).to_have_attribute("aria-pressed", "true")
+    expect(failure).to_be_visible()
+    sound(phone, fits=True)
+
+    button("Présent", third).click()
+    button("Absent", third).click()
+    button("Présent", first).click()
+    expect(failure).to_be_hidden()
     presences = attendance.get_presences(session)
-    assert [presences[row.pk, slot.pk] for row in (first, second, third)] == [False, True, False]
-    assert AttendanceMark.objects.count() == 4
-    assert phone.evaluate("localStorage.length") == 0
+    assert [presences[row.pk, slot.pk] for row in (first, second, third)] == [True, False, False]
 
 
-def test_staff_attendance_list_waits_for_connection(session, enter, sound):
+def test_staff_roll_call_stays_on_screen_without_a_connection(session, enter, sound):
     first, *_ = attendance.get_expected_registrations(session)
     manager = enter(Role.TRAINING_MANAGER)
     manager.goto(reverse("registration:roll", args=[session.pk]))
@@ -94,12 +81,9 @@ def test_staff_attendance_list_waits_for_connection(session, enter, sound):
 
     manager.context.set_offline(True)
     manager.get_by_role("button", name="Saisir les présences").click()
-    expect(manager.get_by_text("votre liste est conservée")).to_be_visible()
+    expect(manager.get_by_text("la liste n’est pas enregistrée")).to_be_visible()
     assert not AttendanceMark.objects.exists()
     manager.context.set_offline(False)
+    manager.get_by_role("button", name="Saisir les présences").click()
     expect(manager.get_by_text("3 présences enregistrées")).to_be_visible()
     assert sorted(attendance.get_presences(session).values()) == [False, True, True]
-    assert (
-        manager.evaluate("Object.keys(localStorage).filter((key) => key.startsWith('/admin/registration'))")
-        == []
-    )
