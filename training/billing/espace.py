@@ -14,7 +14,6 @@ from django.views.generic import TemplateView, View
 from association.finance.models import InvoiceLine
 from association.organisations.models import Organisation
 from association.people.espace.pages import PersonalAreaMixin
-from association.people.models.user import UNVERIFIED_NAME_SUFFIX
 from cms.backoffice.private_files import generated_file_response
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -100,8 +99,6 @@ class AcceptDocumentView(OwnBillingDocumentView):
     http_method_names = ["post"]
 
     def post(self, request, pk):
-        unchecked = f" {UNVERIFIED_NAME_SUFFIX}" if self.person.has_unverified_identity else ""
-        name = self.person.formal_name[:140] + unchecked
         document = self.find()
         session_documents = list(
             BillingDocument.objects.visible_to(request.user).filter(session=document.session_id)
@@ -113,7 +110,7 @@ class AcceptDocumentView(OwnBillingDocumentView):
                 raise BusinessRuleError(
                     "Ce devis a été remplacé par une convention : donnez votre accord sur la convention."
                 )
-            document = accept_document(document=document, by=name, user=request.user)
+            document = accept_document(document=document, by=self.person.formal_name[:160], user=request.user)
         except BusinessRuleError as error:
             messages.error(request, str(error))
         else:

@@ -144,7 +144,7 @@ class RegistrationActionsMixin:
             return []
         others = session.registrations.holding().filter(shares_name=True, person__isnull=False)
         others = others.exclude(pk=registration.pk).select_related("person").order_by("person__search_text")
-        return [other.person.name_with_warning for other in others]
+        return [other.person.formal_name for other in others]
 
     @staticmethod
     def _get_badge_qr_code(registration: Registration, session: CourseSession) -> str:

@@ -15,7 +15,6 @@ from modelcluster.models import ClusterableModel
 
 from association.custom_fields.models import CustomValuesModel
 from association.people.models.reference import Profession, Specialty
-from association.people.models.user import UNVERIFIED_NAME_SUFFIX
 from association.people.querysets import PersonEmailQuerySet, PersonQuerySet
 from association.people.rules.names import make_person_name_key
 from association.people.rules.rpps import clean_rpps
@@ -214,15 +213,6 @@ class Person(CustomValuesModel, ClusterableModel):
     def has_unverified_identity(self) -> bool:
         """Whether staff have never verified the person's identity, so that the name cannot be trusted."""
         return self.to_confirm == self.ToConfirm.IDENTITY
-
-    @property
-    def name_with_warning(self) -> str:
-        """The formal name, followed by a warning if the identity is unverified."""
-        return (
-            f"{self.formal_name} {UNVERIFIED_NAME_SUFFIX}"
-            if self.has_unverified_identity
-            else self.formal_name
-        )
 
     @property
     def has_self_declared_identity(self) -> bool:

@@ -21,10 +21,6 @@ if TYPE_CHECKING:
 ACCESS_FIELDS = ("email", "password", "is_active", "is_superuser", "was_staff")
 
 
-#: The suffix shown after a name that nobody has verified.
-UNVERIFIED_NAME_SUFFIX = "(nom non vérifié)"
-
-
 class UserManager(BaseUserManager):
     """The manager of accounts, which are identified by their lower-case e-mail address."""
 
@@ -50,7 +46,7 @@ class UserManager(BaseUserManager):
 class User(AbstractUser):
     username = None
     email = models.EmailField("adresse e-mail", unique=True)
-    #: Anybody can sign up under any name, so an unverified name is always displayed with a warning.
+    #: Anybody can sign up under any name, so the history shows the e-mail address until it is verified.
     is_name_unverified = models.BooleanField("nom non vérifié", default=False, editable=False)
     #: History pages show an account's current name, so the name of current or former staff is no longer
     #: synchronised with their Person.
@@ -87,8 +83,8 @@ class User(AbstractUser):
         return super().has_perm(perm, obj) and is_permission_available(perm)
 
     def get_full_name(self):
-        name = super().get_full_name()
-        return f"{name} {UNVERIFIED_NAME_SUFFIX}" if name and self.is_name_unverified else name
+        """Give no name while it is unverified, so that nobody appears in a history under a borrowed one."""
+        return "" if self.is_name_unverified else super().get_full_name()
 
     def save(self, **options):
         """Save the account, leaving out the ACCESS_FIELDS that have not changed since it was loaded.

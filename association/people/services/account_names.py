@@ -1,7 +1,7 @@
 """The account name shown in history pages, evidence records and e-mails.
 
 Staff have the name on their invitation and keep it after they leave; a superuser can change it. Any other
-account takes the name of its Person once the identity is verified. Until then, its name is marked unverified.
+account takes the name of its Person once the identity is verified. Until then, its e-mail address is shown.
 """
 
 from association.people.models import Invitation, Person, User

@@ -141,6 +141,7 @@ def test_hospital_named_by_unverified_account_is_not_preselected(client, session
         Person.objects.filter(pk=registration.person_id).update(to_confirm=to_confirm)
         (row,) = client.get(reverse("billingdocument:session", args=[session.pk])).context["rows"]
         assert row["ticked"] is is_ticked
+        assert not any(warning for _, _, warning, _ in row["people"])
 
 
 def test_payer_with_other_billing_name_is_not_linked_to_organisation(session):

@@ -8,7 +8,6 @@ from django.http import Http404
 from django.views.generic.base import ContextMixin
 
 from association.people.models import Person
-from association.people.models.user import UNVERIFIED_NAME_SUFFIX
 from cms.core.dated import today
 from tests import factories
 from tests.training import making
@@ -122,7 +121,7 @@ def test_page_names_only_the_other_seated_participants_who_agreed(course):
     stored(bare_session(course), shares_name=True)
     assert get_page_context(own)["others"] == [visible.person.formal_name]
     Person.objects.update(to_confirm="identity")
-    assert get_page_context(own)["others"] == [f"{visible.person.formal_name} {UNVERIFIED_NAME_SUFFIX}"]
+    assert get_page_context(own)["others"] == [visible.person.formal_name]
 
 
 def test_page_offers_its_forms_until_cancellation_and_shows_a_submitted_one_again(course):

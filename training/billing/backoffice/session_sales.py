@@ -104,7 +104,10 @@ class SessionSalesView(ActionView):
                 return {
                     "kind": kind,
                     "payers": [
-                        payer.key for payer in eligible if self.payer_warnings.keys().isdisjoint(payer.fees)
+                        payer.key
+                        for payer in eligible
+                        if self.payer_warnings.keys().isdisjoint(payer.fees)
+                        and not payer.is_named_by_stranger
                     ],
                 }
         return {}

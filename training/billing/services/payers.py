@@ -90,6 +90,14 @@ class Payer:
             employer and employer.requires_order_number and not (self.order_number or employer.order_number)
         )
 
+    @property
+    def is_named_by_stranger(self) -> bool:
+        """Whether a person unknown to the network named this employer or fund, which got no document yet."""
+        return self.person is None and any(
+            fee.registration.participant.has_self_declared_identity and not self.has_document_for(fee)
+            for fee in self.fees
+        )
+
     def get_fees_to_list(self, kind: str) -> list[Fee]:
         """Return the fees that a new document of this kind would list: those that no document covers yet.
 
@@ -196,15 +204,15 @@ def _get_payer_warning(payer: Payer, fee: Fee, confirmed_posts: Collection[tuple
     person = fee.registration.participant
     if not payer.lines:
         return ""
-    if person.has_self_declared_identity or (payer.person and person.has_unverified_identity):
-        return "identité non vérifiée"
     if payer.person:
         by_another = fee.registration.asked_by_id not in (None, person.user_id) and fee.billed_to
         return "inscription et adresse saisies par un tiers" if by_another else ""
-    if payer.organisation and (person.pk, payer.organisation.pk) not in confirmed_posts:
-        return "aucun poste confirmé chez cet employeur"
     if is_paid_by_another(fee, payer.organisation):
         return "inscription faite au nom d’une autre organisation"
+    if person.has_self_declared_identity:
+        return ""  # No guest has a confirmed post. See Payer.is_named_by_stranger.
+    if payer.organisation and (person.pk, payer.organisation.pk) not in confirmed_posts:
+        return "aucun poste confirmé chez cet employeur"
     return "nom ou adresse saisis à l’inscription" if fee.billed_to or fee.fund or fee.billing_email else ""
 
 

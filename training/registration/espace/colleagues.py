@@ -43,7 +43,7 @@ class RegisterColleaguesForm(PayerFields, ColleagueOrKnownForm):
         super().__init__(*args, **kwargs)
         self.fields["organisation"].queryset = organisations
         self.fields["people"].queryset = people
-        self.fields["people"].choices = [(person.pk, person.name_with_warning) for person in shown]
+        self.fields["people"].choices = [(person.pk, person.formal_name) for person in shown]
         if "payer" in self.fields:
             self.fields["payer"].initial = Fee.Payer.EMPLOYER
 

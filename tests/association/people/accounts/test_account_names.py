@@ -21,7 +21,7 @@ ADDRESS = "max@chu.invalid"
 def signs_up_as_anne(site, client):
     def sign():
         sign_up(client, ADDRESS)
-        assert shown() == "Anne Martin (nom non vérifié)"
+        assert shown() == ADDRESS
         confirm(client, ADDRESS)
         return User.objects.get(email=ADDRESS)
 
@@ -40,9 +40,9 @@ def test_account_uses_name_of_its_linked_record(signs_up_as_anne):
     assert shown() == "max@chu.invalid"
 
 
-def test_unconfirmed_name_is_flagged_until_staff_confirm_it(signs_up_as_anne):
+def test_unconfirmed_name_is_not_shown_until_staff_confirm_it(signs_up_as_anne):
     account = signs_up_as_anne()
-    assert shown() == "Anne Martin (nom non vérifié)"
+    assert shown() == ADDRESS
     confirm_identity(person=account.person)
     assert shown() == "Anne Martin"
 
