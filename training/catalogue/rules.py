@@ -138,6 +138,11 @@ def places_left(capacity: int | None, taken: int) -> int | None:
     return None if capacity is None else max(0, capacity - taken)
 
 
+def format_seats(taken: int, capacity: int | None) -> str:
+    """Return « 12 / 20 », or « 12 » if the capacity is unlimited."""
+    return str(taken) if capacity is None else f"{taken} / {capacity}"
+
+
 def get_session_status(facts: SessionStatusInputs, now: datetime) -> SessionStatus:
     """Return the status of a session at a given time. Cancellation comes first, then dates, then seats."""
     if facts.cancelled:

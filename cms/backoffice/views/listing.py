@@ -110,13 +110,18 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
         return next((view for view in self.saved_views if view.parameters == parameters), None)
 
     @cached_property
+    def export_columns(self) -> list[tuple[str, Any]]:
+        """The (heading, accessor) pairs of the columns that the user can export."""
+        return self.viewset.get_export_columns(self.request.user)
+
+    @cached_property
     def available_columns(self) -> list[Column]:
         """The list's own columns, then the other columns that the user can export."""
         own = self.columns
         taken = [key for column in own for key in (slugify(column.label), column.name, column.accessor)]
         return own + [
             ExportColumn(slugify(heading), label=heading, accessor=accessor)
-            for heading, accessor in self.viewset.get_export_columns(self.request.user)
+            for heading, accessor in self.export_columns
             if slugify(heading) not in taken and accessor not in taken
         ]
 
@@ -193,7 +198,7 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
         is_selection = SELECTION_PARAM in self.request.GET
         if is_selection:
             queryset = filter_selected(queryset, self.request.GET)
-        headings = [heading for heading, _ in self.viewset.get_export_columns(self.request.user)]
+        headings = [heading for heading, _ in self.export_columns]
         rows = self.export_rows(queryset)
         if is_selection or "shown" in self.request.GET:
             count_people_in_source(headings, rows)
@@ -210,6 +215,8 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
 
     def export_rows(self, queryset: Iterable[Model]) -> Iterator[list]:
         """Yield the cells of each record, for the columns that the user can export."""
-        columns = self.viewset.get_export_columns(self.request.user)
         for record in queryset:
-            yield [cell(record) if callable(cell) else multigetattr(record, cell) for _, cell in columns]
+            yield [
+                cell(record) if callable(cell) else multigetattr(record, cell)
+                for _, cell in self.export_columns
+            ]

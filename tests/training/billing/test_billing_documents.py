@@ -77,7 +77,7 @@ def test_quote_to_payment_workflow_through_views(staff_client, session):
     ]
     assert session.get_backoffice_url() in client.get(invoice.get_backoffice_url()).text
     pay(invoice)
-    session_html = client.get(reverse("registration:session", args=[session.pk])).text
+    session_html = client.get(reverse("registration:index", query={"session": session.pk})).text
     assert "180,00 €, facture payée" in session_html
     assert client.get(reverse("billingdocument:pdf", args=[quote.pk])).content.startswith(b"%PDF")
 

@@ -100,7 +100,11 @@ def test_staff_can_complete_payer_later(staff_client, session):
 
 def test_session_list_shows_payer(staff_client, session):
     register_employees(employer()[0], session)
-    page = staff_client(Role.TRAINING_MANAGER).get(reverse("registration:session", args=[session.pk])).text
+    page = (
+        staff_client(Role.TRAINING_MANAGER)
+        .get(reverse("registration:index", query={"session": session.pk}))
+        .text
+    )
     assert "son employeur" in page
 
 

@@ -28,15 +28,21 @@ def asking(site, course):
     return session
 
 
-def test_bulk_approval_puts_last_person_on_waiting_list(manager, asking):
-    url = reverse("registration:session", args=[asking.pk])
-    keys = list(asking.registrations.order_by("pk").values_list("pk", flat=True))
-    page = manager.post(url, {"registrations": keys, "act": "approve"}, follow=True)
-    assert "3 personnes" in page.text
-    states = asking.registrations.order_by("pk").values_list("state", flat=True)
-    assert list(states) == ["confirmed", "confirmed", "waiting"]
-    second_response = manager.post(url, {"registrations": keys[:1], "act": "approve"}, follow=True)
-    assert "Action impossible" in second_response.text
+def test_list_of_a_session_follows_its_waiting_list(manager, site, course):
+    session = making.session(course, capacity=1)
+    seated, first, favoured = signed_up(session, *map(professional, (1, 2, 3)))
+    signed_up(making.session(course, days=40), professional(4))
+    session.registrations.filter(pk=favoured.pk).update(priority=1)
+    page = manager.get(reverse("registration:index"), {"session": session.pk})
+    assert list(page.context["object_list"]) == [seated, favoured, first]
+    assert "En liste d’attente (n° 2)" in page.text
+    assert "1 / 1" in manager.get(reverse("coursesession:index")).text
+
+
+def test_selected_registrations_are_cancelled(manager, asking):
+    keys = list(asking.registrations.values_list("pk", flat=True))
+    manager.post(reverse("registration:annuler_bulk"), {"selected": keys[:2]})
+    assert asking.registrations.not_withdrawn().get().pk == keys[2]
 
 
 def test_approval_from_the_list_reports_who_is_on_the_waiting_list(manager, asking):
@@ -65,10 +71,10 @@ def test_seat_added_for_person_bypasses_waiting_list(manager, site, course):
 
 
 def test_message_is_sent_to_selected_people(manager, asking):
-    url = reverse("registration:session", args=[asking.pk])
+    url = reverse("registration:ecrire_bulk")
     first = asking.registrations.order_by("pk").first()
-    form_data = {"registrations": [first.pk], "act": "write"}
-    assert "Saisissez l’objet et le texte" in manager.post(url, form_data).text
+    form_data = {"selected": [first.pk]}
+    assert manager.post(url, form_data).context["form"].errors
     manager.post(url, form_data | {"subject": "Venir en train", "text": "La gare est à dix minutes."})
     assert mailed("pro1@exemple.invalid")[-1].subject == "Venir en train"
     assert AuditEntry.objects.get(action="registration.write").user

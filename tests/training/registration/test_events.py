@@ -83,12 +83,15 @@ def test_communication_officer_reaches_events_but_not_training(course, workshop,
         [registration] = signed_up(session, professional(session.pk))
         for url_names, pk in (
             ("course:inspect course:edit", session.course_id),
-            ("coursesession:inspect coursesession:edit registration:session", session.pk),
+            ("coursesession:inspect coursesession:edit", session.pk),
             ("registration:check_in registration:badges registration:replay", session.pk),
             ("registration:inspect registration:annuler", registration.pk),
         ):
             for url_name in url_names.split():
                 assert officer.get(reverse(url_name, args=[pk])).status_code == status, url_name
+        page = officer.get(reverse("registration:index"), {"session": session.pk})
+        assert (str(registration.person) in page.text) is (status == 200)
+        assert (session.course.title in page.text) is (status == 200)
     for url_name in ("training_events", "course:index", "coursesession:index", "registration:index"):
         text = officer.get(reverse(url_name)).text
         assert workshop.course.title in text

@@ -91,9 +91,12 @@ def test_members_price_on_an_unconfirmed_post_is_pointed_out(congress, staff_cli
     choose(congress, 1, congress.lunch, organisation=member)
     factories.affiliation(choose(congress, 2, organisation=member).person, member)
     choose(congress, 3, organisation=factories.OrganisationFactory())
-    url = reverse("registration:session", args=[congress.session.pk])
-    for query in ({}, {"export": "csv"}):
-        assert manager.get(url, query).getvalue().decode().count("prix adhérent, poste non confirmé") == 1
+    url = reverse("registration:index")
+    for query, text in (
+        ({}, ">prix adhérent, poste non confirmé"),
+        ({"export": "csv"}, "poste non confirmé"),
+    ):
+        assert manager.get(url, query | {"session": congress.session.pk}).getvalue().decode().count(text) == 1
 
 
 def test_changing_choices_moves_place_and_adjusts_fee(congress):
@@ -163,7 +166,7 @@ def test_session_export_has_one_column_per_question_or_option(congress, admin_cl
     Question.objects.create(terms=congress.pain.question.terms, label="Service", sort_order=2)
     choose(congress, 1, congress.pain, congress.lunch, answers=[["Service", "Oncologie"]])
     response = admin_client.get(
-        reverse("registration:session", args=[congress.session.pk]), {"export": "csv"}
+        reverse("registration:index"), {"session": congress.session.pk, "export": "csv"}
     )
     headings, row = csv.reader(response.getvalue().decode().splitlines(), delimiter=";")
     assert headings[-3:] == ["Atelier de 14 h", "Service", "Repas : Déjeuner"]

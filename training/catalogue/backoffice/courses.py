@@ -2,17 +2,16 @@
 
 import django_filters
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.functional import cached_property
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 from wagtail.rich_text import RichText
 
 from association.people.models import Profession
 from cms.backoffice.choosers import RecordChooserViewSet
-from cms.backoffice.display import AbsoluteDateColumn, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record, tone_by
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
 from cms.backoffice.link_permissions import get_current_user
@@ -27,6 +26,7 @@ from knowledge.guidelines.models.versions import GuidelineLifecycle
 from training.catalogue.backoffice.detail_parts import BUTTON_DEFAULTS, DetailPartsMixin
 from training.catalogue.backoffice.event_scope import EventScopeCreateView, EventScopeViewSet
 from training.catalogue.backoffice.publishing import DeclareNoFundingView, DuplicateCourseView, PublishView
+from training.catalogue.backoffice.session_status import render_session_status
 from training.catalogue.event_access import filter_allowed, has_permission
 from training.catalogue.models import Course, CourseSession, TrainingProvider
 from training.catalogue.publishing import get_course_defaults
@@ -136,13 +136,12 @@ class BaseCourseInspectView(RecordInspectView):
         ]
 
     def sessions(self) -> TableSection:
-        now = timezone.now()
         rows = [
             [link_to_record(session, session.when), session.city or session.get_modality_display(),
-             session.status(now).label, f"{session.taken} / {session.capacity or '∞'}"]
+             render_session_status(session), session.seats_display]
             for session in self.object.sessions.order_by("-starts_at")[:20]
         ]  # fmt: skip
-        headings = ["Date", "Lieu", "Statut", "Places réservées"]
+        headings = ["Date", "Lieu", "Statut", "Places"]
         return TableSection("Sessions", headings, rows, "Aucune session pour l’instant.", tab="Sessions")
 
     def needs(self) -> TableSection:
@@ -231,8 +230,11 @@ class CourseViewSet(EventScopeViewSet):
         "title",
         Column("provider", label="Organisme", sort_key="provider__name", classname="bo-wide"),
         AbsoluteDateColumn("next_at", label="Prochaine session", sort_key="next_at"),
-        StatusTagColumn(
-            "online", label="Publication", accessor=get_online_label, primary=lambda course: course.is_online
+        StatusColumn(
+            "online",
+            label="Publication",
+            accessor=get_online_label,
+            tone=tone_by("is_online", success=[True]),
         ),
     ]
     export = [

@@ -1,13 +1,15 @@
 """The « Événements avec inscription » tab of the agenda."""
 
 from django.db.models import F
+from django.utils.html import strip_tags
 
 from cms.backoffice import reports
-from cms.backoffice.display import link_to_record
+from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.views.inspection import TableSection
+from training.catalogue.backoffice.session_status import render_session_status
 from training.catalogue.models import Course, CourseSession
 
-COLUMN_HEADINGS = ["Événement", "Date", "Public", "Inscrits", "Places", "Statut"]
+COLUMN_HEADINGS = ["Événement", "Date", "Public", "Places", "Statut"]
 
 
 def get_event_rows() -> list[list]:
@@ -19,9 +21,10 @@ def get_event_rows() -> list[list]:
             session,
             session.when,
             session.course.get_audience_display(),
-            str(session.taken),
-            str(session.capacity or "Illimité"),
-            session.status().label if session.course_id in online else "Pas en ligne",
+            session.seats_display,
+            render_session_status(session)
+            if session.course_id in online
+            else status_tag("Pas en ligne", Tone.NEUTRAL),
         ]
         for session in sessions.order_by(F("starts_at").desc(nulls_first=True), "pk")
     ]
@@ -35,7 +38,9 @@ class EventsReport(reports.ReportView):
     template_name = "backoffice/catalogue/events.html"
 
     def get_export_table(self):
-        rows = [[session.course.title, *cells] for session, *cells in get_event_rows()]
+        rows = [
+            [session.course.title, *cells, strip_tags(status)] for session, *cells, status in get_event_rows()
+        ]
         return self.page_title, COLUMN_HEADINGS, rows
 
     def get_context_data(self, **kwargs):

@@ -5,7 +5,7 @@ from django import forms
 from django.db.models import Case, Q, When
 from django.utils import timezone
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 
 from cms.backoffice.display import AbsoluteDateColumn, display_value
 from cms.backoffice.fields import DatePickerField
@@ -21,6 +21,7 @@ from training.catalogue.backoffice.courses import CreateForCourseView
 from training.catalogue.backoffice.detail_parts import DetailPartsMixin
 from training.catalogue.backoffice.event_scope import EventScopeViewSet
 from training.catalogue.backoffice.session_form import EDIT_HANDLER
+from training.catalogue.backoffice.session_status import render_session_status
 from training.catalogue.conflicts import get_schedule_conflicts
 from training.catalogue.event_access import filter_allowed
 from training.catalogue.models import Course, CourseSession
@@ -109,7 +110,9 @@ VENUE_DISPLAY_FIELDS = ("modality", "place", "address", "city", "department", "r
 class BaseSessionInspectView(RecordInspectView):
     def get_summary(self):
         session = self.object
-        return " · ".join([session.status().label, format_session_towns(session)])
+        return " · ".join(
+            [session.status().label, format_session_towns(session), f"Places : {session.seats_display}"]
+        )
 
     def get_notices(self):
         session, notices = self.object, []
@@ -159,7 +162,7 @@ class BaseSessionInspectView(RecordInspectView):
             self.build_fields_section("Lieu", [*VENUE_DISPLAY_FIELDS, *self.get_restricted_fields()]),
             self.build_fields_section(
                 "Inscriptions",
-                ["capacity", ("Places réservées", "taken"), "opens_at", "closes_at", "registration_url"],
+                [("Places", "seats_display"), "opens_at", "closes_at", "registration_url"],
             ),
         ]  # fmt: skip
 
@@ -267,14 +270,8 @@ class SessionViewSet(EventScopeViewSet):
         "course",
         AbsoluteDateColumn("starts_at", label="Début", sort_key="starts_at"),
         Column("city", label="Lieu", accessor=format_session_towns, sort_key="city", classname="bo-wide"),
-        Column("get_modality_display", label="Modalité", sort_key="modality", classname="bo-wide"),
-        Column("taken", label="Places réservées", accessor="taken", classname="bo-wide"),
-        StatusTagColumn(
-            "status",
-            label="Statut",
-            accessor=status_label,
-            primary=lambda session: session.status().accepts_registrations,
-        ),
+        Column("seats_display", label="Places"),
+        Column("status", label="Statut", accessor=render_session_status),
     ]
     export = [
         ("Formation", "course"),

@@ -17,7 +17,13 @@ from cms.backoffice.fields import validate_plausible_datetime
 from training.catalogue.models.courses import Course
 from training.catalogue.models.venues import Venue
 from training.catalogue.querysets import CourseSessionQuerySet
-from training.catalogue.rules import SessionStatus, SessionStatusInputs, get_session_status, places_left
+from training.catalogue.rules import (
+    SessionStatus,
+    SessionStatusInputs,
+    format_seats,
+    get_session_status,
+    places_left,
+)
 from training.catalogue.timetable import Sitting, Timetable, build_timetable, count_hours, group_into_sittings
 
 if TYPE_CHECKING:
@@ -144,6 +150,11 @@ class CourseSession(Venue, ClusterableModel):
     def taken(self) -> int:
         """The number of seats taken, by registrations made here or elsewhere."""
         return self.external_seats_taken + self.registered_seats
+
+    @property
+    def seats_display(self) -> str:
+        """The seats taken and the capacity: « 12 / 20 », or « 12 » if there is no limit."""
+        return format_seats(self.taken, self.capacity)
 
     @property
     def status_inputs(self) -> SessionStatusInputs:

@@ -77,7 +77,7 @@ class ProofsPart(DetailPart):
         )
         sales = link_if_allowed(reverse("billingdocument:session", args=url_args), "Conventions et factures")
         sales = sales if has_sales else "Aucune place payante."
-        registrations_url = reverse("registration:session", args=url_args)
+        registrations_url = reverse("registration:index", query={"session": self.record.pk})
         upload_url = reverse(
             "registration:add_document", args=url_args, query={"nature": ProofKind.LEVELS.value}
         )

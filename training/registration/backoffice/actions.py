@@ -6,7 +6,14 @@ from cms.backoffice.transitions import TransitionView
 from training.registration.backoffice.seat_assignment import ReplaceParticipantView
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import RegistrationTransition, State, is_transition_allowed
-from training.registration.services import cancelling, certificates, changes, registering, waiting_list
+from training.registration.services import (
+    cancelling,
+    certificates,
+    changes,
+    registering,
+    staff_messages,
+    waiting_list,
+)
 from training.registration.services.waiting_list import OfferMode
 
 NOTIFIED_MESSAGE = "La personne est prévenue par e-mail."
@@ -111,6 +118,7 @@ class CancelRegistrationView(RegistrationTransitionView):
     slug, label, icon = "annuler", "Annuler l’inscription", "bin"
     transition = RegistrationTransition.CANCEL
     is_destructive = True
+    allows_bulk = True
     success_message = "l’inscription est annulée."
 
     def get_consequences(self):
@@ -128,6 +136,28 @@ class CancelRegistrationView(RegistrationTransitionView):
             by_staff=True,
             user=self.request.user,
         )
+
+
+class MessageForm(forms.Form):
+    subject = forms.CharField(label="Objet", max_length=150)
+    text = forms.CharField(
+        label="Message",
+        max_length=5000,
+        widget=forms.Textarea(attrs={"rows": 6}),
+        help_text="« Bonjour » et le nom de la personne sont ajoutés automatiquement.",
+    )
+
+
+class SendMessageView(TransitionView):
+    slug, label, icon = "ecrire", "Envoyer un e-mail", "mail"
+    form_class = MessageForm
+    service, service_argument = staticmethod(staff_messages.send_message), "registration"
+    guard = staticmethod(staff_messages.check_has_email)
+    allows_bulk = True
+    success_message = "l’e-mail est en cours d’envoi."
+
+    def get_consequences(self) -> list[str]:
+        return [f"L’e-mail sera envoyé à {self.object.person.preferred_email}."]
 
 
 class ReissueCertificateView(TransitionView):
@@ -152,6 +182,7 @@ REGISTRATION_ACTION_VIEWS = (
     ApproveRegistrationView,
     GiveSeatView,
     MarkNotifiedView,
+    SendMessageView,
     RefuseRegistrationView,
     ReplaceParticipantView,
     CancelRegistrationView,

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable
 
 from cms.backoffice.views.inspection import TableSection
 from training.catalogue.models import CourseSession
-from training.catalogue.rules import places_left
+from training.catalogue.rules import format_seats
 from training.registration.models import Question, Registration
 from training.registration.services.options import count_places_taken
 
@@ -27,13 +27,10 @@ def get_count_sections(session: CourseSession) -> list[TableSection]:
         if question.kind == Question.Kind.YES_NO:
             rows.append([question.label, "Oui", str(answers[question.label, "Oui"]), "", ""])
         for option in question.options.all():
-            left, number = places_left(option.capacity, taken[option.pk]), chosen[option.pk]
-            places = "Sans limite" if left is None else f"{left} sur {option.capacity}"
-            rows.append([question.label, option.label, str(number), str(taken[option.pk] - number), places])
+            number, seats = chosen[option.pk], format_seats(taken[option.pk], option.capacity)
+            rows.append([question.label, option.label, str(number), str(taken[option.pk] - number), seats])
     return [
-        TableSection(
-            "Ateliers et options", ["Question", "Choix", "Inscrits", "En attente", "Places libres"], rows
-        )
+        TableSection("Ateliers et options", ["Question", "Choix", "Inscrits", "En attente", "Places"], rows)
     ]
 
 

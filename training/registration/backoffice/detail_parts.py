@@ -84,10 +84,10 @@ class RegistrationsPart(DetailPart):
         url_args = [self.record.pk]
         actions = self.get_add_person_actions() if self.user.has_perm("registration.add_registration") else []
         if self.states:
-            url = reverse("registration:session", args=url_args)
+            url = reverse("registration:index", query={"session": self.record.pk})
             actions.insert(0, {"url": url, "label": "Voir les inscrits", "icon": "group", "is_primary": True})
             actions.append(
-                {"url": f"{url}?export=xlsx", "label": "Exporter les inscrits", "icon": "download"}
+                {"url": f"{url}&export=xlsx", "label": "Exporter les inscrits", "icon": "download"}
             )
         if self.states and self.record.has_on_site_slot and not self.record.has_ended():
             url = reverse("registration:check_in", args=url_args)

@@ -1,30 +1,33 @@
 """The « Inscriptions » viewset, with the list of registrations and their detail page."""
 
 import django_filters
+from django import forms
+from django.db.models import QuerySet
+from django.http import HttpRequest
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets import AdminDateInput
 
 from association.people.models import Profession
-from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn
 from cms.backoffice.filters import CHECKBOXES, DateFilter, RelatedRecordsFilter, checkbox_filter
 from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView
 from training.billing.backoffice.detail_sections import get_fee_section
 from training.catalogue.backoffice.event_scope import EventScopeViewSet
 from training.catalogue.event_access import filter_allowed
-from training.catalogue.models import Course
+from training.catalogue.models import Course, CourseSession
 from training.registration.backoffice import attendance_views, check_in, session_documents
 from training.registration.backoffice.actions import REGISTRATION_ACTION_VIEWS, ReissueCertificateView
+from training.registration.backoffice.listing import RegistrationIndexView, get_state_tone
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
 from training.registration.backoffice.roll_call import RollCallView
 from training.registration.backoffice.seat_assignment import WalkInView
 from training.registration.backoffice.session_views import (
     NotifyChangesView,
-    SessionRegistrationsView,
     StaffRegistrationView,
 )
 from training.registration.models import Registration
@@ -115,7 +118,7 @@ class RegistrationInspectView(RecordInspectView):
 class RegistrationFilterSet(WagtailFilterSet):
     state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES)
     when = django_filters.ChoiceFilter(
-        label="Session",
+        label="Période",
         method="filter_when",
         empty_label="Toutes",
         choices=[("ahead", "À venir"), ("past", "Passées")],
@@ -139,6 +142,12 @@ class RegistrationFilterSet(WagtailFilterSet):
         queryset=lambda request: Profession.objects.filter(pk__in=Registration.objects.values("profession")),
     )
 
+    #: The page of a session links to this filter. There are too many sessions to offer them here.
+    session = RelatedRecordsFilter(
+        label="Session",
+        queryset=lambda request: filter_allowed(CourseSession.objects.all(), request.user, "view"),
+        widget=forms.MultipleHiddenInput,
+    )
     to_call = checkbox_filter("À prévenir par téléphone", "filter_to_call")
 
     def filter_to_call(self, queryset, name, value):
@@ -160,17 +169,17 @@ class RegistrationViewSet(EventScopeViewSet):
     model = Registration
     icon = "tick-inverse"
     add_enabled = edit_enabled = False
+    index_view_class = RegistrationIndexView
     inspect_view_class = RegistrationInspectView
     filterset_class = RegistrationFilterSet
     search_fields = ("person__search_text", "session__course__search_text")
     search_numbers = (Number(r"(?P<certificates__code>[0-9A-Z]{12})"), Number.stored_in("fee__order_number"))
-    select_related = ("session__course", "person", "organisation", "profession")
+    select_related = ("session__course", "person", "organisation", "profession", "fee")
     ordering = ("-asked_at", "-pk")
     transitions = REGISTRATION_ACTION_VIEWS
     extra_views = (
         ("certificat/<int:pk>/", attendance_views.CertificateDownloadView, "certificate"),
         ("refaire-le-certificat/<int:pk>/", ReissueCertificateView, "certify_again"),
-        ("session/<int:pk>/", SessionRegistrationsView, "session"),
         ("session/<int:pk>/inscrire/", StaffRegistrationView, "sign_up"),
         ("session/<int:pk>/venu/", WalkInView, "walk_in"),
         ("session/<int:pk>/prevenir/", NotifyChangesView, "tell"),
@@ -192,12 +201,12 @@ class RegistrationViewSet(EventScopeViewSet):
         AbsoluteDateColumn(
             "starts_at", label="Session", accessor="session.starts_at", sort_key="session__starts_at"
         ),
-        StatusTagColumn(
+        StatusColumn(
             "state",
             label="Statut",
             accessor="get_state_display",
             sort_key="state",
-            primary=lambda registration: registration.state == State.CONFIRMED,
+            tone=get_state_tone,
         ),
         AbsoluteDateColumn("asked_at", label="Demandée le", sort_key="asked_at", classname="bo-wide"),
     ]
@@ -216,6 +225,9 @@ class RegistrationViewSet(EventScopeViewSet):
         ("Statut", "get_state_display"),
         ("Demandée le", "asked_at"),
     ]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Registration]:
+        return super().get_queryset(request).prefetch_related("person__emails", "options__question")
 
 
 registrations = RegistrationViewSet()

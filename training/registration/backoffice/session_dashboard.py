@@ -3,7 +3,6 @@
 from django.urls import reverse
 
 from cms.backoffice import dashboard
-from cms.core.french import format_count
 from training.catalogue.models import CourseSession
 from training.registration.backoffice.attendance_views import get_pending_session_tasks
 
@@ -47,7 +46,7 @@ def _build_entry(session):
     tasks = (
         [*get_pending_session_tasks(session), *_get_preparation_tasks(session)] if provider.is_network else []
     )
-    summary = format_count(session.taken, "inscrit") if provider.is_network else str(provider)
+    summary = f"Places : {session.seats_display}" if provider.is_network else str(provider)
     return dashboard.PanelEntry(
         str(session.course),
         session.get_backoffice_url(),

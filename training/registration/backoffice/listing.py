@@ -1,0 +1,127 @@
+"""The list of registrations, which has more to show once it is filtered on one session."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models.functions import Coalesce
+from django.utils.functional import cached_property
+from wagtail.admin.ui.tables import Column
+from wagtail.admin.widgets.button import Button, HeaderButton
+
+from association.organisations.models import Organisation
+from association.people.models import Affiliation
+from cms.backoffice.display import StatusColumn, tone_by
+from cms.backoffice.views.listing import RecordIndexView
+from cms.core.french import ZERO_EUROS
+from training.billing.backoffice.detail_sections import get_billing_statuses
+from training.catalogue.models import CourseSession
+from training.registration.backoffice.answers import get_answer_columns
+from training.registration.models import Registration
+from training.registration.rules.lifecycle import State
+from training.registration.services.waiting_list import get_waiting_registrations
+
+get_state_tone = tone_by(
+    "state",
+    success=[State.CONFIRMED, State.ATTENDED],
+    info=[State.WAITING, State.OFFERED],
+    warning=[State.PENDING],
+    danger=[State.REFUSED],
+)
+
+
+def get_price_warnings(session: CourseSession) -> dict[int, str]:
+    """Return a warning, by registration id, for each members' price that rests on an unconfirmed post."""
+    if not session.course.has_member_price:
+        return {}
+    members = Organisation.objects.members().values("pk")
+    confirmed_posts = Affiliation.objects.filter(
+        Q(end_on=None) | Q(end_on__gt=OuterRef("asked_at__date")),
+        person=OuterRef("person"),
+        person__to_confirm="",
+        organisation=OuterRef("organisation"),
+    )
+    rows = session.registrations.alias(
+        seat_price=Coalesce(F("fee__price") - F("fee__options_price"), ZERO_EUROS)
+    ).filter(
+        Q(organisation__in=members) | Q(organisation__parent__in=members),
+        ~Exists(confirmed_posts),
+        seat_price__lt=session.course.price,
+    )
+    return dict.fromkeys(
+        rows.exclude(state=State.CANCELLED).values_list("pk", flat=True), "prix adhérent, poste non confirmé"
+    )
+
+
+def format_options(registration: Registration) -> str:
+    return ", ".join(map(str, registration.options.all()))
+
+
+class RegistrationIndexView(RecordIndexView):
+    @cached_property
+    def session(self) -> CourseSession | None:
+        """The session on which the list is filtered, if there is exactly one."""
+        sessions = self.filters.form.cleaned_data["session"] if self.filters.is_valid() else ()
+        return sessions[0] if len(sessions) == 1 else None
+
+    @property
+    def header_buttons(self) -> list[Button]:
+        if self.session is None:
+            return super().header_buttons
+        return [HeaderButton("Voir la session", url=self.session.get_backoffice_url(), icon_name="date")]
+
+    def order_queryset(self, queryset: QuerySet) -> QuerySet:
+        """Order a session by status, and its waiting list as the seats will be offered."""
+        if self.session is None or "ordering" in self.parameters:
+            return super().order_queryset(queryset)
+        return queryset.order_by("state", "-priority", "queued_at", "pk")
+
+    @cached_property
+    def columns(self) -> list[Column]:
+        """For a session, the workplace, options and price take the place of the course and its date."""
+        if self.session is None:
+            return super().columns
+        ranks = {row.pk: rank for rank, row in enumerate(get_waiting_registrations(self.session), 1)}
+        prices = get_billing_statuses(self.session)
+
+        def format_state(row: Registration) -> str:
+            return (
+                f"{row.get_state_display()} (n° {ranks[row.pk]})"
+                if row.pk in ranks
+                else row.get_state_display()
+            )
+
+        columns = [
+            super().columns[0],
+            Column("workplace_name", label="Établissement"),
+            StatusColumn(
+                "state", label="Statut", accessor=format_state, sort_key="state", tone=get_state_tone
+            ),
+        ]
+        if self.session.registrations.filter(options__isnull=False).exists():
+            columns.append(Column("options", label="Ateliers et options", accessor=format_options))
+        if prices:
+            columns.append(Column("billing", label="Facturation", accessor=lambda row: prices.get(row.pk)))
+        if self.price_warnings:
+            columns.append(Column("warning", label="À vérifier", accessor=self.get_price_warning))
+        return columns
+
+    @cached_property
+    def price_warnings(self) -> dict[int, str]:
+        return get_price_warnings(self.session)
+
+    def get_price_warning(self, registration: Registration) -> str:
+        return self.price_warnings.get(registration.pk, "")
+
+    @cached_property
+    def export_columns(self) -> list[tuple[str, str | Callable]]:
+        """A session also exports its prices, and a column for each question or option."""
+        if self.session is None:
+            return super().export_columns
+        return [
+            *super().export_columns,
+            ("Prix", "agreed_price"),
+            *get_answer_columns(self.session, self.session.registrations.all()),
+            *([("À vérifier", self.get_price_warning)] if self.price_warnings else []),
+        ]

@@ -1,0 +1,41 @@
+"""The e-mails that staff write to registered people."""
+
+from __future__ import annotations
+
+import hashlib
+from typing import TYPE_CHECKING, cast
+
+from django.db import transaction
+from django.utils import timezone
+
+from cms.core import audit
+from cms.core.errors import BusinessRuleError
+from cms.mail.services import queue_email
+from training.registration.services.notifications import get_registration_email_context
+
+if TYPE_CHECKING:
+    from association.people.models import User
+    from training.registration.models import Registration
+
+
+def check_has_email(registration: Registration) -> None:
+    """Raise BusinessRuleError if the person has no e-mail address, or was erased."""
+    if registration.person is None or registration.person.preferred_email is None:
+        raise BusinessRuleError("Aucune adresse e-mail n’est connue.")
+
+
+@transaction.atomic
+def send_message(*, registration: Registration, subject: str, text: str, user: User | None = None) -> None:
+    """E-mail a message to a registered person. The same one is sent only once within a minute."""
+    check_has_email(registration)
+    audit.record(registration, "registration.write", user=user)
+    digest = hashlib.sha256(f"{subject}\n{text}".encode()).hexdigest()[:12]
+    queue_email(
+        kind="registration.letter",
+        to=cast(str, registration.participant.preferred_email),
+        template="registration/staff_message",
+        context=get_registration_email_context(registration) | {"letter_subject": subject, "text": text},
+        recipient=registration.person,
+        key=f"registration.letter:{registration.pk}:{timezone.now():%Y%m%d%H%M}:{digest}",
+        reply_to=registration.session.course.contact_email,
+    )
