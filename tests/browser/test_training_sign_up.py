@@ -61,7 +61,7 @@ def test_nurse_without_account_goes_from_the_link_to_her_certificate(course, ope
     nurse = open_course_page(open_page, course)
     page = nurse.page
     expect(page.get_by_role("form", name="Inscription")).to_contain_text("Gratuit · 20 places disponibles")
-    nurse.fill("Prénom (facultatif)", "Anne")
+    nurse.fill("Prénom", "Anne")
     nurse.fill("Nom", "Martin")
     nurse.fill("Adresse e-mail", ADDRESS)
     nurse.choose("Profession", Profession.objects.get(code="60"))

@@ -58,7 +58,7 @@ def declare_budget(page):
     page.wait_for_load_state()
     for box in page.locator("input[name=commitments]").all():
         box.check()
-    page.get_by_role("button", name=BUDGET).click()
+    page.get_by_role("button", name="Enregistrer").click()
 
 
 def review_and_sign(reader, officer):

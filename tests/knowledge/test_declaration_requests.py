@@ -75,3 +75,10 @@ def test_declaration_list_sends_requests_to_people_without_one(staff_client):
     rejection = secretary.post(reverse("declaration_ask", args=[up_to_date.pk]), follow=True).text
     assert "est à jour" in rejection
     assert request_emails().get().address == undeclared.preferred_email
+
+
+def test_home_page_asks_an_author_for_a_missing_declaration(client, site):
+    person = making.author(declared=False, user=factories.UserFactory())
+    making.draft(site, authors=[person])
+    client.force_login(person.user)
+    assert "pas encore déclaré vos liens d’intérêts" in client.get("/espace/").text

@@ -19,7 +19,7 @@ def render_billing_pdf(document: BillingDocument) -> bytes:
         document.content["payer_kind"] == "person",
         document.kind == BillingDocumentKind.QUOTE,
     )
-    title = "Devis" if is_quote else f"{'Contrat' if is_self_funded else 'Convention'} de formation"
+    title = document.label if is_quote else f"{document.label} de formation"
     return pdf.compile(
         "training_quote" if is_quote else "training_agreement",
         document.content

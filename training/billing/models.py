@@ -17,7 +17,7 @@ from cms.core.account_field import account_field
 from cms.core.fields import CleanedField
 from cms.core.french import ZERO_EUROS
 from cms.storage.private_storage import private_storage
-from training.billing.rules import BillingDocumentKind, prorate
+from training.billing.rules import BillingDocumentKind, get_document_label, prorate
 from training.catalogue.models import CourseSession
 from training.catalogue.timetable import count_hours
 from training.registration.rules.lifecycle import State
@@ -181,7 +181,12 @@ class BillingDocument(models.Model):
         permissions = [("manage_billingdocument", "Gérer devis et conventions")]
 
     def __str__(self):
-        return f"{self.get_kind_display()} {self.number}"
+        return f"{self.label} {self.number}"
+
+    @property
+    def label(self) -> str:
+        """« Devis », « Convention » or « Contrat »."""
+        return get_document_label(self.kind, self.content.get("payer_kind", ""))
 
     @property
     def payer_name(self) -> str:

@@ -34,3 +34,9 @@ ELIGIBLE_STATES_BY_KIND: dict[str, frozenset[State]] = {
     BillingDocumentKind.AGREEMENT: frozenset({State.CONFIRMED, State.ATTENDED}),
     BillingDocumentKind.INVOICE: frozenset({State.ATTENDED}),
 }
+
+
+def get_document_label(kind: str, payer_kind: str) -> str:
+    """Return the French name of a document. Whoever pays for themselves signs a contract (L6353-3)."""
+    is_contract = kind == BillingDocumentKind.AGREEMENT and payer_kind == "person"
+    return "Contrat" if is_contract else BillingDocumentKind(kind).label

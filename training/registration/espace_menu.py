@@ -13,7 +13,7 @@ from cms.core.french import format_list
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
 
-#: How long before it starts a session is announced on the home page of Mon espace.
+#: How long before it starts a session other than the next is announced on the home page of Mon espace.
 ANNOUNCEMENT_PERIOD = timedelta(days=14)
 
 
@@ -60,16 +60,17 @@ def seat_offer_panels(request: HttpRequest) -> list[EspacePanel]:
 
 @register_espace_panel(order=50)
 def upcoming_session_panels(request: HttpRequest) -> list[EspacePanel]:
-    """Return a panel for each session that the user is to attend soon."""
+    """Return a panel for the user's next session, and for the others that take place soon."""
     soon = timezone.now() + ANNOUNCEMENT_PERIOD
+    confirmed = [row for row in get_upcoming_registrations(request) if row.state == State.CONFIRMED]
     return [
         EspacePanel(
             str(registration.session.course),
             f"{format_session_days(registration)}.",
             reverse("espace_registration", args=[registration.pk]),
         )
-        for registration in get_upcoming_registrations(request)
-        if registration.state == State.CONFIRMED and registration.session.starts_at < soon
+        for registration in confirmed
+        if registration is confirmed[0] or registration.session.starts_at < soon
     ]
 
 

@@ -51,7 +51,7 @@ class ColleagueForm(forms.Form):
     """The details of a colleague whom the user registers."""
 
     last_name = forms.CharField(label="Nom", max_length=80)
-    first_name = forms.CharField(label="Prénom", max_length=80, required=False)
+    first_name = forms.CharField(label="Prénom", max_length=80)
     email = forms.EmailField(label="Adresse e-mail professionnelle", max_length=254)
     profession = forms.ModelChoiceField(
         label="Profession", queryset=Profession.objects.filter(in_use=True), empty_label="Choisir"
@@ -85,17 +85,17 @@ class ColleagueOrKnownForm(ColleagueForm):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        for name in ("last_name", "email", "profession"):
+        for name in ("last_name", "first_name", "email", "profession"):
             self.fields[name].required = False
 
     def clean(self):
         data = super().clean()
-        typed = [data.get(name) for name in ("last_name", "email", "profession")]
+        typed = [data.get(name) for name in ("last_name", "first_name", "email", "profession")]
         if self.errors:
             return data
-        if (any(typed) or data["first_name"]) and not all(typed):
+        if any(typed) and not all(typed):
             raise forms.ValidationError(
-                "Pour une nouvelle personne, indiquez son nom, son adresse e-mail et sa profession."
+                "Pour une nouvelle personne, indiquez son nom, son prénom, son adresse e-mail et sa profession."
             )
         if not any(typed) and not data[self.known]:
             raise forms.ValidationError("Choisissez au moins une personne.")

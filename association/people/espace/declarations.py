@@ -6,14 +6,12 @@ from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
-from django.urls import reverse
 from django.views.generic import TemplateView
 
 from association.people.declaration_link_views import DeclarationFormView
 from association.people.espace.pages import PersonalAreaMixin, locks_own_person
-from association.people.espace.registry import EspacePanel, register_espace_panel
 from association.people.interest_link_forms import (
     build_link_formset,
 )
@@ -44,25 +42,6 @@ def get_person_declaration_status(person: Person) -> str:
     declaration = get_latest_declaration(person)
     return get_declaration_status(
         declaration and declaration.declared_on, declaration and declaration.valid_until, today()
-    )
-
-
-@register_espace_panel(order=10)
-def declaration_panel(request: HttpRequest) -> EspacePanel | None:
-    person = getattr(request.user, "person", None)
-    if person is None:
-        return None
-    status = get_person_declaration_status(person)
-    if status == "valid":
-        return None
-    declaration = get_latest_declaration(person)
-    return EspacePanel(
-        "Déclaration d’intérêts",
-        STATUS_MESSAGES[status],
-        reverse("espace_declare"),
-        action="Déclarer" if status == "missing" else "Renouveler",
-        due=declaration.last_day if status == "expiring" else None,
-        is_urgent=status == "expired",
     )
 
 

@@ -165,6 +165,25 @@ def test_invoice_takes_the_references_of_the_employer_but_not_for_its_fund(sessi
     }
 
 
+def test_self_payer_is_mailed_a_contract(session):
+    register(session=session, person=professional(1), fee={"payer": "person", "billed_to": "1 rue X\nAlbi"})
+    [payer] = get_session_payers(session)
+    assert "contrat" in issue_all(session=session, payers=[payer.key], kind="agreement")
+    email = mailed("pro1@exemple.invalid")[-1]
+    assert email.subject.startswith("Contrat ")
+    assert "convention" not in email.text.lower()
+
+
+def test_invoice_is_refused_with_its_reason(session):
+    [registration] = register_employees(employer()[0], session)
+    with pytest.raises(BusinessRuleError, match="seules les personnes présentes sont facturées"):
+        make(session, "invoice")
+    mark_attended(registration)
+    make(session, "invoice")
+    with pytest.raises(BusinessRuleError, match="figurent déjà sur une facture"):
+        make(session, "invoice")
+
+
 def test_agreement_pdf_renders_for_self_payer_and_for_fund(session):
     register(session=session, person=professional(1), fee={"payer": "person", "billed_to": "1 rue X\nAlbi"})
     fund = {"payer": "fund", "fund": "OPCO Exemple\n75000 Paris", "billed_to": "Clinique\nAlbi"}

@@ -42,6 +42,7 @@ def submit(client, session, **answers):
     profession = Profession.objects.get(code="10").pk
     data = {
         "last_name": "Martin",
+        "first_name": "Anne",
         "email": EMAIL,
         "profession": profession,
         "organisation": "Cabinet du Tarn",
@@ -63,6 +64,27 @@ def test_guest_is_registered_only_by_posting_to_the_emailed_link(client, session
     registration = Registration.objects.get()
     assert (registration.workplace, registration.person.preferred_email) == ("Cabinet du Tarn", EMAIL)
     assert SignUpRequest.objects.get().form_data == {}
+
+
+def test_only_the_sender_gets_the_form_back_to_correct_the_address(client, session):
+    url = reverse("session_sign_up", args=[session.pk], query={"corriger": 1})
+    assert url in submit(client, session).text
+    assert 'value="Cabinet du Tarn"' in client.get(url).text
+    assert "Cabinet du Tarn" not in Client().get(url).text
+    with time_machine.travel(timezone.now() + 2 * HOLD_DURATION):
+        assert "Cabinet du Tarn" not in client.get(url).text
+
+
+def test_first_name_is_required_for_the_certificate(client, session):
+    assert list(submit(client, session, first_name="").context["form"].errors) == ["first_name"]
+
+
+def test_home_page_shows_the_next_session_however_far(client, session):
+    person, later = professional(), making.session(session.course, days=90)
+    registrations = [*signed_up(session, person), *signed_up(later, person)]
+    client.force_login(person.user)
+    home = client.get("/espace/").text
+    assert [reverse("espace_registration", args=[row.pk]) in home for row in registrations] == [True, False]
 
 
 def test_course_page_with_guest_form_can_be_cached(client, session):

@@ -198,7 +198,7 @@ class BillingDocumentViewSet(RecordViewSet):
     ]
     export = [
         ("Numéro", "number"),
-        ("Nature", "get_kind_display"),
+        ("Nature", "label"),
         ("Date", "issued_on"),
         ("Au nom de", "payer_name"),
         ("N° SIRET", "siret"),

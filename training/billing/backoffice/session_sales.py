@@ -10,12 +10,12 @@ from django.utils.functional import cached_property
 
 from association.finance.models import FinanceSettings, Invoice
 from cms.backoffice.transitions import ActionView
-from cms.core.french import euros, format_count, format_list
+from cms.core.french import euros, format_list
 from training.billing.content import format_attended_hours
 from training.billing.models import BillingDocument, BillingDocumentLine, Fee, InvoicedSeat
 from training.billing.rules import ELIGIBLE_STATES_BY_KIND, BillingDocumentKind
 from training.billing.services.fees import fees_to_invoice, get_session_invoices
-from training.billing.services.issuing import issue_all
+from training.billing.services.issuing import count_documents, issue_all
 from training.billing.services.payers import Payer, get_payer_warnings, get_session_payers
 from training.catalogue.models import CourseSession
 from training.registration.rules.signed_documents import SignedDocumentKind
@@ -43,9 +43,13 @@ def get_issuable_kind_choices(payers: Sequence[Payer]) -> list[tuple[BillingDocu
     """Return a (kind, label) choice for each kind of document that can be issued to at least one payer."""
     choices = []
     for kind in ELIGIBLE_STATES_BY_KIND:
-        if names := [str(payer) for payer in payers if payer.can_be_issued(kind)]:
-            suffix = f" : {format_list(names)}" if len(names) <= MAX_NAMED_PAYERS else ""
-            choices.append((kind, format_count(len(names), BillingDocumentKind(kind).label.lower()) + suffix))
+        if eligible := [payer for payer in payers if payer.can_be_issued(kind)]:
+            suffix = (
+                f" : {format_list([str(payer) for payer in eligible])}"
+                if len(eligible) <= MAX_NAMED_PAYERS
+                else ""
+            )
+            choices.append((kind, count_documents(kind, eligible) + suffix))
     return choices
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
@@ -16,10 +17,10 @@ from association.people.recipients import get_billing_recipient
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, apply_to_each
-from cms.core.french import format_count
+from cms.core.french import format_count, format_list
 from training.billing.content import build_document_content, describe_attended_days, describe_sale
 from training.billing.models import BillingDocument, BillingDocumentLine, Fee, InvoicedSeat
-from training.billing.rules import BillingDocumentKind
+from training.billing.rules import ELIGIBLE_STATES_BY_KIND, BillingDocumentKind, get_document_label
 from training.billing.services.payers import Payer, get_session_payers
 from training.billing.services.sending import notify_agreement_recorded, send_document
 from training.registration.services.seats import lock_session
@@ -69,9 +70,7 @@ def issue(
         raise BusinessRuleError(billed_party.missing_details_message)
     fees = billed_party.get_fees_to_list(kind)
     if not fees:
-        raise BusinessRuleError(
-            f"{billed_party} : tous les participants concernés figurent déjà sur {KIND_WITH_ARTICLE[kind]}."
-        )
+        raise BusinessRuleError(f"{billed_party} : {_explain_empty_document(billed_party, kind)}.")
     check_seller()
     if kind == BillingDocumentKind.INVOICE:
         return _issue_invoice(session, billed_party, fees, on, send, user)
@@ -165,12 +164,25 @@ def _build_customer(payer: Payer) -> Customer:
     )
 
 
-#: The name of each kind with its indefinite article, for use in messages.
-KIND_WITH_ARTICLE: dict[str, str] = {
-    BillingDocumentKind.QUOTE: "un devis",
-    BillingDocumentKind.AGREEMENT: "une convention",
-    BillingDocumentKind.INVOICE: "une facture",
+#: Why a kind of document cannot list any trainee of a payer, given the states of their registrations.
+NOBODY_ELIGIBLE_MESSAGES: dict[str, str] = {
+    BillingDocumentKind.QUOTE: "la session est terminée",
+    BillingDocumentKind.AGREEMENT: "aucune place n’est confirmée",
+    BillingDocumentKind.INVOICE: "seules les personnes présentes sont facturées, une fois les présences clôturées",
 }
+
+
+def _explain_empty_document(payer: Payer, kind: str) -> str:
+    if all(fee.registration.state not in ELIGIBLE_STATES_BY_KIND[kind] for fee in payer.fees):
+        return NOBODY_ELIGIBLE_MESSAGES[kind]
+    label = get_document_label(kind, payer.kind).lower()
+    return f"tous les participants concernés figurent déjà sur {'un' if label in ('devis', 'contrat') else 'une'} {label}"
+
+
+def count_documents(kind: str, payers: Iterable[Payer]) -> str:
+    """Count the documents of a kind for some payers, as in « 2 conventions et 1 contrat »."""
+    counts = Counter(get_document_label(kind, payer.kind).lower() for payer in payers)
+    return format_list([format_count(count, label) for label, count in counts.items()])
 
 
 def issue_all(*, session: CourseSession, payers: Iterable[str], kind: str, user: User | None = None) -> str:
@@ -182,8 +194,8 @@ def issue_all(*, session: CourseSession, payers: Iterable[str], kind: str, user:
     Raises:
         BusinessRuleError: No document could be issued. The message gives the reasons.
     """
-    issued = []
-    _, refused = apply_to_each(
+    issued, known_payers = [], get_session_payers(session)
+    keys, refused = apply_to_each(
         payers, lambda key: issued.append(issue(session=session, payer=key, kind=kind, user=user))
     )
     reasons = " ".join(dict.fromkeys(reason for _, reason in refused))
@@ -195,11 +207,8 @@ def issue_all(*, session: CourseSession, payers: Iterable[str], kind: str, user:
         if not get_billing_recipient(document.organisation, document.person, document.email)
     )
     to_post = f"À envoyer par courrier, faute d’adresse e-mail : {unsent}." if unsent else ""
-    return " ".join(
-        filter(
-            None, [f"{format_count(len(issued), BillingDocumentKind(kind).label.lower())}.", to_post, reasons]
-        )
-    )
+    counts = count_documents(kind, [payer for payer in known_payers if payer.key in keys])
+    return " ".join(filter(None, [f"{counts}.", to_post, reasons]))
 
 
 @transaction.atomic

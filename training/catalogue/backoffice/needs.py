@@ -23,7 +23,7 @@ State = TrainingNeed.State
 
 class SettleNeedForm(forms.Form):
     state = forms.ChoiceField(
-        label="Suite donnée",
+        label="Statut",
         choices=[(state.value, state.label) for state in State if state != State.NEW],
         widget=forms.RadioSelect,
     )

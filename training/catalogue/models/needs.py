@@ -54,7 +54,7 @@ class TrainingNeed(models.Model):
         verbose_name="exprimé par",
     )
     received_on = models.DateField("reçu le", default=today)
-    state = models.CharField("suite", max_length=10, choices=State, default=State.NEW, editable=False)
+    state = models.CharField("statut", max_length=10, choices=State, default=State.NEW, editable=False)
     course = models.ForeignKey(
         Course,
         models.SET_NULL,

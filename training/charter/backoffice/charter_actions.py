@@ -51,6 +51,7 @@ class CharterTransitionView(TransitionView):
 
 class DeclareBudgetView(CharterActionView):
     slug, label, icon = "budget", "Budget et engagements", "edit"
+    button_label = "Enregistrer"
     form_class = forms.BudgetForm
     service = staticmethod(funding.declare_budget)
     success_message = "le budget et les engagements sont enregistrés."

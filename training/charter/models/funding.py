@@ -62,7 +62,7 @@ class FundingLine(models.Model):
     agreement = models.CharField("référence de la convention", max_length=80, blank=True)
     agreed_on = models.DateField("signée le", null=True, blank=True)
     ends_on = models.DateField("valable jusqu’au", null=True, blank=True)
-    status = models.CharField("suite", max_length=10, choices=Status, default=Status.PLANNED)
+    status = models.CharField("statut", max_length=10, choices=Status, default=Status.PLANNED)
     filed_on = models.DateField(
         "déclaré ou demandé le",
         null=True,

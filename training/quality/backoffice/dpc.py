@@ -65,6 +65,7 @@ class SessionDpcView(CourseSessionActionView):
     model = Registration
     permission_policy = ModelPermissionPolicy(Registration)  # Managing events is not enough.
     label, icon = "Liste pour l’ANDPC", "group"
+    button_label = "Enregistrer"
     template_name = "backoffice/quality/dpc.html"
     form_class = DpcNumberForm
     index_url_name = "coursesession:index"

@@ -15,12 +15,14 @@ from association.people.espace.pages import get_linked_person
 from cms.core import shared_cache
 from cms.core.errors import BusinessRuleError
 from cms.links.views import PersonalLinkMixin
+from cms.security import cookies
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 from cms.site.pages.site_sections import require_section_access
 from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.models import CataloguePage, CourseSession
 from training.catalogue.rules import SessionStatus
 from training.registration.forms import build_sign_up_form
+from training.registration.models import SignUpRequest
 from training.registration.rules.lifecycle import State
 from training.registration.rules.seats import HOLD_DURATION
 from training.registration.services import guests
@@ -34,6 +36,8 @@ SUCCESS_MESSAGES = {
     ),
     State.WAITING: "La session est complète : vous êtes sur la liste d’attente.",
 }
+#: This cookie names the request that a guest has just sent, so that they can correct its e-mail address.
+SENT_REQUEST_COOKIE = cookies.add_secure_prefix("sign_up")
 
 
 def get_public_catalogue_url() -> str:
@@ -99,7 +103,13 @@ class SignUpView(SignUpPage):
         return super().dispatch(request)
 
     def get(self, request):
-        return self.render_form(None)
+        """With `?corriger=1`, show again the answers that this browser has just sent."""
+        pk = request.get_signed_cookie(SENT_REQUEST_COOKIE, default=None, max_age=HOLD_DURATION)
+        unconfirmed = SignUpRequest.objects.filter(pk=pk, session=self.session, registration=None)
+        sent = unconfirmed.first() if "corriger" in request.GET else None
+        return self.render_form(
+            sent and build_sign_up_form(self.session, None, MultiValueDict(sent.form_data))
+        )
 
     def post(self, request):
         person = None if "email" in request.POST else get_linked_person(request.user)
@@ -124,17 +134,25 @@ class SignUpView(SignUpPage):
     def email_guest(self, request, form):
         email = form.cleaned_data["email"]
         message = f"Dernière étape : ouvrez l’e-mail envoyé à {email} et confirmez votre inscription."
+        catalogue_url = get_public_catalogue_url()
+        url = f"{catalogue_url}{self.session.course.slug}/" if catalogue_url else request.path
+        response = redirect(f"{url}?envoye={self.session.pk}")
         if not form.is_honeypot_filled:
             form_data = {name: values for name, values in request.POST.lists() if name in form.fields}
             sign_up = guests.request_sign_up(
                 session=self.session, email=email, form_data=form_data, ip_key=get_ip_key(request)
             )
+            response.set_signed_cookie(
+                SENT_REQUEST_COOKIE,
+                sign_up.pk,
+                max_age=HOLD_DURATION,
+                path=request.path,
+                **cookies.get_secure_options(),
+            )
             if sign_up.holds_seat(timezone.now()):
                 message += f" Votre place est retenue pendant {HOLD_DURATION.seconds // 60} minutes."
         messages.info(request, message)
-        catalogue_url = get_public_catalogue_url()
-        url = f"{catalogue_url}{self.session.course.slug}/" if catalogue_url else request.path
-        return redirect(f"{url}?envoye={self.session.pk}")
+        return response
 
 
 class ConfirmSignUpView(PersonalLinkMixin, SignUpPage):

@@ -47,10 +47,11 @@ def test_account_without_person_sees_notice(client, site):
     assert "pas encore relié à une fiche" in page.text
 
 
-def test_pending_tasks_are_shown_first(client, person):
+def test_home_page_asks_no_declaration_of_somebody_without_a_role(client, person):
     home = client.get("/espace/").text
     assert "Bonjour, Anne Martin" in home
-    assert home.index("Déclaration d’intérêts") < home.index("Vérifiez votre profil")
+    assert "Vérifiez votre profil" in home
+    assert "Déclaration d’intérêts" not in home
 
 
 def test_profile_confirmation_is_valid_for_a_year(client, person):

@@ -108,7 +108,7 @@ def test_event_shows_dates_place_organiser_and_registration(client, index):
         "Salle des fêtes, Albi",
         "Ligue contre le cancer",
         "S’inscrire",
-        "Ajouter à mon calendrier",
+        "Ajouter à mon agenda",
     ):
         assert expected in page
     assert 'href="https://exemple.invalid/inscription"' in page
