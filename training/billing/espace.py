@@ -108,7 +108,7 @@ class AcceptDocumentView(OwnBillingDocumentView):
                 session_documents
             ):
                 raise BusinessRuleError(
-                    "Ce devis a été remplacé par une convention ou un contrat : donnez votre accord sur ce document."
+                    "Ce devis est remplacé : donnez votre accord sur la convention ou le contrat."
                 )
             document = accept_document(document=document, by=self.person.formal_name[:160], user=request.user)
         except BusinessRuleError as error:

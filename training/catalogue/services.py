@@ -214,6 +214,14 @@ def update_session_dates(session: CourseSession) -> CourseSession:
     return session
 
 
+def check_can_cancel(session: CourseSession) -> None:
+    """Raise BusinessRuleError if the session is already cancelled, or took place with people."""
+    if session.cancelled_on:
+        raise BusinessRuleError("Cette session est déjà annulée.")
+    if session.status() == SessionStatus.PAST and session.taken:
+        raise BusinessRuleError("Cette session a déjà eu lieu : elle ne peut plus être annulée.")
+
+
 @transaction.atomic
 def cancel_session(*, session: CourseSession, reason: str, user: User | None = None) -> CourseSession:
     """Cancel a session and all its registrations.
@@ -228,10 +236,7 @@ def cancel_session(*, session: CourseSession, reason: str, user: User | None = N
     session = (
         CourseSession.objects.select_for_update(of=("self",)).select_related("course").get(pk=session.pk)
     )
-    if session.cancelled_on:
-        raise BusinessRuleError("Cette session est déjà annulée.")
-    if session.status() == SessionStatus.PAST and session.taken:
-        raise BusinessRuleError("Cette session a déjà eu lieu : elle ne peut plus être annulée.")
+    check_can_cancel(session)
     if attendance.get_marked_slot_ids(session.pk) and session.slots.count() > 1:
         raise BusinessRuleError(
             "Cette session ne peut plus être annulée, car des présences y sont enregistrées. Supprimez les "
@@ -253,6 +258,12 @@ VENUE_FIELDS = ("modality", "place", "address", "city", "department", "room_seat
 REPEATED_FIELDS = (*VENUE_FIELDS, "capacity", "registration_url")
 
 
+def check_is_dated(session: CourseSession) -> None:
+    """Raise BusinessRuleError if the session has no half-day."""
+    if session.starts_at is None:
+        raise BusinessRuleError("Cette session n’a pas de date : elle ne peut pas être dupliquée.")
+
+
 @transaction.atomic
 def repeat_session(
     *, session: CourseSession, first_day: date, course: Course | None = None, user: User | None = None
@@ -268,8 +279,7 @@ def repeat_session(
         BusinessRuleError: The session has no half-days.
     """
     slots = list(session.slots.all())
-    if not slots:
-        raise BusinessRuleError("Cette session n’a pas de date : elle ne peut pas être dupliquée.")
+    check_is_dated(session)
     shift = first_day - min(slot.day for slot in slots)
     new_session = CourseSession.objects.create(
         course=course or session.course, **{name: getattr(session, name) for name in REPEATED_FIELDS}

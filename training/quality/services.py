@@ -41,6 +41,12 @@ if TYPE_CHECKING:
 # Complaints and improvement actions.
 
 
+def check_unanswered(complaint: Complaint) -> None:
+    """Raise BusinessRuleError if the complaint is already answered."""
+    if complaint.answered_on:
+        raise BusinessRuleError("Une réponse a déjà été enregistrée.")
+
+
 @transaction.atomic
 def answer_complaint(*, complaint: Complaint, answer: str, user: User | None = None) -> Complaint:
     """Record the answer to a complaint, and e-mail it to the complainant if their address is known.
@@ -49,8 +55,7 @@ def answer_complaint(*, complaint: Complaint, answer: str, user: User | None = N
         BusinessRuleError: The complaint is already answered.
     """
     complaint = Complaint.objects.select_for_update(of=("self",)).get(pk=complaint.pk)
-    if complaint.answered_on:
-        raise BusinessRuleError("Une réponse a déjà été enregistrée.")
+    check_unanswered(complaint)
     complaint.answer, complaint.answered_on, complaint.answered_by = answer.strip(), today(), user
     complaint.save()
     audit.record(complaint, "quality.answer_complaint", user=user)
@@ -66,22 +71,34 @@ def answer_complaint(*, complaint: Complaint, answer: str, user: User | None = N
     return complaint
 
 
+def check_not_done(improvement: Improvement) -> None:
+    """Raise BusinessRuleError if the improvement action is already done."""
+    if improvement.done_on:
+        raise BusinessRuleError("Cette action est déjà marquée comme réalisée.")
+
+
 @transaction.atomic
 def finish_improvement(*, improvement: Improvement, effect: str, user: User | None = None) -> Improvement:
     """Mark an improvement action as done with its effect, or raise BusinessRuleError if it already is."""
     improvement = Improvement.objects.select_for_update(of=("self",)).get(pk=improvement.pk)
-    if improvement.done_on:
-        raise BusinessRuleError("Cette action est déjà marquée comme réalisée.")
+    check_not_done(improvement)
     improvement.done_on, improvement.effect = today(), effect.strip()
     improvement.save()
     audit.record(improvement, "quality.finish_improvement", user=user)
     return improvement
 
 
+def check_done(improvement: Improvement) -> None:
+    """Raise BusinessRuleError unless the improvement action is done."""
+    if improvement.done_on is None:
+        raise BusinessRuleError("Cette action est déjà à faire.")
+
+
 @transaction.atomic
 def reopen_improvement(*, improvement: Improvement, user: User | None = None) -> Improvement:
     """Mark an improvement action as not done. Its effect is cleared but stays in the audit log."""
     improvement = Improvement.objects.select_for_update(of=("self",)).get(pk=improvement.pk)
+    check_done(improvement)
     old_effect = improvement.effect
     improvement.done_on, improvement.effect, improvement.reminded_due_on = None, "", None
     improvement.save()

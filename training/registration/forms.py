@@ -95,7 +95,7 @@ class ColleagueOrKnownForm(ColleagueForm):
             return data
         if any(typed) and not all(typed):
             raise forms.ValidationError(
-                "Pour une nouvelle personne, indiquez son nom, son prénom, son adresse e-mail et sa profession."
+                "Pour une nouvelle personne, indiquez ses nom, prénom, adresse e-mail et profession."
             )
         if not any(typed) and not data[self.known]:
             raise forms.ValidationError("Choisissez au moins une personne.")

@@ -57,7 +57,7 @@ class RecordAcceptanceView(BillingDocumentTransition):
     slug, label, icon = "accord", "Enregistrer l’accord", "check"
     service = staticmethod(issuing.record_acceptance_by_staff)
     form_class = RecordAcceptanceForm
-    is_primary = True
+    guard = staticmethod(issuing.check_not_accepted)
     success_message = "l’accord est enregistré."
     consequences = [
         "Le document mentionnera que l’accord a été enregistré par le réseau. Le payeur sera prévenu s’il "
@@ -65,8 +65,8 @@ class RecordAcceptanceView(BillingDocumentTransition):
     ]
 
     @classmethod
-    def is_possible(cls, document):
-        return document.agreed_on is None
+    def is_next_step(cls, document: BillingDocument) -> bool:
+        return document.awaits_agreement(today())
 
 
 class AttachSignedCopyForm(forms.Form):

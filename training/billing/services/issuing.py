@@ -168,7 +168,7 @@ def _build_customer(payer: Payer) -> Customer:
 NOBODY_ELIGIBLE_MESSAGES: dict[str, str] = {
     BillingDocumentKind.QUOTE: "la session est terminée",
     BillingDocumentKind.AGREEMENT: "aucune place n’est confirmée",
-    BillingDocumentKind.INVOICE: "seules les personnes présentes sont facturées, une fois les présences clôturées",
+    BillingDocumentKind.INVOICE: "seules les personnes présentes sont facturées, après la clôture",
 }
 
 
@@ -176,7 +176,8 @@ def _explain_empty_document(payer: Payer, kind: str) -> str:
     if all(fee.registration.state not in ELIGIBLE_STATES_BY_KIND[kind] for fee in payer.fees):
         return NOBODY_ELIGIBLE_MESSAGES[kind]
     label = get_document_label(kind, payer.kind).lower()
-    return f"tous les participants concernés figurent déjà sur {'un' if label in ('devis', 'contrat') else 'une'} {label}"
+    article = "un" if label in ("devis", "contrat") else "une"
+    return f"tous les participants concernés figurent déjà sur {article} {label}"
 
 
 def count_documents(kind: str, payers: Iterable[Payer]) -> str:
@@ -211,6 +212,12 @@ def issue_all(*, session: CourseSession, payers: Iterable[str], kind: str, user:
     return " ".join(filter(None, [f"{counts}.", to_post, reasons]))
 
 
+def check_not_accepted(document: BillingDocument) -> None:
+    """Raise BusinessRuleError if the payer has already accepted the document."""
+    if document.agreed_on:
+        raise BusinessRuleError(f"« {document} » n’attend pas d’accord.")
+
+
 @transaction.atomic
 def accept_document(
     *,
@@ -231,8 +238,9 @@ def accept_document(
     """
     on = on or today()
     document = BillingDocument.objects.select_for_update(of=("self",)).get(pk=document.pk)
+    check_not_accepted(document)
     if not document.awaits_agreement(on):
-        raise BusinessRuleError(f"« {document} » n’attend pas d’accord, ou n’est plus valable.")
+        raise BusinessRuleError(f"« {document} » n’est plus valable.")
     document.agreed_on, document.agreed_by = on, by.strip()
     document.save(update_fields=["agreed_on", "agreed_by"])
     changes: dict[str, list] = {

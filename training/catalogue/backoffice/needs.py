@@ -4,11 +4,11 @@ import django_filters
 from django import forms
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
-from wagtail.admin.ui.tables import Column, NumberColumn, StatusTagColumn
+from wagtail.admin.ui.tables import Column, NumberColumn
 
 from association.organisations.backoffice.organisations import organisation_chooser
 from association.people.backoffice.choosers import person_chooser
-from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import RecordInspectView
@@ -45,10 +45,13 @@ class SettleNeedForm(forms.Form):
 
 class SettleNeedView(TransitionView):
     slug, label, icon = "suite", "Donner suite", "check"
-    is_primary = True
     form_class = SettleNeedForm
     service, service_argument = staticmethod(services.settle_need), "need"
     success_message = "la suite donnée est enregistrée."
+
+    @classmethod
+    def is_next_step(cls, need: TrainingNeed) -> bool:
+        return need.state == State.NEW
 
     def get_initial(self):
         need = self.object
@@ -101,16 +104,15 @@ class NeedViewSet(RecordViewSet):
     ]
     list_display = [
         "subject",
-        Column("theme", label="Thème", sort_key="theme__name", classname="bo-wide"),
         Column("profession", label="Profession", sort_key="profession__label", classname="bo-wide"),
         Column("department_id", label="Département", sort_key="department"),
         NumberColumn("people", label="Personnes", sort_key="people"),
         AbsoluteDateColumn("received_on", label="Reçu le", sort_key="received_on", classname="bo-wide"),
-        StatusTagColumn(
+        StatusColumn(
             "state",
             label="Statut",
             accessor="get_state_display",
-            primary=lambda need: need.state == State.NEW,
+            tone=tone_by("state", warning=[State.NEW], info=[State.PLANNED], success=[State.MET]),
         ),
     ]
     export = [

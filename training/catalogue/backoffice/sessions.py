@@ -43,15 +43,12 @@ class RepeatSessionView(TransitionView):
     slug, label, icon = "reprendre", "Dupliquer la session", "copy"
     permission_required = "add"
     form_class = RepeatSessionForm
+    guard = staticmethod(services.check_is_dated)
     success_message = "la session est programmée."
     consequences = [
         "Les créneaux, le lieu et le nombre de places sont repris ; vous pourrez les changer.",
         "Les inscriptions ouvrent aussitôt, si la formation est en ligne.",
     ]
-
-    @classmethod
-    def is_possible(cls, session):
-        return session.starts_at is not None
 
     def perform(self, data):
         return services.repeat_session(
@@ -87,6 +84,7 @@ class CancelSessionView(TransitionView):
     is_destructive = True
     form_class = CancelSessionForm
     service, service_argument = staticmethod(services.cancel_session), "session"
+    guard = staticmethod(services.check_can_cancel)
     success_message = "la session est annulée."
 
     def get_consequences(self):
@@ -95,10 +93,6 @@ class CancelSessionView(TransitionView):
             describe_notified_registrants(self.object.registrations),
             "Elle apparaîtra comme annulée dans les agendas abonnés à leur prochaine mise à jour.",
         ]
-
-    @classmethod
-    def is_possible(cls, session):
-        return session.cancelled_on is None and not (session.status() == "past" and session.taken)
 
 
 SESSION_ACTION_VIEWS = (RepeatSessionView, CancelSessionView)

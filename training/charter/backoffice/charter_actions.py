@@ -11,6 +11,7 @@ from training.charter.backoffice.content_approval import ContentApprovalView
 from training.charter.backoffice.missing_items import describe_missing_item
 from training.charter.backoffice.points_to_check import get_points_to_check
 from training.charter.backoffice.received_actions import RecordReceivedView, ReviewReceivedView
+from training.charter.models import FundingCharter
 from training.charter.rules.completeness import REVIEW_REQUIREMENTS, filter_for_step
 from training.charter.rules.lifecycle import CharterAction, CharterState, next_state
 from training.charter.services import approval, funding, interests, versions
@@ -20,17 +21,17 @@ from training.charter.services.content import (
     get_previous_signed_version,
     get_unmet_requirements,
 )
+from training.charter.services.transitions import check_unsigned
 from training.charter.services.turns import get_next_approvers
-from training.charter.services.years import is_premature
 from training.charter.version_changes import describe_version_changes
 from training.registration.backoffice.notification_recipients import describe_notified_registrants
 from training.registration.models import Registration
 
 
 class CharterActionView(TransitionView):
-    """The base view for an action available in some `states`, by default those before signing."""
+    """The base view for an action that is offered on the versions in some `states`."""
 
-    states = CharterState.unsigned_states()
+    states = ()
     service_argument = "charter"
 
     @classmethod
@@ -49,11 +50,12 @@ class CharterTransitionView(TransitionView):
         return next_state(charter.state, cls.transition) is not None
 
 
-class DeclareBudgetView(CharterActionView):
+class DeclareBudgetView(TransitionView):
     slug, label, icon = "budget", "Budget et engagements", "edit"
     button_label = "Enregistrer"
     form_class = forms.BudgetForm
-    service = staticmethod(funding.declare_budget)
+    service, service_argument = staticmethod(funding.declare_budget), "charter"
+    guard = staticmethod(check_unsigned)
     success_message = "le budget et les engagements sont enregistrés."
     consequences = [
         "Votre nom et la date du jour sont enregistrés pour chaque engagement coché.",
@@ -95,8 +97,9 @@ class AddLineView(CharterActionView):
         return funding.add_line(course=self.object.course, user=self.request.user, **data).charter
 
 
-class RequestInterestsView(CharterActionView):
+class RequestInterestsView(TransitionView):
     slug, label, icon = "demander", "Demander les liens d’intérêts", "mail"
+    guard = staticmethod(interests.check_accepts_declarations)
     success_message = "les déclarations sont demandées."
     consequences = [
         "Chaque personne dont la déclaration manque ou date de plus d’un an reçoit un lien personnel par "
@@ -165,9 +168,12 @@ class ReviewCharterView(CharterApprovalView):
     slug, label, icon = "relire", "Relire", "glasses"
     transition = CharterAction.REVIEW
     permission_required = "review"
-    is_primary = True
     form_class = forms.ReviewCharterForm
     success_message = "la relecture est enregistrée."
+
+    @classmethod
+    def is_next_step(cls, charter: FundingCharter) -> bool:
+        return charter.state == CharterState.SUBMITTED
 
     @classmethod
     def is_available(cls, user, charter):
@@ -232,18 +238,14 @@ class SignCharterView(CharterApprovalView):
         return charter
 
 
-class PublishCharterView(CharterTransitionView):
+class PublishCharterView(TransitionView):
     """The action that publishes a charter which could not be published when it was signed."""
 
     slug, label, icon = "publier", "Mettre en ligne", "view"
-    transition = CharterAction.PUBLISH
     is_primary = True
-    service = staticmethod(approval.publish)
+    service, service_argument = staticmethod(approval.publish), "charter"
+    guard = staticmethod(approval.check_can_publish)
     success_message = "la formation est en ligne."
-
-    @classmethod
-    def is_possible(cls, charter):
-        return super().is_possible(charter) and not is_premature(charter)
 
     def get_consequences(self):
         sentences = [
@@ -322,15 +324,12 @@ class DiscardSignedVersionView(CloseCharterView):
     consequences = ["Le site reste inchangé. Une nouvelle version devra être relue et signée."]
 
 
-class AbandonCharterVersionView(CharterActionView):
+class AbandonCharterVersionView(TransitionView):
     slug, label, icon = "abandonner", "Abandonner cette version", "bin"
     is_destructive = True
+    guard = staticmethod(versions.check_can_abandon)
     success_message = "la version en préparation est abandonnée."
     consequences = ["Les versions signées sont conservées. Les modifications en cours seront perdues."]
-
-    @classmethod
-    def is_possible(cls, charter):
-        return super().is_possible(charter) and charter.version > 1
 
     def perform(self, data):
         return versions.abandon(charter=self.object, user=self.request.user)

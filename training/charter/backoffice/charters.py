@@ -12,10 +12,10 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 
 from cms.backoffice import dashboard
-from cms.backoffice.display import AbsoluteDateColumn, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record, status_tag, tone_by
 from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
@@ -60,6 +60,9 @@ LEVEL_SUFFIXES = {
 #: The states that wait for someone other than the author, with the French participle of the next step.
 AWAITED_STEPS = {CharterState.SUBMITTED: "relu", CharterState.REVIEWED: "signé"}
 LINE_ACTIONS = (("fundingcharter:line", "Modifier"), ("fundingcharter:drop", "Retirer"))
+get_state_tone = tone_by(
+    "state", warning=[*AWAITED_STEPS, CharterState.SIGNED], success=[CharterState.PUBLISHED]
+)
 
 
 class CharterInspectView(RecordInspectView):
@@ -196,7 +199,7 @@ class CharterInspectView(RecordInspectView):
             [
                 link_to_record(charter, f"Version {charter.version}"),
                 str(charter.year),
-                charter.get_state_display(),
+                status_tag(charter.get_state_display(), get_state_tone(charter)),
                 charter.reason,
             ]
             for charter in FundingCharter.objects.filter(course=self.object.course).order_by("-version")
@@ -279,12 +282,12 @@ class CharterViewSet(RecordViewSet):
         "course",
         Column("year", label="Année", accessor=lambda charter: str(charter.year), sort_key="year"),
         Column("version", label="Version", classname="bo-wide"),
-        StatusTagColumn(
+        StatusColumn(
             "state",
             label="Statut",
             accessor="get_state_display",
             sort_key="state",
-            primary=lambda charter: charter.state == CharterState.PUBLISHED,
+            tone=get_state_tone,
         ),
         AbsoluteDateColumn(
             "valid_until", label="Valable jusqu’au", sort_key="valid_until", classname="bo-wide"

@@ -67,11 +67,8 @@ class ReviewKindChangeView(ContentApprovalView):
     permission_required = "review"
     is_primary = True
     form_class = ReviewKindChangeForm
+    guard = staticmethod(funders.check_has_kind_request)
     success_message = "la réponse est enregistrée."
-
-    @classmethod
-    def is_possible(cls, funder):
-        return bool(funder.requested_kind)
 
     @classmethod
     def is_available(cls, user, funder):

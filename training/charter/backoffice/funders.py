@@ -37,13 +37,16 @@ class SignTextForm(forms.Form):
 
 class SignTextView(TransitionView):
     slug, label, icon = "signature", "Enregistrer sa signature de la charte", "check"
-    is_primary = True
     form_class = SignTextForm
     success_message = "la signature est enregistrée."
 
     @classmethod
     def is_possible(cls, funder):
         return not getattr(funder, "signed", False)
+
+    @classmethod
+    def is_next_step(cls, funder: Funder) -> bool:
+        return funder.must_sign
 
     def get_consequences(self):
         text = CharterText.objects.in_force()

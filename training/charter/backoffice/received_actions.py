@@ -8,21 +8,14 @@ from cms.backoffice.transitions import TransitionView
 from cms.core.french import euros
 from training.charter.backoffice import forms
 from training.charter.backoffice.content_approval import ContentApprovalView
-from training.charter.rules.lifecycle import CharterState
 from training.charter.services import received
 
 
 class RecordReceivedView(TransitionView):
     slug, label, icon = "recu", "Saisir les montants reçus", "edit"
     form_class = forms.ReceivedAmountsForm
+    guard = staticmethod(received.check_can_record)
     success_message = "les montants doivent maintenant être relus par une autre personne."
-
-    @classmethod
-    def is_possible(cls, charter):
-        return (
-            charter.state in (CharterState.PUBLISHED, CharterState.CLOSED)
-            and charter.published_at is not None
-        )
 
     @cached_property
     def lines(self):
@@ -54,11 +47,8 @@ class ReviewReceivedView(ContentApprovalView):
     permission_required = "review"
     is_primary = True
     form_class = forms.ReviewReceivedForm
+    guard = staticmethod(received.check_has_pending_amounts)
     success_message = "la relecture des montants est enregistrée."
-
-    @classmethod
-    def is_possible(cls, charter):
-        return bool(charter.received_pending)
 
     @classmethod
     def is_available(cls, user, charter):

@@ -3,11 +3,11 @@
 from django import forms
 from django.http import Http404
 from wagtail.admin.panels import FieldRowPanel, InlinePanel, MultiFieldPanel
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.rich_text import RichText
 
 from association.reference.backoffice import VocabularyViewSet
-from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, Tone
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.editing import RecordEditView
@@ -47,16 +47,13 @@ class AdoptCharterTextView(TransitionView):
     is_primary = True
     form_class = AdoptCharterTextForm
     service, service_argument = staticmethod(texts.adopt), "text"
+    guard = staticmethod(texts.check_not_adopted)
     success_message = "la version est en vigueur."
     consequences = [
         "Le texte sera publié sur le site et ne pourra plus être modifié.",
         "Les financeurs devront signer cette version avant tout nouveau financement.",
         "Les formations en ligne le restent jusqu’à l’échéance de leur dossier de financement.",
     ]
-
-    @classmethod
-    def is_possible(cls, text):
-        return text.adopted_on is None
 
     def get_initial(self):
         return super().get_initial() | {"read_as": texts.hash_text(self.object)}
@@ -120,8 +117,11 @@ class CharterTextViewSet(RecordViewSet):
     ]
     list_display = [
         "__str__",
-        StatusTagColumn(
-            "state", label="Statut", accessor=adoption_label, primary=lambda text: bool(text.adopted_on)
+        StatusColumn(
+            "state",
+            label="Statut",
+            accessor=adoption_label,
+            tone=lambda text: Tone.SUCCESS if text.adopted_on else Tone.NEUTRAL,
         ),
         Column("decision", label="Décision", classname="bo-wide"),
     ]

@@ -273,6 +273,18 @@ def _notify_signatory(
             )
 
 
+def check_can_publish(charter: FundingCharter) -> None:
+    """Raise BusinessRuleError unless the charter is signed, still valid and not for a later year."""
+    check_action_allowed(charter, CharterAction.PUBLISH)
+    if charter.valid_until is None or charter.valid_until < today():
+        raise BusinessRuleError("Ce dossier n’est plus valable : créez une nouvelle version.")
+    if is_premature(charter):
+        raise BusinessRuleError(
+            f"Ce dossier concerne l’année {charter.year} : il pourra être mis en ligne quand la "
+            "prochaine session aura lieu cette année-là."
+        )
+
+
 @transaction.atomic
 def publish(*, charter: FundingCharter, user: User | None = None) -> FundingCharter:
     """Publish the course under a signed charter, replacing the charter that is currently published.
@@ -287,14 +299,7 @@ def publish(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     # is computed over the whole year.
     list(CharterText.objects.select_for_update(no_key=True).order_by("pk").values_list("pk"))
     charter = lock_charter(charter)
-    check_action_allowed(charter, CharterAction.PUBLISH)
-    if charter.valid_until is None or charter.valid_until < today():
-        raise BusinessRuleError("Ce dossier n’est plus valable : créez une nouvelle version.")
-    if is_premature(charter):
-        raise BusinessRuleError(
-            f"Ce dossier concerne l’année {charter.year} : il pourra être mis en ligne quand la "
-            "prochaine session aura lieu cette année-là."
-        )
+    check_can_publish(charter)
     if completeness.filter_for_step(completeness.SHARE_REQUIREMENTS, get_unmet_requirements(charter)):
         raise BusinessRuleError(
             "Depuis la signature, la part des entreprises dépasse un seuil fixé par le conseil."

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 def sign_text(
     *,
     funder: Funder,
-    text: CharterText,
+    text: CharterText | None,
     signed_on: date,
     signatory: str,
     capacity: str,
@@ -37,7 +37,7 @@ def sign_text(
             funder has already signed this version.
     """
     funder = Funder.objects.select_for_update().get(pk=funder.pk)
-    if text.adopted_on is None:
+    if text is None or text.adopted_on is None:
         raise BusinessRuleError("Ce texte ne peut pas être signé tant qu’il n’est pas adopté.")
     if not text.adopted_on <= signed_on <= timezone.localdate():
         raise BusinessRuleError(
@@ -97,6 +97,12 @@ def get_kind_change_request(funder: Funder) -> list[str]:
     return [funder.name, funder.requested_kind, funder.requested_siren, funder.request_reason]
 
 
+def check_has_kind_request(funder: Funder) -> None:
+    """Raise BusinessRuleError unless a change of kind awaits confirmation."""
+    if not funder.requested_kind:
+        raise BusinessRuleError("Aucune demande n’est en attente pour ce financeur.")
+
+
 @transaction.atomic
 def decide_kind_change(
     *, funder: Funder, agrees: bool, expected_checksum: str, user: User | None = None
@@ -110,8 +116,7 @@ def decide_kind_change(
         BusinessRuleError: No request is pending, the user made the request, or it has changed since.
     """
     funder = Funder.objects.select_for_update().get(pk=funder.pk)
-    if not funder.requested_kind:
-        raise BusinessRuleError("Aucune demande n’est en attente pour ce financeur.")
+    check_has_kind_request(funder)
     if user is not None and funder.asked_by_id == user.pk:
         raise BusinessRuleError(
             "Vous avez demandé ce changement : il doit être confirmé par une autre personne."

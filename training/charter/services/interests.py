@@ -65,11 +65,16 @@ class InterestsLink(RevocableLink):
         )
 
 
+def check_accepts_declarations(charter: FundingCharter) -> None:
+    """Raise BusinessRuleError if the team can no longer declare interests for this version."""
+    if not charter.accepts_declarations:
+        raise BusinessRuleError("Ce dossier est signé et ne peut plus être modifié. Créez un avenant.")
+
+
 def _lock_for_declaration(charter: FundingCharter) -> FundingCharter:
     """Lock and reload the charter, or raise BusinessRuleError if it no longer accepts declarations."""
     charter = lock_charter(charter)
-    if not charter.accepts_declarations:
-        raise BusinessRuleError("Ce dossier est signé et ne peut plus être modifié. Créez un avenant.")
+    check_accepts_declarations(charter)
     return charter
 
 

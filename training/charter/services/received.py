@@ -12,6 +12,7 @@ from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from training.charter import register
 from training.charter.rules.checksum import compute_checksum
+from training.charter.rules.lifecycle import CharterState
 from training.charter.services.transitions import lock_charter
 
 if TYPE_CHECKING:
@@ -23,6 +24,14 @@ def get_year_register_lines(charter: FundingCharter) -> tuple[register.RegisterL
     """Return the register lines of a published charter, including those withdrawn earlier in its year."""
     dossiers = register.get_dossiers(course=charter.course_id, year=charter.year)
     return next((dossier.lines for dossier in dossiers if dossier.charter == charter.pk), ())
+
+
+def check_can_record(charter: FundingCharter) -> None:
+    """Raise BusinessRuleError unless the charter was published and no amendment has replaced it."""
+    if charter.published_at is None:
+        raise BusinessRuleError("Ce dossier n’a jamais été mis en ligne.")
+    if charter.state == CharterState.AMENDED:
+        raise BusinessRuleError("Cette version est remplacée : saisissez les montants sur la suivante.")
 
 
 @transaction.atomic
@@ -40,8 +49,7 @@ def record_received_amounts(
         BusinessRuleError: The charter was never published, the source is empty, or no amount is new.
     """
     charter = lock_charter(charter)
-    if charter.published_at is None:
-        raise BusinessRuleError("Ce dossier n’a jamais été mis en ligne.")
+    check_can_record(charter)
     if not source.strip():
         raise BusinessRuleError("Indiquez le justificatif de ces montants.")
     known = {line.reference: line.received for line in get_year_register_lines(charter)}
@@ -60,6 +68,12 @@ def record_received_amounts(
     return charter
 
 
+def check_has_pending_amounts(charter: FundingCharter) -> None:
+    """Raise BusinessRuleError unless some amounts await review."""
+    if not charter.received_pending:
+        raise BusinessRuleError("Aucun montant n’est à relire.")
+
+
 @transaction.atomic
 def review_received_amounts(
     *, charter: FundingCharter, agrees: bool, expected_checksum: str | None = None, user: User | None = None
@@ -73,8 +87,7 @@ def review_received_amounts(
         BusinessRuleError: No amounts are pending, the user recorded them, or they have changed since.
     """
     charter = lock_charter(charter)
-    if not charter.received_pending:
-        raise BusinessRuleError("Aucun montant n’est à relire.")
+    check_has_pending_amounts(charter)
     if user is not None and charter.received_noted_by_id == user.pk:
         raise BusinessRuleError(
             "Vous avez saisi ces montants : ils doivent être relus par une autre personne."

@@ -39,6 +39,12 @@ def hash_text(text: CharterText) -> str:
     return sha256(repr(parts).encode()).hexdigest()[:16]
 
 
+def check_not_adopted(text: CharterText) -> None:
+    """Raise BusinessRuleError if the version is already adopted."""
+    if text.adopted_on:
+        raise BusinessRuleError("Cette version est déjà adoptée.")
+
+
 @transaction.atomic
 def adopt(
     *, text: CharterText, on: date, decision: str, read_as: str | None = None, user: User | None = None
@@ -57,8 +63,7 @@ def adopt(
             adoption.
     """
     text = CharterText.objects.select_for_update().get(pk=text.pk)
-    if text.adopted_on:
-        raise BusinessRuleError("Cette version est déjà adoptée.")
+    check_not_adopted(text)
     if read_as not in (None, hash_text(text)):
         raise BusinessRuleError("Ce texte vient d’être modifié : relisez-le, puis rouvrez cette page.")
     if not text.body.strip() or not text.commitments.exists():

@@ -25,11 +25,16 @@ def lock_charter(charter: FundingCharter) -> FundingCharter:
     return FundingCharter.objects.select_related("course__provider", "text").get(pk=charter.pk)
 
 
+def check_unsigned(charter: FundingCharter) -> None:
+    """Raise BusinessRuleError if the charter is signed."""
+    if charter.is_signed:
+        raise BusinessRuleError("Ce dossier est signé et ne peut plus être modifié. Créez un avenant.")
+
+
 def lock_unsigned_charter(charter: FundingCharter) -> FundingCharter:
     """Lock and reload the charter, or raise BusinessRuleError if it is signed."""
     charter = lock_charter(charter)
-    if charter.is_signed:
-        raise BusinessRuleError("Ce dossier est signé et ne peut plus être modifié. Créez un avenant.")
+    check_unsigned(charter)
     return charter
 
 

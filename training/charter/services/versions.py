@@ -216,6 +216,12 @@ def update_charter(*, course: Course, user: User | None = None) -> FundingCharte
     return open_version(course=course, reason=reason, user=user)
 
 
+def check_can_abandon(charter: FundingCharter) -> None:
+    """Raise BusinessRuleError if the version is signed, or is the first one."""
+    if charter.is_signed or charter.version == 1:
+        raise BusinessRuleError("Cette version ne peut pas être abandonnée.")
+
+
 @transaction.atomic
 def abandon(*, charter: FundingCharter, user: User | None = None) -> FundingCharter:
     """Delete an unsigned version and return the previous one.
@@ -226,8 +232,7 @@ def abandon(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     """
     lock_course(charter.course)
     charter = FundingCharter.objects.get(pk=charter.pk)
-    if charter.is_signed or charter.version == 1:
-        raise BusinessRuleError("Cette version ne peut pas être abandonnée.")
+    check_can_abandon(charter)
     unreviewed = FundingCharter.objects.in_force().filter(course=charter.course, is_self_declared=True)
     if unreviewed.filter(interests__declaration__nothing_to_declare=False).exists():
         raise BusinessRuleError(

@@ -5,11 +5,11 @@ from django import forms
 from django.urls import reverse
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 
 from association.organisations.backoffice.organisations import organisation_chooser
 from association.people.backoffice.choosers import person_chooser
-from cms.backoffice.display import AbsoluteDateColumn, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, Tone, link_to_record, status_tag
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter, checkbox_filter
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
@@ -18,7 +18,14 @@ from cms.core.french import french_date
 from training.catalogue.backoffice.detail_parts import BUTTON_DEFAULTS
 from training.catalogue.models import CourseSession
 from training.quality import services
+from training.quality.backoffice.improvements import get_improvement_tone
 from training.quality.models import Complaint
+
+
+def get_complaint_tone(complaint: Complaint) -> Tone:
+    if complaint.answered_on:
+        return Tone.SUCCESS
+    return Tone.DANGER if complaint.is_late else Tone.WARNING
 
 
 class AnswerComplaintForm(forms.Form):
@@ -35,11 +42,8 @@ class AnswerComplaintView(TransitionView):
     is_primary = True
     form_class = AnswerComplaintForm
     service, service_argument = staticmethod(services.answer_complaint), "complaint"
+    guard = staticmethod(services.check_unanswered)
     success_message = "la réponse est enregistrée."
-
-    @classmethod
-    def is_possible(cls, complaint):
-        return complaint.answered_on is None
 
     def get_consequences(self):
         person = self.object.person
@@ -75,7 +79,7 @@ class ComplaintInspectView(RecordInspectView):
                 link_to_record(improvement),
                 improvement.responsible or "",
                 french_date(improvement.due_on),
-                improvement.status_display,
+                status_tag(improvement.status_display, get_improvement_tone(improvement)),
             ]
             for improvement in self.object.improvements.select_related("responsible")
         ]
@@ -129,11 +133,11 @@ class ComplaintViewSet(RecordViewSet):
         Column("get_kind_display", label="Nature", sort_key="kind", classname="bo-wide"),
         Column("get_source_display", label="De la part de", sort_key="source", classname="bo-wide"),
         AbsoluteDateColumn("received_on", label="Reçue le", sort_key="received_on"),
-        StatusTagColumn(
+        StatusColumn(
             "status_display",
             label="Statut",
             accessor="status_display",
-            primary=lambda complaint: complaint.answered_on is None,
+            tone=get_complaint_tone,
         ),
     ]
     export = [

@@ -6,10 +6,10 @@ from django.db.models import Q
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, ObjectList
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 
 from association.people.models import User
-from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, Tone
 from cms.backoffice.filters import CHECKBOXES, checkbox_filter
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.editing import RecordCreateView
@@ -19,6 +19,12 @@ from cms.core.primary_keys import parse_pk
 from training.catalogue.backoffice.courses import course_chooser
 from training.quality import services
 from training.quality.models import Complaint, Improvement
+
+
+def get_improvement_tone(improvement: Improvement) -> Tone:
+    if improvement.done_on:
+        return Tone.SUCCESS
+    return Tone.DANGER if improvement.is_overdue else Tone.WARNING
 
 
 class ImprovementForm(WagtailAdminModelForm):
@@ -65,22 +71,16 @@ class FinishImprovementView(TransitionView):
     form_class = FinishImprovementForm
     service, service_argument = staticmethod(services.finish_improvement), "improvement"
     allows_bulk = True
+    guard = staticmethod(services.check_not_done)
     success_message = "l’action est marquée comme réalisée."
-
-    @classmethod
-    def is_possible(cls, improvement):
-        return improvement.done_on is None
 
 
 class ReopenImprovementView(TransitionView):
     slug, label, icon = "rouvrir", "Rouvrir", "resubmit"
     service, service_argument = staticmethod(services.reopen_improvement), "improvement"
+    guard = staticmethod(services.check_done)
     success_message = "l’action est de nouveau à faire."
     consequences = ["Le résultat sera retiré de la fiche et conservé dans l’historique."]
-
-    @classmethod
-    def is_possible(cls, improvement):
-        return improvement.done_on is not None
 
 
 class ImprovementInspectView(RecordInspectView):
@@ -122,10 +122,10 @@ class ImprovementViewSet(RecordViewSet):
         "action",
         Column("responsible", label="Responsable", sort_key="responsible__last_name", classname="bo-wide"),
         AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on"),
-        StatusTagColumn(
+        StatusColumn(
             "status_display",
             label="Statut",
-            primary=lambda improvement: improvement.done_on is None,
+            tone=get_improvement_tone,
         ),
     ]
     export = [

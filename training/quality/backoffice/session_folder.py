@@ -3,12 +3,11 @@
 from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
-from django.utils.html import format_html
 from django.utils.text import capfirst
 from wagtail import hooks
 from wagtail.permission_policies import ModelPermissionPolicy
 
-from cms.backoffice.display import display_value, link
+from cms.backoffice.display import Tone, display_value, link, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.views.inspection import TableSection
 from cms.core.modules import is_available
@@ -23,7 +22,7 @@ from training.registration.models import Registration
 
 #: The registration app already lists the tasks for this evidence on the same page.
 LISTED_ALREADY = (ProofKind.NAMES, ProofKind.ATTENDANCE, ProofKind.INVOICES)
-COMPLETE, LACKING = "Complet", format_html("<strong>{}</strong>", "À compléter")
+COMPLETE, LACKING = status_tag("Complet", Tone.SUCCESS), status_tag("À compléter", Tone.WARNING)
 
 
 class ProofsPart(DetailPart):
@@ -65,7 +64,11 @@ class ProofsPart(DetailPart):
     def state(self, proof: ProofKind) -> str:
         if proof not in self.proofs.gaps:
             return COMPLETE
-        return LACKING if self.proofs.gaps[proof] else "En attente des noms des participants"
+        return (
+            LACKING
+            if self.proofs.gaps[proof]
+            else status_tag("En attente des noms des participants", Tone.INFO)
+        )
 
     def get_proof_links(self) -> dict[ProofKind, str | list]:
         """Return the links to the pages and PDFs that show each kind of evidence."""

@@ -1,11 +1,13 @@
 """Staff actions on a single registration."""
 
+from functools import partial
+
 from django import forms
 
 from cms.backoffice.transitions import TransitionView
 from training.registration.backoffice.seat_assignment import ReplaceParticipantView
 from training.registration.models import Registration
-from training.registration.rules.lifecycle import RegistrationTransition, State, is_transition_allowed
+from training.registration.rules.lifecycle import RegistrationTransition, State
 from training.registration.services import (
     cancelling,
     certificates,
@@ -14,6 +16,7 @@ from training.registration.services import (
     staff_messages,
     waiting_list,
 )
+from training.registration.services.transitions import check_transition_allowed
 from training.registration.services.waiting_list import OfferMode
 
 NOTIFIED_MESSAGE = "La personne est prévenue par e-mail."
@@ -32,7 +35,6 @@ FREED_SEAT_MESSAGES = {
 class RegistrationTransitionView(TransitionView):
     """The base view for a state transition, which also shows how the person will be notified."""
 
-    transition = None
     service_argument = "registration"
 
     def get_consequences(self):
@@ -42,14 +44,10 @@ class RegistrationTransitionView(TransitionView):
             NOTIFIED_MESSAGE if person is not None and person.preferred_email else NO_EMAIL_MESSAGE,
         ]
 
-    @classmethod
-    def is_possible(cls, registration):
-        return is_transition_allowed(registration.state, cls.transition)
-
 
 class ApproveRegistrationView(RegistrationTransitionView):
     slug, label, icon = "valider", "Valider", "check"
-    transition = RegistrationTransition.APPROVE
+    guard = staticmethod(registering.check_can_approve)
     is_primary = True
     allows_bulk = True
 
@@ -73,6 +71,7 @@ class MarkNotifiedView(TransitionView):
     slug, label, icon = "prevenue", "Marquer la personne comme prévenue", "check"
     service, service_argument = staticmethod(changes.mark_as_notified), "registration"
     allows_bulk = True
+    guard = staticmethod(changes.check_needs_notification)
     success_message = "la personne est prévenue."
 
     def get_consequences(self):
@@ -82,10 +81,6 @@ class MarkNotifiedView(TransitionView):
             *self.object.session.timetable.lines,
             "La personne sera retirée de la liste des personnes à prévenir.",
         ]
-
-    @classmethod
-    def is_possible(cls, registration):
-        return registration.needs_notification
 
 
 class GiveSeatForm(forms.Form):
@@ -97,7 +92,7 @@ class GiveSeatForm(forms.Form):
 class GiveSeatView(RegistrationTransitionView):
     slug, label, icon = "placer", "Attribuer une place", "plus"
     form_class = GiveSeatForm
-    transition = RegistrationTransition.PLACE
+    guard = staticmethod(registering.check_can_place)
     service = staticmethod(registering.place)
     allows_bulk = True
     success_message = "la place est attribuée."
@@ -106,7 +101,7 @@ class GiveSeatView(RegistrationTransitionView):
 
 class RefuseRegistrationView(RegistrationTransitionView):
     slug, label, icon = "refuser", "Refuser", "cross"
-    transition = RegistrationTransition.REFUSE
+    guard = staticmethod(partial(check_transition_allowed, transition=RegistrationTransition.REFUSE))
     service = staticmethod(registering.refuse)
     is_destructive = True
     allows_bulk = True
@@ -116,7 +111,7 @@ class RefuseRegistrationView(RegistrationTransitionView):
 
 class CancelRegistrationView(RegistrationTransitionView):
     slug, label, icon = "annuler", "Annuler l’inscription", "bin"
-    transition = RegistrationTransition.CANCEL
+    guard = staticmethod(partial(check_transition_allowed, transition=RegistrationTransition.CANCEL))
     is_destructive = True
     allows_bulk = True
     success_message = "l’inscription est annulée."
@@ -165,17 +160,13 @@ class ReissueCertificateView(TransitionView):
 
     slug, label = "refaire-le-certificat", "Délivrer de nouveau le certificat"
     service, service_argument = staticmethod(certificates.reissue_certificate), "registration"
+    guard = staticmethod(certificates.get_certificate_to_reissue)
     success_message = "le certificat est délivré de nouveau."
     consequences = [
         "Le nouveau certificat portera le nom, le titre et l’établissement actuellement enregistrés.",
         "L’ancien certificat sera signalé comme non valable lors de la vérification de son code.",
         NOTIFIED_MESSAGE,
     ]
-
-    @classmethod
-    def is_possible(cls, registration):
-        certificate = certificates.get_valid_certificate(registration)
-        return certificate is not None and certificates.is_outdated(certificate)
 
 
 REGISTRATION_ACTION_VIEWS = (

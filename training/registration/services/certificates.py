@@ -63,6 +63,14 @@ def get_outdated_certificates(session: CourseSession) -> list[Certificate]:
     return [certificate for certificate in certificates if is_outdated(certificate)]
 
 
+def get_certificate_to_reissue(registration: Registration) -> Certificate:
+    """Return the valid certificate, or raise BusinessRuleError unless it shows an outdated name."""
+    current = get_valid_certificate(registration)
+    if current is None or not is_outdated(current):
+        raise BusinessRuleError("Le certificat porte déjà le nom et l’organisation actuellement enregistrés.")
+    return current
+
+
 @transaction.atomic
 def reissue_certificate(*, registration: Registration, user: User | None = None) -> Certificate:
     """Replace a certificate after a name, title or organisation was corrected.
@@ -73,9 +81,7 @@ def reissue_certificate(*, registration: Registration, user: User | None = None)
         BusinessRuleError: There is no outdated certificate, or no attendance is recorded.
     """
     _, registration = lock_and_reload(registration)
-    current = get_valid_certificate(registration)
-    if current is None or not is_outdated(current):
-        raise BusinessRuleError("Le certificat porte déjà le nom et l’organisation actuellement enregistrés.")
+    current = get_certificate_to_reissue(registration)
     if not (slots := registration.get_attended_slots()):
         raise BusinessRuleError(
             "Aucune présence n’est enregistrée pour cette personne. Complétez d’abord l’émargement."

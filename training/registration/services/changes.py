@@ -111,6 +111,12 @@ def _notify_participant(registration: Registration) -> bool:
     return message is not None
 
 
+def check_needs_notification(registration: Registration) -> None:
+    """Raise BusinessRuleError if the person has already been notified."""
+    if not registration.needs_notification:
+        raise BusinessRuleError("Cette personne est déjà prévenue.")
+
+
 @transaction.atomic
 def mark_as_notified(*, registration: Registration, user: User | None = None) -> Registration:
     """Record that staff gave a person their state and the session details other than by e-mail.
@@ -119,8 +125,7 @@ def mark_as_notified(*, registration: Registration, user: User | None = None) ->
         BusinessRuleError: The person has already been notified.
     """
     session, registration = lock_and_reload(registration)
-    if not registration.needs_notification:
-        raise BusinessRuleError("Cette personne est déjà prévenue.")
+    check_needs_notification(registration)
     registration.needs_notification = False
     registration.notified_snapshot = add_agreed_price(
         get_session_snapshot(session), registration.agreed_price

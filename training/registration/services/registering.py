@@ -241,11 +241,17 @@ def update_preferences(*, registration: Registration, **fields: object) -> None:
         audit.record(registration, "registration.say")  # The values are confidential, so they are not logged.
 
 
+def check_can_approve(registration: Registration) -> None:
+    """Raise BusinessRuleError unless the registration is pending and its session is still to be held."""
+    check_transition_allowed(registration, RegistrationTransition.APPROVE)
+    check_open(registration.session, by_staff=True)
+
+
 @transaction.atomic
 def approve(*, registration: Registration, user: User | None = None) -> Registration:
     """Approve a pending request: give it a seat, or put it on the waiting list as of its request date."""
     session, registration = lock_and_reload(registration)
-    check_open(session, by_staff=True)
+    check_can_approve(registration)
     state, seat = _choose_state_and_seat(
         session, get_sign_up_terms(session.course), True, seats.get_active_registration_rows(session)
     )
@@ -263,6 +269,12 @@ def refuse(*, registration: Registration, user: User | None = None) -> Registrat
     return registration
 
 
+def check_can_place(registration: Registration) -> None:
+    """Raise BusinessRuleError unless the registration is waiting and its session is still to be held."""
+    check_transition_allowed(registration, RegistrationTransition.PLACE)
+    check_open(registration.session, by_staff=True)
+
+
 @transaction.atomic
 def place(*, registration: Registration, one_more: bool = False, user: User | None = None) -> Registration:
     """Give a seat to a waiting person ahead of the others, as a staff decision.
@@ -274,7 +286,7 @@ def place(*, registration: Registration, one_more: bool = False, user: User | No
         BusinessRuleError: No seat is free and `one_more` is false.
     """
     session, registration = lock_and_reload(registration)
-    check_open(session, by_staff=True)
+    check_can_place(registration)
     seat = registration.seat or seats.get_next_seat(session)
     if seat is None:
         if not one_more:
