@@ -106,7 +106,7 @@ MAIL_KINDS = {
     Module.NEWSLETTERS: ("letters", "sending"),
     Module.GROUPS: ("groups",),
     Module.GOVERNANCE: ("governance",),
-    Module.TRAINING: ("billing", "catalogue", "charter", "registration"),
+    Module.TRAINING: ("billing", "charter", "registration"),
     Module.QUALIOPI: ("quality",),
     Module.BILLING: ("billing", "finance"),
     Module.GUIDELINES: ("knowledge",),

@@ -33,7 +33,6 @@ TOKEN_PATH_PREFIXES = (
     "lettre/confirmer",
     "lettre/stop",
     "presence",
-    "prevenir",
     "reunions/reponse",
     "reunions/sondage",
     "seances",

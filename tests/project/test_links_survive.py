@@ -40,8 +40,6 @@ from tests.project import (
 )
 from tests.project.addresses import asked_review, get_first_row
 from tests.project.routes import routes
-from training.catalogue.models import SessionAlert
-from training.catalogue.services import AlertLink
 from training.charter.services.interests import InterestsLink
 from training.quality.models import PartnerOpinion
 from training.quality.services import PartnerOpinionLink
@@ -110,7 +108,6 @@ def get_sent_links():
         "correct_application": application,
         "training_sheet": registration_world.get_attendance_sheet_token(),
         "sign_up_confirm": (SignUpLink(SignUpRequest.objects.get()).token, None),
-        "course_alert_confirm": (AlertLink(SessionAlert.objects.get()).token, None),
         "newsletter_confirm": (
             newsletter_links.make_subscription_token("a@exemple.invalid", newsletter),
             None,

@@ -5,8 +5,7 @@ from wagtail.models import Page
 
 from tests import factories
 from tests.training import making
-from training.catalogue.models import CataloguePage, Course, CourseSession, SessionAlert, TrainingNeed
-from training.catalogue.services import AlertLink
+from training.catalogue.models import CataloguePage, Course, CourseSession, TrainingNeed
 from training.charter.models import (
     CharterText,
     FunderSignature,
@@ -43,7 +42,6 @@ def build(canary):
     texts.prepare()
     IndependenceThresholds.objects.create(start_on="2020-01-01", decision="CA")
     TrainingNeed.objects.create(subject=f"{canary} besoin", person=factories.person())
-    SessionAlert.objects.create(course=published_course, address=f"{canary.lower()}@exemple.invalid")
 
 
 def public_course():
@@ -80,7 +78,6 @@ URL_PARAMETERS = {
     ("/admin/fundingcharter/liens/<int:pk>/papier/", "pk"): lambda: interest().pk,
     ("/admin/funder/exemplaire/", "pk"): lambda: FunderSignature.objects.first().pk,
     ("/formation/", "slug"): lambda: public_course().slug,
-    ("/prevenir/", "token"): lambda: AlertLink(SessionAlert.objects.get()).token,
     ("/interets/", "token"): lambda: InterestsLink(interest()).token,
     ("/<path:index>/formations.ics", "index"): lambda: "formations",
     ("/<path:index>/session-", "index"): lambda: "formations",

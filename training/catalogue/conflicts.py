@@ -1,4 +1,4 @@
-"""Scheduling warnings for a session, shown in its form and on its detail page."""
+"""Scheduling warnings for a session, shown on its detail page."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -12,11 +12,7 @@ from training.catalogue.models import CourseSession, CourseTrainer, SessionSlot,
 
 
 def get_schedule_conflicts(session: CourseSession, slots: Collection[SessionSlot]) -> list[str]:
-    """Return French warnings about public holidays, rooms that are too small and double-booked trainers.
-
-    Args:
-        slots: The half-days of the session, which need not be saved.
-    """
+    """Return French warnings about public holidays, rooms that are too small and double-booked trainers."""
     days = {slot.day for slot in slots}
     holidays = {slot.day for slot in slots if is_public_holiday(slot.day, slot.venue.department_id)}
     return [

@@ -1,4 +1,4 @@
-"""The personal data declarations of the catalogue: trainers, training needs, alerts and course contacts."""
+"""The personal data declarations of the catalogue: trainers, training needs and course contacts."""
 
 from django.db.models import Q
 
@@ -27,14 +27,6 @@ declare_table(
     texts=("subject", "details", "answer", "search_text"),
     hidden=("search_text",),
     anonymous_values={"person": None},
-)
-declare_table(
-    "catalogue.SessionAlert",
-    "Alerte sur les dates d’une formation",
-    purpose="Envoyer un e-mail à l’ouverture des inscriptions",
-    retention="Jusqu’à l’envoi de l’e-mail, deux ans au plus",
-    erasure=Erasure.DELETE,
-    address=("address",),
 )
 declare_table(
     "catalogue.Course",

@@ -1,23 +1,16 @@
-"""The write operations of the catalogue: session alerts, training needs and sessions."""
+"""The write operations of the catalogue: training needs and sessions."""
 
 from __future__ import annotations
 
-from datetime import date, datetime, timedelta
+from datetime import date
 from typing import TYPE_CHECKING
 
-from django.conf import settings
 from django.db import transaction
-from django.db.models import QuerySet
-from django.utils import timezone
 
 from cms.core import audit
-from cms.core.cleaners import canonical_email
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.links.tokens import PersonalLink
-from cms.mail.services import queue_email
-from training.catalogue.agenda_source import get_catalogue_url
-from training.catalogue.models import Course, CourseSession, SessionAlert, SessionSlot, TrainingNeed
+from training.catalogue.models import Course, CourseSession, SessionSlot, TrainingNeed
 from training.catalogue.rules import SessionStatus
 from training.charter.services.years import update_funding_year
 from training.registration.services import attendance, cancelling, waiting_list
@@ -26,113 +19,6 @@ if TYPE_CHECKING:
     from association.organisations.models import Organisation
     from association.people.models import Person, User
     from cms.site.pages.models import Theme
-
-
-# Session alerts (« Prévenez-moi ») are requested on a course page, confirmed by an e-mailed link, and sent
-# once.
-
-#: An unconfirmed alert is deleted after this delay.
-ALERT_CONFIRMATION_DELAY = timedelta(days=3)
-#: Any alert is deleted after this delay, even if no session was announced.
-ALERT_RETENTION = timedelta(days=730)
-
-
-class AlertLink(PersonalLink):
-    """The link that confirms or cancels a request to be notified of the sessions of a course."""
-
-    purpose = "catalogue.alert"
-    url_name = "course_alert_confirm"
-
-    @classmethod
-    def get_queryset(cls) -> QuerySet[SessionAlert]:
-        return SessionAlert.objects.select_related("course")
-
-
-@transaction.atomic
-def request_alert(*, course: Course, address: str) -> SessionAlert:
-    """Record a request to be notified when registration opens, and e-mail its confirmation link.
-
-    An address that has already asked gets the e-mail again, so that nothing reveals who has subscribed.
-    """
-    alert, _ = SessionAlert.objects.get_or_create(course=course, address=canonical_email(address))
-    alert.asked_at = timezone.now()
-    alert.save(update_fields=["asked_at"])
-    queue_email(
-        kind="catalogue.alert_asked",
-        to=alert.address,
-        template="catalogue/alert_asked",
-        context={"title": course.public_title(), "token": AlertLink(alert).token},
-        key=f"catalogue.alert_asked:{alert.pk}:{alert.asked_at:%Y%m%d%H}",
-    )
-    return alert
-
-
-@transaction.atomic
-def confirm_alert(alert: SessionAlert) -> SessionAlert:
-    """Mark an alert as confirmed, after its recipient has followed the e-mailed link."""
-    alert.confirmed_at = alert.confirmed_at or timezone.now()
-    alert.save(update_fields=["confirmed_at"])
-    return alert
-
-
-def send_alerts(now: datetime | None = None) -> int:
-    """Notify subscribers of the sessions that have opened for registration, and delete expired alerts.
-
-    Each session is announced once, and the alerts are deleted once sent. Nothing is sent while the catalogue
-    page is not public.
-
-    Returns:
-        The number of e-mails queued.
-    """
-    now = now or timezone.now()
-    delete_expired_alerts(now)
-    catalogue_url = get_catalogue_url()
-    if not catalogue_url:
-        return 0
-    sent_count = 0
-    unannounced = (
-        CourseSession.objects.online().not_cancelled().dated().filter(announced_at=None, starts_at__gt=now)
-    )
-    for session in unannounced.select_related("course").order_by("starts_at"):
-        if session.status(now) in (SessionStatus.OPEN, SessionStatus.FEW_PLACES):
-            sent_count += _announce(session, now, catalogue_url)
-    return sent_count
-
-
-def delete_expired_alerts(now: datetime) -> None:
-    SessionAlert.objects.filter(confirmed_at=None, asked_at__lt=now - ALERT_CONFIRMATION_DELAY).delete()
-    SessionAlert.objects.filter(asked_at__lt=now - ALERT_RETENTION).delete()
-
-
-@transaction.atomic
-def _announce(session: CourseSession, now: datetime, catalogue_url: str) -> int:
-    """Queue the alerts for a session and return their number.
-
-    The session row is locked so that two workers cannot both announce it.
-    """
-    session = (
-        CourseSession.objects.select_for_update(of=("self",)).select_related("course").get(pk=session.pk)
-    )
-    if session.announced_at or session.cancelled_on:
-        return 0
-    session.announced_at = now
-    session.save(update_fields=["announced_at"])
-    alerts = list(session.course.alerts.exclude(confirmed_at=None))
-    course_url = f"{settings.SITE_URL}{catalogue_url}{session.course.slug}/"
-    for alert in alerts:
-        queue_email(
-            kind="catalogue.alert",
-            to=alert.address,
-            template="catalogue/alert",
-            context={
-                "title": session.course.public_title(),
-                "timetable": session.timetable,
-                "address": course_url,
-            },
-            key=f"catalogue.alert:{session.pk}:{alert.pk}",
-        )
-    session.course.alerts.filter(pk__in=[alert.pk for alert in alerts]).delete()
-    return len(alerts)
 
 
 # Training needs.

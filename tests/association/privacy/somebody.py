@@ -278,7 +278,6 @@ MACHINERY = {
     "organisations.OrganisationContact": ("email",),
     "registration.SignUpRequest": ("email", "ip_key"),
     "socialaccount.SocialAccount": ("provider",),
-    "catalogue.SessionAlert": ("address",),
     "audiences.Contact": ("address", "search_text"),
 }
 

@@ -48,8 +48,7 @@ def test_only_courses_with_signed_charter_are_listed(offer, client):
         ("q=xylophone", "Aucune formation ne"),
     ):
         assert message in client.get(f"/formations/?{query}").text
-    for path in ("/formations/secrete/", "/formation/secrete/prevenir/"):
-        assert client.get(path).status_code == 404
+    assert client.get("/formations/secrete/").status_code == 404
 
 
 def test_course_page_shows_trainers_and_funders(offer, client):

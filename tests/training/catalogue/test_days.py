@@ -158,7 +158,7 @@ def morning(day, **own):
     return {"day": day, "start": "09:00", "end": "12:00"} | own
 
 
-def test_unusual_schedule_warns_then_is_accepted(course, staff_client):
+def test_unusual_schedule_is_saved_with_warnings(course, staff_client):
     manager, year = staff_client(Role.TRAINING_MANAGER), today().year + 1
     other = making.course("Au même moment", team=False)
     CourseTrainer.objects.create(course=other, trainer=course.team.get().trainer)
@@ -166,16 +166,12 @@ def test_unusual_schedule_warns_then_is_accepted(course, staff_client):
     other_session = making.session(other, city="Nîmes")
     other_session.slots.update(day=holiday)
     form_data = build_form_data(course, morning(holiday), capacity=20, room_seats=12)
-    page = manager.post(reverse("coursesession:add"), form_data)
+    page = manager.post(reverse("coursesession:add"), form_data, follow=True)
     text = shown(page)
     assert f"1er mai {year} est férié" in text
     assert "la salle compte 12 places, alors que la session en prévoit 20" in text
     assert "intervient au même moment ailleurs : Au même moment, Nîmes" in text
-    assert not course.sessions.exists()
-    confirmed_data = form_data | {"known": page.context["form"]["known"].value()}
-    assert manager.post(reverse("coursesession:add"), confirmed_data).status_code == 302
-    session = course.sessions.get()
-    assert "est férié" in shown(manager.get(session.get_backoffice_url()))
+    assert course.sessions.exists()
 
 
 def test_room_entered_for_half_day_applies_only_to_it(course, staff_client):

@@ -69,7 +69,6 @@ def test_forged_link_is_rejected(client, site):
         "training_sheet",
         "training_badge",
         "training_opinion",
-        "course_alert_confirm",
     ):
         assert client.get(reverse(name, args=["MQ:forged"])).status_code == 404, name
 

@@ -1,8 +1,6 @@
-"""The session form, with its half-day formset and its scheduling warnings."""
+"""The session form, with its half-day formset."""
 
-from collections.abc import Iterator
 from datetime import timedelta
-from hashlib import sha256
 
 from django import forms
 from django.core.exceptions import ValidationError
@@ -14,8 +12,7 @@ from cms.core.dated import today
 from cms.core.primary_keys import parse_pk
 from training.catalogue import rules
 from training.catalogue.backoffice.courses import course_chooser
-from training.catalogue.conflicts import get_schedule_conflicts
-from training.catalogue.models import CourseSession, CourseTrainer, SessionSlot, Trainer
+from training.catalogue.models import CourseTrainer, Trainer
 from training.registration.services.attendance import get_marked_slot_ids
 
 #: The default hours suggested for each day, which suit most sessions.
@@ -85,9 +82,6 @@ class HalfDaysPanel(InlinePanel):
 
 
 class SessionForm(WagtailAdminModelForm):
-    #: A hash of the warnings already shown. Resubmitting the form with it confirms that they are accepted.
-    known = forms.CharField(required=False, widget=forms.HiddenInput)
-
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         course = parse_pk(self.data.get("course")) or self.instance.course_id
@@ -108,32 +102,6 @@ class SessionForm(WagtailAdminModelForm):
             raise ValidationError(error)
         self.check_attended_slots_unchanged()
         return data
-
-    def _post_clean(self):
-        """Reject the form once if it has new scheduling warnings, and accept it when it is resubmitted."""
-        super()._post_clean()
-        if self.errors or not self.formsets["slots"].is_valid():
-            return
-        stored = CourseSession.objects.filter(pk=self.instance.pk).first()
-        existing = get_schedule_conflicts(stored, stored.slots.all()) if stored else []
-        warnings = [
-            warning
-            for warning in get_schedule_conflicts(self.instance, [*self.get_submitted_slots()])
-            if warning not in existing
-        ]
-        digest = sha256("".join(warnings).encode()).hexdigest()
-        if warnings and self.data.get("known") != digest:
-            self.data = self.data.copy()
-            self.data["known"] = digest
-            self.add_error(None, [*warnings, "Pour confirmer, enregistrez de nouveau."])
-
-    def get_submitted_slots(self) -> Iterator[SessionSlot]:
-        formset = self.formsets["slots"]
-        for form in formset.forms:
-            if form.cleaned_data.get("day") and form not in formset.deleted_forms:
-                form.instance.session = self.instance
-                form.instance.trainers = form.cleaned_data.get("trainers", form.instance.trainers.all())
-                yield form.instance
 
     def check_attended_slots_unchanged(self) -> None:
         """Reject changes to a half-day with recorded attendance, because it serves as evidence."""

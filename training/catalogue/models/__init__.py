@@ -1,6 +1,5 @@
 """The models of the training catalogue."""
 
-from training.catalogue.models.alerts import SessionAlert
 from training.catalogue.models.courses import Course, CourseTrainer
 from training.catalogue.models.needs import TrainingNeed
 from training.catalogue.models.pages import CataloguePage

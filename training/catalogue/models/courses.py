@@ -1,6 +1,5 @@
 """Courses and their teams of trainers. The dates of a course are in its sessions."""
 
-from collections.abc import Collection
 from decimal import Decimal
 from itertools import count
 from typing import Self
@@ -59,7 +58,7 @@ class Course(ClusterableModel):
         "référence de l’organisme",
         max_length=60,
         blank=True,
-        help_text="Référence dans le catalogue de l’organisme, utilisée lors des imports.",
+        help_text="Référence dans le catalogue de l’organisme.",
     )
     summary = models.CharField(
         "résumé", max_length=300, help_text="Une ou deux phrases affichées dans le catalogue."
@@ -158,14 +157,6 @@ class Course(ClusterableModel):
         return self.title
 
     def save(self, *args, **kwargs):
-        taken_slugs = ()
-        if not self.slug:
-            similar = type(self).objects.filter(slug__startswith=self._get_base_slug())
-            taken_slugs = set(similar.values_list("slug", flat=True))
-        self.prepare_for_save(taken_slugs)
-        super().save(*args, **kwargs)
-
-    def prepare_for_save(self, taken_slugs: Collection[str]) -> None:
         """Set the search text and, for a new course, a slug that is not already taken.
 
         The slug never changes afterwards, even if the title does. Training is always for professionals.
@@ -174,16 +165,17 @@ class Course(ClusterableModel):
         if self.is_training or not self.audience:
             self.audience = Audience.PROFESSIONALS
         if not self.slug:
-            base_slug = self._get_base_slug()
+            base_slug = slug_for(self.title, None)[:170]
             numbered = (f"{base_slug}-{number}" for number in count(2))
+            taken_slugs = set(
+                Course.objects.filter(slug__startswith=base_slug).values_list("slug", flat=True)
+            )
             self.slug = (
                 base_slug
                 if base_slug not in taken_slugs
                 else next(slug for slug in numbered if slug not in taken_slugs)
             )
-
-    def _get_base_slug(self) -> str:
-        return slug_for(self.title, None)[:170]
+        super().save(*args, **kwargs)
 
     @property
     def has_member_price(self) -> bool:

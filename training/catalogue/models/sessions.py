@@ -79,8 +79,6 @@ class CourseSession(Venue, ClusterableModel):
     ends_at = models.DateTimeField("fin", null=True, editable=False)
     #: The permanent identifier of the session in iCalendar files.
     uid = models.UUIDField(default=uuid.uuid4, unique=True, editable=False)
-    #: When the SessionAlert subscribers were notified that registration is open.
-    announced_at = models.DateTimeField("annoncée le", null=True, editable=False)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
     objects = CourseSessionQuerySet.as_manager()
@@ -106,7 +104,7 @@ class CourseSession(Venue, ClusterableModel):
                 name="session_ends_after_it_starts",
             ),
         ]
-        indexes = [models.Index(fields=["ends_at"]), models.Index(fields=["announced_at", "opens_at"])]
+        indexes = [models.Index(fields=["ends_at"])]
 
     def __str__(self):
         return f"{self.course}, {self.when}"

@@ -30,7 +30,6 @@ from tests.association.privacy.services.making import (
 )
 from training.billing.models import BillingDocument
 from training.billing.services.retention import purge_billing_documents
-from training.catalogue.services import send_alerts
 from training.registration.services.guests import delete_expired_requests
 
 
@@ -141,19 +140,6 @@ def test_only_uncertain_secret_loses_its_text_after_a_week(settings, is_expired)
     with unchanged(*others):
         expire_secrets()
     assert_stored(message, text="" if is_expired else "…")
-
-
-def test_session_alert_is_deleted_after_three_days_unconfirmed_or_two_years(now):
-    def make_alerts(gap):
-        return [
-            make("catalogue.SessionAlert", asked_at=now - 3 * DAY + gap),
-            make("catalogue.SessionAlert", asked_at=now - 730 * DAY + gap, confirmed_at=now),
-        ]
-
-    expired = make_alerts(-MINUTE)
-    with unchanged(*make_alerts(MINUTE)):
-        send_alerts()
-    assert_deleted(*expired)
 
 
 def test_sign_up_request_is_deleted_when_unconfirmed_anonymised_or_a_year_old(now):
