@@ -79,6 +79,6 @@ def test_declaration_list_sends_requests_to_people_without_one(staff_client):
 
 def test_home_page_asks_an_author_for_a_missing_declaration(client, site):
     person = making.author(declared=False, user=factories.UserFactory())
-    making.draft(site, authors=[person])
+    person.guidelines_written.create(page=making.published(site).page)
     client.force_login(person.user)
     assert "pas encore déclaré vos liens d’intérêts" in client.get("/espace/").text

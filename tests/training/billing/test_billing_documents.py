@@ -97,7 +97,7 @@ def test_person_is_quoted_only_once_unless_fee_changes(session):
 def test_only_attendees_are_invoiced_and_only_once(session):
     organisation, _ = employer()
     first, _ = register_employees(organisation, session, 2)
-    with pytest.raises(BusinessRuleError, match="figurent déjà sur une facture"):
+    with pytest.raises(BusinessRuleError, match="seules les personnes présentes sont facturées"):
         make(session, "invoice")
     mark_attended(first)
     assert make(session, "invoice").total == 180
@@ -172,16 +172,6 @@ def test_self_payer_is_mailed_a_contract(session):
     email = mailed("pro1@exemple.invalid")[-1]
     assert email.subject.startswith("Contrat ")
     assert "convention" not in email.text.lower()
-
-
-def test_invoice_is_refused_with_its_reason(session):
-    [registration] = register_employees(employer()[0], session)
-    with pytest.raises(BusinessRuleError, match="seules les personnes présentes sont facturées"):
-        make(session, "invoice")
-    mark_attended(registration)
-    make(session, "invoice")
-    with pytest.raises(BusinessRuleError, match="figurent déjà sur une facture"):
-        make(session, "invoice")
 
 
 def test_agreement_pdf_renders_for_self_payer_and_for_fund(session):

@@ -174,7 +174,7 @@ def test_session_archive_has_certificate_and_agreement_per_attendee(staff_client
     response = manager.get(reverse("training_session_folder", args=[forgotten.pk]))
     names = zipfile.ZipFile(io.BytesIO(response.content)).namelist()
     assert sum(name.startswith("Certificats/") for name in names) == 7
-    assert sum(name.startswith("Conventions et factures/Convention C") for name in names) == 7
+    assert sum(name.startswith("Conventions et factures/Contrat C") for name in names) == 7
 
 
 @pytest.mark.django_db

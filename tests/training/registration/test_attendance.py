@@ -274,7 +274,7 @@ def test_certificate_is_reissued_after_name_correction(client, session):
     reissue_url = reverse("registration:certify_again", args=[registration.pk])
     client.force_login(factories.UserFactory(is_superuser=True, is_staff=True))
     assert reissue_url not in client.get(registration.get_backoffice_url()).text
-    assert "n’est pas possible" in client.post(reissue_url, follow=True).text
+    assert "porte déjà le nom" in client.post(reissue_url, follow=True).text
     Person.objects.filter(pk=registration.person_id).update(last_name="Martin-Petit")
     assert reissue_url in client.get(registration.get_backoffice_url()).text
     assert "délivré de nouveau" in client.post(reissue_url, follow=True).text

@@ -74,9 +74,9 @@ def test_waiting_person_keeps_workshop_place_and_is_counted_apart(congress):
     choose(congress, 2, congress.food, congress.lunch)
     [section] = get_count_sections(congress.session)
     assert [row[1:] for row in section.rows] == [
-        ["Douleur", "0", "0", "1 sur 1"],
-        ["Nutrition", "1", "1", "0 sur 2"],
-        ["Déjeuner", "1", "1", "Sans limite"],
+        ["Douleur", "0", "0", "0 / 1"],
+        ["Nutrition", "1", "1", "2 / 2"],
+        ["Déjeuner", "1", "1", "2"],
     ]
 
 

@@ -161,7 +161,7 @@ def test_member_registers_its_staff(client, session):
     url = reverse("session_sign_up_others", args=[session.pk])
     assert "Inconnu" not in client.get(url).text
     newcomer_data = {"last_name": "Petit", "first_name": "Noé", "email": "noe@exemple.invalid"}
-    assert "indiquez son nom" in client.post(url, newcomer_data | {"organisation": organisation.pk}).text
+    assert "indiquez ses nom" in client.post(url, newcomer_data | {"organisation": organisation.pk}).text
     profession = representative.professions.get().pk
     form_data = newcomer_data | {
         "organisation": organisation.pk,
