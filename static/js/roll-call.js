@@ -29,14 +29,18 @@ undo?.addEventListener("click", () => {
 });
 
 // Without a network, the browser would replace the list with its error page.
-form.addEventListener("submit", (event) => {
-  const notice = document.getElementById("roll-not-saved");
-  notice.hidden = navigator.onLine;
-  if (!navigator.onLine) {
+// The click is stopped before it reaches the button, which would otherwise stay on « Enregistrement… ».
+function stopIfOffline(event) {
+  if (!navigator.onLine && event.target.closest("button")?.type === "submit") {
     event.preventDefault();
+    event.stopPropagation();
+    const notice = document.getElementById("roll-not-saved");
+    notice.hidden = false;
     notice.scrollIntoView({ block: "center" });
   }
-});
+}
+
+form.addEventListener("click", stopIfOffline, { capture: true });
 
 if (all) {
   showButtons();
