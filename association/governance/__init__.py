@@ -2,5 +2,5 @@
 
 Each subpackage has its own rules, services and views: `bodies` (Body, Seat, Mandate, RuleSet), `meetings`
 (Meeting, Participant, Proxy), `votes` (Resolution, Ballot) and `register`. Quorums, majorities and elections
-are computed by pure functions shared by the views and the simulations, so that their results cannot differ.
+are computed by pure functions, in the `rules` of each subpackage.
 """

@@ -67,7 +67,7 @@ def get_meeting_panels(request: HttpRequest) -> list[EspacePanel] | None:
 def _build_meeting_panel(participant: Participant, person: Person) -> EspacePanel | None:
     meeting = participant.meeting
     url = reverse("espace_governance_convocation", args=[participant.pk])
-    member = f", pour {participant.organisation}" if participant.organisation else ""
+    member = f" ({participant.organisation})" if participant.organisation else ""
     when = f"{meeting.body}, {format_meeting_time(meeting)}{member}."
     if can_check_in(participant):
         text = f"{when} À votre arrivée, signalez votre présence avec le code affiché dans la salle."

@@ -36,4 +36,3 @@ kinds.register("governance.minutes", "Procès-verbal d’une séance d’instanc
 kinds.register("governance.approval_request", "Ordre du jour à valider ou procès-verbal à signer")
 kinds.register("governance.approval_answer", "Réponse de la présidence")
 kinds.register("governance.convocation_copy", "Convocation envoyée en test")
-kinds.register("governance.seats_digest", "Récapitulatif hebdomadaire des sièges à suivre")

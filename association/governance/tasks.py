@@ -1,19 +1,10 @@
 """The periodic jobs of governance."""
 
 from association.governance.bodies.services.seat_notifications import notify_expired_mandates
-from association.governance.bodies.services.seats_digest import send_digest
 from association.governance.meetings.services.document_bundles import build_document_bundles
 from association.governance.meetings.services.email_batches import resume_stalled_email_batches
 from association.governance.votes.services.consultations import process_open_consultations
 from cms.ops.jobs.registry import periodic
-
-
-@periodic(
-    "governance.seats_digest", label="Récapitulatif hebdomadaire des sièges à suivre", cron="0 8,14 * * *"
-)
-def seats_digest() -> None:
-    """Send the weekly digest of seats. It runs twice a day, to catch up if the worker was down on Monday."""
-    send_digest()
 
 
 @periodic("governance.expired_mandates", label="E-mails de fin de mandat", cron="10 9 * * *")

@@ -62,9 +62,3 @@ document.body.addEventListener("htmx:beforeSwap", ({ detail }) => {
 });
 
 window.addEventListener("online", sendAgain);
-
-// A ticket's QR code holds its code after « # », which no server is told.
-const code = document.getElementById("code");
-if (code && window.location.hash) {
-  code.value = window.location.hash.slice(1);
-}

@@ -16,7 +16,7 @@
 #if data.kind == "election" [
   #table(
     columns: (1fr, auto, auto),
-    table.header[*Candidat*][*Voix*][*Élu*],
+    table.header[*Candidat*][*Voix*][*Siège obtenu*],
     ..data.ranking.map(((label, votes, chosen)) => (label, number(votes), if chosen [Oui] else [])).flatten(),
   )
 ]

@@ -58,7 +58,7 @@ def test_board_votes_by_video_from_personal_links(meeting, enter, open_page, sou
         voter, path = Client(), f"{link(email)}voter/"
         voter.post(path, vote_form_data(voter, "for", path))
 
-    expect(secretary.get_by_text("3 sur 3 votants ont voté")).to_be_visible(timeout=POLL_TIMEOUT_MS)
+    expect(secretary.get_by_text("Votes reçus : 3 sur 3")).to_be_visible(timeout=POLL_TIMEOUT_MS)
     secretary.get_by_role("button", name="Clore le vote par téléphone").click()
     expect_console_status(secretary, "2 voix pour, 1 contre")
     expect(phone.get_by_text("2 voix pour, 1 contre")).to_be_visible(timeout=POLL_TIMEOUT_MS)

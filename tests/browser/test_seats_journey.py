@@ -43,10 +43,5 @@ def test_new_body_and_seat_appear_on_public_site(enter, sound):
     expect(page.locator(".bo-seat:target")).to_contain_text("Alix de Clinique des Essais")
     expect(main).to_contain_text("1 siège pourvu sur 3")
     sound(page)
-    page.get_by_role("link", name="Composition à une date").click()
-    with page.expect_download() as download:
-        page.get_by_role("button", name="Exporter (PDF)").click()
-    assert download.value.suggested_filename.startswith("Composition ca au ")
-    sound(page)
 
     assert "Alix de Clinique des Essais" in page.request.get("/instances/conseil-d-administration/").text()

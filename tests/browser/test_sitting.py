@@ -87,7 +87,7 @@ def test_click_survives_concurrent_update_by_other_secretary(enter, meeting):
 
 def test_sitting_screens_are_accessible(enter, meeting, sound):
     page = enter(SECRETARY)
-    for name in ("console", "simulator", "projector"):
+    for name in ("console", "projector"):
         page.goto(console_url(meeting, name))
         sound(page)
 

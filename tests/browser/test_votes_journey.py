@@ -80,7 +80,7 @@ def test_an_assembly_votes_elects_and_seals_its_register(
     favourites = [str(candidate.pk) for candidate in election.candidates.order_by("pk")[:2]]
     votes(election.ballots.get(), meeting, HOSPITALS[1], *favourites)
     proclaim_election(secretary)
-    expect(phone.get_by_text("Élus")).to_be_visible(timeout=POLL_TIMEOUT_MS)
+    expect(phone.get_by_text("Sièges obtenus")).to_be_visible(timeout=POLL_TIMEOUT_MS)
 
     secretary.goto(election_url)
     sound(secretary)
@@ -166,10 +166,10 @@ def sign_in_with_voting_code(page, phone, meeting, name):
 
 def proclaim_election(page):
     """Close the vote after three of four members voted, and proclaim the result."""
-    expect(page.get_by_text("3 sur 4 votants ont voté")).to_be_visible(timeout=POLL_TIMEOUT_MS)
+    expect(page.get_by_text("Votes reçus : 3 sur 4")).to_be_visible(timeout=POLL_TIMEOUT_MS)
     page.get_by_role("button", name="Clore le vote par téléphone").click()
     page.get_by_role("button", name="Terminer").click()
-    expect_console_status(page, "Élus : Alix de Hôpitaux 1")
+    expect_console_status(page, "Sièges obtenus : Alix de Hôpitaux 1")
     page.get_by_role("link", name="Proclamer les élus").click()
     page.get_by_role("button", name="Proclamer").click()
     expect_console_status(page, "2 mandats")

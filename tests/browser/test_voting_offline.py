@@ -55,12 +55,13 @@ def test_offline_vote_is_sent_once_on_reconnection(live_server, signed_in, sound
     assert SecretVote.objects.count() == 2
 
 
-def test_printed_voting_code_allows_voting_without_an_account(live_server, open_page):
+def test_voting_code_allows_voting_without_an_account(live_server, open_page):
     meeting = sitting()
-    (_, code), *_ = voting_codes.issue_codes_for_printing(meeting=meeting)
+    code = voting_codes.issue_code(participant=get_participant(meeting, "Hôpitaux 1"))
     ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     phone = open_page(NARROW)
-    phone.goto(f"/vote/#{code}")
+    phone.goto("/vote/")
+    phone.get_by_label("Code de vote").fill(code)
     phone.get_by_role("button", name="Valider").click()
     vote_in_favour(phone)
     expect(phone.get_by_text("Votre vote est enregistré : Pour")).to_be_visible()

@@ -11,7 +11,7 @@ from association.governance.bodies.rules.seats import get_seat_status
 from association.governance.bodies.services.mandates import mandates
 from association.governance.meetings.models.participants import Participant, Proxy
 from association.governance.meetings.services import attendance, convocation, opening_and_closing
-from association.governance.meetings.services.quorum import get_current_quorums, get_quorum_forecasts
+from association.governance.meetings.services.quorum import get_current_quorums, is_quorum_expected
 from association.governance.models import (
     AgendaItem,
     Body,
@@ -200,8 +200,7 @@ class TestUpcomingMeetings(DemoTestCase):
         answered = participants.exclude(answers=None).count() / participants.count()
         assert yearly.starts_at > timezone.now() + timedelta(days=15) and 0.4 < answered < 0.6
         assert Proxy.objects.filter(giver__meeting=yearly, holder=None).exists()
-        ((forecast, to_call),) = get_quorum_forecasts(yearly)
-        assert not forecast.reached and 0 < len(to_call) < 15
+        assert not is_quorum_expected(yearly)
         documents = [document for item in yearly.items.all() for document in item.documents.all()]
         assert len(documents) == 6
         for document in documents:

@@ -48,7 +48,7 @@ pytestmark = pytest.mark.slow
 SAMPLES = {
     Module.NEWSLETTERS: ("campaign:index", "newsletterindexpage", "sending.begin", "sending.held"),
     Module.GROUPS: ("group:index", "groupspage", None, "groups.added"),
-    Module.GOVERNANCE: ("body:index", "governancepage", "governance.seats_digest", "governance.convocation"),
+    Module.GOVERNANCE: ("body:index", "governancepage", "governance.left_emails", "governance.convocation"),
     Module.TRAINING: ("course:index", "cataloguepage", "registration.reminders", "registration.confirmed"),
     Module.QUALIOPI: ("training_quality", None, "quality.partners", "quality.partner_opinion"),
     Module.BILLING: ("due:index", None, None, "finance.invoice"),

@@ -1,4 +1,4 @@
-"""The form to answer a convocation, used by the personal link and in Mon espace."""
+"""The form to answer a convocation, used by the personal link, in Mon espace and by staff."""
 
 from __future__ import annotations
 
@@ -34,6 +34,8 @@ class ConvocationAnswerForm(forms.Form):
     """
 
     kind = forms.ChoiceField(
+        label="Réponse du membre",
+        widget=forms.RadioSelect,
         choices=Kind.choices,
         error_messages={
             "required": "Choisissez une réponse.",
@@ -41,11 +43,15 @@ class ConvocationAnswerForm(forms.Form):
         },
     )
     deputy = forms.ModelChoiceField(
+        label="Suppléant",
+        help_text="À renseigner si un suppléant remplace le membre.",
         queryset=Person.objects.none(),
         required=False,
         error_messages={"invalid_choice": "Cette personne n’est pas suppléante le jour de la séance."},
     )
     holder = HolderField(
+        label="Pouvoir donné à",
+        help_text="À renseigner si le membre donne pouvoir.",
         queryset=Participant.objects.none(),
         required=False,
         error_messages={"invalid_choice": "Ce membre n’est pas convoqué à cette séance."},
@@ -66,7 +72,7 @@ class ConvocationAnswerForm(forms.Form):
             self.add_error("holder", "Choisissez à qui vous donnez pouvoir.")
         return data
 
-    def send(self, *, via: str, by: Person, user: User | None = None) -> Answer | Proxy:
+    def send(self, *, via: str, by: Person | None = None, user: User | None = None) -> Answer | Proxy:
         """Record the answer. While the meeting is open, only a proxy can be recorded.
 
         Raises:
@@ -81,7 +87,7 @@ class ConvocationAnswerForm(forms.Form):
             return give_proxy(
                 giver=self.participant,
                 holder=holder,
-                instruction=data["instruction"],
+                instruction=data.get("instruction"),
                 via=via,
                 by=by,
                 user=user,
@@ -92,7 +98,7 @@ class ConvocationAnswerForm(forms.Form):
             kind=kind,
             deputy=deputy,
             holder=holder,
-            instruction=data["instruction"],
+            instruction=data.get("instruction"),
             via=via,
             by=by,
             user=user,

@@ -177,7 +177,7 @@ class Convocation:
 
     @property
     def answer_summary(self) -> str:
-        """Describe the current answer (« Vous donnez pouvoir à CHU de Toulouse »), or return an empty string.
+        """Describe the current answer (« Vous donnez pouvoir en blanc »), or return an empty string.
 
         A proxy given on paper is described even though it has no Answer.
         """

@@ -65,7 +65,6 @@ class BaseConvocationView(TemplateView):
             | convocation.context()
             | {
                 "refused": self.refused,
-                "can_leave": self.can_leave(convocation),
                 "tried": self.request.POST.get("kind", ""),
                 "agenda": get_agenda_materials(
                     meeting, convocation.audiences, lambda pk: self.get_page_url("document", pk)
@@ -160,41 +159,12 @@ class BaseConvocationView(TemplateView):
             participant=self.participant, person=self.person, remote=remote, user=self.user
         )
 
-    def can_leave(self, convocation: Convocation) -> bool:
-        """Return whether the reader is attending and is signed in to their own account.
-
-        A link does not prove identity: anybody it was forwarded to could otherwise give away the vote of the
-        person attending.
-        """
-        return convocation.is_attending and self.user is not None and self.user.pk == self.person.user_id
-
-    def leave(self, data: QueryDict) -> str:
-        convocation = Convocation(self.participant, self.person)
-        if convocation.current_presence is None:
-            return "Votre présence n’est pas enregistrée."
-        if not self.can_leave(convocation):
-            attendee = convocation.current_presence.person or self.participant
-            raise BusinessRuleError(f"{attendee} siège : son départ doit être signalé à l’accueil.")
-        attendance.record_departure(
-            participant=self.participant, presence=convocation.current_presence, user=self.user
-        )
-        proxy_warning = (
-            " Les pouvoirs que vous détenez ne comptent plus en votre absence."
-            if convocation.held_proxies
-            else ""
-        )
-        return (
-            f"Votre départ est enregistré.{proxy_warning} Si vous revenez, signalez de nouveau votre "
-            "présence."
-        )
-
     action_handlers = {
         "answer": answer,
         "vote_in_writing": vote_in_writing,
         "withdraw": withdraw,
         "decline": decline,
         "arrive": arrive,
-        "leave": leave,
     }
 
 

@@ -1,4 +1,4 @@
-"""Who was present, represented, excused or absent at a meeting, as its minutes list them."""
+"""Who was present, represented or excused at a meeting, as its minutes list them."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from association.governance.meetings.convocation_document import format_participant
 from association.governance.meetings.rules.proxies import GivenProxy, RollMember
 from association.governance.meetings.rules.proxy_history import TimedValue, get_proxy_history
+from association.governance.meetings.rules.titles import add_article
 from association.governance.models import (
     EX_OFFICIO,
     Answer,
@@ -27,7 +28,7 @@ ROLL_CALL_DURATION = timedelta(minutes=5)
 
 
 class AttendanceSummary:
-    """The members who were present, represented or absent at a meeting, by college."""
+    """The members who were present, represented or excused at a meeting, by college."""
 
     def __init__(self, meeting: Meeting) -> None:
         self.lines = list(meeting.participants.with_names().with_answer())
@@ -69,22 +70,15 @@ class AttendanceSummary:
     def has_attended(self, participant: Participant) -> bool:
         return participant.pk in self.presences
 
-    def _is_represented(self, participant: Participant) -> bool:
-        return participant.pk in self.proxy_holders or participant.pk in self.written_voter_ids
-
-    def get_consultation_blocks(self) -> Iterator[Block]:
-        """Yield the names of those who voted in a written consultation, then of the other voting members."""
-        yield from _list_names("Votant", self._get_written_voters())
-        silent = [member for member in self.lines if member.has_vote and not self._is_represented(member)]
-        if silent:
-            names = " ; ".join(self.named[member.pk] for member in silent)
-            yield Block("text", f"{names}.", lead=f"Sans réponse ({len(silent)}) :")
+    def get_voter_blocks(self) -> Iterator[Block]:
+        """Return the names of those who voted in a written consultation."""
+        return _list_names("Votant", self._get_written_voters())
 
     def _get_written_voters(self) -> list[str]:
         return [name for pk, name in self.named.items() if pk in self.written_voter_ids]
 
     def colleges(self) -> list[list[str | int]]:
-        """Return [college, voting members, present, represented] rows, then a total row.
+        """Return [college, voting members, present, represented, voted ahead] rows, then a total row.
 
         With a single college, only the total row is returned.
         """
@@ -92,10 +86,14 @@ class AttendanceSummary:
         for participant in self.lines:
             if not participant.has_vote:
                 continue
-            count = counts.setdefault(_get_college_name(participant), [0, 0, 0])
+            count = counts.setdefault(_get_college_name(participant), [0, 0, 0, 0])
             count[0] += 1
-            count[1] += self.has_attended(participant)
-            count[2] += self._is_represented(participant) and not self.has_attended(participant)
+            if self.has_attended(participant):
+                count[1] += 1
+            elif participant.pk in self.written_voter_ids:
+                count[3] += 1
+            elif participant.pk in self.proxy_holders:
+                count[2] += 1
         if not counts:
             return []
         rows = [[name, *count] for name, count in counts.items()] if len(counts) > 1 else []
@@ -106,10 +104,16 @@ class AttendanceSummary:
         present, attendees = [], sorted(self._get_attendees(), key=_get_rank)
         for member, representative, times in map(self._get_attendee_row, attendees):
             present.append(
-                ", ".join(filter(None, [member, representative and f"que supplée {representative}", times]))
+                ", ".join(
+                    filter(
+                        None, [member, representative and f"que supplée {add_article(representative)}", times]
+                    )
+                )
             )
         yield from _list_names("Présent", present)
-        yield from _list_names("Pouvoir", [f"{giver} à {holder}" for giver, holder in self.proxies()])
+        yield from _list_names(
+            "Pouvoir", [f"{giver} {add_article(holder, 'à')}" for giver, holder in self.proxies()]
+        )
         yield from self._get_other_names()
 
     def get_annex_blocks(self) -> Iterator[Block]:
@@ -131,8 +135,7 @@ class AttendanceSummary:
     def _get_other_names(self) -> Iterator[Block]:
         if names := self._get_written_voters():
             yield Block("text", f"{' ; '.join(names)}.", lead=f"Vote par correspondance ({len(names)}) :")
-        yield from _list_names("Excusé", self.away(excused=True))
-        yield from _list_names("Absent", self.away(excused=False))
+        yield from _list_names("Excusé", self.get_excused_names())
         yield from _list_names("Invité", self.guests())
 
     def _get_attendees(self) -> list[Participant]:
@@ -197,23 +200,17 @@ class AttendanceSummary:
         until = "" if period.until == self.closed else f" jusqu’à {french_time(period.until)}"
         return f"{self.named[period.value]}{since}{until}"
 
-    def away(self, *, excused: bool) -> list[str]:
-        """Return the names of the members who were neither present nor represented.
-
-        Args:
-            excused: True for those who answered that they would not attend, False for the others.
-        """
+    def get_excused_names(self) -> list[str]:
+        """Return the members who answered that they would not attend, and whose vote nobody cast."""
         attendee_ids = {row.person_id for rows in self.presences.values() for row in rows if row.person_id}
+        counted_ids = {*self.presences, *self.proxy_holders, *self.written_voter_ids}
         return [
             self.named[participant.pk]
             for participant in self.lines
-            if not (
-                participant.is_guest or self.has_attended(participant) or self._is_represented(participant)
-            )
-            and not (
-                participant.seat_id and participant.person_id in attendee_ids
-            )  # They attended for another seat.
-            and (participant.answer in (Answer.Kind.ABSENT, Answer.Kind.PROXY)) == excused
+            if participant.answer in (Answer.Kind.ABSENT, Answer.Kind.PROXY)
+            and not (participant.is_guest or participant.pk in counted_ids)
+            # A person who attended for another seat was not away.
+            and not (participant.seat_id and participant.person_id in attendee_ids)
         ]
 
 

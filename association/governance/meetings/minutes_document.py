@@ -16,6 +16,7 @@ from association.governance.meetings.minutes_wording import (
     format_minutes_subject,
     get_signature_blocks,
 )
+from association.governance.meetings.rules.titles import add_article
 from association.governance.meetings.services.officers import describe_assessors, describe_chairs
 from association.governance.meetings.services.quorum import describe_quorum
 from association.governance.models import (
@@ -102,7 +103,7 @@ def _get_consultation_blocks(
     if titles := [f"« {document} »" for document in meeting.items.get().documents.all()]:
         yield Block("text", f"Les membres ont eu accès aux documents suivants : {format_list(titles)}.")
     yield Block("heading", "Participation et quorum")
-    yield from attendance.get_consultation_blocks()
+    yield from attendance.get_voter_blocks()
     yield Block("text", f"Le {_state_quorum(quorum.explanation, reached=quorum.reached)}")
     yield Block("heading", "Résolutions")
     (resolutions,) = _get_resolutions_by_item(meeting).values()
@@ -121,11 +122,13 @@ def _describe_short_notice(meeting: Meeting) -> str:
 def _describe_officers(meeting: Meeting) -> str:
     sentences = []
     if chairs := describe_chairs(meeting):
-        sentences.append(f"La séance est présidée par {chairs}.")
+        sentences.append(f"La séance est présidée par {add_article(chairs)}.")
     if secretary := meeting.get_signers()[1]:
-        sentences.append(f"Le secrétariat de séance est assuré par {secretary}.")
+        sentences.append(f"Le secrétariat de séance est assuré par {add_article(secretary)}.")
     if assessors := describe_assessors(meeting):
-        sentences.append(f"Les fonctions d’assesseur sont assurées par {format_list(assessors)}.")
+        sentences.append(
+            f"Les fonctions d’assesseur sont assurées par {format_list(map(add_article, assessors))}."
+        )
     return " ".join(sentences)
 
 
@@ -136,7 +139,9 @@ def _get_college_blocks(attendance: AttendanceSummary) -> Iterator[Block]:
         "participation est la suivante.",
     )
     if rows := attendance.colleges():
-        yield make_table(["Collège", "Membres ayant voix délibérative", "Présents", "Représentés"], rows)
+        headings = ["Collège", "Membres ayant voix délibérative", "Présents", "Représentés"]
+        headings += ["Votes par correspondance"] if attendance.written_voter_ids else []
+        yield make_table(headings, [row[: len(headings)] for row in rows])
 
 
 def _describe_quorum_counts(records: Sequence[QuorumRecord]) -> Iterator[str]:

@@ -12,6 +12,8 @@ from cms.documents.blocks import Block, BlockDocument, render_pdf
 from cms.site.pages.models import NetworkSettings
 
 DETAIL_FIELDS = ("profession", "nationality", "home_address")
+#: The address book lists these roles among the professions, but they are not what a person does for a living.
+VOLUNTEER_ROLE_CODES = ("patient-partenaire", "representant-association")
 
 
 @dataclass
@@ -37,8 +39,9 @@ def get_officers() -> list[ListedOfficer]:
         key=lambda mandate: (ranks.index(mandate.seat.office), mandate.person.search_text),
     ):
         person = mandate.person
+        professions = (row for row in person.professions.all() if row.code not in VOLUNTEER_ROLE_CODES)
         details = getattr(person, "officer_details", None) or OfficerDetails(
-            person=person, profession=str(next(iter(person.professions.all()), ""))[:120]
+            person=person, profession=str(next(professions, ""))[:120]
         )
         officers.setdefault(person.pk, ListedOfficer(person, details)).offices.append(
             describe_office(mandate.seat)

@@ -28,13 +28,6 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-#: The notice that explains why entry numbers do not follow the meeting dates.
-OUT_OF_ORDER_MESSAGE = (
-    "Une séance plus récente porte un numéro inférieur, car son procès-verbal a été approuvé avant. Les "
-    "numéros attribués sont définitifs."
-)
-
-
 class RegisterFilterSet(WagtailFilterSet):
     body = RelatedRecordsFilter(label="Instance", queryset=lambda request: Body.objects.all())
 
@@ -52,14 +45,11 @@ class EntryInspectView(RecordInspectView):
     def get_notices(self) -> list[Notice]:
         """Verify the body's whole register, because each seal depends on the previous entries."""
         failure = services.verify_register(self.object.body)
-        notices = [
+        return [
             Notice(f"Le registre a été modifié depuis son scellement : {failure.name}, {failure.reason}.")
             if failure
             else Notice("Le registre est intact, de la première inscription à la dernière.", "info")
         ]
-        if services.is_numbered_out_of_order(self.object.meeting, self.object.number):
-            notices.append(Notice(OUT_OF_ORDER_MESSAGE, "info"))
-        return notices
 
     def get_sections(self):
         row = self.object

@@ -68,7 +68,8 @@ def add_register_entry(meeting: Meeting, content: bytes, *, user: User | None = 
 
 def get_minutes_number(meeting: Meeting) -> int:
     """Return the number that the minutes would get in their year's register if approved now."""
-    given = set(_get_same_year_entries(meeting).values_list("number", flat=True))
+    entries = RegisterEntry.objects.filter(body=meeting.body_id, year=meeting.day.year)
+    given = set(entries.values_list("number", flat=True))
     return get_next_minutes_number(given, earlier=len(get_earlier_unapproved_meetings(meeting)))
 
 
@@ -77,19 +78,6 @@ def get_earlier_unapproved_meetings(meeting: Meeting) -> list[Meeting]:
     held = Meeting.objects.filter(body=meeting.body_id, starts_at__year=meeting.day.year)
     held = held.filter(state__in=[Meeting.State.OPEN, *Meeting.State.held()], register_entry=None)
     return list(held.filter(starts_at__lt=meeting.starts_at).order_by("starts_at", "pk"))
-
-
-def is_numbered_out_of_order(meeting: Meeting, number: int) -> bool:
-    """Return whether a later meeting has a smaller number, because its minutes were approved first."""
-    return (
-        _get_same_year_entries(meeting)
-        .filter(number__lt=number, meeting__starts_at__gt=meeting.starts_at)
-        .exists()
-    )
-
-
-def _get_same_year_entries(meeting: Meeting) -> QuerySet[RegisterEntry]:
-    return RegisterEntry.objects.filter(body=meeting.body_id, year=meeting.day.year)
 
 
 def serialize_decisions(meeting: Meeting) -> list[list[str]]:

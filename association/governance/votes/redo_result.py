@@ -70,7 +70,7 @@ def check_election(result_sheet: dict, votes: Counter[str], valid: int, steps: l
     """Return an error if the elected are not those with the most votes and the required minimum."""
     needed = valid // 2 + 1 if result_sheet["absolute"] else 1
     steps.append(f"  {result_sheet['seats']} à élire, avec {needed} voix au moins")
-    steps += [f"  Élu : {result_sheet['options'][key]}" for key in result_sheet["elected"]]
+    steps += [f"  Siège obtenu : {result_sheet['options'][key]}" for key in result_sheet["elected"]]
     if "won" in result_sheet:
         same = allocate_list_seats(result_sheet, votes, needed) == result_sheet["won"]
         return [] if same else ["les sièges des listes ne sont pas ceux que donnent les voix"]

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from django.utils.text import capfirst
 
+from association.governance.meetings.rules.titles import add_article
 from association.governance.votes.models import Ballot, Resolution
 from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.result_wording import (
@@ -15,6 +16,7 @@ from association.governance.votes.result_wording import (
     describe_paper_ballots,
     describe_recorded_votes,
     describe_voting_method,
+    is_clear_majority,
     is_unanimous,
     rank_options,
 )
@@ -85,7 +87,8 @@ def _get_result_block(ballot: Ballot) -> Block:
     elif is_unanimous(result_sheet):
         outcome += f" à l’unanimité des votants ({get_weighted_totals(result_sheet).ballots} voix pour)"
     else:
-        outcome += f"{' par' if ballot.outcome == BallotOutcome.ADOPTED else ' :'} {describe_count(ballot)}"
+        count = describe_count(ballot, with_threshold=not is_clear_majority(result_sheet))
+        outcome += f"{' par' if ballot.outcome == BallotOutcome.ADOPTED else ' :'} {count}"
     method = describe_voting_method(ballot)
     sentence = (
         f"{'Soumise' if method.startswith('au ') else 'Mise aux voix'} {method}, la résolution {outcome}."
@@ -108,7 +111,8 @@ def _get_round_blocks(ballot: Ballot) -> Iterator[Block]:
     result_sheet, withheld = ballot.result_sheet, are_figures_withheld(ballot.result_sheet)
     voted, electors = _count_voters(result_sheet)
     clauses = [] if withheld else [f"{format_count(voted, 'votant')} sur {electors}"]
-    details = " ; ".join([*clauses, *describe_election_details(result_sheet)])
+    clauses += describe_election_details(result_sheet, with_threshold=not is_clear_majority(result_sheet))
+    details = " ; ".join(clauses)
     name = ROUND_NAMES.get(ballot.round, f"Tour {ballot.round}")
     yield Block("text", f"{name}, {describe_voting_method(ballot)} : {details}.")
     names, is_list = result_sheet["options"], "method" in result_sheet
@@ -118,8 +122,8 @@ def _get_round_blocks(ballot: Ballot) -> Iterator[Block]:
     reasons = {names[key]: f" ({reason})" for key, reason in result_sheet.get("chosen", [])}
     rows = []
     for label, votes, is_elected in rank_options(result_sheet):
-        result = f"Élue : {seated[label]}" if label in seated else "Élue" if is_list else "Élu(e)"
-        result = result + reasons.get(label, "") if is_elected else "Non élue" if is_list else "Non élu(e)"
+        result = f"Élue : {seated[label]}" if label in seated else "Élue" if is_list else "Siège obtenu"
+        result = result + reasons.get(label, "") if is_elected else "Non élue" if is_list else "Sans siège"
         rows.append([capfirst(label) if is_list else label, "" if withheld else votes, result])
     yield make_table(["Candidature", "Voix", "Résultat"], rows)
 
@@ -130,13 +134,14 @@ def describe_ballot_incidents(ballot: Ballot, *, public: bool = False) -> str:
     if not public and (paper_count := describe_paper_ballots(ballot)):
         sentences.append(f"Dépouillement : {paper_count}")
     if not public and (chair := result_sheet.get("chair")):
-        sentences.append(f"La voix prépondérante est celle de {chair}.")
+        sentences.append(f"La voix prépondérante est celle {add_article(chair, 'de')}.")
     if dissenters := result_sheet.get("dissenters"):
         sentences.append(
             "Un autre comptage différait de celui qui a été retenu."
             if public
-            else f"Le comptage retenu est celui de {format_list(result_sheet['assessors'])} ; celui de "
-            f"{format_list(dissenters)} en différait."
+            else f"Le comptage retenu a été fait par "
+            f"{format_list(map(add_article, result_sheet['assessors']))} ; "
+            f"celui fait par {format_list(map(add_article, dissenters))} en différait."
         )
     sentences += [
         f"Les résultats ont été corrigés ({reason.rstrip('.')}) ; résultat initial : {former}."
@@ -157,5 +162,5 @@ def _get_proclamation_blocks(resolution: Resolution) -> Iterator[Block]:
                 term = f"Du {start} au {french_date(candidate.term_end_on - timedelta(days=1))} inclus"
             rows.append([str(candidate), candidate.elected_to, term])
     if rows:
-        yield Block("text", lead="Sont proclamés élus :" if len(rows) > 1 else "Est proclamé(e) élu(e) :")
+        yield Block("text", lead="L’élection est proclamée comme suit :")
         yield make_table(["Nom", "Siège ou fonction", "Mandat"], rows)

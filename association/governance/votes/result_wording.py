@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from django.utils.text import capfirst
 
 from association.governance.bodies.rules.shares import RequiredFraction
+from association.governance.meetings.rules.titles import add_article
 from association.governance.votes.models import Ballot, Resolution
 from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.rules.decisions import (
@@ -12,7 +13,7 @@ from association.governance.votes.rules.decisions import (
     explain_majority,
     get_majority_threshold,
 )
-from association.governance.votes.rules.majorities import MajorityRule
+from association.governance.votes.rules.majorities import MajorityRule, is_close
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from cms.core.french import format_count, format_list
 from cms.privacy.mentions import REDACTED_PLACEHOLDER
@@ -29,9 +30,10 @@ def describe_voting_method(ballot: Ballot) -> str:
     suffix = f", avec {format_count(written, 'vote')} par correspondance" if written else ""
     if not ballot.secret:
         return ("au vote nominatif" if ballot.by_phone else "à main levée") + suffix
-    return (
-        "au scrutin secret, par téléphone ou sur papier" if ballot.by_phone else "au scrutin secret"
-    ) + suffix
+    if not ballot.by_phone:
+        return f"au scrutin secret{suffix}"
+    paper = " et sur papier" if ballot.result_sheet.get("papers") else ""
+    return f"au scrutin secret, par vote électronique{paper}{suffix}"
 
 
 def describe_paper_ballots(ballot: Ballot) -> str:
@@ -42,7 +44,7 @@ def describe_paper_ballots(ballot: Ballot) -> str:
     if not (number := ballot.result_sheet.get("papers")):
         return ""
     label = "1 bulletin papier, compté" if number == 1 else f"{number} bulletins papier, comptés"
-    return f"{label} par {format_list(ballot.result_sheet['assessors'])}."
+    return f"{label} par {format_list(map(add_article, ballot.result_sheet['assessors']))}."
 
 
 def describe_recorded_votes(ballot: Ballot) -> list[str]:
@@ -74,8 +76,19 @@ def describe_ballot_result(ballot: Ballot) -> str:
     return f"{BallotOutcome(ballot.outcome).label} {mark} {describe_count(ballot)}"
 
 
-def describe_count(ballot: Ballot) -> str:
-    """Describe the count of a vote on a text, and the required majority."""
+def is_clear_majority(result_sheet: dict) -> bool:
+    """Return whether a result speaks for itself: a simple majority, with no count close to it."""
+    tally = get_weighted_totals(result_sheet)
+    if result_sheet["kind"] == "election":
+        counts = [tally.get_votes(key) for key in result_sheet["options"]]
+        is_filled = result_sheet["outcome"] == BallotOutcome.FILLED
+        return is_filled and not any(is_close(votes, tally.valid - votes) for votes in counts)
+    is_simple = _get_majority_rule(result_sheet).is_simple
+    return is_simple and not is_close(tally.get_votes(FOR), tally.get_votes(AGAINST))
+
+
+def describe_count(ballot: Ballot, *, with_threshold: bool = True) -> str:
+    """Describe the count of a vote on a text and, if `with_threshold`, the required majority."""
     if are_figures_withheld(ballot.result_sheet):
         return FIGURES_WITHHELD_MESSAGE
     votes = describe_vote_totals(ballot.result_sheet)
@@ -85,7 +98,7 @@ def describe_count(ballot: Ballot) -> str:
             if casting == "nobody"
             else "avec la voix prépondérante de la présidence"
         )
-    if ballot.outcome == BallotOutcome.TIED:
+    if ballot.outcome == BallotOutcome.TIED or not with_threshold:
         return votes
     rule = _get_majority_rule(ballot.result_sheet)
     needed, whole = get_majority_threshold(
@@ -169,23 +182,19 @@ def _describe_election_result(result_sheet: dict) -> str:
     names, sitting = result_sheet["options"], result_sheet.get("sitting", {})
     seated = {names[key]: f" ({format_list(members)})" for key, members in sitting.items() if members}
     reasons = {names[key]: f", {reason}" for key, reason in result_sheet.get("chosen", [])}
-    elected, others, feminine = [], [], "e" if "method" in result_sheet else ""
+    elected, others = [], []
     for name, votes, is_elected in rank_options(result_sheet):
         reason = reasons.get(name, "") if is_elected else ""
         count = "" if are_figures_withheld(result_sheet) else f" avec {votes} voix"
         (elected if is_elected else others).append(f"{name}{count}{seated.get(name, '')}{reason}")
-    clauses = [
-        f"Élu{feminine}{'s' if len(elected) > 1 else ''} : {format_list(elected)}"
-        if elected
-        else "Personne n’est élu"
-    ]
+    won = "Sièges obtenus" if len(elected) > 1 or seated else "Siège obtenu"
+    clauses = [f"{won} : {format_list(elected)}" if elected else "Personne n’est élu"]
     if others:
-        stood = f"{'non élu' if elected else 'candidat'}{feminine}{'s' if len(others) > 1 else ''}"
-        clauses.append(f"{stood} : {format_list(others)}")
+        clauses.append(f"sans siège : {format_list(others)}")
     return " ; ".join([*clauses, *describe_election_details(result_sheet)])
 
 
-def describe_election_details(result_sheet: dict) -> list[str]:
+def describe_election_details(result_sheet: dict, *, with_threshold: bool = True) -> list[str]:
     """Return clauses on the blank votes, the ties, the majority required and the seats left in a round."""
     names, sitting, clauses = result_sheet["options"], result_sheet.get("sitting", {}), []
     elected = [name for name, _, is_elected in rank_options(result_sheet) if is_elected]
@@ -193,7 +202,7 @@ def describe_election_details(result_sheet: dict) -> list[str]:
         clauses.append(", ".join(without))
     if tied := result_sheet["tied"]:
         clauses.append(f"à égalité : {format_list([names[key] for key in tied])}")
-    if result_sheet["absolute"] and not are_figures_withheld(result_sheet):
+    if with_threshold and result_sheet["absolute"] and not are_figures_withheld(result_sheet):
         half = f"plus de la moitié de {get_weighted_totals(result_sheet).valid}"
         clauses.append(f"il fallait {format_count(result_sheet['needed'], 'voix')} ({half})")
     if left := result_sheet["seats"] - (sum(map(len, sitting.values())) if sitting else len(elected)):

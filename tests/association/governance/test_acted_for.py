@@ -51,7 +51,7 @@ def test_proxy_notifies_giver_only_when_recorded_by_staff(hers, client):
     client.post(f"/espace/instances/{hers.pk}/", {"act": "answer", "kind": "proxy", "holder": holder.pk})
     assert (hers.given_proxies.count(), get_warning_subjects(hers)) == (1, [])
     proxies.give_proxy(giver=hers, holder=other_holder, via="staff")
-    assert get_warning_subjects(hers)[0].startswith("Un pouvoir est donné pour Hôpitaux 1")
+    assert get_warning_subjects(hers)[0].startswith("Un pouvoir est donné (Hôpitaux 1)")
 
 
 def test_proxy_given_by_silently_replaced_holder_notifies_convened_person(hers):
@@ -73,9 +73,7 @@ def test_holder_is_notified_once_of_substitute_and_not_of_own_arrival(hers):
     for person in (hers.person, deputy, deputy):
         attendance.record_arrival(participant=hers, person=person)
         attendance.record_departure(participant=hers)
-    assert [subject.partition(" pour")[0] for subject in get_warning_subjects(hers)] == [
-        "Claude Second siège"
-    ]
+    assert [subject.partition(" (")[0] for subject in get_warning_subjects(hers)] == ["Claude Second siège"]
 
 
 @pytest.mark.parametrize("put_out", [attendance.record_departure, attendance.undo_arrival])
@@ -140,7 +138,7 @@ def test_departed_holder_is_notified_of_declined_proxy_and_of_deputy(hers):
     proxies.decline_proxy(holder=proxy_holder, giver=hers)
     opened(hers.meeting)
     attendance.record_arrival(participant=hers, person=create_deputy(hers.organisation))
-    subjects = [subject.partition(" pour")[0] for subject in get_warning_subjects(hers)]
+    subjects = [subject.partition(" (")[0] for subject in get_warning_subjects(hers)]
     assert sorted(subjects) == ["Claude Second siège", "Un pouvoir a pris fin"]
 
 
@@ -161,7 +159,7 @@ def test_giver_is_notified_of_changed_proxy_instruction(hers):
     proxies.give_proxy(giver=hers, holder=holder, instruction="Pour", via="space", by=hers.person)
     for _ in range(2):
         proxies.give_proxy(giver=hers, holder=holder, instruction="Contre", via="staff")
-    assert [subject.partition(" pour")[0] for subject in get_warning_subjects(hers)] == [
+    assert [subject.partition(" (")[0] for subject in get_warning_subjects(hers)] == [
         "La consigne d’un pouvoir a changé"
     ]
 
@@ -200,7 +198,7 @@ def test_convened_email_is_warned_without_names_after_record_is_reassigned(hers)
         via="staff",
     )
     warning = mailed(address)[-1]
-    assert warning.subject.startswith("Participation enregistrée pour Hôpitaux 1")
+    assert warning.subject.startswith("Participation enregistrée (Hôpitaux 1)")
     assert "Hôpitaux 2" not in warning.text
 
 
@@ -310,21 +308,12 @@ def test_proxy_is_not_restored_to_holder_who_reached_the_limit(hers):
     assert list(holder.held_proxies.filter(ended_at=None)) == [later]
 
 
-def test_printed_voting_code_is_revoked_when_attendee_is_replaced(hers):
-    codes = dict(voting_codes.issue_codes_for_printing(meeting=hers.meeting))
-    Representative.objects.filter(person=hers.person).update(person=factories.person())
-    sync_participants(hers.meeting)
-    with pytest.raises(BusinessRuleError, match="n’est pas valide"):
-        voting_codes.redeem_code(codes[hers], "telephone")
-    assert voting_codes.redeem_code(codes[get_participant(hers.meeting, "Hôpitaux 2")], "telephone").used
-
-
 @pytest.mark.parametrize("she_sits", [True, False])
 def test_voting_code_cannot_vote_for_present_successor(hers, she_sits):
     move_start_to_now(hers.meeting)
-    voting_codes.issue_codes_for_printing(meeting=hers.meeting)
     successor = create_deputy(hers.organisation)
     attendance.record_arrival(participant=hers, person=hers.person if she_sits else successor)
+    voting_codes.issue_code(participant=hers)
     Representative.objects.filter(person=successor).delete()
     Representative.objects.filter(person=hers.person).update(person=successor)
     sync_participants(hers.meeting)

@@ -66,7 +66,7 @@ def test_patients_slot_is_required_only_where_the_rules_say_so(secretary, board)
     assert "temps de parole" not in shown(secretary.get(meeting_action_url(board, "convoquer")))
     RuleSet.objects.update(speaking_slot=True)
     page = shown(secretary.get(meeting_action_url(board, "convoquer")))
-    rule = "le temps de parole des associations de patients (à vérifier dans vos statuts)"
+    rule = "le temps de parole des associations de patients"
     assert f"L’ordre du jour ne prévoit pas {rule}" in page
     assert "La convocation ne peut pas être envoyée" in page
     refused = shown(secretary.post(meeting_action_url(board, "convoquer")))
@@ -83,7 +83,7 @@ def test_patients_slot_is_required_only_where_the_rules_say_so(secretary, board)
 
 def test_small_body_is_not_offered_the_tools_of_an_assembly(secretary, board, monkeypatch):
     convocation.convene(meeting=board)
-    url, tools = console_url(board), ("Badges", "Codes de vote", "Écran de la salle", "Simulateur")
+    url, tools = console_url(board), ("Badges", "Écran de la salle")
     console = secretary.get(url)
     for page in (get_meeting_detail(secretary, board), shown(console)):
         assert "Feuille d’émargement" in page and not any(tool in page for tool in tools)

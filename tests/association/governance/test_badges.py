@@ -58,9 +58,4 @@ def test_check_in_documents_are_generated(secretary, meeting):
         response = secretary.get(console_url(meeting, name))
         assert response.headers["Content-Type"] == "application/pdf"
         assert response.content.startswith(b"%PDF") and len(response.content) > 5000
-    assert (
-        f"{console_url(meeting, 'badges')}?pour=attendus"
-        in secretary.get(console_url(meeting)).content.decode()
-    )
-    # Nobody has answered yet, so there is no badge to print. This must not raise an error.
-    assert secretary.get(console_url(meeting, "badges"), {"pour": "attendus"}).status_code == 200
+    assert console_url(meeting, "badges") in secretary.get(console_url(meeting)).content.decode()

@@ -98,7 +98,7 @@ def test_out_of_range_id_is_refused_like_any_unknown_id(secretary, meeting, numb
     for name, params in (("proxy", "membre"), ("speaking", "point")):
         assert secretary.get(console_url(meeting, name), {params: number}).status_code == 302
     for params in ({"liste": number}, {"membre": number}, {"q": number}, {"vient": number}):
-        for name in ("console", "live", "search", "simulator"):
+        for name in ("console", "live", "search"):
             assert secretary.get(console_url(meeting, name), params).status_code == 200
     assert secretary.get("/admin/seat/new/", {"body": number}).status_code == 200
     post_and_read("speaking", {"lu": "", "dit": "Deux\x00 ont parlé."}, point=item)
@@ -146,7 +146,6 @@ def test_departure_of_proxy_holder_loses_quorum_and_meeting_ends_without_it(secr
     giver, holder = get_participant(meeting, "Hôpitaux 2"), get_participant(meeting, "Hôpitaux 1")
     answers.record_answer(participant=holder, kind="present", via="link")
     answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
-    assert "1 est présent et 1 est représenté" in read(secretary.get(console_url(meeting, "simulator")))
     page = post_check_in(secretary, meeting, "hopitaux 1")
     assert "Quorum atteint" in page and "1 est représenté" in page
     opened(meeting)
@@ -154,7 +153,7 @@ def test_departure_of_proxy_holder_loses_quorum_and_meeting_ends_without_it(secr
     assert "Il en manque 2" in page and "1 pouvoir non compté" in page
     assert 'name="carence"' in secretary.get(console_url(meeting, "ending")).text
     secretary.post(console_url(meeting, "ending"), {"carence": "1"}, headers=HTMX)
-    assert "Établir le procès-verbal de carence" in buttons(secretary, meeting)
+    assert "Établir le procès-verbal" in buttons(secretary, meeting)
 
 
 def test_double_click_records_quorum_once(secretary, meeting):
@@ -198,18 +197,12 @@ def test_proxies_of_leaving_member_are_listed_and_passed_to_eligible_holders(sec
     post_check_in(secretary, meeting, "liberaux 1")
     leaver, new_holder = get_participant(meeting, "Hôpitaux 1").pk, get_participant(meeting, "Hôpitaux 4").pk
     page = secretary.post(console_url(meeting, "presence"), {"part": leaver}, headers=HTMX)
-    assert "2 pouvoirs ne comptent plus : Hôpitaux 2 et Hôpitaux 3. Réattribuer les pouvoirs" in read(page)
-    form_url = f"{console_url(meeting, 'hand_on')}?membre={leaver}"
-    offered = secretary.get(form_url, headers=HTMX).content.decode()
-    assert (
-        f'value="{new_holder}"' in offered
-        and f'value="{get_participant(meeting, "Libéraux 1").pk}"' not in offered
-    )
-    assert "Choisissez le mandataire de" in read(secretary.post(form_url, headers=HTMX))
-    data = {
-        f"porteur-{get_participant(meeting, name).pk}": new_holder for name in ("Hôpitaux 2", "Hôpitaux 3")
-    }
-    assert "2 pouvoirs réattribués" in read(secretary.post(form_url, data, headers=HTMX))
+    assert "2 pouvoirs ne comptent plus : Hôpitaux 2 et Hôpitaux 3. L’onglet" in read(page)
+    for giver in ("Hôpitaux 2", "Hôpitaux 3"):
+        form_url = f"{console_url(meeting, 'proxy')}?membre={get_participant(meeting, giver).pk}"
+        offered = secretary.get(form_url, headers=HTMX).content.decode()
+        assert f'value="{get_participant(meeting, "Libéraux 1").pk}"' not in offered
+        secretary.post(form_url, {"porteur": new_holder, "consigne": ""}, headers=HTMX)
     assert "2 comptés, 0 non compté" in read(secretary.get(f"{console_url(meeting)}?liste=pouvoirs"))
     assert Proxy.objects.filter(ended_at=None, instruction="Contre le budget", holder=new_holder).count() == 2
 
@@ -259,7 +252,7 @@ def test_a_meeting_held_on_paper_is_recorded_afterwards(secretary, meeting):
 
 def test_meeting_cannot_open_before_its_time(secretary):
     page = read(secretary.get(console_url(assembly(per_college=1))))
-    assert "En attendant, le simulateur" in page and "Ouvrir la séance" not in page
+    assert "Ouvrir la séance" not in page
 
 
 def test_opening_before_convocation_time_shows_warning(secretary):
@@ -340,9 +333,6 @@ def test_refresh_link_works_after_a_search_without_javascript(secretary, meeting
 
 def test_zero_count_uses_singular(secretary, meeting):
     assert "0 membre," in read(secretary.get(console_url(meeting)))
-    assert "0 réponse sur 8 membres ayant voix délibérative" in read(
-        secretary.get(console_url(meeting, "simulator"))
-    )
 
 
 def test_polling_sends_no_content_when_nothing_changed(secretary, meeting):
@@ -357,7 +347,7 @@ def test_dashboard_links_to_console_on_meeting_day(secretary, meeting):
     page = secretary.get("/admin/")
     assert "Tenir la séance" in read(page) and f'href="{console_url(meeting)}"' in page.content.decode()
     labels = [button.label for button in get_detail_buttons(meeting, page.wsgi_request.user)]
-    assert "Simulateur de quorum" in labels
+    assert "Badges" in labels
 
 
 def test_room_display_follows_meeting_and_shows_no_names(secretary):
@@ -365,8 +355,10 @@ def test_room_display_follows_meeting_and_shows_no_names(secretary):
     code = get_arrival_code(meeting)
     page = read(secretary.get(console_url(meeting, "projector")))
     assert "Bienvenue" in page and f"{code[:3]} {code[3:]}" in page.replace("\u00a0", " ")
+    assert "lien de votre convocation" in page and "/espace" not in page
     mark_present(meeting, "Hôpitaux 1", "Libéraux 1")
     meeting = opened(meeting)
+    assert "Badges" not in read(secretary.get(console_url(meeting)))
     first, second = meeting.items.all()[:2]
     opening_and_closing.start_agenda_item(item=first)
     page = read(secretary.get(console_url(meeting, "projected")))

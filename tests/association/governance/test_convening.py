@@ -86,7 +86,7 @@ def test_preview_lists_recipients_and_members_who_cannot_vote(secretary):
     result_page = shown(secretary.post(meeting_action_url(meeting, "convoquer"), follow=True))
     assert "à prévenir autrement : Alix de Cabinet Muet" in result_page
     assert len(sent("convocation")) == 6
-    assert "n’est pas possible" in shown(
+    assert "mais pas encore ouverte" in shown(
         secretary.post(meeting_action_url(meeting, "convoquer"), follow=True)
     )
     assert Message.objects.count() == 6, "a second click sends nothing"
@@ -121,20 +121,18 @@ def test_worker_sends_each_convocation_once_even_after_a_crash(secretary, monkey
         secretary.post(meeting_action_url(meeting, "convoquer"), follow=True)
     )
     assert not Message.objects.exists(), "nobody waits for them"
-    assert "0 e-mail préparé sur 6" in get_meeting_detail(secretary, meeting)
     with monkeypatch.context() as patch:
         loaders = iter([email_batches.load_participant_and_person] * 3)
         patch.setattr(email_batches, "load_participant_and_person", lambda *keys: next(loaders)(*keys))
         with pytest.raises(StopIteration):
             email_batches.process_email_batch.call(EmailBatch.objects.get().pk)
-    assert "3 e-mails préparés sur 6" in shown(secretary.get(meeting_action_url(meeting, "emails")))
+    assert EmailBatch.objects.get().queued_count == 3
     long_ago = timezone.now() - timedelta(hours=1)
     EmailBatch.objects.update(
         queued_count=2, last_progress_at=long_ago
     )  # Simulates a crash before the third was counted.
     email_batches.resume_stalled_email_batches()
     assert len(sent("convocation")) == len(set(sent("convocation"))) == 6
-    assert "Les 6 e-mails" in shown(secretary.get(meeting_action_url(meeting, "emails")))
 
 
 def test_only_new_member_is_emailed_when_joining_after_convocation(secretary):

@@ -19,7 +19,6 @@ from association.governance.meetings.services.document_bundles import (
     build_document_bundles,
 )
 from association.governance.meetings.services.meeting_emails import ConvocationLink
-from association.governance.meetings.services.quorum import get_quorum_forecasts
 from association.governance.models import AgendaDocument, Answer, Body, Meeting, Participant, Proxy
 from association.governance.votes.services import resolutions
 from association.membership.representatives.models import Representative
@@ -63,7 +62,7 @@ def test_answering_twice_is_idempotent(client, meeting):
     page = shown(client.get(path))
     for expected in (
         "Séance d’essai",
-        "pour Hôpitaux 1",
+        "· Hôpitaux 1",
         "Salle Garonne",
         "Je viens",
         "Parole des associations",
@@ -143,11 +142,9 @@ def test_declined_proxy_returns_to_giver(client, meeting):
     assert "Votre pouvoir n’a plus de mandataire" in shown(
         client.get(get_convocation_link(meeting, "Hôpitaux 1"))
     )
-    ((_, to_call),) = get_quorum_forecasts(meeting)
     client.post(giver, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
     client.post(holder, {"kind": "absent"})
     assert not Proxy.objects.filter(ended_at=None).exists(), "who does not come holds nothing"
-    assert len(to_call) == 2
 
 
 def test_guessing_ids_reveals_no_names(client, meeting):

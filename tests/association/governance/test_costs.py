@@ -57,13 +57,11 @@ def test_back_office_pages_have_no_n_plus_one_queries(secretary, meeting):
     pages = [
         "/admin/",
         board.get_backoffice_url(),
-        reverse("body:composition", args=[board.pk]),
-        reverse("body:composition", args=[meeting.body_id]),
         meeting.rule_set.get_backoffice_url(),
         *(meeting_action_url(draft, name) for name in ("inspect", "convoquer", "ordre-du-jour")),
         *(meeting_action_url(meeting, name) for name in ("inspect", "relancer")),
         reverse("meeting:reponse", args=[meeting.pk, absent.pk]),
-        *(console_url(meeting, name) for name in ("console", "live", "simulator", "projector")),
+        *(console_url(meeting, name) for name in ("console", "live", "projector")),
     ]
     assert {page: cost for page in pages if (cost := count_page_queries(secretary, page)) >= 46} == {}
 

@@ -89,7 +89,7 @@ def test_college_election_gives_mandates_to_winners(meeting):
         Hôpitaux_3=[winner, loser],
         Hôpitaux_4=[other_winner],
     )
-    assert "Élus" in describe_ballot_result(ballot)
+    assert "Sièges obtenus" in describe_ballot_result(ballot)
     assert "Alix de Hôpitaux 1 (Hôpitaux 1) avec 3 voix" in describe_ballot_result(ballot)
     assert ballot.electors.count() == 5, "the other college does not vote"
     assert recount(ballot.result_sheet)[1] == []
@@ -136,7 +136,7 @@ def test_first_round_needs_absolute_majority_and_second_a_plurality(meeting):
         Hôpitaux_4=[third_candidate],
     )
     assert describe_ballot_result(first_round) == (
-        "Personne n’est élu ; candidats : Alix de Hôpitaux 1 (Hôpitaux 1) avec 2 voix, Alix de "
+        "Personne n’est élu ; sans siège : Alix de Hôpitaux 1 (Hôpitaux 1) avec 2 voix, Alix de "
         "Hôpitaux 2 (Hôpitaux 2) avec 1 voix et Alix de Hôpitaux 3 (Hôpitaux 3) avec 1 voix ; il "
         "fallait 3 voix (plus de la moitié de 4) ; 1 siège reste à pourvoir"
     )
@@ -147,7 +147,7 @@ def test_first_round_needs_absolute_majority_and_second_a_plurality(meeting):
         resolution, Hôpitaux_1=[leader], Hôpitaux_2=[leader], Hôpitaux_3=[runner_up], Hôpitaux_4=[]
     )
     assert second_round.round == 2
-    assert describe_ballot_result(second_round).startswith("Élu : Alix de Hôpitaux 1")
+    assert describe_ballot_result(second_round).startswith("Siège obtenu : Alix de Hôpitaux 1")
     assert recount(second_round.result_sheet)[1] == []
 
 
@@ -275,7 +275,7 @@ def test_list_wins_all_seats_after_two_rounds_and_a_tie_break(meeting):
     }
     first_round = hold_round(resolution, **tie, Hôpitaux_5=[])
     assert describe_ballot_result(first_round).replace("\u00a0", " ") == (
-        "Personne n’est élu ; candidates : liste « Ensemble » avec 2 voix et liste « Renouveau » avec 2 voix"
+        "Personne n’est élu ; sans siège : liste « Ensemble » avec 2 voix et liste « Renouveau » avec 2 voix"
         " ; 1 blanc ; il fallait 3 voix (plus de la moitié de 4) ; 2 sièges restent à pourvoir"
     )
     second_round = hold_round(resolution, **tie)
@@ -283,8 +283,8 @@ def test_list_wins_all_seats_after_two_rounds_and_a_tie_break(meeting):
     counting.choose_among_tied(ballot=second_round, candidate=winner, because="moyenne d’âge la plus élevée")
     second_round.refresh_from_db()
     assert describe_ballot_result(second_round).replace("\u00a0", " ") == (
-        "Élue : liste « Ensemble » avec 2 voix (Alix de Hôpitaux 1 et Alix de Hôpitaux 2), moyenne d’âge la "
-        "plus élevée ; non élue : liste « Renouveau » avec 2 voix"
+        "Sièges obtenus : liste « Ensemble » avec 2 voix (Alix de Hôpitaux 1 et Alix de Hôpitaux 2), "
+        "moyenne d’âge la plus élevée ; sans siège : liste « Renouveau » avec 2 voix"
     )
     assert [recount(ballot.result_sheet)[1] for ballot in (first_round, second_round)] == [[], []]
     elections.proclaim(resolution=resolution)

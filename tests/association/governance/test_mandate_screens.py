@@ -281,20 +281,7 @@ def test_manually_created_body_gets_slug_and_keeps_its_kind(secretary):
     assert "saisissez une adresse" in shown(secretary.post(reverse("body:add"), non_latin_data))
 
 
-@pytest.mark.parametrize(
-    "spelt", ["Nguyen", "Dr Nguyen", "Nguy\N{CYRILLIC SMALL LETTER IE}n", "Ngu\N{THIN SPACE}yen"]
-)
-def test_mandate_holder_is_notified_when_namesake_gets_a_seat(secretary, board, spelt):
-    holder_mandate = mandate(seat(board), factories.person(last_name="Nguyen", email="elle@chu.invalid"))
-    namesake = factories.person(last_name=spelt, first_name=holder_mandate.person.first_name)
-    designation = {"person": namesake.pk, "start_on": f"{factories.today():%d/%m/%Y}", "no_term": "on"}
-    secretary.post(
-        reverse("seat:titulaire", args=[seat(board, "Autre").pk]), designation | {"origin": "ex_officio"}
-    )
-    assert "ayant le même nom" in mailed("elle@chu.invalid")[-1].subject
-
-
-def test_president_is_notified_when_another_seat_becomes_a_presidency(board):
+def test_only_its_holder_is_notified_when_a_seat_becomes_a_presidency(board):
     president_mandate = mandate(
         seat(board, "Présidence", office="president"), factories.person(email="elle@chu.invalid")
     )
@@ -303,7 +290,7 @@ def test_president_is_notified_when_another_seat_becomes_a_presidency(board):
     )
     other_mandate.seat.office = president_mandate.seat.office
     notify_office_changed(other_mandate.seat)
-    assert "ayant le même nom ou la même fonction" in mailed("elle@chu.invalid")[-1].subject
+    assert not mailed("elle@chu.invalid")
     assert "la fonction de votre siège a changé" in mailed("moi@exemple.invalid")[-1].subject
 
 

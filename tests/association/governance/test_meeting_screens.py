@@ -10,10 +10,14 @@ from association.governance.meetings.services import (
     answers,
     convocation,
     opening_and_closing,
+    proxies,
 )
 from association.governance.models import Meeting
+from association.governance.votes.services.consultations import close_consultation
 from cms.backoffice.detail_buttons import get_detail_buttons
 from cms.backoffice.roles import Role
+from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message
 from tests.association.governance.making import (
     assembly,
     bodies,
@@ -52,7 +56,7 @@ def test_list_shows_answer_count(secretary):
     meeting = assembly(per_college=2)
     for kind in ("absent", "present"):
         answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind=kind, via="link")
-    assert "1 sur 4" in shown(secretary.get(reverse("meeting:index")))
+    assert "1 / 4" in shown(secretary.get(reverse("meeting:index")))
     export = secretary.get(reverse("meeting:index"), {"export": "csv"}).getvalue().decode("utf-8-sig")
     assert export.splitlines()[0].startswith("Instance;Objet;Début")
     assert ";4;1;" in export
@@ -77,11 +81,13 @@ def test_dashboard_shows_urgent_tasks(secretary):
     convocation.convene(meeting=next_meeting)
     answers.record_answer(participant=get_participant(next_meeting, "Hôpitaux 1"), kind="absent", via="link")
     page = shown(secretary.get(home))
-    assert "1 réponse sur 2" in page and "Quorum : 1 membre à appeler" in page
+    assert "1 réponse sur 2, quorum pas encore assuré" in page
+    answers.record_answer(participant=get_participant(next_meeting, "Libéraux 1"), kind="present", via="link")
+    assert "2 réponses sur 2, quorum attendu" in shown(secretary.get(home))
     next_meeting = opened(next_meeting)
     opening_and_closing.close_without_quorum(meeting=next_meeting)
     assert "à établir" in shown(secretary.get(home))
-    secretary.post(meeting_action_url(next_meeting, "carence"))
+    secretary.post(meeting_action_url(next_meeting, "proces-verbal"))
     assert "à signer et approuver" in shown(secretary.get(home))
 
 
@@ -98,8 +104,6 @@ def test_each_state_offers_its_own_actions(secretary):
     assert buttons(secretary, meeting) == [
         "Convoquer",
         "Ordre du jour",
-        "Résolutions types",
-        "Préparer une résolution",
         "Préparer une élection",
         "Faire valider l’ordre du jour",
         "Modifier la séance",
@@ -110,8 +114,6 @@ def test_each_state_offers_its_own_actions(secretary):
     assert buttons(secretary, meeting) == [
         "Ordre du jour",
         "Relancer",
-        "Résolutions types",
-        "Préparer une résolution",
         "Préparer une élection",
         "Changer la date ou le lieu",
         "Ajouter un invité",
@@ -120,3 +122,42 @@ def test_each_state_offers_its_own_actions(secretary):
     ]
     member(get_participant(meeting, "Hôpitaux 1").college, "Hôpital Sud")
     assert "Mettre la liste à jour" in buttons(secretary, meeting)
+
+
+def test_main_button_is_the_next_step(secretary):
+    def get_main_label():
+        return secretary.get(meeting.get_backoffice_url()).context["primary_action"]["label"]
+
+    meeting = assembly(per_college=1)
+    assert get_main_label() == "Tenir la séance"
+    opening_and_closing.close_without_quorum(meeting=opened(meeting))
+    assert get_main_label() == "Établir le procès-verbal"
+    secretary.post(meeting_action_url(meeting, "proces-verbal"))
+    assert get_main_label() == "Faire signer le procès-verbal"
+
+
+def test_only_a_consultation_is_closed_as_one():
+    with pytest.raises(BusinessRuleError, match="pas une consultation écrite"):
+        close_consultation(meeting=assembly(per_college=1))
+
+
+def test_guest_is_not_offered_once_the_day_has_passed(secretary):
+    meeting = assembly(per_college=1)
+    shift = timedelta(days=400)
+    Meeting.objects.update(starts_at=meeting.starts_at - shift, ends_at=meeting.ends_at - shift)
+    assert "Ajouter un invité" not in buttons(secretary, meeting)
+
+
+@pytest.mark.parametrize("is_on_paper", [True, False])
+def test_proxy_holder_is_notified_however_the_proxy_is_recorded(secretary, is_on_paper):
+    meeting = assembly(per_college=2)
+    giver, holder = (get_participant(meeting, name) for name in ("Hôpitaux 1", "Hôpitaux 2"))
+    if is_on_paper:
+        proxies.give_proxy(giver=giver, holder=holder, via="staff")
+    else:
+        url = reverse("meeting:reponse", args=[meeting.pk, giver.pk])
+        assert "Hôpitaux 2" in shown(secretary.get(url))
+        secretary.post(url, {"kind": "proxy", "holder": holder.pk})
+    proxies.revoke_proxy(giver=giver)
+    for kind in ("proxy_received", "proxy_taken_back"):
+        assert Message.objects.get(kind=f"governance.{kind}").address == holder.person.preferred_email

@@ -101,9 +101,9 @@ def test_minutes_list_attendees_discussion_and_signatories(secretary):
         "Le secrétariat de séance Paul Petit",
         "Hôpitaux 2 Hôpitaux 1",
         "Excusé (1) : Libéraux 1.",
-        "Absent (1) : Libéraux 2.",
     ):
         assert expected in text, expected
+    assert "Absent" not in text
 
 
 def test_word_minutes_match_pdf_and_use_built_in_styles(secretary):
@@ -197,7 +197,7 @@ def test_proxy_excluded_from_quorum_is_not_counted_in_minutes(secretary):
         item=meeting.items.get(kind="patients"), notes="Personne n’a demandé la parole."
     )
     opening_and_closing.close_without_quorum(meeting=meeting)
-    secretary.post(meeting_action_url(meeting, "carence"))
+    secretary.post(meeting_action_url(meeting, "proces-verbal"))
     text = read_minutes(secretary, meeting)
     assert "non compté : le mandataire n’a pas le droit de vote" in text and "Ensemble 3 0 0" in text
 
@@ -243,7 +243,8 @@ def test_correcting_notes_regenerates_minutes_until_approval(secretary):
     secretary.post(meeting_action_url(meeting, "approuver"), {"on": f"{timezone.localdate():%d/%m/%Y}"})
     assert "Procès-verbal approuvé le" in read_minutes(secretary, meeting)
     assert buttons(secretary, meeting) == ["Envoyer le procès-verbal"]
-    assert "n’est pas possible" in shown(secretary.get(meeting_action_url(meeting, "notes"), follow=True))
+    assert "plus modifiable" in shown(secretary.get(meeting_action_url(meeting, "notes"), follow=True))
+    assert secretary.get(meeting_action_url(meeting, "minutes_in_word")).status_code == 404
 
 
 def test_minutes_changed_during_approval_must_be_reviewed_again(secretary):
@@ -282,10 +283,10 @@ def test_missing_quorum_produces_record_and_suggests_earliest_second_call(secret
     appoint_chair(meeting, "Hôpitaux 1")
     opening_and_closing.close_without_quorum(meeting=meeting)
     assert buttons(secretary, meeting) == [
-        "Établir le procès-verbal de carence",
+        "Établir le procès-verbal",
         "Convoquer une seconde fois",
     ]
-    secretary.post(meeting_action_url(meeting, "carence"))
+    secretary.post(meeting_action_url(meeting, "proces-verbal"))
     text = read_minutes(secretary, meeting)
     assert "Procès-verbal de carence" in text and "aucune décision n’a été prise" in text
     assert "Ensemble 8 1 0" in text
@@ -351,7 +352,7 @@ def test_board_minutes_omit_irrelevant_content(secretary):
     ballots.cancel_ballot(ballot=cancelled, because="Une page manque.")
     secretary.post(meeting_action_url(closed(reload_meeting(meeting)), "proces-verbal"))
     minutes_text = read_minutes(secretary, meeting)
-    assert "Présent (1) : Paul Petit, présidence. Absent (1) : Paul Roux." in minutes_text
+    assert "Présent (1) : Paul Petit, présidence." in minutes_text
     assert "Un vote à main levée a été annulé (Une page manque). Aucune décision" in minutes_text
     assert "Annexe" not in minutes_text and "Collège" not in minutes_text
 
@@ -389,7 +390,7 @@ def test_minutes_show_departure_time_of_proxy_holder(secretary):
     mark_present(meeting, "Hôpitaux 1", "Hôpitaux 2", "Libéraux 1")
     meeting = opening_and_closing.open_meeting(meeting=meeting)
     attendance.record_departure(participant=leaver)
-    proxies.transfer_proxies(meeting=meeting, to={get_participant(meeting, "Hôpitaux 4"): remaining_holder})
+    proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 4"), holder=remaining_holder, via="staff")
     attendance.record_arrival(participant=get_participant(meeting, "Hôpitaux 5"))
     secretary.post(meeting_action_url(closed(reload_meeting(meeting)), "proces-verbal"))
     text = re.sub(r"\d+ h( \d\d)?", "19 h", read_minutes(secretary, meeting))

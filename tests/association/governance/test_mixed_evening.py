@@ -157,12 +157,12 @@ def rerun_contested_election(secretary, meeting):
     """Hold an election, then repeat it because a voter was out of the room. The other list wins."""
     first = open_vote(meeting, ELECTION, secret=True, by_phone=True)
     all_vote(first, meeting, {"Ensemble": ROOM[:4], "Renouveau": ROOM[4:]})
-    assert "Élue : liste « Ensemble »" in post(secretary, meeting, "votes", clore=first.pk)
+    assert "Sièges obtenus : liste « Ensemble »" in post(secretary, meeting, "votes", clore=first.pk)
     second = corrections.repeat_vote(
         ballot=first, because="Libéraux 5 était sorti", secret=True, by_phone=True
     )
     all_vote(second, meeting, {"Ensemble": [ROOM[0], ROOM[2]], "Renouveau": [ROOM[1], *ROOM[3:]]})
-    assert "Élue : liste « Renouveau »" in post(secretary, meeting, "votes", clore=second.pk)
+    assert "Sièges obtenus : liste « Renouveau »" in post(secretary, meeting, "votes", clore=second.pk)
     assert len(elections.proclaim(resolution=second.resolution)) == 2
 
 

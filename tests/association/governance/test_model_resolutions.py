@@ -30,17 +30,24 @@ def test_models_follow_title_and_date(title, month, expected):
 
 
 @pytest.mark.django_db
-def test_usual_texts_of_an_assembly_are_prepared_at_once(secretary):
+def test_agenda_proposes_the_usual_texts_of_an_item(secretary):
     meeting = create_draft_meeting(bodies()[Body.Kind.ASSEMBLY])
     DuesRate.objects.create(college=college("Hôpitaux"), year=2022, amount=300)
-    url = reverse("meeting:resolutions-types", args=[meeting.pk])
-    data = {field.name: field.value() for field in secretary.get(url).context["form"]}
-    assert "ou décochez ce texte" in shown(secretary.post(url, data))
+    url = reverse("meeting:ordre-du-jour", args=[meeting.pk])
+    ((_, rows),) = secretary.get(url).context["parts"]
+    row = next(row for row in rows if row.item.title == "Budget et cotisations")
+    data = {field.html_name: field.value() for field in row.texts_form} | {
+        "act": "texts",
+        "item": row.item.pk,
+    }
+    assert "ou effacez ce texte" in shown(secretary.post(url, data))
     assert not Resolution.objects.exists()
     data = {name: str(value).replace("[montant]", "1 200") for name, value in data.items()}
-    del data[f"use_{meeting.items.get(title__contains='cooptations').pk}_0"]
     for _ in range(2):
         assert secretary.post(url, data).status_code == 302
-    texts = list(Resolution.objects.values_list("text", flat=True))
-    assert len(texts) == 8 and all(text.startswith("L’assemblée générale") for text in texts)
-    assert "Hôpitaux, 300" in texts[-1]
+    budget, dues = Resolution.objects.values_list("text", flat=True)
+    assert budget.startswith("L’assemblée générale") and "Hôpitaux, 300" in dues
+    secretary.post(
+        url, {"act": "texts", "item": row.item.pk, f"texts-{row.item.pk}-text_0": "Un autre texte."}
+    )
+    assert Resolution.objects.count() == 3

@@ -99,7 +99,7 @@ def test_vice_president_chairs_signs_and_settles_tie_if_president_is_absent(secr
     minutes.draft_minutes(meeting=reload_meeting(meeting))
     text = read_pdf(secretary.get(meeting_action_url(meeting, "minutes")).getvalue()).words
     chair = "Dr Paul Petit (vice-présidence), en l’absence de la présidence (Dr Anne Martin)"
-    assert f"présidée par {chair}" in text and "assesseur sont assurées par Dr Zoé Adam" in text
+    assert f"présidée par le {chair}" in text and "assesseur sont assurées par le Dr Zoé Adam" in text
     assert "La présidence de séance Dr Paul Petit" in text and "séance Dr Jean Roux" in text
     extract = secretary.get(f"/admin/resolution/extrait/{Resolution.objects.get().pk}/")
     assert "Dr Paul Petit" in read_pdf(extract.content).words
@@ -126,7 +126,7 @@ def test_departure_of_chair_requires_new_chair_and_records_time_of_change(secret
     attendance.record_arrival(participant=president)
     closed(reload_meeting(meeting))
     detail_text = read(secretary.get(meeting_action_url(meeting, "inspect")))
-    assert "Dr Anne Martin, puis Dr Paul Petit (vice-présidence) à partir de" in detail_text
+    assert "Dr Anne Martin, puis le Dr Paul Petit (vice-présidence) à partir de" in detail_text
 
 
 def test_temporary_chair_who_settles_tie_is_named_except_to_the_public(secretary, meeting):
@@ -141,9 +141,9 @@ def test_temporary_chair_who_settles_tie_is_named_except_to_the_public(secretary
     presides("Roux")
     secretary.post(console_url(meeting, "votes"), {"pour": ballot.pk}, headers=HTMX)
     presides("Petit")
-    assert "puis Dr Jean Roux" in describe_chairs(reload_meeting(meeting))
+    assert "puis le Dr Jean Roux" in describe_chairs(reload_meeting(meeting))
     ballot = Resolution.objects.get().ballots.get()
-    assert "prépondérante est celle de Dr Jean Roux." in describe_ballot_incidents(ballot)
+    assert "prépondérante est celle du Dr Jean Roux." in describe_ballot_incidents(ballot)
     assert "Roux" not in describe_ballot_incidents(ballot, public=True), "the public reads an extract"
 
 

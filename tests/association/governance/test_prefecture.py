@@ -10,8 +10,10 @@ from django.urls import reverse
 from association.governance.bodies.services.mandates import mandates
 from association.governance.models import Body, OfficerDetails, PrefectureDeclaration
 from association.governance.prefecture.changes import get_pending_changes, get_supporting_decisions
+from association.governance.prefecture.officer_list import get_officers
 from association.governance.prefecture.services import record_declaration
 from association.membership.models import FoundingText
+from association.people.models import Profession
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
@@ -106,3 +108,9 @@ def test_secretary_goes_from_task_to_receipt(secretary, treasurer):
     )
     secretary.post(reverse("prefecturedeclaration:delete", args=[declaration.pk]))
     assert get_pending_changes()
+
+
+def test_volunteer_role_is_not_proposed_as_a_profession():
+    role, _ = Profession.objects.get_or_create(code="patient-partenaire")
+    mandate(seat(bodies()["board"]), factories.person()).person.professions.add(role)
+    assert [officer.details.profession for officer in get_officers()] == [""]

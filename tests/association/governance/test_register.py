@@ -93,13 +93,9 @@ def test_minutes_approved_late_get_the_number_reserved_for_their_meeting(secreta
     closed(reload_meeting(forgotten))
     Meeting.objects.filter(pk=forgotten.pk).update(starts_at=datetime(2025, 2, 4, 18, tzinfo=UTC))
     minutes.draft_minutes(meeting=forgotten)
-    assert "les numéros attribués sont définitifs" in shown(
-        secretary.get(meeting_action_url(forgotten, "approuver"))
-    )
     minutes.approve_minutes(meeting=forgotten, on=today())
     entry = RegisterEntry.objects.get(meeting=forgotten)
     assert str(entry) == "AG 2025-2"
-    assert "porte un numéro inférieur, car" in shown(secretary.get(f"/admin/register/inspect/{entry.pk}/"))
     assert "intact" in run_verify_register()
 
 

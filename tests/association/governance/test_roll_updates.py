@@ -27,4 +27,5 @@ def test_giver_is_notified_when_proxy_holder_changes_college(db):
     answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
     meeting.participants.filter(pk=holder.pk).update(college=get_participant(meeting, "Libéraux 1").college)
     opened(meeting)
-    assert Message.objects.filter(text__contains="peut ne plus compter", recipient_id=giver.person_id)
+    texts = Message.objects.filter(recipient_id=giver.person_id).values_list("text", flat=True)
+    assert any("peut ne plus compter" in " ".join(text.split()) for text in texts)

@@ -46,7 +46,7 @@ def test_rules_are_displayed_as_plain_sentences(secretary, assembly):
 
 
 def test_next_version_is_drafted_previewed_and_adopted(secretary, assembly):
-    secretary.post(at("preparer", assembly.rule_sets.get()))
+    secretary.post(reverse("ruleset:add"), {"body": assembly.pk})
     draft = RuleSet.objects.get(version=2)
     changed = {"notice_days": 21, "notice_article": "Statuts, art. 9", "ordinary-quorum_denominator": 3}
     data = draft_form_data(secretary, draft, **changed, **{"dissolution-ruled": None})
@@ -75,7 +75,7 @@ def test_next_version_is_drafted_previewed_and_adopted(secretary, assembly):
     assert "la version est adoptée" in page and "AGE du 12 mai 2026" in page
     for action in ("modifier", "adopter", "abandonner"):
         response = secretary.post(at(action, draft), adoption, follow=True)
-        assert "n’est pas possible" in shown(response), action
+        assert "Préparez une nouvelle version" in shown(response), action
     assert "Ancienne" in shown(secretary.get(at("inspect", versions.get(version=1))))
 
 
@@ -92,7 +92,6 @@ def test_invalid_rules_show_errors_and_keep_input(secretary, assembly):
                       "Champ requis", "corrigez-le pour afficher l’aperçu", 'value="33"'):  # fmt: skip
             assert expected in page, expected
     assert secretary.post(at("modifier", draft), {}).status_code == 200, "a form sent empty is shown again"
-    assert secretary.post(reverse("ruleset:agenda", args=[assembly.pk]), {}).status_code == 200
     stale_data = draft_form_data(secretary, draft, notice_days=33)
     draft.notice_days = 20
     draft.save()
@@ -117,32 +116,5 @@ def test_a_body_without_rules_is_offered_its_first_version(secretary, assembly):
     response = secretary.post(reverse("ruleset:add"), {"body": council.pk}, follow=True)
     assert response.status_code == 200 and "Ce sont les premières règles" in shown(response)
     draft = council.rule_sets.get()
-    assert draft.notice_days == 8 and draft.notice_article == "à vérifier dans vos statuts"
+    assert draft.notice_days == 8 and draft.notice_article == ""
     assert [rule.regime for rule in draft.decision_rules.all()] == ["ordinary"]
-
-
-def test_default_agenda_can_be_reordered_and_saved(secretary, assembly):
-    url = reverse("ruleset:agenda", args=[assembly.pk])
-
-    def typed_lines(page, **changes):
-        lines = page.context["lines"]
-        return build_post_data(
-            [*lines.management_form, *(field for line in lines for field in line)], changes
-        )
-
-    page = secretary.get(url)
-    titles = [line["title"].value() for line in page.context["lines"]]
-    page = secretary.post(url, typed_lines(page, ranger="bas-0"))
-    page = secretary.post(url, typed_lines(page, ranger="retirer-2"))
-    page = secretary.post(url, typed_lines(page, ranger="ajouter"))
-    last = len(page.context["lines"].forms) - 1
-    assert assembly.usual_items.first().title == titles[0], "nothing is saved yet"
-    response = secretary.post(url, typed_lines(page, **{f"points-{last}-title": "Cocktail"}), follow=True)
-    assert "est enregistré" in shown(response)
-    saved_titles = [item.title for item in assembly.usual_items.all()]
-    assert saved_titles == [titles[1], titles[0], *titles[3:], "Cocktail"]
-
-    page = secretary.get(url)
-    patients_index = saved_titles.index("Parole des associations de patients")
-    refused = secretary.post(url, typed_lines(page, **{f"points-{patients_index}-kind": "other"}))
-    assert "Les associations de patients ont la parole" in shown(refused)

@@ -9,7 +9,6 @@ from association.governance.bodies import seat_status
 from association.governance.bodies.rules.seats import SeatStatus, get_seat_status, get_term_end
 from association.governance.bodies.services.mandates import mandates
 from association.governance.bodies.services.seats import create_seats
-from association.governance.bodies.services.seats_digest import send_digest
 from association.governance.meetings.services.participants import (
     can_represent,
     get_representatives_by_participant,
@@ -18,9 +17,7 @@ from association.governance.models import Body, Mandate
 from association.membership.services import memberships
 from association.people.models import Affiliation
 from association.records.terms import DEPUTY, HOLDER, Term
-from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
-from cms.mail.models import Message
 from tests import factories
 from tests.association.governance.making import (
     BEGUN,
@@ -35,7 +32,6 @@ from tests.association.governance.making import (
 DAY = date(2026, 5, 4)
 #: A date after the admission of the members created by tests/factories.py.
 ELECTED = date(2024, 4, 1)
-MONDAY = date(2026, 5, 4)
 FIRST = date(2026, 1, 1)
 DAYS = [FIRST + timedelta(days=rank) for rank in range(16)]
 
@@ -134,22 +130,6 @@ def test_bulk_seat_creation_continues_numbering(board):
         create_seats(body=board, numbers={hospitals: 0}, start_on=BEGUN)
     with pytest.raises(BusinessRuleError, match="n’a pas de sièges"):
         create_seats(body=Body.objects.get(kind="assembly"), numbers={hospitals: 1}, start_on=BEGUN)
-
-
-def test_weekly_email_is_sent_only_when_there_is_something_to_report(board, staff):
-    secretary = staff(Role.GOVERNANCE_SECRETARY, first_name="Lucie")
-    staff(Role.TRAINING_MANAGER)
-    send_digest(MONDAY)
-    assert not Message.objects.exists(), "no seat, nothing to say"
-    vacant = seat(board, "Siège 12")
-    for day in range(7):
-        send_digest(MONDAY + timedelta(days=day))
-    message = Message.objects.get()
-    assert message.address == secretary.email
-    assert "1 siège à suivre" in message.subject
-    assert "Siège 12 – CA" in message.text and vacant.get_backoffice_url() in message.html
-    send_digest(MONDAY + timedelta(days=7))
-    assert Message.objects.count() == 2
 
 
 def test_seat_is_orphaned_only_after_holder_affiliation_ends(board):

@@ -42,7 +42,7 @@ def warnings_to(person):
     sent = [
         message for message in mailed(person.preferred_email) if message.kind == "governance.acted_for_you"
     ]
-    return [message.subject.partition(" pour ")[0] for message in sent]
+    return [message.subject.partition(" (")[0] for message in sent]
 
 
 def test_room_code_checks_member_in_and_voids_their_proxy(client, meeting):
@@ -64,40 +64,8 @@ def test_room_code_checks_member_in_and_voids_their_proxy(client, meeting):
     assert presence.person == get_participant(meeting, "Hôpitaux 1").person and not presence.remote
     assert Proxy.objects.get().end_reason == Proxy.EndReason.GIVER_CAME
     assert warnings_to(presence.person) == ["Un pouvoir est donné"], "only the proxy that staff noted"
-    assert "son départ doit être signalé à l’accueil" in shown(client.post(path, {"act": "leave"}))
-    client.force_login(create_account_for(presence.person))
-    client.post(path, {"act": "leave"})
-    presence.refresh_from_db()
-    assert presence.left_at and "Je suis dans la salle" in shown(client.get(path))
-
-
-def test_absent_deputy_cannot_check_out_the_attendee(client, meeting):
-    deputy = create_deputy(get_participant(meeting, "Hôpitaux 1").organisation)
-    attendance.record_arrival(participant=get_participant(move_start_to_now(meeting), "Hôpitaux 1"))
-    client.force_login(create_account_for(deputy))
-    path = f"/espace/instances/{get_participant(meeting, 'Hôpitaux 1').pk}/"
-    page = shown(client.get(path))
-    assert "Alix de Hôpitaux 1 siège depuis" in page and "Signaler mon départ" not in page
-    assert "son départ doit être signalé à l’accueil" in shown(client.post(path, {"act": "leave"}))
-    assert Presence.objects.get().left_at is None
-
-
-def test_forwarded_link_cannot_check_out_the_attendee(client, meeting):
-    path, participant = (
-        get_convocation_link(meeting, "Hôpitaux 1"),
-        get_participant(opened(meeting), "Hôpitaux 1"),
-    )
-    first_presence = attendance.record_arrival(participant=participant)
-    assert "Signaler mon départ" not in arrives(client, path, get_arrival_code(meeting))
-    assert "son départ doit être signalé à l’accueil" in shown(client.post(path, {"act": "leave"}))
-    client.force_login(create_account_for(participant.person))
-    client.post(path, {"act": "leave"})
-    assert Presence.objects.get().left_at
-    second_presence = attendance.record_arrival(participant=participant)
-    assert attendance.record_departure(participant=participant, presence=first_presence) is None, (
-        "a departure sent late"
-    )
-    assert Presence.objects.get(left_at=None) == second_presence
+    attendance.record_departure(participant=presence.participant)
+    assert "Je suis dans la salle" in shown(client.get(path))
 
 
 def test_giving_ending_or_declining_a_proxy_by_link_sends_no_warning(client, meeting):

@@ -78,14 +78,15 @@ def test_second_seat_after_convocation_keeps_first_roll_entry_and_its_proxy(body
     assert count(opened(meeting)) == (1, 1, 3)
 
 
-def test_duplicate_roll_entry_loses_its_vote_and_is_not_listed_as_absent(body, castan):
+def test_duplicate_roll_entry_loses_its_vote_and_is_not_listed_as_excused(body, castan):
     meeting = convene(body)
     office = mandate(seat(body, "Trésorerie", office="treasurer"), castan).seat
     Participant.objects.create(meeting=meeting, seat=office, person=castan)
     attendance.record_arrival(participant=meeting.participants.get(seat__label="Castan"))
     meeting = opened(meeting)
     assert count(meeting) == (1, 0, 3)
-    assert len(AttendanceSummary(closed(meeting)).away(excused=False)) == 2
+    meeting.participants.get(seat=office).answers.create(kind="absent", via="staff")
+    assert AttendanceSummary(closed(meeting)).get_excused_names() == []
 
 
 def test_holder_does_not_also_attend_as_the_deputy_of_another_seat(body, castan):

@@ -193,14 +193,14 @@ def test_draft_version_is_validated_and_can_be_discarded(assembly):
     assert statutes.draft_rules(body=assembly).version == 2
 
 
-def test_default_agenda_must_keep_patient_associations_item(assembly):
-    def items(*kinds):
-        return [{"title": kind, "kind": kind, "minutes": 5, "expects_documents": False, "regime": "ordinary"}
-                for kind in kinds]  # fmt: skip
-
+def test_agenda_of_a_meeting_becomes_the_usual_one_if_it_keeps_the_patients_item(assembly):
+    meeting = create_draft_meeting(assembly)
+    meeting.items.all().delete()
+    meeting.items.create(title="Budget", kind="decision", order=1)
     with pytest.raises(BusinessRuleError, match="Les associations de patients ont la parole"):
-        save_usual_agenda(body=assembly, items=items("decision", "other"))
-    save_usual_agenda(body=assembly, items=items("patients", "decision"))
-    assert [item.title for item in create_draft_meeting(assembly).items.all()] == ["patients", "decision"]
-    committee = Body.objects.create(name="Comité", short_name="Comité", slug="comite", kind="committee")
-    save_usual_agenda(body=committee, items=items("decision"))
+        save_usual_agenda(meeting=meeting)
+    meeting.items.create(title="Patients", kind="patients", order=2)
+    save_usual_agenda(meeting=meeting)
+    assert [item.title for item in create_draft_meeting(assembly).items.all()] == ["Budget", "Patients"]
+    with pytest.raises(BusinessRuleError, match="déjà ceux de l’ordre du jour habituel"):
+        save_usual_agenda(meeting=meeting)

@@ -7,7 +7,7 @@ from django.test import Client
 
 from association.governance.meetings.services import attendance
 from association.governance.meetings.services.link_replacement import replace_links
-from association.governance.models import Participant, Presence, RuleSet, SecretVote, VotingCode
+from association.governance.models import Participant, Presence, RuleSet, SecretVote
 from association.governance.votes.receipts import make_vote_receipt
 from association.governance.votes.services import ballots, counting, voting_codes
 from cms.core.errors import BusinessRuleError
@@ -125,20 +125,13 @@ def test_limits_of_a_secret_vote_are_stated_before_it_opens(secretary):
     assert "si la minorité réunit au moins 4 voix" in page
 
 
-def test_codes_are_printed_in_two_clicks_for_those_without_an_account(secretary):
-    meeting = sitting()
-    create_account_for(get_participant(meeting, "Hôpitaux 1").person)
-    assert f'href="{console_url(meeting, "codes")}"' in secretary.get(console_url(meeting)).content.decode()
-    assert "Imprimer 7 codes" in read(secretary.get(console_url(meeting, "codes")))
-    assert secretary.post(console_url(meeting, "codes")).content.startswith(b"%PDF")
-    assert VotingCode.objects.count() == 7
-    assert "les anciens billets ne seront plus valables" in read(secretary.get(console_url(meeting, "codes")))
-
-
 def test_use_of_voting_code_is_visible_to_its_owner_before_result(secretary):
-    """A secretary could misuse a code, because they see the printed codes and record attendance."""
+    """A secretary could misuse a code, because they issue the codes and record attendance."""
     meeting = sitting()
-    codes = {str(member): code for member, code in voting_codes.issue_codes_for_printing(meeting=meeting)}
+    codes = {
+        name: voting_codes.issue_code(participant=get_participant(meeting, name))
+        for name in ("Hôpitaux 2", "Hôpitaux 3")
+    }
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
     for name in ("Hôpitaux 2", "Hôpitaux 3"):
         phone = Client()
@@ -149,7 +142,7 @@ def test_use_of_voting_code_is_visible_to_its_owner_before_result(secretary):
             phone.post("/vote/", vote_form_data(phone, "for", "/vote/"), follow=True)
         )
     assert "a déjà été utilisé" in read(Client().post("/vote/", {"code": codes["Hôpitaux 2"]})), (
-        "the member's ticket"
+        "the member's own attempt"
     )
     ballots.close_phone_voting(ballot=ballot)
     names = "ont voté avec un code Hôpitaux 2, Hôpitaux 3"

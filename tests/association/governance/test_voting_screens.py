@@ -100,7 +100,7 @@ def test_members_vote_in_secret_from_their_telephones(secretary):
     assert "vote secret ne peut pas être modifié" in vote(first_phone, ballot, ["against"], pour=elector_id)
     assert "Votre vote est enregistré" in read(first_phone.get("/espace/instances/voter/"))
     vote(second_phone, ballot, ["blanc"])
-    assert "2 sur 8 votants ont voté" in read(secretary.get(console_url(meeting)))
+    assert "Votes reçus : 2 sur 8" in read(secretary.get(console_url(meeting)))
     close_response = secretary.post(console_url(meeting, "votes"), {"clore": ballot.pk}, headers=HTMX)
     assert "6 votants restent : comptez-les, ou rouvrez le vote" in read(close_response)
     assert "clos" in vote(second_phone, ballot, ["for"])

@@ -233,7 +233,7 @@ def test_votes_cast_ahead_join_those_of_the_room(resolution):
         vote(participant, AGAINST)
     attendance.record_arrival(participant=came)
     ballot = open_ballot(resolution)
-    assert "dont 2 par correspondance" in ballot.quorum
+    assert "2 ont voté par correspondance" in ballot.quorum
     assert describe_voting_method(ballot) == "à main levée, avec 2 votes par correspondance"
     counting.enter_count(ballot=ballot, tallies=[voting.hands(for_=1)], user=None)
     assert describe_last_result(resolution).startswith("Rejetée : 1 voix pour, 2 contre")

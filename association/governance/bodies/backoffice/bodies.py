@@ -14,16 +14,19 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, Obj
 from wagtail.admin.ui.tables import BooleanColumn, Column
 from wagtail.admin.widgets.button import HeaderButton
 
-from association.governance.bodies.backoffice.composition_page import BodyCompositionView
 from association.governance.bodies.backoffice.seat_actions import CreateSeatsForm, get_suggested_seat_counts
 from association.governance.bodies.backoffice.seat_chart import SeatChart
-from association.governance.bodies.composition import get_body_seat_states, get_members_by_college
+from association.governance.bodies.public_directory import get_assembly_colleges
+from association.governance.bodies.seat_status import get_seat_states
 from association.governance.bodies.services.proposed_bodies import create_default_bodies
-from association.governance.bodies.services.seats import create_seats
+from association.governance.bodies.services.seats import check_takes_seats, create_seats
 from association.governance.meetings.services.agendas import plan_meeting
 from association.governance.models import Body, Mandate
+from association.governance.status_tones import (
+    get_meeting_tone,
+)
 from association.meetings.date_poll_views import DatePollMixin
-from cms.backoffice.display import link_to_record
+from cms.backoffice.display import link_to_record, status_tag
 from cms.backoffice.fields import DatePickerField, NamePanel, SlugPanel
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
@@ -122,9 +125,11 @@ class CreateSeatsView(TransitionView):
         "Les sièges de droit et ceux des personnalités qualifiées doivent être ajoutés un par un.",
     ]
 
+    guard = staticmethod(check_takes_seats)
+
     @classmethod
-    def is_possible(cls, body):
-        return not body.is_assembly and body.in_use
+    def is_next_step(cls, body):
+        return not body.seat_count
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"colleges": get_suggested_seat_counts(self.object)}
@@ -144,9 +149,7 @@ class BodyDatePollView(DatePollMixin, TransitionView):
     slug, label, icon = "sondage", "Sondage de dates", "calendar-alt"
     template_name = "backoffice/meetings/date_poll.html"
 
-    @classmethod
-    def is_possible(cls, body):
-        return not body.is_assembly and body.in_use
+    guard = staticmethod(check_takes_seats)
 
     @property
     def owner(self) -> Body:
@@ -218,7 +221,7 @@ class BodyIndexView(RecordIndexView):
 class BodyInspectView(RecordInspectView):
     @cached_property
     def places(self) -> list[SeatState]:
-        return [] if self.object.is_assembly else get_body_seat_states(self.object)
+        return get_seat_states(self.object.seats.order_by("order", "pk"))
 
     def get_summary(self):
         body = self.object
@@ -235,15 +238,18 @@ class BodyInspectView(RecordInspectView):
 
     def get_action_buttons(self):
         body, user = self.object, self.request.user
-        actions = [
-            build_action_link(
-                "Composition à une date", reverse("body:composition", args=[body.pk]), "calendar-alt"
-            )
-        ]
-        actions += super().get_action_buttons()
+        actions = super().get_action_buttons()
         if not body.is_assembly and user.has_perm("governance.add_seat"):
             url = reverse("seat:add", query={"body": body.pk})
-            actions.append(build_action_link("Ajouter un siège", url, "plus"))
+            actions.append(
+                {
+                    "url": url,
+                    "label": "Ajouter un siège",
+                    "icon": "plus",
+                    "is_destructive": False,
+                    "is_primary": False,
+                }
+            )
         return actions
 
     def get_sections(self):
@@ -290,25 +296,23 @@ class BodyInspectView(RecordInspectView):
         )
 
 
-def build_action_link(label: str, url: str, icon: str) -> dict[str, str | bool]:
-    return {"url": url, "label": label, "icon": icon, "is_destructive": False, "is_primary": False}
-
-
 def format_term_length(body: Body) -> str:
     years = 0 if body.is_assembly else body.term_years
     return format_count(years, "an") if years else ""
 
 
 def build_colleges_section() -> TableSection:
-    rows = [[college.name, len(college.members), college.represented] for college in get_members_by_college()]
-    return TableSection(
-        "Composition actuelle", ["Collège", "Membres", "Avec un représentant"], rows, "Aucun membre."
-    )
+    rows = [[college.name, college.member_count] for college in get_assembly_colleges()]
+    return TableSection("Composition actuelle", ["Collège", "Membres"], rows, "Aucun membre.")
 
 
 def build_meetings_section(body: Body) -> TableSection:
     rows = [
-        [link_to_record(meeting, meeting.title), french_date(meeting.starts_at), meeting.get_state_display()]
+        [
+            link_to_record(meeting, meeting.title),
+            french_date(meeting.starts_at),
+            status_tag(meeting.state_label, get_meeting_tone(meeting)),
+        ]
         for meeting in body.meetings.order_by("-starts_at")[:MAX_MEETINGS_SHOWN]
     ]
     return TableSection("Séances", ["Objet", "Date", "Statut"], rows, "Aucune séance.")
@@ -353,7 +357,6 @@ class BodyViewSet(RecordViewSet):
         return [
             *super().get_urlpatterns(),
             path("proposer/", self.construct_view(CreateDefaultBodiesView), name="proposer"),
-            path("composition/<int:pk>/", self.construct_view(BodyCompositionView), name="composition"),
         ]
 
 

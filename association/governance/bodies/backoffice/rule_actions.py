@@ -4,8 +4,7 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 
 from association.governance.bodies.backoffice import rule_forms as forms
-from association.governance.bodies.backoffice.rule_sections import build_past_meetings_section
-from association.governance.bodies.rules.statutes import Statutes, VersionStatus
+from association.governance.bodies.rules.statutes import Statutes
 from association.governance.bodies.rules.wording import build_chapters, compare_statutes
 from association.governance.bodies.services import statutes as services
 from association.governance.meetings.services.participants import get_weights_by_college
@@ -27,6 +26,9 @@ class CreateDraftView(ActionView):
         "Elle ne s’appliquera qu’après son adoption.",
     ]
 
+    def get_initial(self):
+        return {"body": self.request.GET.get("body")}
+
     def perform(self, data):
         return services.draft_rules(body=data["body"], user=self.request.user)
 
@@ -34,46 +36,18 @@ class CreateDraftView(ActionView):
         return reverse("ruleset:modifier", args=[record.pk])
 
 
-class CreateNextDraftView(TransitionView):
-    """The action that creates a draft rule set from the detail page of the current or upcoming version."""
-
-    slug, label, icon = "preparer", "Préparer la version suivante", "plus"
-    permission_required = "add"
-    is_primary = True
-    success_message = CreateDraftView.success_message
-    consequences = CreateDraftView.consequences
-
-    @classmethod
-    def is_possible(cls, rule_set):
-        return rule_set.status in (VersionStatus.IN_FORCE, VersionStatus.COMING) and not rule_set.has_draft
-
-    def perform(self, data):
-        return services.draft_rules(body=self.object.body, user=self.request.user)
-
-    def get_detail_url(self, record):
-        return reverse("ruleset:modifier", args=[record.pk])
-
-    def get_back_url(self):
-        return reverse("ruleset:inspect", args=[self.object.pk])
-
-
 class DraftActionView(TransitionView):
     """The base view for an action on a rule set that is not adopted yet."""
 
-    @classmethod
-    def is_possible(cls, rule_set):
-        return not rule_set.adopted
+    guard = staticmethod(services.check_is_draft)
 
     def get_initial(self):
         return {"read_as": services.get_rule_set_fingerprint(self.object)}
 
-    def get_comparison_context(self, statutes: Statutes) -> dict:
-        """Return the changes from the previous version, and past meetings replayed with these rules."""
+    def get_changes(self, statutes: Statutes) -> list | None:
+        """Return the changes from the previous version, or None for the first rules of a body."""
         before = services.get_previous_rule_set(self.object)
-        return {
-            "changes": compare_statutes(services.load_statutes(before), statutes) if before else None,
-            "past": build_past_meetings_section(self.object.body, statutes),
-        }
+        return compare_statutes(services.load_statutes(before), statutes) if before else None
 
 
 class EditDraftView(DraftActionView):
@@ -115,7 +89,7 @@ class EditDraftView(DraftActionView):
             raise
 
     def get_context_data(self, **kwargs):
-        context = super().get_context_data(**kwargs) | {"changes": None, "past": None}
+        context = super().get_context_data(**kwargs) | {"changes": None}
         form, chapters_by_key = context["form"], {}
         readable = not form.is_bound or form.is_valid()
         if readable:
@@ -124,7 +98,7 @@ class EditDraftView(DraftActionView):
             else:
                 statutes = services.load_statutes(self.object, colleges=self.colleges)
             chapters_by_key = {chapter.key: chapter for chapter in build_chapters(statutes)}
-            context |= self.get_comparison_context(statutes)
+            context["changes"] = self.get_changes(statutes)
         groups = [(group, chapters_by_key.get(group.key)) for group in form.groups()]
         return context | {"readable": readable, "groups": groups}
 
@@ -142,9 +116,9 @@ class AdoptRuleSetView(DraftActionView):
     ]
 
     def get_context_data(self, **kwargs):
-        return super().get_context_data(**kwargs) | self.get_comparison_context(
-            services.load_statutes(self.object)
-        )
+        return super().get_context_data(**kwargs) | {
+            "changes": self.get_changes(services.load_statutes(self.object))
+        }
 
     def perform(self, data):
         return services.adopt_rules(
@@ -174,4 +148,4 @@ class DiscardDraftRuleSetView(DraftActionView):
         return reverse("ruleset:inspect", args=[self.object.pk])
 
 
-RULE_SET_ACTION_VIEWS = (EditDraftView, AdoptRuleSetView, CreateNextDraftView, DiscardDraftRuleSetView)
+RULE_SET_ACTION_VIEWS = (EditDraftView, AdoptRuleSetView, DiscardDraftRuleSetView)

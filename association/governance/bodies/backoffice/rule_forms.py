@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 Regime = DecisionRule.Regime
 #: A larger number is assumed to be a typing error.
 MAX_RULE_VALUE = 1000
-#: A fraction is entered as two numbers and a checkbox, read as « 1 sur 2, plus un ». This maps the numerator
+#: A fraction is entered as a choice and two numbers, read as « plus de 1 / 2 ». This maps the numerator
 #: field to the two others.
 FRACTION_FIELDS = {
     f"{rule}_numerator": (f"{rule}_denominator", f"{rule}_strict")
@@ -119,11 +119,13 @@ class RuleGroup:
     errors: list = field(default_factory=list)
 
 
-def limit_numbers_and_help_texts(form: forms.BaseForm) -> None:
-    """Limit the integer fields to MAX_RULE_VALUE, and remove the repeated help text of the article fields."""
+def adapt_rule_fields(form: forms.BaseForm) -> None:
+    """Limit the numbers, make fractions read as a phrase, and remove the repeated help text of articles."""
     for name, form_field in form.fields.items():
         if isinstance(form_field, forms.IntegerField):
             form_field.validators.append(MaxValueValidator(MAX_RULE_VALUE))
+        if name.endswith("_strict"):
+            form_field.widget = forms.Select(choices=[(False, "au moins"), (True, "plus de")])
         if name.endswith("_article"):
             form_field.help_text = ""
 
@@ -145,7 +147,7 @@ class DecisionRuleForm(forms.ModelForm):
         instance = copy(instance) if ruled else DecisionRule(regime=regime)
         super().__init__(*args, instance=instance, prefix=regime, **kwargs)
         self.regime = regime
-        limit_numbers_and_help_texts(self)
+        adapt_rule_fields(self)
         if regime == Regime.ORDINARY:
             del self.fields["ruled"]
         else:
@@ -171,7 +173,7 @@ class DraftRuleSetForm(forms.ModelForm):
 
     def __init__(self, *args, instance, colleges, voices, types, **kwargs):
         super().__init__(*args, instance=copy(instance), **kwargs)
-        limit_numbers_and_help_texts(self)
+        adapt_rule_fields(self)
         self.colleges = [college for college in colleges if college.in_use]
         for college in self.colleges:
             self.fields[f"voices_{college.pk}"] = forms.IntegerField(

@@ -1,30 +1,30 @@
 """The « Règles » viewset: the versions of each body's rules, and the text of each version."""
 
 import django_filters
-from django.urls import path, reverse
+from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 
 from association.governance.bodies.backoffice.rule_actions import RULE_SET_ACTION_VIEWS, CreateDraftView
 from association.governance.bodies.backoffice.rule_sections import (
     ArticlesSection,
     RuleChangesSection,
-    build_past_meetings_section,
 )
-from association.governance.bodies.backoffice.usual_agenda import UsualAgendaView
 from association.governance.bodies.rules.statutes import Statutes, VersionStatus
 from association.governance.bodies.rules.wording import build_chapters, compare_statutes
 from association.governance.bodies.services.proposed_bodies import PROPOSED_RULES_NOTE
 from association.governance.bodies.services.statutes import get_previous_rule_set, load_statutes
-from association.governance.meetings.rules.quorum import ARTICLE_PLACEHOLDER
 from association.governance.models import Body, RuleSet
+from association.governance.status_tones import (
+    get_version_tone,
+)
 from association.membership.models import College
-from cms.backoffice.display import AbsoluteDateColumn, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record, status_tag
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
-from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection, build_action_button
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.french import format_count, french_date
+from cms.core.french import french_date
 
 
 def format_version_status(rule_set: RuleSet) -> str:
@@ -69,9 +69,6 @@ class RuleSetInspectView(RecordInspectView):
                     "préparez la version suivante avec les vôtres."
                 )
             )
-        if rule_set.status in (VersionStatus.DRAFT, VersionStatus.IN_FORCE) and self.missing_article_count:
-            rules = format_count(self.missing_article_count, "règle")
-            notices.append(Notice(f"Article à citer, ou à vérifier dans vos statuts, pour {rules}.", "info"))
         return notices
 
     @cached_property
@@ -82,21 +79,14 @@ class RuleSetInspectView(RecordInspectView):
     def statutes(self) -> Statutes:
         return load_statutes(self.object, colleges=self.colleges)
 
-    @property
-    def missing_article_count(self) -> int:
-        """The number of rules whose article is empty or still to be checked."""
-        articles = [clause.article for chapter in build_chapters(self.statutes) for clause in chapter.clauses]
-        return sum(article in ("", ARTICLE_PLACEHOLDER) for article in articles)
-
     def get_action_buttons(self):
-        actions = super().get_action_buttons()
-        if self.user_has_permission("change"):
-            url = reverse("ruleset:agenda", args=[self.object.body_id])
-            label = "Ordre du jour habituel"
-            actions.append(
-                {"url": url, "label": label, "icon": "list-ol", "is_destructive": False, "is_primary": False}
-            )
-        return actions
+        """Offer the next version. It is the next step only for the rules proposed to a new site."""
+        rule_set, buttons = self.object, super().get_action_buttons()
+        if self.user_has_permission("add") and not rule_set.has_draft:
+            url = reverse("ruleset:add", query={"body": rule_set.body_id})
+            button = build_action_button(CreateDraftView, url, rule_set.adopted_by == PROPOSED_RULES_NOTE)
+            buttons.append(button | {"label": "Préparer la version suivante", "icon": "plus"})
+        return buttons
 
     def get_sections(self):
         articles = ArticlesSection("Règles", build_chapters(self.statutes))
@@ -106,7 +96,7 @@ class RuleSetInspectView(RecordInspectView):
             heading = f"Modifications par rapport à la version {before.version}"
             changed = [RuleChangesSection(heading, self.get_changes_since(before))]
         if not self.object.adopted:
-            return [build_past_meetings_section(self.object.body, self.statutes), *changed, articles]
+            return [*changed, articles]
         about = self.build_fields_section(
             "Cette version", ["body", "adopted_by", ("Période d’application", format_effective_period)]
         )
@@ -123,7 +113,7 @@ class RuleSetInspectView(RecordInspectView):
             [
                 [
                     link_to_record(row, f"Version {row.version}"),
-                    format_version_status(row),
+                    status_tag(format_version_status(row), get_version_tone(row)),
                     format_effective_period(row),
                     row.adopted_by,
                 ]
@@ -149,12 +139,7 @@ class RuleSetViewSet(RecordViewSet):
     form_fields = []
     list_display = [
         "__str__",
-        StatusTagColumn(
-            "status",
-            label="Statut",
-            accessor=format_version_status,
-            primary=lambda rule_set: rule_set.status == VersionStatus.IN_FORCE,
-        ),
+        StatusColumn("status", label="Statut", accessor=format_version_status, tone=get_version_tone),
         AbsoluteDateColumn("effective_on", label="En vigueur le", sort_key="effective_on"),
         Column("adopted_by", label="Adoptée par", classname="bo-wide"),
     ]
@@ -169,14 +154,6 @@ class RuleSetViewSet(RecordViewSet):
 
     def get_queryset(self, request):
         return RuleSet.objects.select_related("body").with_version_status()
-
-    def get_urlpatterns(self):
-        agenda = path(
-            "ordre-du-jour/<int:pk>/",
-            self.construct_view(UsualAgendaView, model=Body),
-            name="agenda",
-        )
-        return [*super().get_urlpatterns(), agenda]
 
 
 rule_sets = RuleSetViewSet("ruleset")

@@ -13,7 +13,7 @@ from django.http import HttpRequest
 from django.urls import reverse
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 
 from association.governance.bodies import seat_status
 from association.governance.bodies.backoffice.bodies import get_default_seat_start
@@ -25,10 +25,13 @@ from association.governance.bodies.services.seat_notifications import (
     notify_voting_right_changed,
 )
 from association.governance.models import Body, Mandate, Seat
+from association.governance.status_tones import (
+    SEAT_TONES,
+)
 from association.membership.models import College
 from association.records.terms import TermFilterSet
 from cms.backoffice import dashboard
-from cms.backoffice.display import link_to_record
+from cms.backoffice.display import StatusColumn, Tone, link_to_record
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES, AsOfDateFilterSet, RelatedRecordsFilter, get_as_of_date
 from cms.backoffice.views.editing import RecordCreateView, RecordEditView
@@ -314,8 +317,8 @@ def explain_seat_status(seat: Seat) -> str:
     return seat_status.get_seat_state(seat, seat.day).explanation
 
 
-def is_filled(seat: Seat) -> bool:
-    return seat_status.get_seat_state(seat, seat.day).status == SeatStatus.FILLED
+def get_seat_tone(seat: Seat) -> Tone:
+    return SEAT_TONES[seat_status.get_seat_state(seat, seat.day).status]
 
 
 class SeatViewSet(RecordViewSet):
@@ -336,8 +339,7 @@ class SeatViewSet(RecordViewSet):
     list_display = [
         "label",
         Column("body", label="Instance", accessor="body.short_name", sort_key="body__order"),
-        Column("college", label="Collège", sort_key="college__order", classname="bo-wide"),
-        StatusTagColumn("status", label="Statut", accessor=format_seat_status, primary=is_filled),
+        StatusColumn("status", label="Statut", accessor=format_seat_status, tone=get_seat_tone),
         Column("holder", label="Titulaire", accessor=make_mandate_accessor(Mandate.Kind.HOLDER, "person")),
         Column("why", label="Précision", accessor=explain_seat_status, classname="bo-wide"),
     ]

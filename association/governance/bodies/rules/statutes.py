@@ -57,14 +57,6 @@ class Statutes:
         """Return the rule for a regime (kind of decision), or None if this version has none."""
         return next((rule for rule in self.decisions if rule.regime == regime), None)
 
-    @property
-    def weights_by_college(self) -> dict[Hashable, int]:
-        return {entry.group_id: entry.number for entry in self.college_weights}
-
-    @property
-    def weights_by_type(self) -> dict[Hashable, int]:
-        return {entry.group_id: entry.number for entry in self.type_weights}
-
 
 def get_vote_weight(college_votes: int, type_votes: int | None) -> int:
     """Return a member's number of votes: that of its organisation type if set, otherwise that of its college.

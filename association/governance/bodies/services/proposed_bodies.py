@@ -1,7 +1,7 @@
 """The default governing bodies of a new site, with rules to check against the network's statutes.
 
 No network's full statutes were found in published form. Every value is therefore only a proposal, to be
-changed in a draft rule set, and its article field says so.
+changed in a draft rule set.
 """
 
 from __future__ import annotations
@@ -11,7 +11,6 @@ from datetime import date
 
 from django.db import transaction
 
-from association.governance.meetings.rules.quorum import ARTICLE_PLACEHOLDER
 from association.governance.models import Body, DecisionRule, ItemKind, RuleSet, UsualItem
 from cms.core.errors import BusinessRuleError
 
@@ -85,18 +84,6 @@ PROPOSED_BODIES = {
         ],
     ),
 }
-ARTICLE_FIELDS = (
-    "notice_article",
-    "callers_article",
-    "proxies_article",
-    "casting_article",
-    "secret_article",
-    "election_article",
-    "withdrawal_article",
-    "remote_article",
-    "speaking_article",
-    "weights_article",
-)
 
 
 @transaction.atomic
@@ -120,13 +107,7 @@ def get_proposed_rules(kind: str) -> tuple[dict, dict[str, dict]]:
     values, decisions = (
         (proposal.rules, proposal.decisions) if proposal else (OTHER_RULES, {Regime.ORDINARY: HALF_QUORUM})
     )
-    articles = dict.fromkeys(("quorum_article", "majority_article"), ARTICLE_PLACEHOLDER)
-    return (
-        dict.fromkeys(ARTICLE_FIELDS, ARTICLE_PLACEHOLDER)
-        | {"speaking_slot": kind == Kind.ASSEMBLY}
-        | values,
-        {regime: articles | values for regime, values in decisions.items()},
-    )
+    return {"speaking_slot": kind == Kind.ASSEMBLY} | values, decisions
 
 
 def _create_body(kind: Body.Kind, proposal: ProposedBody, order: int, on: date) -> Body:

@@ -12,17 +12,15 @@ from itertools import chain
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef
 
-from association.governance.bodies.signatories import SIGNING_BODY_KINDS
 from association.governance.models import Mandate, Seat
-from association.people.rules.names import is_lookalike_name
 from association.records.term_services import get_remaining_terms
 from cms.core.dated import ends_after_q, has_ended, today
 from cms.mail.services import queue_email
 
 if TYPE_CHECKING:
-    from association.people.models import Person
+    pass
 
 #: A mandate that started longer ago than this is history being entered: its holder already knows.
 MAX_START_NOTICE_DELAY = timedelta(days=31)
@@ -35,8 +33,7 @@ def notify_on_mandate_change(*seats: Seat) -> Iterator[None]:
     """Run a block in a transaction, then notify the people affected by changes to these seats' mandates.
 
     People are told that they are elected or appointed, or that their mandate is cut short. The others who had
-    a current or future mandate on a changed seat get its new mandates. Anybody who could be confused with a
-    newly named person is warned.
+    a current or future mandate on a changed seat get its new mandates.
     """
     with transaction.atomic():
         before = {seat: _get_unexpired_mandates(seat) for seat in seats}
@@ -48,9 +45,6 @@ def notify_on_mandate_change(*seats: Seat) -> Iterator[None]:
             if get_remaining_terms(old_terms) != get_remaining_terms(terms):
                 others = [mandate for mandate in old_terms if mandate.person_id not in notified]
                 _notify(others, "governance/seat_changed", seat=seat, terms=terms)
-            _notify_lookalikes(
-                {mandate.person for mandate in terms} - {mandate.person for mandate in old_terms}, seat
-            )
 
 
 def _notify_starts_and_ends(before: list[Mandate], after: list[Mandate]) -> set[int]:
@@ -101,34 +95,8 @@ def _notify_holder(mandate: Mandate, event: str, day: date | None, **context: ob
 
 
 def notify_office_changed(seat: Seat) -> None:
-    """Notify a seat's current and future holders and deputies that its office has changed.
-
-    The people who could now be confused with them are notified too.
-    """
-    terms = _get_unexpired_mandates(seat)
-    _notify(terms, "governance/seat_office_changed", seat=seat)
-    _notify_lookalikes({mandate.person for mandate in terms}, seat)
-
-
-def _notify_lookalikes(people: Iterable[Person], seat: Seat) -> None:
-    for person in people:
-        _notify(
-            _get_lookalike_mandates(person, seat), "governance/lookalike_seated", seat=seat, newcomer=person
-        )
-
-
-def _get_lookalike_mandates(person: Person, seat: Seat) -> QuerySet[Mandate]:
-    """Return the mandates that this person's could be confused with: similar name, or same presidency."""
-    others = Mandate.objects.active().exclude(person=person).exclude(seat=seat).select_related("person")
-    condition = Q(pk__in=[mandate.pk for mandate in others if is_lookalike_name(mandate.person, person)])
-    if seat.office == Seat.Office.PRESIDENT:
-        bodies = (
-            Q(seat__body__kind__in=SIGNING_BODY_KINDS)
-            if seat.body.kind in SIGNING_BODY_KINDS
-            else Q(seat__body=seat.body_id)
-        )
-        condition |= bodies & Q(seat__office=seat.office)
-    return others.filter(condition)
+    """Notify a seat's current and future holders and deputies that its office has changed."""
+    _notify(_get_unexpired_mandates(seat), "governance/seat_office_changed", seat=seat)
 
 
 def notify_voting_right_changed(seat: Seat) -> None:

@@ -21,6 +21,14 @@ if TYPE_CHECKING:
 NUMBERED_LABEL_PATTERN = re.compile(r"Siège (\d+)")
 
 
+def check_takes_seats(body: Body) -> None:
+    """Raise BusinessRuleError unless a body is in use and is made of seats."""
+    if body.is_assembly:
+        raise BusinessRuleError("Tous les membres du réseau siègent à l’assemblée : elle n’a pas de sièges.")
+    if not body.in_use:
+        raise BusinessRuleError("Cette instance n’est plus en vigueur.")
+
+
 @transaction.atomic
 def create_seats(
     *, body: Body, numbers: Mapping[College, int], start_on: date, user: User | None = None
@@ -34,11 +42,10 @@ def create_seats(
         numbers: How many seats to create for each college.
 
     Raises:
-        BusinessRuleError: The body is an assembly, which has no seats, or no seat is requested.
+        BusinessRuleError: `check_takes_seats()` refuses the body, or no seat is requested.
     """
     body = Body.objects.select_for_update().get(pk=body.pk)
-    if body.is_assembly:
-        raise BusinessRuleError("Tous les membres du réseau siègent à l’assemblée : elle n’a pas de sièges.")
+    check_takes_seats(body)
     if not any(numbers.values()):
         raise BusinessRuleError("Indiquez un nombre de sièges pour au moins un collège.")
     last = _get_last_seat_number(body)

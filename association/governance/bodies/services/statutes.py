@@ -248,17 +248,22 @@ def adopt_rules(
     return draft
 
 
+def check_is_draft(rule_set: RuleSet) -> None:
+    """Raise BusinessRuleError if a rule set is adopted."""
+    if rule_set.adopted:
+        raise BusinessRuleError(
+            f"Cette version est adoptée, en vigueur à partir du {french_date(rule_set.effective_on)} : elle "
+            "n’est plus modifiable. Préparez une nouvelle version."
+        )
+
+
 def _lock_draft(rule_set: RuleSet, seen_as: str | None = None) -> RuleSet:
     """Lock the body until the end of the transaction, and return the draft, reloaded and checked."""
     Body.objects.select_for_update(of=("self",)).get(pk=rule_set.body_id)
     draft = RuleSet.objects.select_related("body").filter(pk=rule_set.pk).first()
     if draft is None:
         raise BusinessRuleError("Cette version n’existe plus : quelqu’un l’a abandonnée.")
-    if draft.adopted:
-        raise BusinessRuleError(
-            f"Cette version est adoptée, en vigueur à partir du {french_date(draft.effective_on)} : elle "
-            "n’est plus modifiable. Préparez une nouvelle version."
-        )
+    check_is_draft(draft)
     if seen_as is not None and seen_as != get_rule_set_fingerprint(draft):
         raise RuleSetChangedError(CONCURRENT_EDIT_MESSAGE)
     return draft

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from django.db import transaction
 
-from association.governance.models import Body, ItemKind, RuleSet, UsualItem
+from association.governance.models import Body, ItemKind, Meeting, RuleSet, UsualItem
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 
@@ -18,17 +18,17 @@ AGENDA_ITEM_FIELDS = ("title", "kind", "minutes", "expects_documents", "regime")
 
 
 @transaction.atomic
-def save_usual_agenda(*, body: Body, items: list[dict], user: User | None = None) -> Body:
-    """Replace the usual agenda of a body, and return the body. Existing draft meetings keep their agenda.
+def save_usual_agenda(*, meeting: Meeting, user: User | None = None) -> Body:
+    """Make the items of a meeting the usual agenda of its body, and return the body.
 
-    Args:
-        items: One dict per item, in order, with the keys in AGENDA_ITEM_FIELDS.
+    Texts and documents are not copied. Existing draft meetings keep their agenda.
 
     Raises:
         BusinessRuleError: Nothing changes, or the speaking slot for patients' associations is missing in a
             body whose rules require one.
     """
-    body = Body.objects.select_for_update(of=("self",)).get(pk=body.pk)
+    body = Body.objects.select_for_update(of=("self",)).get(pk=meeting.body_id)
+    items = list(meeting.items.values(*AGENDA_ITEM_FIELDS))
     rules = RuleSet.objects.filter(body=body).in_force().first()
     if rules and rules.speaking_slot and not any(item["kind"] == ItemKind.PATIENTS for item in items):
         raise BusinessRuleError(
@@ -37,7 +37,7 @@ def save_usual_agenda(*, body: Body, items: list[dict], user: User | None = None
         )
     before = [{name: getattr(row, name) for name in AGENDA_ITEM_FIELDS} for row in body.usual_items.all()]
     if before == items:
-        raise BusinessRuleError("Rien ne change.")
+        raise BusinessRuleError("Ces points sont déjà ceux de l’ordre du jour habituel.")
     body.usual_items.all().delete()
     UsualItem.objects.bulk_create(
         UsualItem(body=body, order=order, **item) for order, item in enumerate(items, start=1)

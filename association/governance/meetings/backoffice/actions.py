@@ -13,7 +13,7 @@ from association.governance.meetings.backoffice import forms
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import agendas, convocation, past_meetings
 from association.governance.meetings.services.meeting_emails import Recipient, get_meeting_recipients
-from association.governance.meetings.services.meeting_state import is_action_allowed
+from association.governance.meetings.services.meeting_state import check_action_allowed
 from association.governance.models import EX_OFFICIO, GUESTS, Body, Meeting
 from association.meetings.backoffice import Addressee, BaseCancelView, NotifyInviteesView
 from association.membership.models import College
@@ -31,15 +31,16 @@ class MeetingActionView(TransitionView):
     """The base view of an action on a meeting.
 
     Attributes:
-        meeting_action: The MeetingAction, which determines the states that allow it.
+        meeting_action: The MeetingAction, which determines the states that allow it. An action whose
+            service checks more than that sets `guard` instead.
     """
 
     meeting_action = None
     service_argument = "meeting"
 
     @classmethod
-    def is_possible(cls, meeting: Meeting) -> bool:
-        return is_action_allowed(meeting, cls.meeting_action)
+    def guard(cls, meeting: Meeting) -> None:
+        check_action_allowed(meeting, cls.meeting_action)
 
 
 class NotifyParticipantsView(NotifyInviteesView, MeetingActionView):
@@ -122,7 +123,7 @@ class EditMeetingView(MeetingActionView):
 
 class RecordPastMeetingView(MeetingActionView):
     slug, label, icon = "enregistrer", "Joindre le procès-verbal signé", "upload"
-    meeting_action = MeetingAction.RECORD_PAST
+    guard = staticmethod(past_meetings.check_can_record)
     is_primary = True
     form_class = forms.PastMeetingForm
     service = staticmethod(past_meetings.record_past_meeting)
@@ -133,22 +134,15 @@ class RecordPastMeetingView(MeetingActionView):
         "Les membres de l’instance pourront le lire dans Mon espace. Aucun e-mail n’est envoyé.",
     ]
 
-    @classmethod
-    def is_possible(cls, meeting):
-        return super().is_possible(meeting) and meeting.is_past_end_time
-
 
 class InviteGuestView(NotifyParticipantsView):
     """The action that invites a guest, who attends without a vote."""
 
     slug, label, icon = "inviter", "Ajouter un invité", "user"
+    guard = staticmethod(convocation.check_can_invite)
     form_class = forms.InviteGuestForm
     service = staticmethod(convocation.invite_guest)
     success_message = "l’invité est ajouté."
-
-    @classmethod
-    def is_possible(cls, meeting):
-        return meeting.state in (State.DRAFT, State.CONVENED) and not meeting.is_consultation
 
     def get_consequences(self):
         sentences = ["Un invité assiste à la séance sans droit de vote et ne compte pas dans le quorum."]

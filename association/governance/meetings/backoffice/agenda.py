@@ -10,17 +10,22 @@ from typing import TYPE_CHECKING
 from django import forms
 from django.db import transaction
 from django.db.models import Count, Prefetch, QuerySet
+from django.http import QueryDict
 from django.shortcuts import redirect
 from django.utils.functional import cached_property
 from wagtail.admin import messages
 
 from association.governance.bodies.services.proposed_bodies import PATIENT_SLOT_ITEM
+from association.governance.bodies.services.usual_agenda import save_usual_agenda
 from association.governance.meetings.backoffice.actions import MeetingActionView
 from association.governance.meetings.convocation_document import format_item_kind
 from association.governance.meetings.rules.meetings import MeetingAction, get_action_error
 from association.governance.meetings.services import agenda_documents, agendas
 from association.governance.meetings.services.agenda_documents import suggest_document_title
-from association.governance.models import AgendaDocument, AgendaItem, ItemKind, Meeting, Resolution
+from association.governance.meetings.services.meeting_state import is_action_allowed
+from association.governance.models import AgendaDocument, AgendaItem, ItemKind, Resolution
+from association.governance.votes.backoffice.item_texts import ItemTextsForm, get_model_facts
+from association.governance.votes.rules.model_resolutions import get_model_resolutions
 from association.governance.votes.services import resolutions
 from cms.backoffice.uploaded_documents import clean_uploaded_document
 from cms.core.cleaners import normalize_text
@@ -108,6 +113,7 @@ class AgendaRow:
         edit_form: The form to edit the item, or None if the agenda is no longer editable.
         insert_form: The form to insert an item after it, or None in the same case.
         documents_form: The form to attach documents.
+        texts_form: The form to add texts to vote on, or None if the item announces no decision.
     """
 
     item: AgendaItem
@@ -117,6 +123,7 @@ class AgendaRow:
     edit_form: AgendaItemForm | None
     insert_form: AgendaItemForm | None
     documents_form: AgendaDocumentsForm
+    texts_form: ItemTextsForm | None
 
     @property
     def hour(self) -> str:
@@ -145,10 +152,8 @@ class EditAgendaView(MeetingActionView):
     slug, label, icon = "ordre-du-jour", "Ordre du jour", "list-ol"
     template_name = "backoffice/governance/meetings/agenda.html"
 
-    @classmethod
-    def is_possible(cls, meeting: Meeting) -> bool:
-        """Keep the page available after the convocation, because documents can still be attached."""
-        return meeting.state in (Meeting.State.DRAFT, Meeting.State.CONVENED, Meeting.State.OPEN)
+    #: The page stays available after the convocation, because documents and texts can still be added.
+    meeting_action = MeetingAction.CHANGE_DOCUMENTS
 
     #: The submitted form that failed validation, by prefix.
     invalid_forms = {}
@@ -163,6 +168,8 @@ class EditAgendaView(MeetingActionView):
             "down": self.move,
             "remove": self.remove,
             "restore": self.restore,
+            "texts": self.add_texts,
+            "usual": self.keep_as_usual,
             "join": self.join,
             "rename": self.rename,
             "withdraw": self.withdraw,
@@ -230,6 +237,33 @@ class EditAgendaView(MeetingActionView):
             self.removed, self.request.POST.get("item"), "Ce point ne peut plus revenir."
         )
         return f"point-{agendas.restore_item(item=item, user=self.request.user).pk}"
+
+    def add_texts(self) -> str | None:
+        item = self.get_posted_item()
+        form = self.get_texts_form(item, self.request.POST)
+        if not form.is_valid():
+            return self.redisplay(form)
+        resolutions.prepare_resolutions(item=item, user=self.request.user, **form.cleaned_data)
+        return f"point-{item.pk}"
+
+    def takes_texts(self, item: AgendaItem) -> bool:
+        return item.kind == ItemKind.DECISION and is_action_allowed(self.object, MeetingAction.PREPARE_VOTE)
+
+    def get_texts_form(self, item: AgendaItem, data: QueryDict | None = None) -> ItemTextsForm:
+        """Return the form of an item's texts. It proposes the usual ones until the item has a text."""
+        has_text = any(text.state != Resolution.State.WITHDRAWN for text in item.resolutions.all())
+        models = [] if has_text and data is None else get_model_resolutions(item.title, **self.model_facts)
+        prefix = f"texts-{item.pk}"
+        return self.invalid_forms.get(prefix) or ItemTextsForm(data, prefix=prefix, models=models)
+
+    @cached_property
+    def model_facts(self) -> dict:
+        return get_model_facts(self.object)
+
+    def keep_as_usual(self) -> str:
+        body = save_usual_agenda(meeting=self.object, user=self.request.user)
+        messages.success(self.request, f"{body} : les prochaines séances reprendront ces points.")
+        return ""
 
     def join(self) -> str | None:
         """Attach the uploaded documents to an item."""
@@ -327,6 +361,7 @@ class EditAgendaView(MeetingActionView):
             edit_form=edit_form,
             insert_form=insert_form,
             documents_form=documents_form,
+            texts_form=self.get_texts_form(item) if self.takes_texts(item) else None,
         )
 
     def get_context_data(self, **kwargs):

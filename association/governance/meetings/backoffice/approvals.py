@@ -7,7 +7,7 @@ from association.governance.meetings.backoffice.actions import (
     NotifyParticipantsView,
     State,
 )
-from association.governance.meetings.services import approvals, minutes_distribution
+from association.governance.meetings.services import approvals, minutes, minutes_distribution
 from association.governance.models import Approval, Meeting
 from cms.backoffice.views.inspection import Notice
 from cms.core.french import elide, french_date
@@ -63,7 +63,7 @@ class RequestSignatureView(BaseRequestApprovalView):
     subject = Subject.MINUTES
     is_primary = True
     success_message = "la signature du procès-verbal est demandée à la présidence de séance."
-    meeting_action = approvals.SUBJECT_ACTIONS[subject]
+    guard = staticmethod(minutes.check_minutes_unsigned)
     consequences = [
         "Dès la signature, vous recevez un e-mail et le procès-verbal est envoyé aux membres, s’il ne l’a "
         "pas déjà été.",
@@ -72,19 +72,12 @@ class RequestSignatureView(BaseRequestApprovalView):
         "PDF sur papier, et joignez-le lors de l’approbation.",
     ]
 
-    @classmethod
-    def is_possible(cls, meeting):
-        return super().is_possible(meeting) and not meeting.signature
-
 
 class SendMinutesView(NotifyParticipantsView):
     slug, label, icon = "envoyer", "Envoyer le procès-verbal", "mail"
     service = staticmethod(minutes_distribution.send_minutes)
+    guard = staticmethod(minutes_distribution.check_can_send)
     success_message = "l’envoi du procès-verbal est enregistré."
-
-    @classmethod
-    def is_possible(cls, meeting):
-        return bool(meeting.minutes) and meeting.minutes_sent_at is None
 
     @cached_property
     def recipients(self):

@@ -12,25 +12,28 @@ from wagtail.admin.widgets.button import HeaderButton
 from association.governance.meetings.backoffice.agenda import format_agenda_duration
 from association.governance.meetings.backoffice.approvals import get_approval_notices
 from association.governance.meetings.backoffice.convening import UpdateParticipantsView
-from association.governance.meetings.backoffice.emails import EmailProgressSection
 from association.governance.meetings.backoffice.participants import ParticipantSections
 from association.governance.meetings.convocation_document import format_item_kind, get_agenda_parts
 from association.governance.meetings.rules.meetings import get_convocation_deadline
 from association.governance.meetings.services.convocation import get_convocation_problems
 from association.governance.meetings.services.meeting_state import is_left_open
+from association.governance.meetings.services.minutes import check_minutes_unsigned
 from association.governance.meetings.services.officers import describe_assessors, describe_chairs
 from association.governance.meetings.services.participants import get_roll_differences
 from association.governance.models import AgendaItem, Meeting, Resolution
+from association.governance.status_tones import (
+    get_resolution_tone,
+)
 from association.governance.votes.result_wording import describe_last_result
 from association.meetings.schedule import format_long_date, format_meeting_place, format_meeting_time
-from cms.backoffice.display import display_value, link_to_record
+from cms.backoffice.display import Tone, display_value, link_to_record, status_tag
 from cms.backoffice.views.inspection import (
     FieldsSection,
     Notice,
-    PrimaryButton,
     RecordInspectView,
     TableSection,
 )
+from cms.core.errors import get_refusal
 from cms.core.french import french_time
 
 State = Meeting.State
@@ -66,16 +69,10 @@ class MeetingInspectView(RecordInspectView):
                 ("Télécharger le procès-verbal", "minutes"),
                 ("Procès-verbal en Word", "minutes_in_word"),
             )
-            awaits_signature = meeting.state == State.DRAFTED and not meeting.signature
-            button_class = HeaderButton if awaits_signature else PrimaryButton
             return [
-                button_class(
-                    label,
-                    url=reverse(f"meeting:{name}", args=[meeting.pk]),
-                    icon_name="download",
-                )
+                HeaderButton(label, url=reverse(f"meeting:{name}", args=[meeting.pk]), icon_name="download")
                 for label, name in downloads
-                if name == "minutes" or not meeting.is_recorded_afterwards
+                if name == "minutes" or not get_refusal(check_minutes_unsigned, meeting)
             ]
         buttons = []
         if meeting.state in (State.CONVENED, State.OPEN) and self.request.user.has_perm(
@@ -174,9 +171,7 @@ class MeetingInspectView(RecordInspectView):
             agenda = self.agenda()
             return [self.build_fields_section("Séance", fields), *([agenda] if agenda.rows else [])]
         roll = self.roll
-        emails = EmailProgressSection.for_meeting(self.object)
         return [
-            *([emails] if emails else []),
             self.build_fields_section(
                 "Séance",
                 [
@@ -240,11 +235,20 @@ class MeetingInspectView(RecordInspectView):
         rows = Resolution.objects.filter(item__meeting=self.object).select_related("item")
         rows = rows.order_by("-item__regime", "item__order", "order", "pk").prefetch_related("ballots")
         cells = [
-            [link_to_record(row), row.item.title, describe_last_result(row) or row.get_state_display()]
+            [
+                link_to_record(row),
+                row.item.title,
+                status_tag(row.get_state_display(), get_resolution_tone(row)),
+                describe_last_result(row),
+            ]
             for row in rows
         ]
         return (
-            [TableSection("Décisions et élections", ["Texte", "Point", "Résultat"], cells, tab="Décisions")]
+            [
+                TableSection(
+                    "Décisions et élections", ["Texte", "Point", "Statut", "Résultat"], cells, tab="Décisions"
+                )
+            ]
             if cells
             else []
         )
@@ -255,7 +259,9 @@ class MeetingInspectView(RecordInspectView):
             [
                 french_time(stamp.recorded_at),
                 stamp.get_regime_display(),
-                "Atteint" if stamp.reached else "Non atteint",
+                status_tag("Atteint", Tone.SUCCESS)
+                if stamp.reached
+                else status_tag("Non atteint", Tone.DANGER),
                 stamp.explanation,
             ]
             for stamp in self.object.quorum_records.all()

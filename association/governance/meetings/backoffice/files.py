@@ -1,5 +1,6 @@
 """Downloads of a meeting: convocation, minutes, documents of its agenda."""
 
+from django.http import Http404
 from django.shortcuts import get_object_or_404
 from django.utils.text import slugify
 from django.views.generic import View
@@ -8,9 +9,11 @@ from wagtail.admin.views.generic import PermissionCheckedMixin
 from association.governance.meetings.convocation_document import render_convocation_pdf
 from association.governance.meetings.minutes_document import render_minutes_docx, render_minutes_pdf
 from association.governance.meetings.rules.meetings import MeetingState
+from association.governance.meetings.services.minutes import check_minutes_unsigned
 from association.governance.models import AgendaDocument, Meeting
 from cms.backoffice.private_files import NO_STORE_HEADERS, generated_file_response, stored_file_response
 from cms.backoffice.uploaded_documents import document_response
+from cms.core.errors import get_refusal
 from cms.documents.word import DOCX_CONTENT_TYPE
 
 
@@ -46,13 +49,11 @@ class MinutesDocxView(BaseMeetingFileView):
     """The minutes as a Word file for manual correction. The signed upload then replaces the generated PDF."""
 
     def get(self, request, pk):
-        rows = (
-            Meeting.objects.exclude(minutes="")
-            .filter(is_recorded_afterwards=False)
-            .select_related("body", "rule_set")
-        )
+        meeting = get_object_or_404(Meeting.objects.select_related("body", "rule_set"), pk=pk)
+        if get_refusal(check_minutes_unsigned, meeting):
+            raise Http404  # Signed or approved minutes are their stored file, and are never written again.
         return generated_file_response(
-            render_minutes_docx(get_object_or_404(rows, pk=pk)), f"proces-verbal-{pk}.docx", DOCX_CONTENT_TYPE
+            render_minutes_docx(meeting), f"proces-verbal-{pk}.docx", DOCX_CONTENT_TYPE
         )
 
 

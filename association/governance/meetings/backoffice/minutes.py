@@ -80,17 +80,12 @@ class AgendaNotesForm(forms.Form):
 
 class EditAgendaNotesView(MeetingActionView):
     slug, label, icon = "notes", "Résumé des débats", "edit"
+    guard = staticmethod(minutes.check_takes_notes)
     form_class = AgendaNotesForm
     template_name = "backoffice/governance/meetings/notes.html"
     success_message = "les notes sont enregistrées."
     #: The items whose notes somebody else changed while the form was open.
     written = ()
-
-    @classmethod
-    def is_possible(cls, meeting):
-        return meeting.state in (State.OPEN, State.CLOSED, State.DRAFTED) and not (
-            meeting.without_quorum or meeting.is_consultation
-        )
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {
@@ -139,46 +134,33 @@ class EditAgendaNotesView(MeetingActionView):
             raise
 
 
-class BaseGenerateMinutesView(MeetingActionView):
-    """The base action that generates the minutes PDF.
-
-    Attributes:
-        without_quorum: Whether the action applies to meetings closed without a quorum, or to the others.
-    """
-
+class GenerateMinutesView(MeetingActionView):
+    slug, label, icon = "proces-verbal", "Établir le procès-verbal", "doc-full"
     meeting_action = MeetingAction.DRAFT_MINUTES
     service = staticmethod(minutes.draft_minutes)
-    icon = "doc-full"
-    is_primary = True
-    without_quorum = False
-
-    @classmethod
-    def is_possible(cls, meeting):
-        return super().is_possible(meeting) and meeting.without_quorum == cls.without_quorum
-
-    def get_consequences(self):
-        return [
-            *super().get_consequences(),
-            *([DRAFT_VISIBLE_WARNING] if self.object.state == State.CLOSED else []),
-            *([OUTDATED_SIGNATURE_WARNING] if minutes.has_outdated_signature(self.object) else []),
-        ]
-
-
-class GenerateMinutesView(BaseGenerateMinutesView):
-    slug, label = "proces-verbal", "Établir le procès-verbal"
     success_message = "le procès-verbal est établi. Vous pouvez le faire signer."
     consequences = [
-        "Le PDF généré contient les présents et les pouvoirs par collège, le quorum, les délibérations et "
-        "deux cadres de signature.",
-        "Tant qu’il n’est pas approuvé, vous pouvez le générer à nouveau. Il est aussi téléchargeable au "
-        "format Word.",
+        "Le PDF généré contient les présents et les pouvoirs, le quorum, les délibérations (ou le constat "
+        "de carence) et deux cadres de signature.",
+        "Tant qu’il n’est pas approuvé, vous pouvez le générer à nouveau. Jusqu’à sa signature, il est aussi "
+        "téléchargeable au format Word.",
     ]
+
+    @classmethod
+    def is_next_step(cls, meeting):
+        return meeting.state == State.CLOSED
 
     def get_consequences(self):
         items_with_resolutions = Resolution.objects.exclude(state=Resolution.State.WITHDRAWN).values("item")
         empty = self.object.items.filter(notes="").exclude(audience=AgendaItem.Audience.CONFIDENTIAL)
         empty = empty.exclude(pk__in=items_with_resolutions).count()
-        sentences = super().get_consequences()
+        sentences = [
+            *self.consequences,
+            *([DRAFT_VISIBLE_WARNING] if self.object.state == State.CLOSED else []),
+            *([OUTDATED_SIGNATURE_WARNING] if minutes.has_outdated_signature(self.object) else []),
+        ]
+        if self.object.without_quorum:
+            return sentences
         if not self.object.get_signers()[0]:
             sentences.append(
                 "La présidence de séance n’est pas renseignée : indiquez-la dans « Résumé des débats »."
@@ -187,16 +169,6 @@ class GenerateMinutesView(BaseGenerateMinutesView):
             points = "Un point n’a" if empty == 1 else f"{empty} points n’ont"
             sentences.append(f"{points} pas de résumé : seul l’ordre du jour en fera mention.")
         return sentences
-
-
-class RecordNonQuorumView(BaseGenerateMinutesView):
-    slug, label = "carence", "Établir le procès-verbal de carence"
-    success_message = "le procès-verbal de carence est établi."
-    without_quorum = True
-    consequences = [
-        "Le PDF généré constate que le quorum n’était pas atteint. Il contient les présents, les pouvoirs, "
-        "le décompte par collège et deux cadres de signature.",
-    ]
 
 
 class ApproveMinutesView(MeetingActionView):
@@ -226,24 +198,15 @@ class ApproveMinutesView(MeetingActionView):
         if waiting := services.get_earlier_unapproved_meetings(meeting):
             days = format_list([format_long_date(earlier_meeting.starts_at) for earlier_meeting in waiting])
             sentences.append(f"Un numéro inférieur est réservé aux séances antérieures : {days}.")
-        if services.is_numbered_out_of_order(meeting, number):
-            sentences.append(
-                "Une séance plus récente porte déjà un numéro inférieur : les numéros attribués sont "
-                "définitifs."
-            )
         return sentences
 
 
 class SecondCallView(MeetingActionView):
     slug, label, icon = "seconde", "Convoquer une seconde fois", "redirect"
-    meeting_action = MeetingAction.CALL_AGAIN
+    guard = staticmethod(second_call.check_can_call_again)
     is_primary = True
     form_class = SecondCallForm
     success_message = "la seconde séance est préparée. Vérifiez-la, puis convoquez."
-
-    @classmethod
-    def is_possible(cls, meeting):
-        return super().is_possible(meeting) and meeting.lacked_quorum and not meeting.called_again
 
     @cached_property
     def earliest(self) -> date:

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import get_convocation_deadline
 from association.governance.meetings.services.meeting_state import is_left_open, is_over
-from association.governance.meetings.services.quorum import get_quorum_forecasts
+from association.governance.meetings.services.quorum import is_quorum_expected
 from association.governance.models import Meeting
 from association.meetings.schedule import format_meeting_time
 from cms.backoffice import dashboard
@@ -112,12 +112,10 @@ def _get_convocation_links(meeting: Meeting) -> list[tuple[str, str]]:
 
 
 def _get_attendance_links(meeting: Meeting) -> list[tuple[str, str]]:
-    """Return (label, URL) links for the number of answers and the quorum forecast."""
+    """Return a (label, URL) link that gives the number of answers, and whether they make a quorum."""
     answers = meeting.participants.filter(is_guest=False).with_answer().values_list("answer", flat=True)
     answered = sum(answer != "" for answer in answers)
-    to_call = {pk for _, participant_ids in get_quorum_forecasts(meeting) for pk in participant_ids}
-    quorum = f"Quorum : {format_count(len(to_call), 'membre')} à appeler" if to_call else "Quorum attendu"
+    quorum = "quorum attendu" if is_quorum_expected(meeting) else "quorum pas encore assuré"
     return [
-        (f"{format_count(answered, 'réponse')} sur {len(answers)}", meeting.get_backoffice_url()),
-        (quorum, reverse("sitting:simulator", args=[meeting.pk])),
+        (f"{format_count(answered, 'réponse')} sur {len(answers)}, {quorum}", meeting.get_backoffice_url())
     ]

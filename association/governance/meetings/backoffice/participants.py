@@ -14,7 +14,7 @@ from django.utils.html import format_html
 from association.governance.meetings.convocation_document import format_participant
 from association.governance.meetings.services.meeting_emails import get_meeting_messages
 from association.governance.models import Answer, Meeting, Participant, Proxy
-from cms.backoffice.display import link_to_record
+from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.mail.undelivered import add_undelivered_tag, with_email_state
 from cms.backoffice.views.inspection import SUMMARY_TAB, CollapsedTableSection, TableSection
 from cms.core.french import elide
@@ -193,7 +193,7 @@ class ParticipantSections:
                 _format_source(proxy, proxy.recorded_by),
                 f"{proxy.get_end_reason_display()}, {_format_datetime(proxy.ended_at)}"
                 if proxy.ended_at
-                else "Valable",
+                else status_tag("Valable", Tone.SUCCESS),
             ]
             for proxy in self.proxies
         ]

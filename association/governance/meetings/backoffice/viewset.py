@@ -11,20 +11,21 @@ from django.db.models.functions import Coalesce
 from django.urls import path
 from django.utils import timezone
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets import AdminDateInput
 
-from association.governance.meetings.backoffice import actions, approvals, convening, emails, files, minutes
+from association.governance.meetings.backoffice import actions, approvals, convening, files, minutes
 from association.governance.meetings.backoffice.actions import MeetingActionView
 from association.governance.meetings.backoffice.agenda import EditAgendaView
 from association.governance.meetings.backoffice.answers import RecordConvocationAnswerView
-from association.governance.meetings.rules.meetings import MeetingAction
-from association.governance.meetings.services.link_replacement import replace_links
+from association.governance.meetings.services.link_replacement import check_has_links, replace_links
 from association.governance.models import Answer, Body, Meeting, Participant
+from association.governance.status_tones import (
+    get_meeting_tone,
+)
 from association.governance.votes.backoffice import consultations
-from association.governance.votes.backoffice.actions import PrepareElectionView, PrepareTextView
-from association.governance.votes.backoffice.model_resolutions import ModelResolutionsView
-from cms.backoffice.display import AbsoluteDateColumn
+from association.governance.votes.backoffice.actions import PrepareElectionView
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn
 from cms.backoffice.filters import CHECKBOXES, DateFilter, RelatedRecordsFilter
 from cms.backoffice.viewsets import RecordViewSet
 
@@ -41,7 +42,7 @@ class ReplaceLinkView(MeetingActionView):
     """The action that replaces a participant's link to the convocation or, later, to the minutes."""
 
     slug, label, icon = "remplacer-un-lien", "Remplacer un lien personnel", "link"
-    meeting_action = MeetingAction.REPLACE_LINK
+    guard = staticmethod(check_has_links)
     form_class = ParticipantForm
     service = staticmethod(replace_links)
     success_message = "le lien est remplacé."
@@ -53,10 +54,6 @@ class ReplaceLinkView(MeetingActionView):
         "La réponse, le pouvoir, le vote et l’arrivée déjà enregistrés sont conservés : vérifiez-les avec la "
         "personne.",
     ]
-
-    @classmethod
-    def is_possible(cls, meeting):
-        return bool(meeting.minutes_sent_at) or super().is_possible(meeting)
 
     def get_consequences(self):
         if self.object.minutes_sent_at:
@@ -101,8 +98,8 @@ def get_local_start(meeting: Meeting) -> datetime:
 
 
 def format_answer_count(meeting: Meeting) -> str:
-    """Return « 12 sur 57 », or an empty string before the convocation."""
-    return f"{meeting.number_answered} sur {meeting.number_convened}" if meeting.number_convened else ""
+    """Return « 12 / 57 », or an empty string before the convocation."""
+    return f"{meeting.number_answered} / {meeting.number_convened}" if meeting.number_convened else ""
 
 
 def count_participants_per_meeting(rows: QuerySet, meeting_lookup: str) -> Coalesce:
@@ -127,7 +124,6 @@ class MeetingViewSet(RecordViewSet):
     add_view_class = actions.PlanMeetingView
     index_view_class = consultations.MeetingIndexView
     inspect_view_class = consultations.MeetingOrConsultationView
-    inspect_template_name = "backoffice/governance/meetings/detail.html"
     filterset_class = MeetingFilterSet
     search_fields = ("title", "body__name", "body__short_name")
     search_order = 55
@@ -140,13 +136,10 @@ class MeetingViewSet(RecordViewSet):
         EditAgendaView,
         consultations.RecordWrittenVoteView,
         convening.RemindParticipantsView,
-        ModelResolutionsView,
-        PrepareTextView,
         PrepareElectionView,
         approvals.RequestSignatureView,
         minutes.EditAgendaNotesView,
         minutes.GenerateMinutesView,
-        minutes.RecordNonQuorumView,
         minutes.ApproveMinutesView,
         approvals.SendMinutesView,
         minutes.SecondCallView,
@@ -162,12 +155,8 @@ class MeetingViewSet(RecordViewSet):
         "title",
         Column("body", label="Instance", accessor="body.short_name", sort_key="body__order"),
         AbsoluteDateColumn("starts_at", label="Date", accessor=get_local_start, sort_key="starts_at"),
-        StatusTagColumn(
-            "state",
-            label="Statut",
-            accessor="state_label",
-            sort_key="state",
-            primary=lambda meeting: meeting.state in (State.CONVENED, State.OPEN),
+        StatusColumn(
+            "state", label="Statut", accessor="state_label", sort_key="state", tone=get_meeting_tone
         ),
         Column("answers", label="Réponses", accessor=format_answer_count, classname="bo-wide"),
     ]
@@ -204,7 +193,6 @@ class MeetingViewSet(RecordViewSet):
                 name="reponse",
             ),
             path("consulter/", self.construct_view(consultations.StartConsultationView), name="consult"),
-            path("envoi/<int:pk>/", emails.EmailProgressView.as_view(), name="emails"),
             path("convocation/<int:pk>/", files.ConvocationDownloadView.as_view(), name="convocation"),
             path("proces-verbal/<int:pk>/fichier/", files.MinutesDownloadView.as_view(), name="minutes"),
             path("proces-verbal/<int:pk>/word/", files.MinutesDocxView.as_view(), name="minutes_in_word"),

@@ -40,8 +40,6 @@ class ConsoleActionView(ConsoleMixin, View):
     clears_side_panel = False
     #: The id of the participant who was just checked in, for the undo button.
     undoable = None
-    #: The id of the participant who just left while holding proxies, which can be transferred.
-    departed_holder_id = None
     #: Whether to ask who chairs, because the meeting is about to open or its chair has left.
     needs_chair = False
     #: The search context to choose from, when the typed text did not lead to a check-in.
@@ -73,7 +71,6 @@ class ConsoleActionView(ConsoleMixin, View):
             "message": message,
             "level": level,
             "undoable": self.undoable,
-            "departed_holder_id": self.departed_holder_id,
             "needs_chair": self.needs_chair,
             "error": "",
             "changes_desk": done or self.search_results is not None,
@@ -180,12 +177,12 @@ class RecordPresenceView(ConsoleActionView):
         if giver_names := [
             proxy.giver.title for proxy in self.roll.proxies if proxy.counted and proxy.holder is line
         ]:
-            self.departed_holder_id = line.pk
             number, verb_suffix = (
                 format_count(len(giver_names), "pouvoir"),
                 "nt" if len(giver_names) > 1 else "",
             )
             message += f" {number} ne compte{verb_suffix} plus : {format_list(giver_names)}."
+            message += " L’onglet « Pouvoirs » permet de changer de mandataire."
         if chair and chair.presence.participant_id == line.pk:
             self.needs_chair = True
             message += f" {chair} présidait : indiquez qui préside désormais."

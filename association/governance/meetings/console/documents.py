@@ -30,12 +30,8 @@ class AttendanceSheetView(ConsolePdfView):
 
 
 class BadgesPdfView(ConsolePdfView):
-    """The badges. With `?pour=attendus`, only for the participants who answered that they will attend."""
-
     name = "badges"
 
     def render_pdf(self, sitting: LiveMeeting) -> bytes:
         lines = [line for college in sitting.colleges for line in college.lines]
-        if self.request.GET.get("pour") == "attendus":
-            lines = [line for line in lines if line.will_attend]
         return attendance_sheet.render_badges(self.meeting, lines)

@@ -22,10 +22,8 @@ if TYPE_CHECKING:
 ACTIVE_STATES = frozenset({MeetingState.CONVENED, MeetingState.OPEN})
 #: Each button as (URL name, label, icon, meeting states in which it is shown).
 CONSOLE_BUTTONS = (
-    ("simulator", "Simulateur de quorum", "view", {MeetingState.CONVENED}),
     ("attendance_sheet", "Feuille d’émargement", "doc-full", ACTIVE_STATES),
-    ("badges", "Badges", "user", ACTIVE_STATES),
-    ("codes", "Codes de vote", "key", ACTIVE_STATES),
+    ("badges", "Badges", "user", {MeetingState.CONVENED}),
     ("projector", "Écran de la salle", "desktop", ACTIVE_STATES),
 )
 

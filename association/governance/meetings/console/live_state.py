@@ -88,7 +88,7 @@ class LiveMeeting:
 
     @property
     def is_large(self) -> bool:
-        """Return whether the meeting has a use for badges, printed codes, a room screen and college tabs."""
+        """Return whether the meeting has a use for badges, a room screen and college tabs."""
         return self.meeting.body.is_assembly or len(self.roll.lines) > MAX_SMALL_MEETING_SIZE
 
     @cached_property

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from association.governance.meetings.rules.proxies import UncountedReason, partition_proxies
-from association.governance.meetings.rules.simulation import ATTENDING_ANSWERS
+from association.governance.meetings.rules.quorum import ATTENDING_ANSWERS
 from association.governance.meetings.services.participants import (
     HolderAndDeputies,
     get_representatives_by_participant,

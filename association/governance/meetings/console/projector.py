@@ -35,8 +35,7 @@ class BaseProjectorView(ConsoleMixin, TemplateView):
         code = get_arrival_code(self.meeting)
         question = sitting.votes.displayed_resolution if sitting.votes else None
         by_phone = bool(question and question.running and question.running.state == Ballot.State.OPEN)
-        # The QR code leads to the voting page during an electronic vote, and to self check-in otherwise.
-        url = settings.SITE_URL + reverse("governance_vote" if by_phone else "espace_governance")
+        url = settings.SITE_URL + reverse("governance_vote")
         return super().get_context_data(**kwargs) | {
             "sitting": sitting,
             "meeting": self.meeting,
@@ -78,6 +77,8 @@ def format_quorum_sentence(live: QuorumStatus) -> str:
     attendance = f"{count.counted} présent{plural} ou représenté{plural}"
     if live.quorum.by_weight:
         attendance = f"{count.counted} voix présente{plural} ou représentée{plural}"
+    if live.quorum.written:
+        attendance = f"{attendance.replace(' ou ', ', ')} ou par correspondance"
     if live.reached:
         needed = f", il en faut {count.required}" if count.required else ""
         return f"Le quorum est atteint : {attendance}{needed}."

@@ -11,9 +11,12 @@ from django.db.models import Prefetch, prefetch_related_objects
 from association.governance.meetings.console.officers import CURRENT_USER_VALUE
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.meeting_state import is_action_allowed
+from association.governance.meetings.services.minutes import check_takes_notes
 from association.governance.models import AgendaItem, Answer, ItemKind, Meeting, Resolution
 from association.governance.votes.console.votes import ResolutionStatus
 from association.governance.votes.count_entry import MAX_VOTE_COUNT
+from association.records.names import normalize_for_search
+from cms.core.errors import get_refusal
 
 if TYPE_CHECKING:
     from association.governance.meetings.console.live_state import LiveMeeting
@@ -62,6 +65,7 @@ class ShortMeetingForm(forms.Form):
         super().__init__(*args, **kwargs)
         self.meeting = sitting.meeting
         lines = [line for line in sitting.roll.lines if line.presence or line.expected_attendee]
+        lines.sort(key=_get_name_order)
         self.attendance = [self._add_attendance(line) for line in lines if sitting.is_check_in_open]
         if sitting.is_check_in_open:
             self._add_officers(sitting, lines)
@@ -120,7 +124,7 @@ class ShortMeetingForm(forms.Form):
 
     def _add_item(self, item: AgendaItem) -> ItemRow:
         meeting, notes = self.meeting, None
-        if is_action_allowed(meeting, MeetingAction.COUNT) and not meeting.without_quorum:
+        if not get_refusal(check_takes_notes, meeting):
             widget = forms.Textarea(attrs={"rows": 2})
             notes = self._add(f"notes_{item.pk}", forms.CharField, initial=item.notes, widget=widget)
         statuses = [ResolutionStatus(resolution) for resolution in item.resolutions.all()]
@@ -156,3 +160,10 @@ class ShortMeetingForm(forms.Form):
 
     def is_changed(self, *fields: forms.BoundField | None) -> bool:
         return any(field.name in self.changed_data for field in fields if field is not None)
+
+
+def _get_name_order(line: ParticipantLine) -> tuple[bool, str]:
+    """Return the key that sorts the attendance list by last name, with the guests last."""
+    person = line.representatives.holder
+    name = f"{person.last_name} {person.first_name}" if person and line.is_shown_as_person else line.title
+    return line.participant.is_guest, normalize_for_search(name)

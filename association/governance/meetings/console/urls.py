@@ -11,14 +11,11 @@ from association.governance.meetings.console import (
     officers,
     pages,
     projector,
-    proxy_transfer,
     short_meeting,
-    simulator,
 )
 from association.governance.models import Meeting
 from association.governance.votes.console import (
     count_forms,
-    printed_codes,
     result_forms,
     roll_call_form,
     vote_actions,
@@ -33,7 +30,6 @@ CONSOLE_ROUTES = {
     "presence": ("presences/", actions.RecordPresenceView),
     "act": ("actes/", actions.RunMeetingView),
     "proxy": ("pouvoir/", forms.RecordProxyView),
-    "hand_on": ("pouvoirs/", proxy_transfer.TransferProxiesView),
     "officers": ("presidence/", officers.MeetingOfficersView),
     "speaking": ("parole/", forms.ItemNotesView),
     "note": ("note/", note_autosave.AutosaveNoteView),
@@ -50,10 +46,8 @@ CONSOLE_ROUTES = {
     "equals": ("votes/departager/", result_forms.BreakTieView),
     "proclaim": ("votes/proclamer/", result_forms.ProclaimElectionView),
     "code": ("code/", vote_forms.IssueVotingCodeView),
-    "codes": ("codes/", printed_codes.PrintedCodesView),
     "projector": ("ecran/", projector.ProjectorView),
     "projected": ("ecran/direct/", projector.ProjectorLiveView),
-    "simulator": ("simulateur/", simulator.QuorumSimulatorView),
     "attendance_sheet": ("emargement/", documents.AttendanceSheetView),
     "badges": ("badges/", documents.BadgesPdfView),
 }

@@ -3,6 +3,7 @@
 from django.db import models
 
 from association.governance.meetings.models.meetings import Meeting
+from association.governance.meetings.rules.titles import add_article
 from association.people.models import Person
 from cms.core.account_field import account_field
 from cms.core.french import french_date, french_time
@@ -52,4 +53,5 @@ class Approval(models.Model):
         if self.approved_at is None:
             return ""
         verb = "Signé électroniquement" if self.is_signature else "Validé"
-        return f"{verb} par {self.name} le {french_date(self.approved_at)} à {french_time(self.approved_at)}"
+        when = f"le {french_date(self.approved_at)} à {french_time(self.approved_at)}"
+        return f"{verb} par {add_article(self.name)} {when}"

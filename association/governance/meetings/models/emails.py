@@ -30,7 +30,3 @@ class EmailBatch(models.Model):
 
     def __str__(self):
         return f"{self.meeting}, {self.total}"
-
-    @property
-    def done(self) -> bool:
-        return self.queued_count == self.total

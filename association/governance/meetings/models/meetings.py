@@ -106,6 +106,9 @@ class Meeting(BaseMeeting):
 
     #: All the colleges, cached by the quorum services.
     _colleges: list[College]
+    #: Annotated by `with_lacking_quorum()`.
+    lacked_quorum: bool
+    called_again: bool
 
     objects = MeetingQuerySet.as_manager()
 

@@ -17,10 +17,10 @@ from association.governance.meetings.rules.proxies import (
     UncountedReason,
     partition_proxies,
 )
-from cms.core.french import format_count
+from cms.core.french import format_count, format_list
 
-#: What the proposed rules cite instead of an article, until the network enters its own statutes.
-ARTICLE_PLACEHOLDER = "à vérifier dans vos statuts"
+#: The kinds of answer which mean that somebody will attend.
+ATTENDING_ANSWERS = frozenset({"present", "remote", "deputy"})
 
 
 @dataclass(frozen=True)
@@ -194,10 +194,13 @@ def _describe_attendance(result: Quorum, rule: QuorumRule) -> str:
     if rule.is_consultation:
         subject = {0: f"aucun{e} n’a", 1: "1 a"}.get(count.present, f"{count.present} ont")
         return f"{base}, {subject} pris part au vote"
-    text = f"{base}, {state(count.present, 'présent')}"
-    if count.represented:
-        written = f" (dont {result.written} par correspondance)" if result.written else ""
-        text += f" et {state(count.represented, 'représenté')}{written}, soit {count.counted}"
+    parts = [state(count.present, "présent")]
+    if by_proxy := count.represented - result.written:
+        parts.append(state(by_proxy, "représenté"))
+    if result.written:
+        voted = f"{result.written} {'ont' if result.written > 1 else 'a'} voté"
+        parts.append(f"{state(result.written, 'exprimé') if result.by_weight else voted} par correspondance")
+    text = f"{base}, {format_list(parts)}{f', soit {count.counted}' if count.represented else ''}"
     return f"{text} (les pouvoirs ne comptent pas)" if rule.in_person else text
 
 
@@ -210,5 +213,5 @@ def _describe_requirement(result: Quorum, rule: QuorumRule) -> str:
     per_college = f", et {rule} de chaque collège" if rule.per_college else ""
     missing = "" if count.reached else f", il en manque {count.missing}"
     share = f"au moins {rule} de {count.entitled}{per_college}"
-    article = "" if rule.article in ("", ARTICLE_PLACEHOLDER) else f", {rule.article}"
+    article = f", {rule.article}" if rule.article else ""
     return f"{call}il en faut {count.required} ({share}{article}){missing}"

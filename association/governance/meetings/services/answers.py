@@ -91,10 +91,6 @@ def record_answer(
         notify_deputy(answer, "deputy_expected", deputy)
     if last and last.kind == Kind.DEPUTY and last.deputy != deputy:
         notify_deputy(answer, "deputy_released", last.deputy)
-    if proxy and proxy.holder and proxy != active_proxy:
-        notify_participant(proxy.holder, "proxy_received", proxy.pk, giver=proxy.giver)
-    if active_proxy and active_proxy.holder and proxy != active_proxy:
-        notify_participant(active_proxy.holder, "proxy_taken_back", active_proxy.pk, giver=active_proxy.giver)
     return answer
 
 

@@ -135,6 +135,8 @@ def request_approval(*, meeting: Meeting, subject: str, user: User | None = None
             meeting does not allow it.
     """
     meeting = lock_meeting(meeting, SUBJECT_ACTIONS[subject])
+    if subject == Subject.MINUTES:
+        minutes.check_minutes_unsigned(meeting)
     person = get_approver(meeting, subject)
     if person is None:
         raise BusinessRuleError(

@@ -65,23 +65,18 @@ def record_arrival(
 
 
 @transaction.atomic
-def record_departure(
-    *, participant: Participant, presence: Presence | None = None, user: User | None = None
-) -> Presence | None:
+def record_departure(*, participant: Participant, user: User | None = None) -> Presence | None:
     """Check a participant out and return the ended Presence, or None if there was none to end.
 
     The person's officer roles end. The participant's voting codes are deleted, so that the phone of the
     person who left can no longer vote: somebody else may take their place.
-
-    Args:
-        presence: If given, do nothing unless this is the current presence.
 
     Raises:
         BusinessRuleError: The meeting is over or cancelled.
     """
     meeting = lock_meeting(participant.meeting, MeetingAction.CHECK_IN)
     current = participant.presences.filter(left_at=None).first()
-    if current is None or presence not in (None, current):
+    if current is None:
         return None
     current.left_at = timezone.now()
     current.save(update_fields=["left_at"])
@@ -119,8 +114,7 @@ def undo_arrival(*, participant: Participant, user: User | None = None) -> bool:
             f"{participant} est assesseur d’un vote secret : enregistrez plutôt son départ."
         )
     proxies.reinstate_proxy(meeting, participant, ended_since=presence.arrived_at)
-    # An unused code printed before the arrival stays valid for whoever comes later.
-    participant.voting_codes.exclude(issued_at__lt=presence.arrived_at, used=False).delete()
+    participant.voting_codes.all().delete()
     log_meeting_action(
         meeting,
         "governance.undo_arrival",

@@ -205,6 +205,12 @@ def convene_newcomers(*, meeting: Meeting, user: User | None = None) -> Notifica
     return send_emails(meeting, "convocation", to, occasion="first")
 
 
+def check_can_invite(meeting: Meeting) -> None:
+    """Raise BusinessRuleError unless the meeting is a draft or still takes answers."""
+    if meeting.state != Meeting.State.DRAFT:
+        check_action_allowed(meeting, MeetingAction.ANSWER)
+
+
 @transaction.atomic
 def invite_guest(
     *, meeting: Meeting, person: Person, organisation: Organisation | None = None, user: User | None = None
@@ -215,8 +221,7 @@ def invite_guest(
         BusinessRuleError: The person is already on the roll, or the meeting is already open.
     """
     meeting = lock_meeting(meeting)
-    if meeting.state != Meeting.State.DRAFT:
-        check_action_allowed(meeting, MeetingAction.ANSWER)
+    check_can_invite(meeting)
     if meeting.participants.filter(person=person).exists():
         raise BusinessRuleError(f"{person} est déjà sur la liste de cette séance.")
     convened = meeting.state == Meeting.State.CONVENED

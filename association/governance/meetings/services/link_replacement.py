@@ -22,6 +22,12 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
+def check_has_links(meeting: Meeting) -> None:
+    """Raise BusinessRuleError unless links to the convocation or to the minutes are in use."""
+    if not meeting.minutes_sent_at:
+        check_action_allowed(meeting, MeetingAction.REPLACE_LINK)
+
+
 @transaction.atomic
 def replace_links(*, meeting: Meeting, participant: Participant, user: User | None = None) -> Meeting:
     """Revoke the meeting links of a participant's representatives, and e-mail them new ones.
@@ -33,8 +39,7 @@ def replace_links(*, meeting: Meeting, participant: Participant, user: User | No
         BusinessRuleError: Nobody represents the participant, or the meeting has no link in use.
     """
     meeting = lock_meeting(meeting)
-    if not meeting.minutes_sent_at:
-        check_action_allowed(meeting, MeetingAction.REPLACE_LINK)
+    check_has_links(meeting)
     people = get_holders_and_deputies(meeting, [participant])[0].everybody
     if not people:
         raise BusinessRuleError("Personne ne représente ce membre : il n’y a aucun lien à remplacer.")

@@ -67,6 +67,20 @@ def has_outdated_signature(meeting: Meeting) -> bool:
     return meeting.signature is not None and meeting.signature.content_hash != get_minutes_hash(meeting)
 
 
+def check_minutes_unsigned(meeting: Meeting) -> None:
+    """Raise BusinessRuleError unless the minutes are generated, and neither signed nor approved."""
+    check_action_allowed(meeting, MeetingAction.APPROVE_MINUTES)
+    if meeting.signature:
+        raise BusinessRuleError(f"{meeting.signature.statement} : il n’a pas changé depuis.")
+
+
+def check_takes_notes(meeting: Meeting) -> None:
+    """Raise BusinessRuleError unless the meeting had debates, and its minutes can still change."""
+    check_action_allowed(meeting, MeetingAction.COUNT)
+    if meeting.without_quorum:
+        raise BusinessRuleError("Faute de quorum, cette séance n’a pas de débats à résumer.")
+
+
 @transaction.atomic
 def save_minutes_notes(
     *,
@@ -85,11 +99,10 @@ def save_minutes_notes(
 
     Raises:
         NotesConflictError: Somebody else edited one of these notes. Nothing is saved.
-        BusinessRuleError: The meeting has not opened, its minutes are approved, or a signer was absent.
+        BusinessRuleError: `check_takes_notes()` refuses, or a signer was absent.
     """
     meeting = lock_meeting(meeting)
-    if meeting.state != Meeting.State.OPEN:
-        check_action_allowed(meeting, MeetingAction.DRAFT_MINUTES)
+    check_takes_notes(meeting)
     items = {item.pk: item for item in meeting.items.all()}
     changed = {items[pk]: text for pk, (_, text) in notes.items() if items[pk].notes != text.strip()}
     if conflicts := [item for item in changed if hash_notes(item.notes) != notes[item.pk][0]]:

@@ -35,6 +35,14 @@ def get_minutes_recipients(meeting: Meeting) -> list[Recipient]:
     return get_meeting_recipients(meeting, members)
 
 
+def check_can_send(meeting: Meeting) -> None:
+    """Raise BusinessRuleError unless the minutes are generated and were not sent yet."""
+    if not meeting.minutes:
+        raise BusinessRuleError("Établissez d’abord le procès-verbal.")
+    if meeting.minutes_sent_at:
+        raise BusinessRuleError("Le procès-verbal a déjà été envoyé.")
+
+
 @transaction.atomic
 def send_minutes(*, meeting: Meeting, user: User | None = None) -> NotificationResult:
     """E-mail each member, once, a personal link that always opens the latest version of the minutes.
@@ -43,10 +51,7 @@ def send_minutes(*, meeting: Meeting, user: User | None = None) -> NotificationR
         BusinessRuleError: The minutes are not generated yet, or were already sent.
     """
     meeting = lock_meeting(meeting)
-    if not meeting.minutes:
-        raise BusinessRuleError("Établissez d’abord le procès-verbal.")
-    if meeting.minutes_sent_at:
-        raise BusinessRuleError("Le procès-verbal a déjà été envoyé.")
+    check_can_send(meeting)
     meeting.minutes_sent_at = timezone.now()
     meeting.save(update_fields=["minutes_sent_at", "updated_at"])
     log_meeting_action(meeting, "governance.send_minutes", user)

@@ -11,6 +11,7 @@ from django.db.models import OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import MeetingAction
+from association.governance.meetings.rules.titles import add_article
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.models import Ballot, Body, Mandate, Meeting, Officer, Presence, Seat
 from association.people.models import Person, User
@@ -225,7 +226,7 @@ def describe_chairs(meeting: Meeting) -> str:
         [
             _format_name_with_office(rows[0], offices) + _describe_absent_president(meeting, offices),
             *(
-                _format_name_with_office(row, offices)
+                add_article(_format_name_with_office(row, offices))
                 + ("" if meeting.is_opened_afterwards else f" à partir de {french_time(row.since)}")
                 for row in changes
             ),

@@ -11,7 +11,11 @@ from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.attendance import close_presences
-from association.governance.meetings.services.meeting_state import change_state, lock_meeting
+from association.governance.meetings.services.meeting_state import (
+    change_state,
+    check_action_allowed,
+    lock_meeting,
+)
 from association.governance.meetings.services.participants import sync_participants
 from association.governance.models import Meeting, Proxy
 from association.governance.register.services import add_register_entry
@@ -19,6 +23,13 @@ from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
     from association.people.models import User
+
+
+def check_can_record(meeting: Meeting) -> None:
+    """Raise BusinessRuleError unless the meeting has ended without being opened."""
+    check_action_allowed(meeting, MeetingAction.RECORD_PAST)
+    if not meeting.is_past_end_time:
+        raise BusinessRuleError("Cette séance n’est pas encore terminée.")
 
 
 @transaction.atomic
@@ -34,10 +45,9 @@ def record_past_meeting(*, meeting: Meeting, signed: File, on: date, user: User 
     Raises:
         BusinessRuleError: The meeting was opened or has not ended, or `on` is before it or in the future.
     """
-    meeting = lock_meeting(meeting, MeetingAction.RECORD_PAST)
+    meeting = lock_meeting(meeting)
+    check_can_record(meeting)
     now = timezone.now()
-    if not meeting.is_past_end_time:
-        raise BusinessRuleError("Cette séance n’est pas encore terminée.")
     if not meeting.day <= on <= timezone.localdate():
         raise BusinessRuleError("Cette date ne peut être ni antérieure à la séance ni dans le futur.")
     sync_participants(meeting)

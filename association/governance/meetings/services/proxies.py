@@ -1,11 +1,10 @@
-"""Services that give, revoke, decline, transfer and assign proxies.
+"""Services that give, revoke, decline and assign proxies.
 
 The meeting is always locked first, so that concurrent requests cannot exceed a holder's cap.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from datetime import datetime
 from typing import TYPE_CHECKING
 
@@ -21,7 +20,7 @@ from association.governance.meetings.rules.proxies import (
     choose_blank_proxy_holders,
     get_proxy_denial_reason,
 )
-from association.governance.meetings.rules.simulation import ATTENDING_ANSWERS
+from association.governance.meetings.rules.quorum import ATTENDING_ANSWERS
 from association.governance.meetings.services.meeting_emails import get_rate_limit_start, notify_participant
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.meetings.services.participants import check_single_seat, get_holders_and_deputies
@@ -68,7 +67,7 @@ def give_proxy(
 
     Args:
         holder: None gives a blank proxy.
-        instruction: How to vote, for the holder to read. None keeps the instruction of an unchanged proxy.
+        instruction: How to vote, for the holder to read. None keeps the instruction of the active proxy.
         via: An Answer.Via.
         by: The person who gives it, or None for staff. See `notify_vote_activity()`.
 
@@ -124,6 +123,7 @@ def give_proxy_locked(
                 notify_vote_activity(giver, by, f"reworded{active.pk}:{when}:{via}", reworded=active)
             return active
         _end_proxies([active], Proxy.EndReason.REPLACED)
+        _notify_holder(meeting, active, "proxy_taken_back")
     earlier_proxies = giver.given_proxies.filter(via=via, given_at__gte=get_rate_limit_start(giver))
     if via != Answer.Via.STAFF and earlier_proxies.count() >= MAX_PROXY_CHANGES:
         raise BusinessRuleError(TOO_MANY_CHANGES_MESSAGE)
@@ -131,31 +131,14 @@ def give_proxy_locked(
         giver=giver,
         holder=holder,
         holder_name_hash=hash_participant_name(holder) if holder else "",
-        instruction=instruction or "",
+        instruction=active.instruction if active and instruction is None else instruction or "",
         via=via,
         recorded_by=user,
     )
     log_meeting_action(meeting, "governance.give_proxy", user, data={"proxy": proxy.pk})
     notify_vote_activity(giver, by, f"given{proxy.pk}", given=proxy)
+    _notify_holder(meeting, proxy, "proxy_received")
     return proxy
-
-
-@transaction.atomic
-def transfer_proxies(
-    *, meeting: Meeting, to: Mapping[Participant, Participant], user: User | None = None
-) -> None:
-    """Atomically transfer proxies, with their voting instructions, when their holders have left.
-
-    Args:
-        to: The new holder for each giver.
-
-    Raises:
-        BusinessRuleError: `give_proxy()` would refuse one of them.
-    """
-    meeting = lock_meeting(meeting, MeetingAction.GIVE_PROXY)
-    for giver, holder in to.items():
-        instruction = giver.given_proxies.filter(ended_at=None).values_list("instruction", flat=True).first()
-        give_proxy_locked(meeting, giver, holder, instruction, Answer.Via.STAFF, user)
 
 
 @transaction.atomic
@@ -178,6 +161,8 @@ def end_proxy_locked(
         _end_proxies(active, reason)
         log_meeting_action(meeting, "governance.end_proxy", user, data={"proxy": active[0].pk, "why": reason})
         notify_vote_activity(giver, by, f"ends{timezone.now().timestamp()}", ends=active[0])
+        if reason == Proxy.EndReason.REVOKED:
+            _notify_holder(meeting, active[0], "proxy_taken_back")
     return bool(active)
 
 
@@ -286,6 +271,12 @@ def get_possible_holders(giver: Participant) -> list[Participant]:
             participant.pk in snapshot.present or answers.get(participant.pk) in ATTENDING_ANSWERS
         )
     return participants
+
+
+def _notify_holder(meeting: Meeting, proxy: Proxy, kind: str) -> None:
+    """E-mail the holder of a proxy that is given or taken back, unless the meeting has already opened."""
+    if proxy.holder and meeting.state == meeting.State.CONVENED:
+        notify_participant(proxy.holder, kind, proxy.pk, giver=proxy.giver)
 
 
 def _count_instruction_changes(meeting: Meeting, proxy: Proxy, via: str) -> int:

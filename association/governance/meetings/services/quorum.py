@@ -1,4 +1,4 @@
-"""Services that compute the current or forecast quorum of a meeting, and record it before each vote."""
+"""Services that compute the quorum of a meeting, and record it before each vote."""
 
 from __future__ import annotations
 
@@ -11,15 +11,15 @@ from django.db import transaction
 from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import MeetingAction
-from association.governance.meetings.rules.proxies import GivenProxy, RollMember
+from association.governance.meetings.rules.proxies import GivenProxy, RollMember, choose_blank_proxy_holders
 from association.governance.meetings.rules.quorum import (
+    ATTENDING_ANSWERS,
     Quorum,
     QuorumCount,
     QuorumRule,
     compute_quorum,
     explain_quorum,
 )
-from association.governance.meetings.rules.simulation import forecast_quorum
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.models import (
     EX_OFFICIO,
@@ -160,27 +160,16 @@ def get_current_quorums(meeting: Meeting, now: AttendanceSnapshot | None = None)
     return statuses
 
 
-def get_quorum_forecasts(
-    meeting: Meeting, coming: Iterable[int] = ()
-) -> list[tuple[QuorumStatus, list[int]]]:
-    """Forecast from the answers, for each part, the quorum and the IDs of the participants to call.
-
-    The number of queries is constant.
-
-    Args:
-        coming: IDs of participants assumed to attend, whatever they answered.
-    """
-    snapshot, answers = get_attendance_snapshot(meeting), get_latest_answers(meeting)
-    # A member whose proxy has since been declined counts as not having answered, so it may be called.
-    givers = {proxy.giver for proxy in snapshot.given}
-    answers = {key: kind for key, kind in answers.items() if kind != Answer.Kind.PROXY or key in givers}
-    answers |= dict.fromkeys([*coming, *snapshot.written - givers], Answer.Kind.PRESENT)
-    forecasts, proxies = [], meeting.rule_set.proxy_rule
-    for rule in get_applicable_decision_rules(meeting):
-        quorum_rule = rule.quorum_rule(second_call=meeting.is_second_call)
-        plan = forecast_quorum(snapshot.members, answers, snapshot.given, rule=quorum_rule, proxies=proxies)
-        forecasts.append((_build_quorum_status(meeting, rule, quorum_rule, plan.quorum), plan.to_call))
-    return forecasts
+def is_quorum_expected(meeting: Meeting) -> bool:
+    """Return whether every part of a meeting would have its quorum if everybody did as they answered."""
+    now = get_attendance_snapshot(meeting)
+    coming = {key for key, kind in get_latest_answers(meeting).items() if kind in ATTENDING_ANSWERS}
+    present = now.present | (coming & now.roll.keys())
+    holders = choose_blank_proxy_holders(now.roll, present, now.given, meeting.rule_set.proxy_rule)
+    given = [GivenProxy(proxy.giver, holders.get(proxy.giver, proxy.holder)) for proxy in now.given]
+    return all(
+        part.reached for part in get_current_quorums(meeting, replace(now, present=present, given=given))
+    )
 
 
 def get_latest_answers(meeting: Meeting) -> dict[int, str]:

@@ -13,7 +13,11 @@ from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import MeetingAction, get_earliest_second_call
 from association.governance.meetings.services.agendas import COPIED_ITEM_FIELDS, get_rule_set_in_force
-from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
+from association.governance.meetings.services.meeting_state import (
+    check_action_allowed,
+    lock_meeting,
+    log_meeting_action,
+)
 from association.governance.models import AgendaDocument, AgendaItem, ItemKind, Meeting
 from association.governance.votes.services import resolutions
 from cms.core.errors import BusinessRuleError
@@ -26,6 +30,17 @@ if TYPE_CHECKING:
 COPIED_MEETING_FIELDS = ("mode", "place", "link", "called_by", "requester_count")
 
 
+def check_can_call_again(meeting: Meeting) -> None:
+    """Raise BusinessRuleError unless a meeting, loaded `with_lacking_quorum()`, awaits a second call."""
+    check_action_allowed(meeting, MeetingAction.CALL_AGAIN)
+    if not meeting.lacked_quorum:
+        raise BusinessRuleError(
+            "Le quorum était atteint : cette séance ne peut pas être convoquée une seconde fois."
+        )
+    if meeting.called_again:
+        raise BusinessRuleError("La seconde séance est déjà préparée.")
+
+
 @transaction.atomic
 def plan_second_call(*, meeting: Meeting, starts_at: datetime, user: User | None = None) -> Meeting:
     """Create the draft of a second meeting, with the same agenda and documents and the second-call quorum.
@@ -36,14 +51,9 @@ def plan_second_call(*, meeting: Meeting, starts_at: datetime, user: User | None
         BusinessRuleError: `starts_at` is earlier than the statutes allow, or the first meeting decided
             everything or already has a second call.
     """
-    meeting = lock_meeting(meeting, MeetingAction.CALL_AGAIN)
+    meeting = Meeting.objects.with_lacking_quorum().get(pk=lock_meeting(meeting).pk)
+    check_can_call_again(meeting)
     items = get_second_call_items(meeting)
-    if not items:
-        raise BusinessRuleError(
-            "Le quorum était atteint : cette séance ne peut pas être convoquée une seconde fois."
-        )
-    if meeting.second_call:
-        raise BusinessRuleError("La seconde séance est déjà préparée.")
     earliest = get_earliest_day_for_items(meeting, items)
     if timezone.localdate(starts_at) < earliest:
         raise BusinessRuleError(get_too_early_message(earliest))

@@ -13,9 +13,7 @@ from wagtail.admin.widgets.button import Button, HeaderButton
 from association.governance.meetings.backoffice.actions import MeetingActionView, NotifyParticipantsView
 from association.governance.meetings.backoffice.agenda import MultipleFileField
 from association.governance.meetings.backoffice.detail import MeetingInspectView
-from association.governance.meetings.backoffice.emails import EmailProgressSection
 from association.governance.meetings.convocation_document import format_participant
-from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.quorum import get_current_quorums
 from association.governance.models import Answer, Body, DecisionRule, Meeting, WrittenVote
 from association.governance.votes.services import consultations, written_votes
@@ -134,13 +132,10 @@ class ReceivedVoteForm(WrittenVoteForm):
 
 class RecordWrittenVoteView(MeetingActionView):
     slug, label, icon = "vote-recu", "Saisir un vote reçu", "edit"
+    guard = staticmethod(written_votes.check_written_voting_open)
     form_class = ReceivedVoteForm
     success_message = "le vote est enregistré."
     consequences = ["Le membre en est informé par e-mail. Conservez son courrier ou son message."]
-
-    @classmethod
-    def is_possible(cls, meeting):
-        return written_votes.is_written_voting_open(meeting)
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"meeting": self.object}
@@ -157,7 +152,7 @@ class RecordWrittenVoteView(MeetingActionView):
 
 class CloseConsultationView(NotifyParticipantsView):
     slug, label, icon = "clore", "Clore la consultation", "check"
-    meeting_action = MeetingAction.CLOSE_CONSULTATION
+    guard = staticmethod(consultations.check_can_close)
     service = staticmethod(consultations.close_consultation)
     is_primary = True
     success_message = "la consultation est close et son procès-verbal est établi."
@@ -165,10 +160,6 @@ class CloseConsultationView(NotifyParticipantsView):
         "La consultation peut être close avant sa date limite si tous les membres ont voté.",
         "Les votes sont comptés, le résultat est envoyé aux membres et le procès-verbal est établi.",
     ]
-
-    @classmethod
-    def is_possible(cls, meeting):
-        return meeting.is_consultation and super().is_possible(meeting)
 
 
 class MeetingOrConsultationView(MeetingInspectView):
@@ -212,9 +203,8 @@ class MeetingOrConsultationView(MeetingInspectView):
         if not meeting.is_consultation:
             has_voters = meeting.convened_at and meeting.takes_written_votes
             return [*super().get_sections(), *([self.get_voters_section()] if has_voters else [])]
-        emails = EmailProgressSection.for_meeting(meeting)
         fields = ["body", ("Envoyée le", "convened_at"), "reminded_on", ("Close le", "closed_at")]
-        sections = [
+        return [
             self.build_fields_section(
                 "Consultation", [*fields, "convocation_note", "short_notice_reason", "minutes_approved_on"]
             ),
@@ -223,7 +213,6 @@ class MeetingOrConsultationView(MeetingInspectView):
             self.agenda(),
             *self.roll.evidence(),
         ]
-        return [emails, *sections] if emails else sections
 
     def get_voters_section(self) -> TableSection:
         """List every voting member of a consultation, or those who voted ahead of a meeting."""

@@ -22,17 +22,6 @@ class ResolutionTextForm(forms.Form):
     )
 
 
-class PrepareResolutionForm(ResolutionTextForm):
-    """The form for a new resolution, under one of the meeting's decision items."""
-
-    item = forms.ModelChoiceField(label="Point de l’ordre du jour", queryset=None, empty_label=None)
-    field_order = ("item", "text")
-
-    def __init__(self, *args, meeting, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["item"].queryset = meeting.items.filter(kind=ItemKind.DECISION)
-
-
 class ElectionForm(forms.Form):
     """The form for a new election. `everything` also offers seats that the body does not usually elect."""
 

@@ -7,12 +7,15 @@ from django.urls import path, reverse
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import mark_safe
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.governance.models import Ballot, Body, Resolution
+from association.governance.status_tones import (
+    get_resolution_tone,
+)
 from association.governance.votes.backoffice import documents
-from association.governance.votes.backoffice.actions import PASSED_STATES, RESOLUTION_ACTION_VIEWS
+from association.governance.votes.backoffice.actions import RESOLUTION_ACTION_VIEWS
 from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.result_wording import (
     describe_ballot_result,
@@ -22,7 +25,13 @@ from association.governance.votes.result_wording import (
 )
 from association.governance.votes.rules.decisions import BallotOutcome
 from association.governance.votes.services.corrections import get_recount_error
-from cms.backoffice.display import AbsoluteDateColumn, display_value, link_to_record
+from cms.backoffice.display import (
+    AbsoluteDateColumn,
+    StatusColumn,
+    Tone,
+    display_value,
+    link_to_record,
+)
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -163,7 +172,7 @@ class ResolutionInspectView(RecordInspectView):
                     votes.get_votes(str(candidate.pk)) if str(candidate.pk) in options else ""
                     for options, votes in round_results
                 ),
-                "Élu" if candidate.elected else "Retiré" if candidate.withdrawn else "",
+                "Siège obtenu" if candidate.elected else "Retrait" if candidate.withdrawn else "",
             ]
             for candidate in candidates
         ]
@@ -240,11 +249,11 @@ class ResolutionViewSet(RecordViewSet):
         AbsoluteDateColumn(
             "on", label="Séance", accessor=get_meeting_start, sort_key="item__meeting__starts_at"
         ),
-        StatusTagColumn(
+        StatusColumn(
             "state",
             label="Statut",
             accessor=describe_status,
-            primary=lambda row: row.state in PASSED_STATES and not is_overdue(row),
+            tone=lambda row: Tone.DANGER if is_overdue(row) else get_resolution_tone(row),
         ),
         Column("owner", label="Responsable", classname="bo-wide"),
         AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on", classname="bo-wide"),

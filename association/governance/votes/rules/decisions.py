@@ -1,7 +1,5 @@
 """The outcome of a vote on a text, and its calculation explained for a lay reader."""
 
-from fractions import Fraction
-
 from django.db.models import TextChoices
 
 from association.governance.votes.rules.majorities import (
@@ -35,12 +33,8 @@ def decide_outcome(rule: MajorityRule, votes: Tally, *, present: int, casting: b
     for_, against = votes.get_votes(FOR), votes.get_votes(AGAINST)
     if is_majority_reached(rule, for_=for_, against=against, blank=votes.blank + votes.void, present=present):
         return BallotOutcome.ADOPTED
-    is_strict_of_cast_votes = rule.share.strict and rule.base == MajorityBase.CAST
-    is_half = Fraction(rule.share.numerator, rule.share.denominator) == Fraction(1, 2)
     return (
-        BallotOutcome.TIED
-        if casting and is_strict_of_cast_votes and is_half and for_ == against > 0
-        else BallotOutcome.REJECTED
+        BallotOutcome.TIED if casting and rule.is_simple and for_ == against > 0 else BallotOutcome.REJECTED
     )
 
 

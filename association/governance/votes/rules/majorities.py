@@ -42,9 +42,20 @@ class MajorityRule:
             return part
         return f"plus {elide('de', part)}"
 
+    @property
+    def is_simple(self) -> bool:
+        """Whether a decision only needs more votes for than against."""
+        is_half = self.share.numerator * 2 == self.share.denominator
+        return is_half and self.share.strict and self.base == MajorityBase.CAST
+
     def needed(self, base_votes: int) -> int:
         """Return the number of votes in favour required out of the counted votes. It is at least 1."""
         return max(self.share.get_minimum(base_votes), 1)
+
+
+def is_close(for_: int, against: int) -> bool:
+    """Return whether two counts are at most two votes apart, or a tenth of their total."""
+    return abs(for_ - against) <= max(2, (for_ + against) // 10)
 
 
 def count_base_votes(rule: MajorityRule, *, for_: int, against: int, blank: int = 0, present: int = 0) -> int:

@@ -21,6 +21,7 @@ from association.governance.meetings.services.email_batches import send_emails
 from association.governance.meetings.services.meeting_emails import get_meeting_recipients
 from association.governance.meetings.services.meeting_state import (
     change_state,
+    check_action_allowed,
     is_over,
     lock_meeting,
     log_meeting_action,
@@ -148,6 +149,13 @@ def _send_reminder(meeting: Meeting) -> None:
     log_meeting_action(meeting, "governance.remind", None, data={"written": result.queued_count})
 
 
+def check_can_close(meeting: Meeting) -> None:
+    """Raise BusinessRuleError unless the meeting is a written consultation in progress."""
+    if not meeting.is_consultation:
+        raise BusinessRuleError("Cette séance n’est pas une consultation écrite.")
+    check_action_allowed(meeting, MeetingAction.CLOSE_CONSULTATION)
+
+
 @transaction.atomic
 def close_consultation(*, meeting: Meeting, user: User | None = None) -> NotificationResult:
     """Count a consultation, e-mail its results to the members and draft its minutes.
@@ -159,7 +167,8 @@ def close_consultation(*, meeting: Meeting, user: User | None = None) -> Notific
         BusinessRuleError: It is not in progress, or it is closed early while a member has not voted or other
             rules are in force.
     """
-    meeting = lock_meeting(meeting, MeetingAction.CLOSE_CONSULTATION)
+    meeting = lock_meeting(meeting)
+    check_can_close(meeting)
     if is_over(meeting):
         update_roll(meeting)
     else:

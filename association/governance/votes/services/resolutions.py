@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -10,7 +10,11 @@ from django.db import transaction
 
 from association.governance.bodies.services.mandates import validate_seat_college, validate_seat_holder
 from association.governance.meetings.rules.meetings import MeetingAction
-from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
+from association.governance.meetings.services.meeting_state import (
+    check_action_allowed,
+    lock_meeting,
+    log_meeting_action,
+)
 from association.governance.meetings.services.opening_and_closing import save_item_notes
 from association.governance.models import AgendaItem, Ballot, Candidate, ItemKind, Meeting, Resolution, Seat
 from association.governance.votes.posts import (
@@ -33,6 +37,44 @@ if TYPE_CHECKING:
 
 
 Kind, State = Resolution.Kind, Resolution.State
+
+
+def check_unvoted(resolution: Resolution) -> None:
+    """Raise BusinessRuleError if a resolution was put to the vote, or if its meeting is over."""
+    check_action_allowed(resolution.item.meeting, MeetingAction.PREPARE_VOTE)
+    was_voted = any(ballot.state != Ballot.State.VOID for ballot in resolution.ballots.all())
+    if resolution.state != State.PREPARED or was_voted:
+        raise BusinessRuleError("Ce texte a déjà été mis aux voix : il n’est plus modifiable.")
+
+
+def check_takes_candidates(resolution: Resolution) -> None:
+    """Raise BusinessRuleError unless a resolution is an election whose candidates can change."""
+    check_action_allowed(resolution.item.meeting, MeetingAction.PREPARE_VOTE)
+    if resolution.state != State.PREPARED or not resolution.is_election:
+        raise BusinessRuleError("Cette élection est terminée.")
+    if any(ballot.running for ballot in resolution.ballots.all()):
+        raise BusinessRuleError("Un vote est en cours : les candidatures ne sont pas modifiables.")
+
+
+def check_has_candidates(resolution: Resolution) -> None:
+    """Raise BusinessRuleError unless an election has a candidate who can withdraw."""
+    check_takes_candidates(resolution)
+    if all(candidate.withdrawn for candidate in resolution.candidates.all()):
+        raise BusinessRuleError("Personne n’est candidat.")
+
+
+def check_to_carry_out(resolution: Resolution) -> None:
+    """Raise BusinessRuleError unless a decision was passed and is not carried out yet."""
+    if resolution.state not in (State.ADOPTED, State.PROCLAIMED):
+        raise BusinessRuleError("Seule une décision adoptée peut faire l’objet d’un suivi.")
+    if resolution.done_on:
+        raise BusinessRuleError("Cette décision est déjà exécutée.")
+
+
+def check_carried_out(resolution: Resolution) -> None:
+    """Raise BusinessRuleError unless a decision is marked as carried out."""
+    if resolution.done_on is None:
+        raise BusinessRuleError("Cette décision n’est pas marquée comme exécutée.")
 
 
 def get_unannounced_vote_error(item: AgendaItem) -> str | None:
@@ -87,12 +129,10 @@ def prepare_resolution(*, item: AgendaItem, text: str, user: User | None = None)
 
 
 @transaction.atomic
-def prepare_resolutions(
-    *, meeting: Meeting, texts: Iterable[tuple[AgendaItem, str]], user: User | None = None
-) -> None:
-    """Prepare several texts, except those that their item already has (after a double click)."""
-    lock_meeting(meeting, MeetingAction.PREPARE_VOTE)
-    for item, text in texts:
+def prepare_resolutions(*, item: AgendaItem, texts: Iterable[str], user: User | None = None) -> None:
+    """Prepare several texts under an item, except those that it already has (after a double click)."""
+    lock_meeting(item.meeting, MeetingAction.PREPARE_VOTE)
+    for text in texts:
         if not item.resolutions.filter(text=text, state=State.PREPARED).exists():
             prepare_resolution(item=item, text=text, user=user)
 
@@ -147,7 +187,7 @@ def reword(*, resolution: Resolution, text: str, user: User | None = None) -> Re
     Raises:
         BusinessRuleError: The text is blank or unchanged, or the resolution has been put to the vote.
     """
-    current = _lock_unvoted(resolution)
+    current = _lock(resolution, check_unvoted)
     text = _clean_text(text)
     if current.text == text:
         raise BusinessRuleError("Rien ne change.")
@@ -164,7 +204,7 @@ def withdraw(*, resolution: Resolution, user: User | None = None) -> Resolution:
     Raises:
         BusinessRuleError: It has already been put to the vote.
     """
-    current = _lock_unvoted(resolution)
+    current = _lock(resolution, check_unvoted)
     current.state = State.WITHDRAWN
     current.save(update_fields=["state", "updated_at"])
     _log(current, "governance.withdraw_resolution", user, current.item.meeting)
@@ -195,7 +235,7 @@ def add_candidate(
             or already stands, a candidacy or a list that was voted on would change, or a ballot is in
             progress.
     """
-    election = _lock_open_election(resolution)
+    election = _lock(resolution, check_takes_candidates)
     posts = get_posts(election)
     post = next((post for post in posts if len(posts) == 1 or seat in post.seats), None)
     if post is None:
@@ -236,7 +276,7 @@ def withdraw_candidate(*, candidate: Candidate, user: User | None = None) -> Res
     Raises:
         BusinessRuleError: The election is proclaimed, or a ballot is in progress.
     """
-    election = _lock_open_election(candidate.resolution)
+    election = _lock(candidate.resolution, check_has_candidates)
     current = election.candidates.get(pk=candidate.pk)
     current.withdrawn, current.elected = True, False
     current.save(update_fields=["withdrawn", "elected"])
@@ -262,9 +302,9 @@ def assign_follow_up(
     """Set who implements a decision, and by when.
 
     Raises:
-        BusinessRuleError: The resolution is neither adopted nor proclaimed.
+        BusinessRuleError: The resolution is neither adopted nor proclaimed, or is carried out.
     """
-    decision = _lock_adopted(resolution)
+    decision = _lock(resolution, check_to_carry_out)
     changes: dict[str, list] = {
         "owner": [str(decision.owner or ""), str(owner or "")],
         "due_on": [decision.due_on, due_on],
@@ -278,7 +318,7 @@ def assign_follow_up(
 @transaction.atomic
 def mark_implemented(*, resolution: Resolution, done: bool = True, user: User | None = None) -> Resolution:
     """Mark an adopted decision as implemented today, or clear that date if `done` is false."""
-    decision = _lock_adopted(resolution)
+    decision = _lock(resolution, check_to_carry_out if done else check_carried_out)
     before, decision.done_on = decision.done_on, today() if done else None
     decision.save(update_fields=["done_on", "updated_at"])
     _log(decision, "governance.carry_out", user, decision.item.meeting, done_on=[before, decision.done_on])
@@ -354,34 +394,12 @@ def _clean_text(text: str) -> str:
     return text.strip()
 
 
-def _lock_unvoted(resolution: Resolution) -> Resolution:
-    """Lock the meeting and return the reloaded resolution, which must not have been put to the vote."""
-    current = Resolution.objects.select_related("item__meeting").get(pk=resolution.pk)
-    lock_meeting(current.item.meeting, MeetingAction.PREPARE_VOTE)
-    current.refresh_from_db(fields=["state"])
-    if current.state != State.PREPARED or current.ballots.exclude(state="void").exists():
-        raise BusinessRuleError("Ce texte a déjà été mis aux voix : il n’est plus modifiable.")
+def _lock(resolution: Resolution, guard: Callable[[Resolution], None]) -> Resolution:
+    """Lock the meeting of a resolution, then return the resolution, reloaded and checked by `guard`."""
+    lock_meeting(resolution.item.meeting)
+    current = Resolution.objects.select_related("item__meeting", "college").get(pk=resolution.pk)
+    guard(current)
     return current
-
-
-def _lock_open_election(resolution: Resolution) -> Resolution:
-    """Lock the meeting and return the reloaded election, whose candidates must still be editable."""
-    election = Resolution.objects.select_related("item__meeting", "college").get(pk=resolution.pk)
-    lock_meeting(election.item.meeting, MeetingAction.PREPARE_VOTE)
-    election.refresh_from_db(fields=["state"])
-    if election.state != State.PREPARED or not election.is_election:
-        raise BusinessRuleError("Cette élection est terminée.")
-    if election.ballots.running().exists():
-        raise BusinessRuleError("Un vote est en cours : les candidatures ne sont pas modifiables.")
-    return election
-
-
-def _lock_adopted(resolution: Resolution) -> Resolution:
-    resolutions = Resolution.objects.select_for_update(of=("self",)).select_related("item__meeting")
-    decision = resolutions.get(pk=resolution.pk)
-    if decision.state not in (State.ADOPTED, State.PROCLAIMED):
-        raise BusinessRuleError("Seule une décision adoptée peut faire l’objet d’un suivi.")
-    return decision
 
 
 def _log(resolution: Resolution, action: str, user: User | None, meeting: Meeting, **changes: list) -> None:

@@ -1,14 +1,12 @@
 """Voting codes, with which people without an account vote by phone.
 
-Codes are printed before the meeting or issued at check-in. Whoever issues a code has seen it and could vote
-with it. The names of those who voted by code are therefore shown to everybody before the result (see
-`Ballot.voters_by_code`).
+Codes are issued at check-in. Whoever issues a code has seen it and could vote with it. The names of those who
+voted by code are therefore shown to everybody before the result (see `Ballot.voters_by_code`).
 """
 
 from __future__ import annotations
 
 import secrets
-from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -17,7 +15,7 @@ from django.db.models import QuerySet
 from association.governance.meetings.rules.meetings import ALLOWED_STATES, MeetingAction
 from association.governance.meetings.rules.printed_codes import CODE_ALPHABET, normalize_typed_code
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
-from association.governance.models import Meeting, Participant, VotingCode
+from association.governance.models import Participant, VotingCode
 from cms.core.errors import BusinessRuleError
 from cms.core.french import elide
 from cms.security.keys import make_signatures
@@ -36,12 +34,6 @@ def valid_codes() -> QuerySet[VotingCode]:
     return VotingCode.objects.filter(participant__meeting__state__in=ALLOWED_STATES[MeetingAction.CHECK_IN])
 
 
-def get_members_needing_code(meeting: Meeting) -> QuerySet[Participant]:
-    """Return the voting members whose representative has no account and has not used a code yet."""
-    voting = meeting.participants.with_names().voting()
-    return voting.filter(person__user=None).exclude(voting_codes__used=True)
-
-
 @transaction.atomic
 def issue_code(*, participant: Participant, user: User | None = None) -> str:
     """Issue a voting code to a member who is present, and revoke their earlier codes.
@@ -57,37 +49,11 @@ def issue_code(*, participant: Participant, user: User | None = None) -> str:
         raise BusinessRuleError(f"{participant} ne vote pas à cette séance.")
     if not participant.presences.filter(left_at=None).exists():
         raise BusinessRuleError(f"Enregistrez d’abord l’arrivée {elide('de', participant)}.")
-    [code] = _replace_codes([participant], user)
+    participant.voting_codes.all().delete()
+    code = "".join(secrets.choice(CODE_ALPHABET) for _ in range(VOTING_CODE_LENGTH))
+    participant.voting_codes.create(digest=_get_code_digests(code)[0], issued_by=user)
     log_meeting_action(meeting, "governance.issue_voting_code", user, data={"participant": participant.pk})
     return code
-
-
-@transaction.atomic
-def issue_codes_for_printing(*, meeting: Meeting, user: User | None = None) -> list[tuple[Participant, str]]:
-    """Issue a code to every member who needs one, and revoke those members' earlier codes.
-
-    Raises:
-        BusinessRuleError: No member needs a code.
-    """
-    meeting = lock_meeting(meeting, MeetingAction.CHECK_IN)
-    participants = list(get_members_needing_code(meeting))
-    if not participants:
-        raise BusinessRuleError(
-            "Tous les membres ayant voix délibérative ont un compte ou utilisent déjà leur code."
-        )
-    codes = _replace_codes(participants, user)
-    log_meeting_action(meeting, "governance.print_voting_codes", user, data={"codes": len(participants)})
-    return list(zip(participants, codes, strict=True))
-
-
-def _replace_codes(participants: Sequence[Participant], user: User | None) -> list[str]:
-    VotingCode.objects.filter(participant__in=participants).delete()
-    codes = ["".join(secrets.choice(CODE_ALPHABET) for _ in range(VOTING_CODE_LENGTH)) for _ in participants]
-    VotingCode.objects.bulk_create(
-        VotingCode(participant=participant, digest=_get_code_digests(code)[0], issued_by=user)
-        for participant, code in zip(participants, codes, strict=True)
-    )
-    return codes
 
 
 @transaction.atomic

@@ -36,6 +36,12 @@ def is_written_voting_open(meeting: Meeting) -> bool:
     )
 
 
+def check_written_voting_open(meeting: Meeting) -> None:
+    """Raise BusinessRuleError unless members can vote in writing."""
+    if not is_written_voting_open(meeting):
+        raise BusinessRuleError("Le vote par écrit est clos : ce vote n’est pas enregistré.")
+
+
 def get_texts_to_vote(meeting: Meeting) -> QuerySet[Resolution]:
     """Return the texts open to a written vote, in agenda order. Elections and confidential texts are not."""
     texts = Resolution.objects.filter(
@@ -68,8 +74,7 @@ def cast_written_votes(
             changed, or staff would replace votes that the member cast.
     """
     meeting = lock_meeting(participant.meeting)
-    if not is_written_voting_open(meeting):
-        raise BusinessRuleError("Le vote par écrit est clos : ce vote n’est pas enregistré.")
+    check_written_voting_open(meeting)
     participant = meeting.participants.with_names().get(pk=participant.pk)
     if not participant.has_vote:
         raise BusinessRuleError(f"{participant} n’a pas voix délibérative.")
