@@ -144,3 +144,8 @@ def euros(amount: Decimal | int | None) -> str:
     whole, _, decimals = f"{round_to_cents(amount):,.2f}".partition(".")
     grouped = whole.replace(",", "\u202f")
     return f"{grouped},{decimals} €"
+
+
+def spell_out_greeting(text: str) -> str:
+    """Write the title of a text's greeting in full, as letters do: « Bonjour Madame Anne Martin »."""
+    return text.replace("Bonjour Mme ", "Bonjour Madame ", 1).replace("Bonjour M. ", "Bonjour Monsieur ", 1)

@@ -9,6 +9,7 @@ from html import unescape
 from django.conf import settings
 from django.template.loader import render_to_string
 
+from cms.core.french import spell_out_greeting
 from cms.mail import identity
 from cms.mail.plain_text import html_to_plain_text
 from cms.mail.rules import clean_header_text
@@ -34,5 +35,7 @@ def render_email(template: str, context: Mapping[str, object]) -> RenderedEmail:
         "site_url": settings.SITE_URL,
     }
     subject = clean_header_text(unescape(render_to_string(name, full_context | {"part": "subject"})))
-    html = render_to_string(name, full_context | {"part": "body", "heading": subject}).lstrip()
+    html = spell_out_greeting(
+        render_to_string(name, full_context | {"part": "body", "heading": subject}).lstrip()
+    )
     return RenderedEmail(subject, html_to_plain_text(html), html)

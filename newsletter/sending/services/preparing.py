@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.french import spell_out_greeting
 from cms.mail.bounce_reports import BounceKind
 from cms.privacy.erasure_lock import wait_for_erasures
 from newsletter.audiences.models import Segment, address_hash
@@ -163,7 +164,7 @@ def build_delivery(campaign: Campaign, recipient: Recipient) -> Delivery:
         domain=recipient.address.rpartition("@")[2].lower()[:253],
         address_hash=address_hash(recipient.address),
         values={
-            "salutation": f"Bonjour {name}," if name else "",
+            "salutation": spell_out_greeting(f"Bonjour {name},") if name else "",
             "nom": name,
             "organisation": recipient.organisation,
             "pourquoi": recipient.reason,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
+from cms.core.french import spell_out_greeting
 from cms.mail.services import queue_raw_email
 from newsletter.issues.email import personalize_with_sample, render_issue_email
 
@@ -19,7 +20,8 @@ def send_test_issue(*, issue: IssuePage, user: User, to: Iterable[str]) -> None:
     for address in to:
         is_own_address = address == user.email and name
         personalized = personalize_with_sample(
-            content, {"salutation": f"Bonjour {name},", "nom": name} if is_own_address else {}
+            content,
+            {"salutation": spell_out_greeting(f"Bonjour {name},"), "nom": name} if is_own_address else {},
         )
         queue_raw_email(
             kind="sending.trial",
