@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from association.membership.models import Membership, MembershipEvent, MembershipRules, Signature
 from association.membership.rules.lifecycle import DatedEvent, Status, compute_membership_state
+from association.organisations.models import Organisation
 
 
 def compute_statuses(memberships: Collection[Membership], *, required: Collection[str] | None = None) -> None:
@@ -37,3 +38,20 @@ def compute_statuses(memberships: Collection[Membership], *, required: Collectio
         )
         instance.status = state.status or Status.CANDIDATE
         instance.active_from, instance.ended_on = state.active_from, state.ended_on
+
+
+def explain_not_member(organisation: Organisation, on: date) -> str:
+    """Return the French sentences that say why an organisation is not a member on a date, and what to do."""
+    refusal = f"{organisation} n’est pas membre du réseau le {on:%d/%m/%Y}"
+    membership = organisation.memberships.open().first()
+    if membership is None:
+        return f"{refusal} : aucune adhésion n’est en cours."
+    if membership.status == Status.ADMITTED:
+        return (
+            f"{refusal} : son admission est enregistrée, mais pas la signature des textes fondateurs. Sur sa "
+            "fiche, cliquez sur « Enregistrer une signature ». Si vos statuts n’en exigent pas, décochez ces "
+            "textes dans Adhérents › Adhésions › Règles d’adhésion."
+        )
+    if membership.active_from and on < membership.active_from:
+        return f"{refusal} : son adhésion commence le {membership.active_from:%d/%m/%Y}."
+    return f"{refusal} : voyez son adhésion, au statut « {membership.get_status_display()} », sur sa fiche."

@@ -16,6 +16,7 @@ from django.db import transaction
 from association.governance.bodies.services.seat_notifications import notify_on_mandate_change
 from association.governance.models import Mandate, Seat
 from association.membership.models import Representative
+from association.membership.services.statuses import explain_not_member
 from association.people.models.reference import GENERAL_PRACTICE_CODES
 from association.records.term_services import TermService
 from association.records.terms import TermConflict
@@ -155,7 +156,7 @@ def validate_seat_college(seat: Seat, organisation: Organisation | None, on: dat
         )
     membership = organisation.memberships.active(on).with_college(on).first()
     if membership is None:
-        raise BusinessRuleError(f"{organisation} n’est pas membre du réseau le {on:%d/%m/%Y}.")
+        raise BusinessRuleError(explain_not_member(organisation, on))
     if membership.college_id != seat.college_id:
         raise BusinessRuleError(
             f"Ce siège est réservé au collège « {seat.college} », alors {elide('que', organisation)} "
