@@ -172,7 +172,6 @@ MEMBERS = Section(
             "finance.manage_bankline",
             "banque relevé virements OFX CAMT",
         ),
-        Screen("Encaissements", "bankline:index", "finance.view_bankline"),
         Screen("Export comptable", "finance_journal", "finance.audit_invoice", "journal FEC écritures"),
         Screen("Chorus Pro", "invoice:chorus", "finance.manage_invoice", "déposer hôpital public Factur-X"),
         make_settings_screen("Réglages", "finance.financesettings", "IBAN RIB banque comment payer TVA"),

@@ -4,7 +4,6 @@ from django import forms
 from django.db.models import QuerySet
 
 from association.finance.models import Invoice, Payment
-from association.finance.rules import InvoiceState
 from association.finance.services import invoices, payments, sending
 from association.people.recipients import get_billing_recipient
 from cms.backoffice.fields import DatePickerField
@@ -66,10 +65,6 @@ class InvoiceTransition(TransitionView):
     permission_required = "manage"
     service_argument = "invoice"
 
-    @classmethod
-    def is_possible(cls, invoice):
-        return invoice.outstanding > 0
-
     def get_page_subtitle(self):
         return f"{self.object} · {self.object.customer_name}"
 
@@ -81,13 +76,12 @@ class InvoiceTransition(TransitionView):
 class RecordPaymentView(InvoiceTransition):
     slug, label, icon = "payer", "Enregistrer un paiement", "plus"
     form_class = PaymentForm
-    is_primary = True
     success_message = "le paiement est enregistré, son reçu est prêt."
+    guard = staticmethod(payments.check_payable)
 
     @classmethod
-    def is_possible(cls, invoice):
-        """A paid invoice may be paid again by mistake, and that money must be recorded to be refunded."""
-        return not invoice.is_credit_note
+    def is_next_step(cls, invoice):
+        return invoice.outstanding > 0
 
     def get_form(self, form_class=None):
         form, invoice = super().get_form(form_class), self.object
@@ -117,12 +111,9 @@ class RecordPaymentView(InvoiceTransition):
 class RemindView(InvoiceTransition):
     slug, label, icon = "relancer", "Relancer", "mail"
     service = staticmethod(sending.send_reminder)
+    guard = staticmethod(sending.check_late)
     allows_bulk = True
     success_message = "la relance est enregistrée."
-
-    @classmethod
-    def is_possible(cls, invoice):
-        return invoice.state == InvoiceState.LATE
 
     def get_consequences(self):
         invoice = self.object
@@ -134,10 +125,6 @@ class ResendView(InvoiceTransition):
     service = staticmethod(sending.resend_invoice)
     form_class = ResendForm
     success_message = "le nouvel envoi est enregistré."
-
-    @classmethod
-    def is_possible(cls, invoice):
-        return True
 
     def get_initial(self):
         return {"email": self.object.email}
@@ -151,10 +138,7 @@ class IssueCreditNoteView(InvoiceTransition):
     form_class = ReasonForm
     is_destructive = True
     success_message = "l’avoir est établi."
-
-    @classmethod
-    def is_possible(cls, invoice):
-        return not invoice.is_credit_note and invoice.credited < invoice.total
+    guard = staticmethod(invoices.check_creditable)
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
@@ -182,6 +166,7 @@ class IssueCreditNoteView(InvoiceTransition):
 class WriteOffView(InvoiceTransition):
     slug, label, icon = "perte", "Passer en perte", "cross"
     service = staticmethod(invoices.write_off)
+    guard = staticmethod(invoices.check_unpaid)
     form_class = ReasonForm
     is_destructive = allows_bulk = True
     success_message = "le solde est passé en perte."
@@ -196,11 +181,8 @@ class WriteOffView(InvoiceTransition):
 class ReverseWriteOffView(InvoiceTransition):
     slug, label, icon = "retablir", "Annuler le passage en perte", "rotate"
     service = staticmethod(invoices.reverse_write_off)
+    guard = staticmethod(invoices.check_written_off)
     success_message = "le solde est de nouveau dû."
-
-    @classmethod
-    def is_possible(cls, invoice):
-        return invoice.written_off > 0
 
     def get_consequences(self):
         return [f"Le client devra de nouveau {euros(self.object.written_off)}."]
@@ -217,11 +199,8 @@ class PaymentTransition(TransitionView):
 class AllocateView(PaymentTransition):
     slug, label, icon = "affecter", "Affecter à des factures", "link"
     service = staticmethod(payments.allocate_payment)
+    guard = staticmethod(payments.check_allocatable)
     success_message = "l’affectation est enregistrée."
-
-    @classmethod
-    def is_possible(cls, payment):
-        return not (payment.is_refund or payment.cancelled_on)
 
     def get_form(self, form_class=None):
         form, payment = super().get_form(form_class), self.object
@@ -246,14 +225,11 @@ class AllocateView(PaymentTransition):
 class RefundView(PaymentTransition):
     slug, label, icon = "rembourser", "Enregistrer un remboursement", "rotate"
     service = staticmethod(payments.refund_payment)
+    guard = staticmethod(payments.check_refundable)
     form_class = RefundForm
     is_primary = True
     success_message = "le remboursement est enregistré."
     consequences = ["Faites le virement depuis votre banque : il est seulement noté ici."]
-
-    @classmethod
-    def is_possible(cls, payment):
-        return payment.credit > 0
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
@@ -265,6 +241,7 @@ class RefundView(PaymentTransition):
 class CancelPaymentView(PaymentTransition):
     slug, label, icon = "annuler", "Annuler cette saisie", "cross"
     service = staticmethod(payments.cancel_payment)
+    guard = staticmethod(payments.check_not_cancelled)
     form_class = ReasonForm
     is_destructive = True
     success_message = "la saisie est annulée."
@@ -272,7 +249,3 @@ class CancelPaymentView(PaymentTransition):
         "Pour une erreur de saisie ou un rejet de la banque. La ligne reste visible, mais ne compte plus.",
         "S’il s’agit d’un paiement, ses factures sont de nouveau à payer et son reçu n’est plus valable.",
     ]
-
-    @classmethod
-    def is_possible(cls, payment):
-        return payment.cancelled_on is None

@@ -78,15 +78,12 @@ class CorrectReferencesView(InvoiceTransition):
     slug, label, icon = "references", "Références du client", "edit"
     button_label = "Enregistrer"
     service = staticmethod(chorus_pro.correct_references)
+    guard = staticmethod(chorus_pro.check_not_for_person)
     form_class = ReferencesForm
     consequences = [
         "Ces références figureront sur ce document. Son numéro et ses montants ne changent pas.",
         "Pour les prochaines factures, saisissez-les aussi sur la fiche de l’organisation.",
     ]
-
-    @classmethod
-    def is_possible(cls, invoice):
-        return not invoice.person_id
 
     def get_initial(self):
         """Propose the organisation's references where the invoice has none."""

@@ -11,9 +11,10 @@ from wagtail.admin.views.generic import PermissionCheckedMixin
 from association.finance.backoffice import actions
 from association.finance.backoffice.accounts import link_to_customer
 from association.finance.backoffice.invoices import LEDGER_NUMBER
+from association.finance.bank.backoffice import describe_bank_lines
 from association.finance.models import Payment
 from association.finance.receipts import get_receipt_response
-from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, StatusColumn, Tone, link, link_to_record
 from cms.backoffice.filters import CHECKBOXES, checkbox_filter
 from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
@@ -40,7 +41,7 @@ class PaymentInspectView(RecordInspectView):
         fields = [
             ("Client", link_to_customer),
             *("received_on", "means", "reference", "refunded_payment"),
-            ("Relevé bancaire", lambda _: list(payment.bank_lines.all()) or ""),
+            ("Relevé bancaire", lambda _: describe_bank_lines(payment, self.request.user)),
             ("Reçu", lambda _: receipt if payment.has_receipt else ""),
             *("cancelled_on", "cancellation_reason", "recorded_by"),
         ]
@@ -55,6 +56,12 @@ class PaymentInspectView(RecordInspectView):
             uses.append(["Trop-perçu", "À affecter ou à rembourser", euros(payment.credit)])
         table = TableSection("Affectation", ["Document", "Objet", "Montant"], uses)
         return [self.build_fields_section("Informations", fields), *([table] if uses else [])]
+
+
+def get_payment_tone(payment: Payment) -> Tone:
+    if payment.cancelled_on or payment.is_refund:
+        return Tone.NEUTRAL
+    return Tone.WARNING if payment.credit else Tone.SUCCESS
 
 
 class PaymentFilterSet(WagtailFilterSet):
@@ -86,7 +93,7 @@ class PaymentViewSet(RecordViewSet):
         EuroColumn(
             "credit", label="Trop-perçu", accessor=lambda row: row.credit or None, classname="bo-wide"
         ),
-        Column("status_display", label="Statut", classname="bo-wide"),
+        StatusColumn("status_display", label="Statut", tone=get_payment_tone, classname="bo-wide"),
     ]
     export = [
         ("Numéro", "number"),

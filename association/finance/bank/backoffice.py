@@ -1,25 +1,25 @@
-"""The screens of reconciliation: the upload, the confirmation of matches, and the list of all lines."""
+"""The screens of reconciliation: the upload, the confirmation of matches, and the actions on a line."""
 
 from dataclasses import dataclass
 
-import django_filters
 from django import forms
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
+from django.utils.html import format_html
 from wagtail.admin import messages
-from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column
 
 from association.finance.bank import services
 from association.finance.bank.models import BankLine, BankLineState
 from association.finance.bank.rules import Candidate, Match, Suggestion, get_total
+from association.finance.models import Payment
+from association.people.models import User
 from cms.backoffice import dashboard
-from cms.backoffice.display import AbsoluteDateColumn, EuroColumn
+from cms.backoffice.action_viewsets import ActionViewSet
+from cms.backoffice.display import display_value
 from cms.backoffice.fields import SearchableCheckboxSelect
-from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.backoffice.viewsets import RecordViewSet
+from cms.backoffice.views.inspection import CollapsedTableSection
 from cms.core.errors import BusinessRuleError, apply_to_each
 from cms.core.french import euros, format_count
 
@@ -87,9 +87,6 @@ class ReconciliationView(ActionView):
         lines = list(BankLine.objects.pending().order_by("booked_on", "pk"))
         return [Row(*pair) for pair in zip(lines, services.match_lines(lines), strict=True)]
 
-    def get_back_url(self):
-        return reverse("bankline:reconciliation")
-
     def perform(self, data):
         counts = services.import_statement(content=data["file"].read(), user=self.request.user)
         self.success_message = (
@@ -124,24 +121,28 @@ class ReconciliationView(ActionView):
             "sure_rows": [row for row in shown if row.match.is_sure],
             "other_rows": [row for row in shown if not row.match.is_sure],
             "hidden_count": len(self.rows) - len(shown),
+            "section": build_processed_lines_section(),
         }
 
 
-class ChooseInvoicesView(TransitionView):
-    slug, label, button_label = "choose", "Choisir les factures", "Rapprocher"
+class BankLineTransition(TransitionView):
     permission_required = "manage"
+
+    def get_page_subtitle(self):
+        return f"{self.object} · {self.object.label}"
+
+    def get_detail_url(self, record):
+        return reverse(self.index_url_name)
+
+
+class ChooseInvoicesView(BankLineTransition):
+    slug, label, button_label = "choose", "Choisir les factures", "Rapprocher"
     success_message = "encaissement rapproché."
     consequences = [
         "Un paiement est enregistré pour les factures cochées, en commençant par la plus ancienne échéance.",
         "Un trop-perçu reste au crédit du client. Un paiement déjà saisi n’est pas enregistré de nouveau.",
     ]
-
-    @classmethod
-    def is_possible(cls, record):
-        return record.state == BankLineState.PENDING
-
-    def get_page_subtitle(self):
-        return f"{self.object} · {self.object.label}"
+    guard = staticmethod(services.check_pending)
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
@@ -161,64 +162,49 @@ class ChooseInvoicesView(TransitionView):
     def perform(self, data):
         services.reconcile(line=self.object, user=self.request.user, **data)
 
-    def get_back_url(self):
-        return reverse("bankline:reconciliation")
 
-
-class IgnoreLineView(TransitionView):
-    slug, label, icon = "ignore", "Ignorer", "no-view"
-    permission_required = "manage"
-    service, service_argument = staticmethod(services.ignore_line), "line"
-    allows_bulk = True
-    success_message = "encaissement ignoré."
-    consequences = [
-        "Cette somme ne règle aucune facture (subvention, intérêts…) : elle ne sera plus proposée."
-    ]
-    is_possible = ChooseInvoicesView.is_possible
-
-
-class ReopenLineView(TransitionView):
+class ReopenLineView(BankLineTransition):
     slug, label, icon = "reopen", "Remettre à rapprocher", "rotate"
-    permission_required = "manage"
     service, service_argument = staticmethod(services.reopen_line), "line"
     success_message = "encaissement remis à rapprocher."
     consequences = [
         "Ses paiements restent enregistrés. Si l’un d’eux est une erreur, annulez-le sur sa fiche."
     ]
 
-    @classmethod
-    def is_possible(cls, record):
-        return record.is_ignored or record.remainder < record.amount
+
+def link_to_reopening(line: BankLine) -> str:
+    url = reverse("bankline:reopen", args=[line.pk])
+    return format_html('<a href="{0}" aria-label="{1} : {2}">{1}</a>', url, ReopenLineView.label, line)
 
 
-class BankLineFilterSet(WagtailFilterSet):
-    state = django_filters.MultipleChoiceFilter(label="Statut", choices=BankLineState, widget=CHECKBOXES)
+def describe_bank_lines(payment: Payment, user: User) -> list[str]:
+    """Return the statement lines of a payment, for a user who sees the bank account."""
+    lines = payment.bank_lines.all() if user.has_perm("finance.view_bankline") else ()
+    return [format_html("{} ({})", line, link_to_reopening(line)) for line in lines]
 
 
-class BankLineViewSet(RecordViewSet):
+def build_processed_lines_section() -> CollapsedTableSection:
+    lines = BankLine.objects.with_state().exclude(state=BankLineState.PENDING).prefetch_related("payments")
+    rows = [
+        [
+            f"{line.booked_on:%d/%m/%Y}",
+            line.label,
+            euros(line.amount),
+            display_value(line.payments) or line.status_display,
+            link_to_reopening(line),
+        ]
+        for line in lines.order_by("-booked_on", "-pk")[:MAX_ROWS]
+    ]
+    headings = ["Date", "Libellé", "Montant", "Paiements", "Action"]
+    return CollapsedTableSection("Derniers encaissements traités", headings, rows)
+
+
+class BankLineViewSet(ActionViewSet):
+    name = "bankline"
     model = BankLine
-    icon = "download"
-    add_enabled = edit_enabled = False
-    form_fields = []
-    filterset_class = BankLineFilterSet
-    search_fields = ("label",)
-    search_order = None
-    ordering = ("-booked_on", "-pk")
-    transitions = (ChooseInvoicesView, IgnoreLineView, ReopenLineView)
+    index_url_name = "bankline:reconciliation"
+    transitions = (ChooseInvoicesView, ReopenLineView)
     extra_views = [("rapprochement/", ReconciliationView, "reconciliation")]
-    list_display = [
-        "label",
-        AbsoluteDateColumn("booked_on", label="Date", sort_key="booked_on"),
-        EuroColumn("amount", label="Montant", sort_key="amount"),
-        Column("status_display", label="Statut", sort_key="state"),
-    ]
-    sections = [("Encaissement", ["label", ("Statut", "status_display"), "payments"])]
-    export = [
-        ("Date", "booked_on"),
-        ("Libellé", "label"),
-        ("Montant", "amount"),
-        ("Statut", "status_display"),
-    ]
 
     def get_queryset(self, request):
         return BankLine.objects.with_state()

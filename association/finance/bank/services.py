@@ -174,9 +174,13 @@ def reopen_line(*, line: BankLine, user: User | None = None) -> None:
     audit.record(line, "finance.reopen_line", user=user)
 
 
+def check_pending(line: BankLine) -> None:
+    if line.state != BankLineState.PENDING:
+        raise BusinessRuleError(f"Cet encaissement est déjà {line.status_display.lower()}.")
+
+
 def _lock_pending(line: BankLine) -> BankLine:
     BankLine.objects.select_for_update().get(pk=line.pk)
     line = BankLine.objects.with_state().get(pk=line.pk)
-    if line.state != BankLineState.PENDING:
-        raise BusinessRuleError(f"Cet encaissement est déjà {line.status_display.lower()}.")
+    check_pending(line)
     return line

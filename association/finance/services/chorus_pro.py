@@ -62,10 +62,16 @@ def correct_references(
         BusinessRuleError: The date is in the future, or before the date of the invoice.
     """
     [invoice] = lock_invoices([invoice])
+    check_not_for_person(invoice)
     references = {"siret": siret, "service_code": service_code, "order_number": order_number}
     _update(invoice, references | {"deposited_on": deposited_on}, user)
     for credit_note in invoice.credit_notes.filter(deposited_on=None):
         _update(credit_note, references, user)
+
+
+def check_not_for_person(invoice: Invoice) -> None:
+    if invoice.person_id:
+        raise BusinessRuleError("Une facture au nom d’une personne ne porte pas ces références.")
 
 
 def _update(invoice: Invoice, values: dict, user: User | None) -> None:

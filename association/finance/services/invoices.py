@@ -179,8 +179,7 @@ def issue_credit_note(
     remainders = [line.remainder for line in lines]
     left = sum(remainders, ZERO_EUROS)
     check_unchanged(creditable, left)
-    if not left:
-        raise BusinessRuleError(f"« {invoice} » : il ne reste rien à annuler.")
+    check_creditable(invoice)
     if line_amounts is None:
         amount = left if amount is None else amount
         check_amount(amount, left)
@@ -228,8 +227,7 @@ def write_off(*, invoice: Invoice, reason: str, on: date | None = None, user: Us
         BusinessRuleError: Nothing is outstanding.
     """
     [invoice] = lock_invoices([invoice])
-    if not invoice.outstanding:
-        raise BusinessRuleError(f"« {invoice} » : il ne reste rien à payer.")
+    check_unpaid(invoice)
     changes: dict[str, list] = {"amount": [None, invoice.outstanding], "reason": [None, reason]}
     audit.record(invoice, "finance.write_off", user=user, changes=changes)
     return invoice.write_offs.create(amount=invoice.outstanding, written_off_on=on or today(), reason=reason)
@@ -243,11 +241,26 @@ def reverse_write_off(*, invoice: Invoice, user: User | None = None) -> None:
         BusinessRuleError: Nothing is written off.
     """
     [invoice] = lock_invoices([invoice])
-    if not invoice.write_offs.filter(reversed_on=None).update(reversed_on=today()):
-        raise BusinessRuleError(f"« {invoice} » : aucun montant n’est passé en perte.")
+    check_written_off(invoice)
+    invoice.write_offs.filter(reversed_on=None).update(reversed_on=today())
     audit.record(
         invoice, "finance.reverse_write_off", user=user, changes={"amount": [invoice.written_off, None]}
     )
+
+
+def check_creditable(invoice: Invoice) -> None:
+    if invoice.is_credit_note or invoice.credited >= invoice.total:
+        raise BusinessRuleError(f"« {invoice} » : il ne reste rien à annuler.")
+
+
+def check_unpaid(invoice: Invoice) -> None:
+    if not invoice.outstanding:
+        raise BusinessRuleError(f"« {invoice} » : il ne reste rien à payer.")
+
+
+def check_written_off(invoice: Invoice) -> None:
+    if not invoice.written_off:
+        raise BusinessRuleError(f"« {invoice} » : aucun montant n’est passé en perte.")
 
 
 def lock_invoices(invoices: Iterable[Invoice]) -> list[Invoice]:

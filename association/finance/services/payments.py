@@ -50,6 +50,7 @@ def record_payment(
     check_amount(amount)
     locked = lock_invoices(invoices)
     first = locked[locked.index(invoices[0])]
+    check_payable(first)
     check_unchanged(owed, first.outstanding)
     payment = Payment(
         amount=amount, received_on=received_on, means=means, reference=reference, recorded_on=on or today()
@@ -93,8 +94,7 @@ def allocate_payment(*, payment: Payment, invoices: Sequence[Invoice], user: Use
         BusinessRuleError: The payment is cancelled or is a refund, or an invoice is another customer's.
     """
     payment = _lock_payment(payment)
-    if payment.is_refund:
-        raise BusinessRuleError("Un remboursement ne règle pas de facture.")
+    check_allocatable(payment)
     dropped = list(
         Invoice.objects.filter(allocations__payment=payment).exclude(pk__in=[row.pk for row in invoices])
     )
@@ -127,6 +127,7 @@ def refund_payment(
     """
     payment = _lock_payment(payment)
     check_unchanged(credit, payment.credit)
+    check_refundable(payment)
     check_amount(amount, payment.credit)
     if received_on < payment.received_on:
         raise BusinessRuleError("Le remboursement ne peut pas précéder le paiement.")
@@ -161,8 +162,29 @@ def cancel_payment(*, payment: Payment, reason: str, user: User | None = None) -
     return payment
 
 
+def check_payable(invoice: Invoice) -> None:
+    """Refuse a credit note. A paid invoice may be paid again by mistake, and that money must be recorded."""
+    if invoice.is_credit_note:
+        raise BusinessRuleError(f"« {invoice} » : un avoir ne se paie pas.")
+
+
+def check_not_cancelled(payment: Payment) -> None:
+    if payment.cancelled_on:
+        raise BusinessRuleError(f"« {payment} » est déjà annulé.")
+
+
+def check_allocatable(payment: Payment) -> None:
+    check_not_cancelled(payment)
+    if payment.is_refund:
+        raise BusinessRuleError("Un remboursement ne règle pas de facture.")
+
+
+def check_refundable(payment: Payment) -> None:
+    if not payment.credit:
+        raise BusinessRuleError(f"« {payment} » : il n’y a pas de trop-perçu à rembourser.")
+
+
 def _lock_payment(payment: Payment) -> Payment:
     """Lock a payment until the transaction ends, and return it with its credit, unless it is cancelled."""
-    if Payment.objects.select_for_update(of=("self",)).get(pk=payment.pk).cancelled_on:
-        raise BusinessRuleError(f"« {payment} » est déjà annulé.")
+    check_not_cancelled(Payment.objects.select_for_update(of=("self",)).get(pk=payment.pk))
     return Payment.objects.with_credit().get(pk=payment.pk)

@@ -79,8 +79,7 @@ def send_reminder(*, invoice: Invoice, on: date | None = None, user: User | None
     on, settings = on or today(), FinanceSettings.current()
     Invoice.objects.select_for_update(of=("self",)).get(pk=invoice.pk)
     invoice = Invoice.objects.with_balance(on).get(pk=invoice.pk)
-    if invoice.state != InvoiceState.LATE:
-        raise BusinessRuleError(f"« {invoice} » n’est pas en retard.")
+    check_late(invoice)
     if not can_remind(invoice.reminded_on, on, min_days=max(settings.reminder_days, 1)):
         raise BusinessRuleError(
             f"Une relance a été envoyée le {invoice.reminded_on:%d/%m/%Y} : le délai entre deux relances est "
@@ -107,6 +106,11 @@ def get_invoices_to_remind() -> list[Invoice]:
         if invoice.customer_key not in in_credit
         and can_remind(invoice.reminded_on, today(), min_days=min_days)
     ]
+
+
+def check_late(invoice: Invoice) -> None:
+    if invoice.state != InvoiceState.LATE:
+        raise BusinessRuleError(f"« {invoice} » n’est pas en retard.")
 
 
 def check_payment_instructions() -> None:

@@ -94,6 +94,14 @@ def test_invoice_paid_since_the_page_was_shown_is_not_paid_again(staff_client):
     assert Payment.objects.count() == 1
 
 
+def test_ignored_line_is_reopened_from_the_reconciliation_page(staff_client):
+    line, client = make_bank_line("SUBVENTION", 100), staff_client(Role.ACCOUNTANT)
+    url, reopen_url = reverse("bankline:reconciliation"), reverse("bankline:reopen", args=[line.pk])
+    assert reopen_url in client.post(url, {"confirm": "", f"line-{line.pk}": "ignore"}, follow=True).text
+    assert client.post(reopen_url).url == url
+    assert BankLine.objects.pending().get() == line
+
+
 @pytest.mark.postgresql
 class BankRaces(TransactionTestCase):
     def test_concurrent_uploads_store_a_line_once(self):
