@@ -1,4 +1,4 @@
-"""Two pending applications, a half-signed campaign and an exclusion procedure.
+"""Two pending applications and a half-signed campaign.
 
 Only fictitious organisations are shown unfavourably: all real establishments have signed.
 """
@@ -8,11 +8,9 @@ from datetime import date, timedelta
 from association.membership.joining.rules.campaigns import CampaignState
 from association.membership.joining.services.campaigns import get_campaign_members
 from association.membership.joining.services.signing import get_required_texts
-from association.membership.leaving.models import ExclusionProcedure
 from association.membership.models import (
     Application,
     FoundingText,
-    Membership,
     Signature,
     SignatureCampaign,
     SigningLink,
@@ -21,7 +19,7 @@ from association.organisations.models import OrganisationType
 from demo.calendar import NEW_CHARTER
 from demo.chance import seeded_random
 from demo.moments import local_datetime
-from demo.organisations import SOURCE, is_invented
+from demo.organisations import is_invented
 from demo.people import full_name
 
 OPENED_ON = date(2026, 10, 5)
@@ -59,7 +57,6 @@ def make(colleges, secretary):
     """Create the campaign, the applications and the procedure, handled by the `secretary` account."""
     _campaign()
     _applications(colleges, secretary)
-    _procedure(secretary)
 
 
 def _applications(colleges, secretary):
@@ -133,25 +130,3 @@ def _campaign():
             )
     SigningLink.objects.bulk_create(links)
     Signature.objects.bulk_create(signatures)
-
-
-def _procedure(secretary):
-    """Open an exclusion procedure against a fictitious association, with an upcoming hearing."""
-    member = (
-        Membership.objects.active()
-        .filter(organisation__source=SOURCE, organisation__type__code="association-professionnels")
-        .order_by("pk")
-        .first()
-    )
-    procedure = ExclusionProcedure(
-        membership=member,
-        reason="Deux évaluations annuelles n’ont pas été transmises, malgré deux relances.",
-        opened_on=date(2026, 11, 9),
-        opened_by=secretary,
-        state=ExclusionProcedure.State.SUMMONED,
-        hearing_at=local_datetime(date(2026, 12, 8), 14, 0),
-        hearing_place="Siège du réseau, 1 place de l’Exemple, Toulouse",
-        summons_count=1,
-        summoned_on=date(2026, 11, 12),
-    )
-    ExclusionProcedure.objects.bulk_create([procedure])

@@ -124,10 +124,7 @@ class TagView(TransitionView):
     consequences = ["Les autres étiquettes de la fiche sont conservées."]
     success_message = "étiquettes enregistrées."
     service, service_argument = staticmethod(services.change_tags), "record"
-
-    @classmethod
-    def is_possible(cls, record):
-        return not getattr(record, "is_erased", False)
+    guard = staticmethod(services.check_not_erased)
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)

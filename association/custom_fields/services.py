@@ -35,6 +35,11 @@ def get_or_create_field(*, model: type[CustomValuesModel], label: str, kind: str
     return CustomField.objects.get_or_create(**values)[0]
 
 
+def check_not_erased(record: CustomValuesModel) -> None:
+    if getattr(record, "is_erased", False):
+        raise BusinessRuleError("Cette fiche a été effacée : elle ne peut plus être étiquetée.")
+
+
 @transaction.atomic
 def change_tags(
     *,
@@ -49,6 +54,7 @@ def change_tags(
     if new_label:
         added = [*added, get_or_create_field(model=model, label=new_label, kind=CustomField.Kind.TAG).key]
     record = model._base_manager.select_for_update(of=("self",)).get(pk=record.pk)
+    check_not_erased(record)
     before = record.custom_values
     record.custom_values = update_values(before, dict.fromkeys(removed) | dict.fromkeys(added, YES))
     if record.custom_values != before:

@@ -44,6 +44,7 @@ audit.register(
         "membership.remind_campaign": "Campagne de signature : relance",
         "membership.close_campaign": "Campagne de signature close",
         "membership.note_network": "Réseau d’entrée enregistré",
+        # Version 1.0.0 logged the steps of an exclusion.
         "membership.open_exclusion": "Procédure de radiation ouverte",
         "membership.summon": "Convocation à une audition",
         "membership.heard": "Adhérent entendu",

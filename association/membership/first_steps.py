@@ -1,5 +1,8 @@
 """Setup checklist steps for a new network: colleges, founding texts, members and representatives."""
 
+from django.urls import reverse
+
+from association.membership.dues import first_steps as dues_first_steps  # noqa: F401
 from association.membership.models import College, FoundingText, Membership, MembershipRules
 from association.membership.representatives import services
 from cms.backoffice import first_steps
@@ -32,25 +35,24 @@ def has_required_founding_texts() -> bool:
 
 
 @first_steps.register(
-    "Enregistrer les adhésions",
-    "membership:index",
+    "Importer vos adhérents",
+    lambda: reverse("imports:upload", args=["memberships"]),
     rank=50,
     permission="membership.add_membership",
-    description="Importez votre tableur, ou saisissez les membres, leur collège et leur date d’adhésion. Ils "
-    "apparaîtront sur la carte.",
+    description="Un seul tableur suffit : organisations, collèges, dates d’adhésion, représentants et "
+    "cotisations. Sans tableur, saisissez-les dans Adhérents › Adhésions.",
 )
 def has_active_memberships() -> bool:
     return Membership.objects.active().exists()
 
 
 @first_steps.register(
-    "Désigner les représentants et les inviter",
-    "representative:index",
+    "Inviter les représentants",
+    "representative:inviter",
     rank=70,
     permission="membership.add_representative",
-    description="Ils reçoivent les e-mails et les convocations de leur organisation. Vous pouvez "
-    "tous les inviter "
-    "en une fois à créer leur compte.",
+    description="Invitez-les tous en une fois à créer leur compte, pour suivre leur "
+    "adhésion et leurs factures.",
 )
 def has_onboarded_representatives() -> bool:
     return services.has_onboarding_started()

@@ -1,10 +1,6 @@
-"""Registration of the spreadsheet import formats for memberships, representatives and dues."""
+"""Registration of the import format of the members' workbook."""
 
-from association.membership.dues.imports import DuesFormat
 from association.membership.imports.workbook import WorkbookFormat
-from association.membership.representatives.imports import RepresentativesFormat
 from cms.imports.formats import register
 
 register(WorkbookFormat())
-register(RepresentativesFormat())
-register(DuesFormat())

@@ -44,7 +44,7 @@ MERGE_FIELDS = (
     MergeField("display_name", "Nom affiché", ("display_name",)),
     MergeField("name", "Raison sociale", ("name",)),
     MergeField("short_name", "Sigle", ("short_name",)),
-    MergeField("kind", "Nature et entité juridique", ("kind", "parent")),
+    MergeField("kind", "Personnalité juridique et rattachement", ("kind", "parent")),
     MergeField("type", "Type", ("type",)),
     MergeField("finess", "N° FINESS", ("finess",)),
     MergeField("siret", "N° SIRET", ("siret",)),

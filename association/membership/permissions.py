@@ -32,8 +32,6 @@ grant(
     "membership.view_application",
     "membership.decide_application",
     *(f"membership.{verb}_signaturecampaign" for verb in EDIT_ACTIONS),
-    "membership.view_exclusionprocedure",
-    "membership.decide_exclusionprocedure",
     "membership.change_membershiprules",
     *(f"membership.{verb}_confirmationcampaign" for verb in ("add", "view", "manage")),
     *(f"membership.{verb}_confirmation" for verb in ("view", "settle")),

@@ -1,7 +1,6 @@
 """Back-office viewsets and reports of the membership app."""
 
 from django.templatetags.static import static
-from django.urls import path
 from django.utils.html import format_html
 from wagtail import hooks
 
@@ -23,13 +22,13 @@ from association.membership.joining.backoffice.campaigns import (
     signature_campaign_viewset as signature_campaigns,
 )
 from association.membership.joining.backoffice.founding_texts import founding_text_viewset
-from association.membership.leaving.backoffice import exclusions
 from association.membership.representatives.backoffice.representatives import representatives
 from association.organisations.backoffice import network_identity as network_identity
 from association.organisations.backoffice import vocabularies
 from association.organisations.backoffice.organisations import organisation_chooser
 from association.organisations.backoffice.partnerships import partnership_viewset
 from association.people.backoffice.vocabularies import VIEWSETS as PEOPLE_VOCABULARIES
+from cms.backoffice import reports
 
 
 @hooks.register("register_admin_viewset")
@@ -42,7 +41,6 @@ def register_viewsets():
         due_viewset,
         dues_rate_viewset,
         representatives,
-        exclusions,
         proposal_viewset,
         confirmation_campaign_viewset,
         confirmation_viewset,
@@ -55,16 +53,8 @@ def register_viewsets():
     ]
 
 
-@hooks.register("register_admin_urls")
-def register_report_urls():
-    return [
-        path("reports/adherents-par-college/", TerritoryReport.as_view(), name=TerritoryReport.url_name),
-        path(
-            "reports/autorises-non-adherents/",
-            NonMemberFacilitiesReport.as_view(),
-            name=NonMemberFacilitiesReport.url_name,
-        ),
-    ]
+reports.register(TerritoryReport, "adherents-par-college")
+reports.register(NonMemberFacilitiesReport, "autorises-non-adherents")
 
 
 @hooks.register("insert_global_admin_css")

@@ -8,8 +8,6 @@ VOCABULARY_MODEL_NAMES = (
     "tumoursite",
     "canceractivity",
     "supportivecare",
-    "region",
-    "department",
     "authority",
 )
 

@@ -1,21 +1,10 @@
-"""The setup checklist steps for a new network: record people, and invite a second administrator."""
+"""The setup checklist step for a new network: invite a second administrator."""
 
 from django.db.models import Q
 
-from association.people.models import Affiliation, User
+from association.people.models import User
 from cms.backoffice import first_steps
 from cms.backoffice.roles import Role
-
-
-@first_steps.register(
-    "Enregistrer les personnes",
-    "person:index",
-    rank=60,
-    permission="people.add_person",
-    description="Indiquez leur adresse e-mail et leur organisation, pour que le réseau puisse leur écrire.",
-)
-def has_affiliations() -> bool:
-    return Affiliation.objects.exists()
 
 
 @first_steps.register(

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-OFFER_TAB, ACTIVITY_TAB = "Offre de soins", "Activité"
+OFFER_TAB = "Offre de soins"
 
 
 def get_requested_facility(request: HttpRequest) -> Organisation | None:
@@ -45,7 +45,7 @@ class FacilityRecordFormMixin:
         return "facility" if self.model is CentreAttachment else "organisation"
 
     def get_success_url(self):
-        tab = Tab(OFFER_TAB if self.model is CentreAttachment else ACTIVITY_TAB, [])
+        tab = Tab(OFFER_TAB, [])
         return f"{getattr(self.object, self.facility_field).get_backoffice_url()}#{tab.id}"
 
 
@@ -127,7 +127,7 @@ def build_declared_activity_section(organisation: Organisation, user: User) -> T
         for declared in activities.order_by("-year", "pk")
     ]
     headings = ["Activité", "Année", "Déclaré", "Seuil"]
-    section = TableSection("Activité déclarée", headings, rows, "Aucune.", tab=ACTIVITY_TAB)
+    section = TableSection("Activité déclarée", headings, rows, "Aucune.", tab=OFFER_TAB)
     return _add_creation_link(section, "declaredactivity", "Ajouter une activité", organisation, user)
 
 
@@ -145,7 +145,7 @@ def build_dcc_section(organisation: Organisation, user: User) -> TableSection | 
         for deployment in DccDeployment.objects.filter(organisation=organisation)
     ]
     headings = ["Avancement", "En service le", "Personnes formées", "Comptes"]
-    section = TableSection("Déploiement du DCC", headings, rows, "Non suivi.", tab=ACTIVITY_TAB)
+    section = TableSection("Déploiement du DCC", headings, rows, "Non suivi.", tab=OFFER_TAB)
     if rows:
         return section
     return _add_creation_link(section, "dccdeployment", "Suivre le déploiement", organisation, user)

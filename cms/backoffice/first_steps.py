@@ -20,7 +20,7 @@ from django.conf import settings
 from django.urls import reverse
 
 from cms.backoffice import launch_checklist
-from cms.core.modules import ModuleSwitch
+from cms.core.modules import ModuleSwitch, is_available
 from cms.ops.backup.health_checks import is_daily_backup_configured
 
 if TYPE_CHECKING:
@@ -75,9 +75,10 @@ def get_steps(user: AbstractUser) -> list[tuple[Step, bool]]:
 
     The list is empty once all the steps are done, or if the user lacks the permission for any of them.
     """
-    if not all(user.has_perm(step.permission) for step in _steps):
+    available = [step for step in _steps if is_available(step.is_done)]
+    if not all(user.has_perm(step.permission) for step in available):
         return []
-    steps = [(step, step.is_done()) for step in sorted(_steps, key=lambda step: step.rank)]
+    steps = [(step, step.is_done()) for step in sorted(available, key=lambda step: step.rank)]
     return [] if all(done for _, done in steps) else steps
 
 

@@ -125,11 +125,20 @@ MEMBERS = Section(
     "Adhérents",
     "group",
     Subject(
-        Screen("Adhésions", "membership:index", "membership.view_membership", "adhérents membres démission"),
-        Screen("Par collège et territoire", "members_by_territory", "membership.view_membership", "nombre"),
-        Screen("Non-adhérents autorisés", "members_uncovered", "membership.view_membership"),
+        Screen(
+            "Adhésions",
+            "membership:index",
+            "membership.view_membership",
+            "adhérents membres représentants titulaire suppléant démission radiation",
+        ),
+        Screen(
+            "Par collège et territoire",
+            "members_by_territory",
+            "membership.view_membership",
+            "nombre effectifs",
+        ),
+        Screen("Établissements autorisés non adhérents", "members_uncovered", "membership.view_membership"),
         Screen("Collèges", "college:index", "membership.view_college"),
-        Screen("Radiations", "exclusionprocedure:index", "membership.view_exclusionprocedure", "exclusion"),
         make_import_screen("memberships"),
         make_settings_screen("Règles d’adhésion", "membership.membershiprules"),
     ),
@@ -150,15 +159,8 @@ MEMBERS = Section(
         make_import_screen("people"),
     ),
     Subject(
-        Screen(
-            "Représentants", "representative:index", "membership.view_representative", "titulaire suppléant"
-        ),
-        make_import_screen("representatives"),
-    ),
-    Subject(
         Screen("Cotisations", "due:index", "membership.view_due", "appel paiement impayés relance reçu"),
         Screen("Tarifs", "duesrate:index", "membership.view_duesrate", "montants des cotisations barème"),
-        make_import_screen("dues"),
         make_settings_screen("Droit de vote", "membership.duessettings", "retard de cotisation"),
     ),
     Subject(
@@ -170,7 +172,7 @@ MEMBERS = Section(
             "Rapprochement bancaire",
             "bankline:reconciliation",
             "finance.manage_bankline",
-            "banque relevé virements OFX CAMT",
+            "banque relevé virements encaissements OFX CAMT",
         ),
         Screen("Export comptable", "finance_journal", "finance.audit_invoice", "journal FEC écritures"),
         Screen("Chorus Pro", "invoice:chorus", "finance.manage_invoice", "déposer hôpital public Factur-X"),
@@ -399,8 +401,6 @@ SETTINGS = Section(
         Screen("Soins de support", "supportivecare:index", "organisations.view_supportivecare"),
         Screen("Professions", "profession:index", "people.view_profession", "métiers"),
         Screen("Spécialités", "specialty:index", "people.view_specialty"),
-        Screen("Régions", "region:index", "organisations.view_region"),
-        Screen("Départements", "department:index", "organisations.view_department"),
         Screen("Autorités", "authority:index", "organisations.view_authority", "ARS"),
         make_settings_screen("Territoire", "organisations.territorysettings"),
         label="Listes de valeurs",

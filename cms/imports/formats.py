@@ -377,7 +377,7 @@ class LineReader:
         answer = self._answers[prefix].get(question)
         is_answered = answer in dict(choices)
         line_result.add_question(
-            "Réponse donnée à un import précédent." if is_answered else str(ambiguity),
+            "Votre réponse est appliquée." if is_answered else str(ambiguity),
             heading,
             sorted(choices, key=lambda choice: choice[0] != answer),
             value=cell,

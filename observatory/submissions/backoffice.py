@@ -379,7 +379,7 @@ def get_submissions_section(organisation: Organisation, user: User) -> TableSect
         .order_by("-pk")
     ]
     return (
-        TableSection("Données transmises", ["Collecte", "Statut", "Transmis le"], rows, tab="Activité")
+        TableSection("Données transmises", ["Collecte", "Statut", "Transmis le"], rows, tab="Offre de soins")
         if rows
         else None
     )

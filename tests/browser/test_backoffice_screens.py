@@ -51,11 +51,11 @@ def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(enter, reco
     summary, dues = (page.get_by_role("heading", name=name) for name in ("Identité", "Cotisations"))
     expect(dues).to_be_hidden()
     page.get_by_role("tab", name="Résumé").press("ArrowRight")
-    expect(page.get_by_role("tab", name="Personnes")).to_be_focused()
+    expect(page.get_by_role("tab", name="Représentants")).to_be_focused()
     expect(summary).to_be_hidden()
 
     page.get_by_role("tab", name="Cotisations").click()
-    assert page.url.endswith("#onglet-cotisations")
+    assert page.url.endswith("#onglet-cotisations-et-factures")
     page.reload()
     expect(dues).to_be_visible()
     expect(summary).to_be_hidden()

@@ -46,12 +46,6 @@ def secretary(enter, members):
     return page
 
 
-def open_action(page, member_name, label):
-    page.get_by_role("link", name=member_name, exact=True).click()
-    page.get_by_role("button", name="Autres actions").click()
-    page.get_by_role("link", name=label).click()
-
-
 def tick_filter(page, label, choice, result_count):
     page.locator("summary", has_text=label).click()
     page.get_by_role("checkbox", name=choice).check()
@@ -70,10 +64,16 @@ def test_college_in_a_department_is_listed_with_emails_then_written_to(secretary
     expect(secretary.get_by_text("enregistré pour 1 destinataire")).to_be_visible()
     assert Message.objects.get(kind="membership.message").address == "martin@exemple.invalid"
 
-    open_action(secretary, "Clinique du Médoc", "Ajouter une note")
+    secretary.get_by_role("link", name="Clinique du Médoc", exact=True).click()
+    secretary.get_by_role("link", name="Ajouter une note").click()
     secretary.get_by_role("textbox", name="Note").fill("Viendra le 3 mars.")
     secretary.get_by_role("button", name="Ajouter une note").click()
     expect(secretary.get_by_role("cell", name="Viendra le 3 mars.")).to_be_visible()
+    secretary.get_by_role("link", name="500,00").first.click()
+    expect(secretary.get_by_role("heading", name="Cotisations", exact=True)).to_be_visible()
+    tops = {tab.bounding_box()["y"] for tab in secretary.get_by_role("tab").all()}
+    assert len(tops) == 1, "the tabs are on one line"
+    secretary.get_by_role("tab", name="Représentants").click()
     expect(secretary.get_by_role("cell", name="Réunion en Gironde")).to_be_visible()
     sound(secretary, fits=True)
 
@@ -82,7 +82,7 @@ def test_unpaid_dues_are_listed_with_whom_to_call(secretary):
     secretary.get_by_label("Impayés").check()
     expect(secretary.get_by_text("3 résultats")).to_be_visible()
     secretary.locator("summary", has_text="Colonnes").click()
-    secretary.get_by_label("Téléphone du titulaire").check()
+    secretary.get_by_label("Téléphone du représentant").check()
     secretary.get_by_role("button", name="Appliquer").click()
     row = secretary.get_by_role("row", name="Clinique de Dax")
     for text in ("05 36 49 00 01", "petit@exemple.invalid", "500"):

@@ -67,12 +67,11 @@ def test_proposed_address_is_accepted_and_published(signed_in, enter, clinic, an
 
 def test_representative_screens_are_accessible(enter, clinic, anne, sound):
     page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
-    for url in ("/admin/representative/", "/admin/representative/new/", "/admin/changeproposal/"):
+    for url in ("/admin/representative/new/", "/admin/changeproposal/"):
         page.goto(url)
         sound(page)
     page.goto(clinic.get_backoffice_url())
     expect(page.locator("main")).to_contain_text("Anne Martin")
-    page.get_by_role("link", name="Titulaire", exact=True).click()
     sound(page)
     page.get_by_role("link", name="Terminer").first.click()
     expect(page.locator("main")).to_contain_text("n’a plus de titulaire")

@@ -281,9 +281,6 @@ def joining():
         membership=member, campaign=campaign, email="signe@exemple.invalid", sent_at=factories.now(),
         expires_on=date(2035, 3, 1),
     )  # fmt: skip
-    members.ExclusionProcedure.objects.create(
-        membership=member, reason=f"{CANARY} motif", opened_on=date(2026, 1, 5)
-    )
     left = factories.member(factories.OrganisationFactory())
     resignation = members.Resignation.objects.create(
         membership=left, letter_date=date(2026, 1, 5), received_on=date(2026, 1, 6),

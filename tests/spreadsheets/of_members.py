@@ -22,6 +22,7 @@ def members():
 
 def staff():
     hospital, _ = hospitals()
+    factories.member(hospital)
     for name in ("Durand", "Petit", "Le Goff"):
         factories.affiliation(factories.person(first_name="Claude", last_name=name), hospital)
 
@@ -60,26 +61,24 @@ SPREADSHEETS = [
     ),
     Spreadsheet(
         "of representatives, with two holders for one hospital",
-        "representatives",
+        "memberships",
         csv_bytes(
             [
-                ["Établissement", "Représentant", "Qualité", "À partir du"],
-                ["CH Paimpol", "Mme Claude DURAND", "Titulaire", "01/01/2024"],
-                ["idem", "PETIT Claude", "Suppléante", "idem"],
-                ["idem", "Dr Claude Le Goff", "Titulaire", "idem"],
+                ["Établissement", "Représentant", "Désigné le"],
+                ["CH Paimpol", "Mme Claude DURAND", "01/01/2024"],
+                ["idem", "Dr Claude LE GOFF", "idem"],
             ]
         ),
         {
-            2: {"Fiche": f"Claude Durand, {PAIMPOL}", "Qualité": "Titulaire"},
-            3: {"Fiche": f"Claude Petit, {PAIMPOL}", "Qualité": "Suppléant", "À partir du": "01/01/2024"},
-            4: "À la ligne 2, cette fonction est déjà occupée à cette date",
+            2: {"Fiche": PAIMPOL, "Représentant : Qualité": "Titulaire"},
+            3: "À la ligne 2, cette fonction est déjà occupée à cette date",
         },
         records=staff,
-        columns={"Représentant": "Personne"},
+        columns={"Désigné le": "Représentant : désigné le"},
     ),
     Spreadsheet(
         "of dues, with sums as one writes them, ticks, and a total",
-        "dues",
+        "memberships",
         csv_bytes(
             [
                 ["Adhérent", "Année", "Cotisation", "Payé", "Payé le"],
@@ -89,8 +88,16 @@ SPREADSHEETS = [
             ]
         ),
         {
-            2: {"Montant": "1200,50", "Reçu": "1200,50", "Reçu le": "12/02/2025"},
-            3: {"Montant": "1200,50", "Reçu": "600,00", "Reçu le": "03/03/2025"},
+            2: {
+                "Cotisation : Montant": "1200,50",
+                "Cotisation : Reçu": "1200,50",
+                "Cotisation : Reçu le": "12/02/2025",
+            },
+            3: {
+                "Cotisation : Montant": "1200,50",
+                "Cotisation : Reçu": "600,00",
+                "Cotisation : Reçu le": "03/03/2025",
+            },
             4: "un titre ou un total",
         },
         records=members,

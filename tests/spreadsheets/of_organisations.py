@@ -78,7 +78,11 @@ SPREADSHEETS = [
         ),
         {
             4: {"N° FINESS": "310781406", "N° SIRET": "35600000000048", "Téléphone": "05 61 00 00 00"},
-            5: {"Nature": "Entité juridique", "Commune": "ALBI", "Téléphone": "05 61 00 00 01"},
+            5: {
+                "Personnalité juridique": "Entité juridique",
+                "Commune": "ALBI",
+                "Téléphone": "05 61 00 00 01",
+            },
         },
         notes=("Le tableau commence à la ligne 3",),
         file_name="adherents.xlsx",
@@ -97,14 +101,18 @@ SPREADSHEETS = [
         xlsx_bytes(SECTIONS),
         {
             2: "un titre ou un total",
-            3: {"Fiche": "Clinique du Lac", "Nature": "Entité juridique", "Code postal": "31000"},
+            3: {
+                "Fiche": "Clinique du Lac",
+                "Personnalité juridique": "Entité juridique",
+                "Code postal": "31000",
+            },
             4: "un titre ou un total",
             5: "un titre ou un total",
-            7: {"Fiche": "Clinique de la Colline", "Nature": "Entité juridique"},
+            7: {"Fiche": "Clinique de la Colline", "Personnalité juridique": "Entité juridique"},
             8: "un titre ou un total",
         },
         file_name="adherents.xlsx",
-        filled={"Nature": "Entité juridique"},
+        filled={"Personnalité juridique": "Entité juridique"},
     ),
     Spreadsheet(
         "with a cover, and a sheet a year",

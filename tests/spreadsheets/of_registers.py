@@ -45,7 +45,12 @@ SPREADSHEETS = [
         ),
         {
             2: {"Commune": "Albi", "Téléphone": None, "Adresse e-mail": None},
-            3: {"Nature": ENTITY, "Commune": "Albi", "Téléphone": "05 61 00 00 01", "Adresse e-mail": None},
+            3: {
+                "Personnalité juridique": ENTITY,
+                "Commune": "Albi",
+                "Téléphone": "05 61 00 00 01",
+                "Adresse e-mail": None,
+            },
         },
     ),
     Spreadsheet(

@@ -17,7 +17,13 @@ if TYPE_CHECKING:
     from association.people.models import Person, User
 
 
-def build_account_section(customer: CustomerRecord | Customer, user: User) -> TableSection | None:
+#: The tab of an organisation's page that holds its dues and its account.
+ACCOUNT_TAB = "Cotisations et factures"
+
+
+def build_account_section(
+    customer: CustomerRecord | Customer, user: User, tab: str = "Factures"
+) -> TableSection | None:
     """Build a customer's statement, latest first, with the balance after each row. Return None if empty."""
     invoices = Invoice.objects.for_staff(user).for_customer(customer)
     entries = [(row.issued_on, row, row.subject, row.sign(row.total)) for row in invoices.reverse()]
@@ -33,9 +39,7 @@ def build_account_section(customer: CustomerRecord | Customer, user: User) -> Ta
         rows.append([f"{day:%d/%m/%Y}", link_to_record(record), label, euros(amount), euros(balance)])
     state = f"{euros(balance)} à recevoir" if balance > 0 else f"{euros(-balance)} de trop-perçu"
     headings = ["Date", "Document", "Objet", "Montant", "Solde"]
-    return TableSection(
-        f"Compte client : {state if balance else 'soldé'}", headings, rows[::-1], tab="Factures"
-    )
+    return TableSection(f"Compte client : {state if balance else 'soldé'}", headings, rows[::-1], tab=tab)
 
 
 class AccountView(RecordInspectView):
@@ -57,7 +61,9 @@ class AccountView(RecordInspectView):
 @organisation_sections.register_section
 def organisation_account(organisation: Organisation, user: User) -> TableSection | None:
     customer = Customer("", organisation=organisation)
-    return build_account_section(customer, user) if user.has_perm("finance.view_invoice") else None
+    return (
+        build_account_section(customer, user, ACCOUNT_TAB) if user.has_perm("finance.view_invoice") else None
+    )
 
 
 @person_sections.register_section

@@ -75,5 +75,5 @@ def build_organisation_groups_section(organisation: Organisation, user: User) ->
         headings,
         cells,
         "Personne ne représente cette organisation dans un groupe.",
-        tab="Instances et groupes",
+        tab="Participation",
     )

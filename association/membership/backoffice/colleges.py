@@ -1,36 +1,26 @@
 """Back-office views for colleges, the categories of members defined by the statutes."""
 
+from django.urls import reverse
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
 from wagtail.admin.ui.tables import BooleanColumn, Column, NumberColumn
 
 from association.membership.models import College
-from cms.backoffice.display import link_to_record
+from association.membership.rules.lifecycle import Status
+from cms.backoffice.display import link
 from cms.backoffice.fields import NamePanel, SlugPanel
-from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.french import french_date
+from cms.core.french import format_count
 
 
-class CollegeInspectView(RecordInspectView):
-    def get_sections(self):
-        periods = (
-            self.object.periods.active()
-            .filter(membership__status="active")
-            .select_related("membership__organisation")
-            .order_by("membership__organisation__display_name")
-        )
-        rows = [[link_to_record(period.membership), french_date(period.start_on)] for period in periods]
-        members = TableSection(
-            "Membres actifs", ["Organisation", "Dans ce collège depuis le"], rows, "Aucun."
-        )
-        return [*super().get_sections(), members]
+def link_to_members(college: College) -> str:
+    url = reverse("membership:index", query={"college": college.pk, "status": Status.ACTIVE})
+    return link(format_count(college.member_count, "membre"), url)
 
 
 class CollegeViewSet(RecordViewSet):
     model = College
     icon = "list-ol"
     add_label = "Ajouter un collège"
-    inspect_view_class = CollegeInspectView
     search_fields = ("name", "short_name")
     ordering = "order"
     panels = [
@@ -70,7 +60,7 @@ class CollegeViewSet(RecordViewSet):
         ("En vigueur", "in_use"),
     ]
     sections = [
-        ("Identité", ["name", "short_name", "description"]),
+        ("Identité", ["name", "short_name", "description", ("Membres actifs", link_to_members)]),
         ("Droits dans le réseau", ["order", "voting_right", "board_seats", "in_use"]),
     ]
 

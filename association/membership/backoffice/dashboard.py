@@ -6,9 +6,10 @@ from collections.abc import Callable
 from datetime import date
 from typing import TYPE_CHECKING
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import QuerySet
 from django.urls import reverse
 
+from association.membership.backoffice.filters import exclude_represented, filter_contact_problem
 from association.membership.backoffice.requirements import (
     annotate_missing_signatures,
     get_missing_requirements,
@@ -16,7 +17,6 @@ from association.membership.backoffice.requirements import (
 from association.membership.confirmations.rules import ConfirmationProgress
 from association.membership.dues.rules import DueState
 from association.membership.models import ChangeProposal, Confirmation, Due, Membership
-from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
 from association.organisations.models import Organisation
 from cms.backoffice import dashboard, overview
@@ -120,33 +120,25 @@ def requested_people_changes_panel(user: User) -> dashboard.DashboardPanel:
 
 @dashboard.register(permission="membership.change_representative", priority=dashboard.Priority.LOW)
 def unrepresented_members_panel(user: User) -> dashboard.DashboardPanel:
-    representatives = Representative.objects.active().filter(organisation=OuterRef("pk"))
-    unrepresented = Organisation.objects.members().exclude(Exists(representatives)).defer("notes")
-    query = {"membership": "member", "silent": "yes"}
-    return build_list_panel("Membres sans représentant", unrepresented, "organisation:index", **query)
+    members = exclude_represented(Membership.objects.active().select_related("organisation"))
+    query = {"status": Status.ACTIVE, "no_holder": "yes"}
+    return build_list_panel("Membres sans représentant", members, "membership:index", **query)
 
 
-def build_representatives_panel(title: str, watch: str, **filters: bool) -> dashboard.DashboardPanel:
-    """Build a panel of the current representatives that match the filters.
-
-    Args:
-        watch: The value of the list view's equivalent `watch` filter.
-    """
-    current = Representative.objects.active().with_contact().filter(**filters)
-    current = current.select_related("person", "organisation")
-    return build_list_panel(title, current, "representative:index", when="running", watch=watch)
+def build_representatives_panel(title: str, problem: str) -> dashboard.DashboardPanel:
+    """Build a panel of the members of which a representative has a problem, a key of CONTACT_PROBLEMS."""
+    members = filter_contact_problem(Membership.objects.active().select_related("organisation"), problem)
+    return build_list_panel(title, members, "membership:index", status=Status.ACTIVE, problem=problem)
 
 
 @dashboard.register(permission="membership.change_representative", priority=dashboard.Priority.LOW)
 def departed_representatives_panel(user: User) -> dashboard.DashboardPanel:
-    return build_representatives_panel(
-        "Représentants qui n’exercent plus dans leur organisation", "left", is_affiliated=False
-    )
+    return build_representatives_panel("Membres dont un représentant est parti", "is_affiliated")
 
 
 @dashboard.register(permission="membership.change_representative", priority=dashboard.Priority.LOW)
 def representatives_without_email_panel(user: User) -> dashboard.DashboardPanel:
-    return build_representatives_panel("Représentants sans adresse e-mail", "email", has_email=False)
+    return build_representatives_panel("Membres dont un représentant n’a pas d’e-mail", "has_email")
 
 
 dashboard.register_quick_link(

@@ -1,14 +1,17 @@
 """Filter sets for the lists of memberships and organisations."""
 
+from datetime import date
+
 import django_filters
 from dateutil.relativedelta import relativedelta
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, QuerySet
 from django.utils.text import capfirst
 
 from association.custom_fields.lists import CustomFiltersMixin
 from association.membership.backoffice.activities import get_activities
 from association.membership.models import College, Due, Membership, MembershipRules
 from association.membership.representatives.models import Representative
+from association.membership.representatives.querysets import CONTACT_PROBLEMS
 from association.membership.rules.founding_texts import ADMISSION_LABEL, SIGNED_TEXT_LABELS
 from association.membership.rules.lifecycle import Status
 from association.organisations.backoffice.filters import (
@@ -22,7 +25,7 @@ from cms.core.dated import today
 
 
 class MemberOrganisationFilterSet(OrganisationFilterSet):
-    """The organisation filters, extended with membership and representation on the requested date."""
+    """The organisation filters, extended with the membership on the requested date."""
 
     membership = django_filters.ChoiceFilter(
         label="Adhésion",
@@ -34,7 +37,6 @@ class MemberOrganisationFilterSet(OrganisationFilterSet):
             ("none", "Sans adhésion en cours"),
         ],
     )
-    silent = checkbox_filter("Sans représentant", "filter_silent")
 
     @classmethod
     def get_filters(cls):
@@ -52,10 +54,6 @@ class MemberOrganisationFilterSet(OrganisationFilterSet):
             return queryset.filter(Exists(waiting))
         return queryset.exclude(Exists(open_memberships))
 
-    def filter_silent(self, queryset, name, value):
-        representatives = Representative.objects.active(self.day).filter(organisation=OuterRef("pk"))
-        return queryset.exclude(Exists(representatives)) if value else queryset
-
 
 def college_filter() -> RelatedRecordsFilter:
     """Return a filter by college, for a queryset annotated by `with_college()`."""
@@ -71,6 +69,20 @@ def get_requirement_choices() -> list[tuple[str, str]]:
     required = MembershipRules.current().required_texts
     texts = [(kind, capfirst(label)) for kind, label in SIGNED_TEXT_LABELS.items() if kind in required]
     return [("decision", capfirst(ADMISSION_LABEL)), *texts]
+
+
+def exclude_represented(memberships: QuerySet[Membership], on: date | None = None) -> QuerySet[Membership]:
+    """Keep the memberships whose organisation has no main representative."""
+    holders = Representative.objects.active(on).filter(kind=Representative.Kind.HOLDER)
+    return memberships.exclude(organisation__in=holders.values("organisation"))
+
+
+def filter_contact_problem(
+    memberships: QuerySet[Membership], problem: str, on: date | None = None
+) -> QuerySet[Membership]:
+    """Keep the memberships of which a representative has a problem, given as a key of CONTACT_PROBLEMS."""
+    terms = Representative.objects.active(on).with_contact(on).filter(**{problem: False})
+    return memberships.filter(organisation__in=terms.values("organisation"))
 
 
 class MembershipFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
@@ -96,7 +108,13 @@ class MembershipFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
         label="Type", field_name="organisation__type", queryset=get_used_organisation_types
     )
     inactive = django_filters.ChoiceFilter(label="Depuis un an", method="filter_inactive", empty_label="Tous")
-    no_holder = checkbox_filter("Sans titulaire", "filter_no_holder")
+    no_holder = checkbox_filter("Sans représentant", "filter_no_holder")
+    problem = django_filters.ChoiceFilter(
+        label="Représentant à vérifier",
+        method="filter_problem",
+        empty_label="Tous",
+        choices=list(CONTACT_PROBLEMS.items()),
+    )
     alone = checkbox_filter("Site sans entité juridique", "filter_alone")
 
     class Meta:
@@ -120,8 +138,10 @@ class MembershipFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
         return queryset.filter(~Exists(rows.filter(day__range=(day - relativedelta(years=1), day))))
 
     def filter_no_holder(self, queryset, name, value):
-        holders = Representative.objects.active(self.day).filter(kind=Representative.Kind.HOLDER)
-        return queryset.exclude(organisation__in=holders.values("organisation")) if value else queryset
+        return exclude_represented(queryset, self.day) if value else queryset
+
+    def filter_problem(self, queryset, name, value):
+        return filter_contact_problem(queryset, value, self.day)
 
     def filter_missing(self, queryset, name, value):
         if value == "decision":

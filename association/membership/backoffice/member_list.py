@@ -13,7 +13,7 @@ from django.db.models import Prefetch
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.widgets.button import Button
+from wagtail.admin.widgets.button import Button, HeaderButton
 
 from association.finance.models import BankLine
 from association.membership.backoffice.activities import get_activities
@@ -54,10 +54,10 @@ def make_representative_accessor(kind: Representative.Kind, attribute: str) -> C
 get_holder_name = make_representative_accessor(Representative.Kind.HOLDER, "formal_name")
 get_holder_email = make_representative_accessor(Representative.Kind.HOLDER, "preferred_email")
 REPRESENTATIVE_COLUMNS = [
-    ("Titulaire", get_holder_name, VIEW_REPRESENTATIVES_PERMISSION),
-    ("E-mail du titulaire", get_holder_email, VIEW_REPRESENTATIVES_PERMISSION),
+    ("Représentant", get_holder_name, VIEW_REPRESENTATIVES_PERMISSION),
+    ("E-mail du représentant", get_holder_email, VIEW_REPRESENTATIVES_PERMISSION),
     (
-        "Téléphone du titulaire",
+        "Téléphone du représentant",
         make_representative_accessor(Representative.Kind.HOLDER, "phone"),
         "people.change_person",
     ),
@@ -118,19 +118,28 @@ class MemberListView(RecordIndexView):
         user, extra = self.request.user, []
         if user.has_perm(VIEW_REPRESENTATIVES_PERMISSION):
             extra += [
-                Column("titulaire", label="Titulaire", accessor=get_holder_name, classname="bo-wide"),
-                Column("email", label="E-mail du titulaire", accessor=get_holder_email, classname="bo-wide"),
+                Column("titulaire", label="Représentant", accessor=get_holder_name, classname="bo-wide"),
+                Column("email", label="E-mail", accessor=get_holder_email, classname="bo-wide"),
             ]
         if user.has_perm(VIEW_DUES_PERMISSION):
             extra.append(EuroColumn("unpaid", label="Reste dû", accessor=get_unpaid_amount))
         return [*super().columns, *extra]
 
     def get_table(self, object_list):
-        """Leave out the missing requirements if no row has any, unless the user chose the columns."""
+        """Show the missing requirements only if every row has some, or if the user chose the columns."""
         table = super().get_table(object_list)
-        if "columns" not in self.request.GET and not any(map(get_missing_requirements, object_list)):
+        if "columns" not in self.request.GET and not all(map(get_missing_requirements, object_list)):
             del table.columns["lacking"]
         return table
+
+    @property
+    def header_buttons(self):
+        buttons = list(super().header_buttons)
+        without_account = Representative.objects.active().filter(person__user=None)
+        if self.request.user.has_perm("membership.add_representative") and without_account.exists():
+            url = reverse("representative:inviter")
+            buttons.append(HeaderButton("Inviter les représentants", url=url, icon_name="mail"))
+        return buttons
 
     @cached_property
     def list_buttons(self):
@@ -182,7 +191,7 @@ class WriteToMembersView(ActionView):
     def get_consequences(self):
         address_count = len({recipient.address for recipient in self.recipients.values()})
         sentences = [
-            f"{format_count(address_count, 'e-mail')} : au titulaire ou, à défaut, à l’organisation.",
+            f"{format_count(address_count, 'e-mail')} : au représentant ou, à défaut, à l’organisation.",
             f"Les réponses arrivent à votre adresse, {self.request.user.email}.",
         ]
         if count := len(self.memberships) - len(self.recipients):

@@ -9,7 +9,7 @@ from association.membership.joining.services import admissions, signing
 from association.membership.leaving import services
 from association.membership.models import Membership, MembershipRules
 from association.membership.rules import founding_texts
-from association.membership.rules.lifecycle import ALLOWED_STATUSES_BY_EVENT, EventKind, Status
+from association.membership.rules.lifecycle import EventKind, Status
 from association.membership.services import life_events, memberships
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.dated import ends_after_q, today
@@ -23,6 +23,7 @@ class RecordApplicationView(ActionView):
 
     model = Membership
     label = "Enregistrer une candidature"
+    icon = "plus"
     permission_required = "add"
     form_class = forms.ApplicationForm
     success_message = "la candidature est enregistrée."
@@ -45,20 +46,21 @@ class RecordApplicationView(ActionView):
 
 
 class MembershipTransition(TransitionView):
-    """The base of the actions whose availability depends on the membership's status."""
+    """The base of the actions on a membership that has no end date."""
 
-    #: The EventKind that the transition records. If there is none, `statuses` lists where it is allowed.
-    kind = None
-    statuses = ()
     permission_required = "decide"
     service_argument = "membership"
+    guard = staticmethod(memberships.check_no_end_date)
+
+
+class MembershipEventView(MembershipTransition):
+    """The base of the actions that record an event of the EventKind `kind`."""
+
+    kind: EventKind
 
     @classmethod
-    def is_possible(cls, membership):
-        return (
-            membership.status in ALLOWED_STATUSES_BY_EVENT.get(cls.kind, cls.statuses)
-            and not membership.ended_on
-        )
+    def guard(cls, membership):
+        memberships.check_event_allowed(membership, cls.kind)
 
 
 class RecordSignatureView(MembershipTransition):
@@ -70,7 +72,9 @@ class RecordSignatureView(MembershipTransition):
     service = staticmethod(memberships.sign_text)
     success_message = "la signature est enregistrée."
 
-    statuses = Status.open()
+    @classmethod
+    def is_next_step(cls, membership):
+        return membership.status == Status.ADMITTED
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"membership": self.object}
@@ -85,7 +89,7 @@ class RecordSignatureView(MembershipTransition):
         ]
 
 
-class AdmitMemberView(MembershipTransition):
+class AdmitMemberView(MembershipEventView):
     slug = "admit"
     label = "Admettre"
     kind = EventKind.ADMISSION
@@ -120,10 +124,9 @@ class SendLinkView(MembershipTransition):
     icon = "mail"
     permission_required = "sign"
     service = staticmethod(signing.send_signing_link)
+    guard = staticmethod(signing.check_awaiting_signatures)
     allows_bulk = True
     success_message = "un nouveau lien de signature a été créé."
-
-    statuses = (Status.ADMITTED,)
 
     def get_consequences(self):
         recipient = signing.get_signing_recipient(self.object)
@@ -134,7 +137,7 @@ class SendLinkView(MembershipTransition):
         ]
 
 
-class RefuseMembershipView(MembershipTransition):
+class RefuseMembershipView(MembershipEventView):
     slug = "refuse"
     label = "Refuser la candidature"
     icon = "cross"
@@ -158,7 +161,7 @@ class RefuseMembershipView(MembershipTransition):
         return f"Le motif sera envoyé par e-mail à {application.contact_name}, {application.contact_email}."
 
 
-class SuspendMembershipView(MembershipTransition):
+class SuspendMembershipView(MembershipEventView):
     slug = "suspend"
     label = "Suspendre"
     icon = "no-view"
@@ -177,7 +180,7 @@ class SuspendMembershipView(MembershipTransition):
         ]
 
 
-class ReinstateMembershipView(MembershipTransition):
+class ReinstateMembershipView(MembershipEventView):
     slug = "reinstate"
     label = "Lever la suspension"
     icon = "view"
@@ -198,8 +201,6 @@ class ChangeCollegeView(MembershipTransition):
     form_class = forms.CollegeForm
     service = staticmethod(memberships.change_college)
     success_message = "le changement de collège est enregistré."
-
-    statuses = Status.open()
 
     def get_consequences(self):
         current_college = self.object.college_name
@@ -225,13 +226,11 @@ class ChangeDirectorView(MembershipTransition):
         "Si les représentants changent, le titulaire actuel est prévenu par e-mail.",
     ]
 
-    statuses = Status.open()
-
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"organisation": self.object.organisation}
 
 
-class BaseEndMembershipView(MembershipTransition):
+class BaseEndMembershipView(MembershipEventView):
     """The base of the actions that end a membership permanently."""
 
     is_destructive = True
@@ -275,23 +274,20 @@ class RecordResignationView(BaseEndMembershipView):
     service = staticmethod(services.record_resignation)
 
 
-class OpenExclusionView(MembershipTransition):
-    """The first step of an exclusion. The member is given the reason and a hearing before any decision."""
-
+class RecordExclusionView(BaseEndMembershipView):
     slug = "exclude"
-    label = "Ouvrir une procédure de radiation"
+    label = "Enregistrer une radiation"
     icon = "circle-xmark"
     kind = EventKind.EXCLUSION
-    is_destructive = True
-    form_class = forms.ReasonForm
-    service = staticmethod(services.open_procedure)
-    success_message = "la procédure est ouverte ; convoquez l’adhérent à son audition."
+    form_class = forms.ExclusionForm
+    service = staticmethod(memberships.exclude)
 
     def get_consequences(self):
         return [
-            "L’adhérent reste membre. Aucun e-mail ne lui est envoyé à cette étape.",
-            "Il est ensuite convoqué par e-mail, avec le motif et le rendez-vous, puis entendu.",
-            "Après l’audition, vous pourrez enregistrer la radiation ou abandonner la procédure.",
+            "Avant la décision, l’adhérent doit avoir connu les griefs et avoir pu s’expliquer, dans les "
+            "formes prévues par vos statuts.",
+            *super().get_consequences(),
+            "Le motif n’est ni publié ni envoyé : notifiez la décision par courrier.",
         ]
 
 
@@ -331,17 +327,12 @@ class RecordMergerView(BaseEndMembershipView):
         return [*sentences, "L’adhésion et les représentants de l’organisation absorbante ne changent pas."]
 
 
-class EntryNetworkView(TransitionView):
+class EntryNetworkView(MembershipTransition):
     """The form that records the local network through which a member joined."""
 
     slug, label, icon = "reseau", "Indiquer le réseau d’entrée", "link"
-    permission_required = "decide"
-    service, service_argument = staticmethod(memberships.set_territorial_network), "membership"
+    service = staticmethod(memberships.set_territorial_network)
     form_class = forms.EntryNetworkForm
-
-    @classmethod
-    def is_possible(cls, membership):
-        return not membership.ended_on
 
     def get_initial(self):
         return {"territorial_network": self.object.territorial_network}
@@ -358,7 +349,7 @@ MEMBERSHIP_ACTION_VIEWS = (
     RefuseMembershipView,
     SuspendMembershipView,
     RecordResignationView,
-    OpenExclusionView,
+    RecordExclusionView,
     RecordDissolutionView,
     RecordMergerView,
 )

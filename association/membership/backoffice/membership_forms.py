@@ -81,6 +81,12 @@ class EndMembershipForm(OptionalReasonForm):
     )
 
 
+class ExclusionForm(EndMembershipForm, DecisionForm):
+    field_order = ["on", "unpaid_dues", "decision", "reason"]
+
+    reason = forms.CharField(label="Motif", widget=forms.Textarea(attrs={"rows": 3}))
+
+
 class ResignationForm(EndMembershipForm):
     """The details of a resignation letter, and the last day of the membership."""
 
@@ -155,7 +161,7 @@ class DirectorForm(forms.Form):
             filter(None, (str(person), functions.get(person.pk)))
         )
         self.fields["becomes_holder"].initial = holder in (None, director)
-        self.fields["becomes_holder"].help_text = f"Titulaire actuel : {holder or 'aucun'}."
+        self.fields["becomes_holder"].help_text = f"Représentant actuel : {holder or 'aucun'}."
         addresses = [organisation.email, *organisation.contacts.values_list("email", flat=True)]
         emails = PersonEmail.objects.filter(
             person__in=people, address__in=[text.lower() for text in addresses]

@@ -27,7 +27,7 @@ class MembershipRulesForm(forms.ModelForm):
 
     class Meta:
         model = MembershipRules
-        fields = ["required_texts", "hearing_notice_days"]
+        fields = ["required_texts"]
 
 
 class MembershipRulesView(ActionView):
@@ -47,8 +47,7 @@ class MembershipRulesView(ActionView):
     previewed = None
 
     def get_initial(self):
-        rules = MembershipRules.current()
-        return {"required_texts": rules.required_texts, "hearing_notice_days": rules.hearing_notice_days}
+        return {"required_texts": MembershipRules.current().required_texts}
 
     def get_breadcrumbs_items(self):
         return [*self.breadcrumbs_items, {"url": "", "label": self.label}]

@@ -10,11 +10,12 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import path, reverse
 from django.utils.html import format_html
 from django.views.generic import View
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets.button import Button
 
 from association.custom_fields.lists import CustomColumnsMixin
+from association.finance.backoffice.accounts import ACCOUNT_TAB
 from association.membership import documents
 from association.membership.backoffice.filters import MembershipFilterSet
 from association.membership.backoffice.member_list import (
@@ -28,15 +29,18 @@ from association.membership.backoffice.member_list import (
 from association.membership.backoffice.membership_actions import (
     MEMBERSHIP_ACTION_VIEWS,
     REPRESENTATION_ENDS_NOTICE,
+    ChangeCollegeView,
+    EntryNetworkView,
     RecordApplicationView,
+    RecordSignatureView,
+    SendLinkView,
 )
 from association.membership.backoffice.requirements import (
     annotate_missing_signatures,
     get_missing_requirements,
 )
 from association.membership.backoffice.timeline import build_timeline
-from association.membership.dues.backoffice.dues import get_arrears_notices
-from association.membership.dues.rules import DueState
+from association.membership.dues.backoffice.dues import format_state, get_arrears_notices, get_due_tone
 from association.membership.joining.backoffice import detail_sections
 from association.membership.leaving.models import Resignation
 from association.membership.models import (
@@ -50,7 +54,7 @@ from association.membership.models import (
 from association.membership.rules.lifecycle import Status
 from association.membership.services import deletion
 from cms.backoffice import detail_buttons
-from cms.backoffice.display import link_to_record
+from cms.backoffice.display import StatusColumn, link_to_record, status_tag, tone_by
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.search import Number
@@ -114,13 +118,7 @@ class DeleteMistakeView(TransitionView):
     is_destructive = True
     success_message = "l’adhésion saisie par erreur est supprimée."
     service, service_argument = staticmethod(deletion.delete_unused_membership), "membership"
-
-    @classmethod
-    def is_possible(cls, record):
-        return not deletion.get_usages(record)
-
-    def get_unavailable_message(self):
-        return deletion.get_deletion_error(self.object)
+    guard = staticmethod(deletion.check_unused)
 
     def get_consequences(self):
         events = ", ".join(str(event) for event in self.object.events.all())
@@ -149,6 +147,18 @@ def get_delete_mistake_buttons(record: Model, user: User) -> list[Button]:
 
 
 MEMBERSHIP_TAB = "Adhésion"
+STATUS_TONES = {
+    "success": [Status.ACTIVE],
+    "warning": [Status.CANDIDATE, Status.ADMITTED],
+    "danger": [Status.SUSPENDED],
+}
+#: The actions that are the button of a section of the member's page, by heading, and so are not in its menu.
+SECTION_ACTIONS = {
+    "Signatures": RecordSignatureView,
+    "Liens de signature": SendLinkView,
+    "Collèges": ChangeCollegeView,
+    "Réseau d’entrée": EntryNetworkView,
+}
 
 
 class MembershipRedirectView(RecordInspectView):
@@ -159,7 +169,7 @@ class MembershipRedirectView(RecordInspectView):
 
 
 def get_membership_notices(membership: Membership, user: User) -> list[Notice]:
-    notices = detail_sections.get_exclusion_notices(membership, user)
+    notices = []
     if user.has_perm(VIEW_DUES_PERMISSION):
         notices += get_arrears_notices(membership.organisation)
     if lacking := get_missing_requirements(membership):
@@ -169,8 +179,10 @@ def get_membership_notices(membership: Membership, user: User) -> list[Notice]:
     return notices
 
 
-def build_membership_sections(memberships: list[Membership], user: User) -> list:
-    """Build the signatures, colleges and history of all the memberships of one organisation."""
+def build_membership_sections(
+    memberships: list[Membership], user: User, history_link: tuple[str, str] | None
+) -> list:
+    """Build the signatures, colleges and history of an organisation's memberships, given latest first."""
     signatures = list(
         Signature.objects.filter(membership__in=memberships)
         .select_related("text")
@@ -184,12 +196,20 @@ def build_membership_sections(memberships: list[Membership], user: User) -> list
     can_download = user.has_perm("membership.change_membership") or user.has_perm(
         "membership.sign_membership"
     )
-    return [
+    latest = memberships[0]
+    networks = [[latest.territorial_network]] if latest.territorial_network else []
+    sections = [
         signatures_section(signatures, can_download),
         *(section for row in memberships for section in detail_sections.get_joining_sections(row, user)),
         colleges_section(periods),
-        TimelineSection("Historique", timeline, tab=MEMBERSHIP_TAB),
+        TableSection(
+            "Réseau d’entrée", ["Réseau territorial"], networks, "Adhésion directe.", tab=MEMBERSHIP_TAB
+        ),
     ]
+    for section in sections:
+        if (view := SECTION_ACTIONS.get(section.heading)) and view.is_available(user, latest):
+            section.add_link = (view.label, reverse(f"membership:{view.slug}", args=[latest.pk]))
+    return [*sections, TimelineSection("Historique", timeline, tab=MEMBERSHIP_TAB, add_link=history_link)]
 
 
 def signatures_section(signatures: list[Signature], can_download: bool) -> TableSection:
@@ -229,12 +249,12 @@ def dues_section(memberships: list[Membership]) -> TableSection:
             euros(due.net_amount),
             euros(due.paid),
             euros(due.outstanding),
-            DueState(due.state).label,
+            status_tag(format_state(due), get_due_tone(due)),
         ]
         for due in Due.objects.filter(membership__in=memberships).with_balance()
     ]
     headings = ["Année", "Montant", "Reçu", "Reste dû", "Statut"]
-    return TableSection("Cotisations", headings, rows, "Aucune cotisation.")
+    return TableSection("Cotisations", headings, rows, "Aucune cotisation.", tab=ACCOUNT_TAB)
 
 
 def get_college_name(membership: Membership) -> str:
@@ -267,6 +287,12 @@ def get_status_label(membership: Membership) -> str:
     return Status(membership.status_on).label
 
 
+def get_short_status_label(membership: Membership) -> str:
+    """Return a label of the status that leaves room for the other columns of the list."""
+    labels = {Status.ADMITTED: "À signer", Status.REFUSED: "Refus", Status.RESIGNED: "Démission"}
+    return labels.get(membership.status_on) or get_status_label(membership)
+
+
 def format_missing_requirements(membership: Membership) -> str:
     requirements = get_missing_requirements(membership)
     return format_list(requirements) if requirements else ""
@@ -297,12 +323,12 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
     list_display = [
         "organisation",
         Column("college_short_name", label="Collège", sort_key="college_order"),
-        StatusTagColumn(
+        StatusColumn(
             "status_on",
             label="Statut",
-            accessor=get_status_label,
+            accessor=get_short_status_label,
             sort_key="status_on",
-            primary=lambda membership: membership.status_on == Status.ACTIVE,
+            tone=tone_by("status_on", **STATUS_TONES),
         ),
         Column(
             "lacking", label="Éléments manquants", accessor=format_missing_requirements, classname="bo-wide"
@@ -339,7 +365,9 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
         scan = path("scan/<int:pk>/", self.construct_view(SignatureScanView), name="scan")
         letter = path("lettre/<int:pk>/", self.construct_view(ResignationLetterView), name="letter")
         proof = path("preuve/<int:pk>/", self.construct_view(SignatureProofView), name="proof")
-        return [*super().get_urlpatterns(), scan, letter, proof]
+        # The history of the organisation includes that of its memberships.
+        inherited = [route for route in super().get_urlpatterns() if not route.name.startswith("history")]
+        return [*inherited, scan, letter, proof]
 
 
 memberships = MembershipViewSet()

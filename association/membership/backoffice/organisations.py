@@ -5,17 +5,22 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING
 
-from django.db.models import F, OuterRef, Q, Subquery
+from django.contrib.contenttypes.models import ContentType
+from django.db.models import F, OuterRef, Q, Subquery, Value
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.timezone import localdate
-from wagtail.admin.ui.tables import StatusTagColumn
-from wagtail.admin.widgets.button import Button
+from wagtail.permissions import policy_registry
 
+from association.finance.backoffice.accounts import ACCOUNT_TAB
+from association.finance.models import Invoice
+from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.membership.backoffice.filters import MemberOrganisationFilterSet
 from association.membership.backoffice.member_list import VIEW_DUES_PERMISSION
-from association.membership.backoffice.membership_actions import RecordSignatureView
+from association.membership.backoffice.membership_actions import RecordApplicationView
 from association.membership.backoffice.memberships import (
+    SECTION_ACTIONS,
+    STATUS_TONES,
     build_membership_sections,
     dues_section,
     get_membership_notices,
@@ -23,33 +28,40 @@ from association.membership.backoffice.memberships import (
 from association.membership.backoffice.memberships import memberships as membership_viewset
 from association.membership.backoffice.requirements import annotate_missing_signatures
 from association.membership.confirmations.backoffice.confirmations import build_confirmations_section
-from association.membership.models import Confirmation, Membership
+from association.membership.models import Confirmation, Due, Membership
 from association.membership.representatives.backoffice.detail_sections import (
-    PEOPLE_TAB,
+    REPRESENTATIVES_TAB,
     VIEW_PERMISSION,
     build_representatives_section,
-    get_representative_buttons,
     get_sorted_representatives,
 )
 from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
 from association.membership.services.messages import get_sent_messages
-from association.organisations.backoffice.notes import NOTES_TAB, build_notes_section
+from association.organisations.backoffice.notes import build_notes_section
 from association.organisations.backoffice.organisations import (
     TRACKING_FIELDS,
     OrganisationInspectView,
     OrganisationViewSet,
 )
 from association.people.models import Affiliation
-from cms.backoffice import detail_buttons
-from cms.backoffice.display import display_value, link_to_record, mailto
+from cms.backoffice.detail_buttons import get_detail_buttons
+from cms.backoffice.display import StatusColumn, display_value, link, link_to_record, mailto, tone_by
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.mail.sections import build_messages_section
 from cms.backoffice.search import Number
 from cms.backoffice.views.bulk import SELECTION_PARAM
-from cms.backoffice.views.inspection import FieldsSection, TableSection, get_transition_buttons
-from cms.core.french import format_start_date
+from cms.backoffice.views.history import RecordHistoryView
+from cms.backoffice.views.inspection import (
+    FieldsSection,
+    Tab,
+    TableSection,
+    build_action_button,
+    get_transition_buttons,
+)
+from cms.core.french import ZERO_EUROS, euros, format_start_date
+from cms.core.models import AuditEntry
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -93,7 +105,7 @@ def build_people_section(organisation: Organisation) -> TableSection:
         ["Personne", "Fonction", "Adresse e-mail", "Téléphone", "Site"],
         rows,
         "Aucun poste en cours.",
-        tab=PEOPLE_TAB,
+        tab=REPRESENTATIVES_TAB,
         add_link=("Voir dans la liste des personnes", list_url) if rows else None,
     )
 
@@ -130,95 +142,126 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         return [*notices, *super().get_notices()]
 
     def get_action_buttons(self):
-        user = self.request.user
-        actions = [
-            *super().get_action_buttons(),
-            *get_representative_buttons(self.object, self.representatives, user),
-        ]
+        """Return the actions of the membership, except those that a section offers. Tags are in the form."""
+        user, actions = self.request.user, []
         if self.membership:
-            actions += get_transition_buttons(membership_viewset, self.membership, user)
-            if self.membership.status == Status.ADMITTED:  # Only its signatures are missing.
-                for action in actions:
-                    action["is_primary"] = action["label"] == RecordSignatureView.label
+            in_sections = [view.label for view in SECTION_ACTIONS.values()]
+            buttons = get_transition_buttons(membership_viewset, self.membership, user)
+            actions = [
+                button for button in buttons if button["is_primary"] or button["label"] not in in_sections
+            ]
         is_open = any(membership.status in Status.open() for membership in self.memberships)
         if is_open or self.object.parent_id or not user.has_perm("membership.add_membership"):
             return actions
         url = reverse("membership:add", query={"organisation": self.object.pk})
-        label = "Enregistrer une candidature"
-        return [
-            {
-                "url": url,
-                "label": label,
-                "icon": "plus",
-                "is_destructive": False,
-                "is_primary": not self.memberships,
-            },
-            *actions,
-        ]
+        return [build_action_button(RecordApplicationView, url, is_primary=False), *actions]
+
+    @property
+    def history_link(self) -> tuple[str, str] | None:
+        url = reverse(self.history_url_name, args=[self.object.pk])
+        return (
+            ("Historique des modifications", url)
+            if self.user_has_any_permission(self.history_permissions)
+            else None
+        )
 
     @property
     def header_more_buttons(self):
-        buttons = super().header_more_buttons
-        if self.membership and self.request.user.has_perm("membership.change_membership"):
-            write_url = reverse("membership:write", query={SELECTION_PARAM: self.membership.pk})
-            history_url = reverse("membership:history", args=[self.membership.pk])
-            buttons += [
-                Button("Écrire un e-mail", url=write_url, icon_name="mail", priority=5),
-                Button("Journal de l’adhésion", url=history_url, icon_name="history", priority=11),
-                *detail_buttons.get_detail_buttons(self.membership, self.request.user),
-            ]
-        return buttons
+        """Return the buttons of the menu. A member's history is under its timeline instead."""
+        if not self.membership:
+            return super().header_more_buttons
+        records = (self.object, self.membership)
+        return [button for record in records for button in get_detail_buttons(record, self.request.user)]
 
     def get_sections(self):
         organisation, user = self.object, self.request.user
         sections = [self.build_situation_section()] if self.memberships else []
         if user.has_perm(VIEW_PERMISSION):
-            sections.append(build_representatives_section(self.representatives, user))
+            sections.append(build_representatives_section(organisation, self.representatives, user))
         if user.has_perm("people.view_person"):
             sections.append(build_people_section(organisation))
+        notes = []
+        if self.user_has_permission("change"):
+            sections.append(self.build_messages_section())
+            notes = [build_notes_section(organisation)]
         if self.membership:
-            if user.has_perm(VIEW_DUES_PERMISSION):
-                sections.append(dues_section(self.memberships))
-            sections += build_membership_sections(self.memberships, user)
+            sections += build_membership_sections(self.memberships, user, self.history_link)
             if user.has_perm("membership.view_confirmation"):
                 sections.append(build_confirmations_section(organisation))
-        if self.user_has_permission("change"):
-            sections += [
-                build_notes_section(organisation),
-                build_messages_section(
-                    get_sent_messages(organisation.pk), user, tab=NOTES_TAB, with_address=True
-                ),
-            ]
-        return [*sections, *super().get_sections()]
+            if user.has_perm(VIEW_DUES_PERMISSION):
+                sections.append(dues_section(self.memberships))
+        return [*sections, *super().get_sections(), *notes]
+
+    def build_messages_section(self) -> TableSection:
+        user, messages = self.request.user, get_sent_messages(self.object.pk)
+        section = build_messages_section(messages, user, tab=REPRESENTATIVES_TAB, with_address=True)
+        if self.membership and user.has_perm("membership.change_membership"):
+            url = reverse("membership:write", query={SELECTION_PARAM: self.membership.pk})
+            section.add_link = ("Écrire un e-mail", url)
+        return section
 
     def build_situation_section(self) -> FieldsSection:
         membership = self.memberships[0]
-        terms = self.representatives if self.request.user.has_perm(VIEW_PERMISSION) else []
-        holders = [row.person for row in terms if row.kind == Representative.Kind.HOLDER and row.is_active()]
+        user = self.request.user
+        terms = self.representatives if user.has_perm(VIEW_PERMISSION) else []
+        holder = next(
+            (row.person for row in terms if row.kind == Representative.Kind.HOLDER and row.is_active()), None
+        )
         rows = [
             ("Statut", membership.get_status_display()),
             ("Collège", membership.college_name),
             ("Membre depuis", format_start_date(membership.active_from)),
             ("Jusqu’au", membership.last_day),
-            ("Titulaire", holders),
-            ("E-mail du titulaire", holders and mailto(holders[0].preferred_email)),
+            ("Reste dû", self.link_to_amount_owed()),
+            ("Représentant", holder),
+            ("E-mail du représentant", holder and mailto(holder.preferred_email)),
+            ("Téléphone du représentant", holder and user.has_perm("people.view_person") and holder.phone),
             ("Entrée par le réseau", membership.territorial_network),
             ("Fusionné dans", membership.merged_into),
         ]
         return FieldsSection("Adhésion", [(label, display_value(value)) for label, value in rows if value])
 
+    def link_to_amount_owed(self) -> str:
+        """Return what the member owes, linked to its invoices, or "" if the user may not see it.
+
+        A user who sees the dues but not the whole ledger gets the sum of the dues.
+        """
+        if self.request.user.has_perm(WHOLE_LEDGER_PERMISSION):
+            unpaid = Invoice.objects.filter(organisation=self.object).unpaid()
+        elif self.request.user.has_perm(VIEW_DUES_PERMISSION):
+            unpaid = Due.objects.filter(membership__in=self.memberships).owed()
+        else:
+            return ""
+        amount = sum((row.outstanding for row in unpaid), ZERO_EUROS)
+        return link(euros(amount), f"#{Tab(ACCOUNT_TAB, []).id}")
+
+
+class MemberHistoryView(RecordHistoryView):
+    """The history of an organisation, with that of its memberships and representatives."""
+
+    def get_base_queryset(self):
+        user, own = self.request.user, super().get_base_queryset()
+        condition = Q(pk__in=own.values("pk"))
+        for rows in (self.object.memberships, self.object.representatives):
+            if policy_registry.get_by_type(rows.model).user_has_any_permission(user, ["add", "change"]):
+                keys = [str(pk) for pk in rows.values_list("pk", flat=True)]
+                condition |= Q(content_type=ContentType.objects.get_for_model(rows.model), object_id__in=keys)
+        entries = AuditEntry.objects.filter(condition).exclude_restricted(user)
+        return self._annotate_queryset(entries.annotate(shows_values=Value(True)))
+
 
 class MemberOrganisationViewSet(OrganisationViewSet):
+    history_view_class = MemberHistoryView
     inspect_view_class = MemberOrganisationInspectView
     filterset_class = MemberOrganisationFilterSet
     search_numbers = (*OrganisationViewSet.search_numbers, Number.reference("S", "memberships__signatures"))
     list_display = [
         *OrganisationViewSet.list_display,
-        StatusTagColumn(
+        StatusColumn(
             "membership_status",
             label="Adhésion",
             accessor=get_membership_status_label,
-            primary=lambda organisation: organisation.membership_status == Status.ACTIVE,
+            tone=tone_by("membership_status", **STATUS_TONES),
         ),
     ]
     export = [*OrganisationViewSet.export, ("Adhésion", get_membership_status_label)]

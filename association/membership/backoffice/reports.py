@@ -9,17 +9,14 @@ from django import forms
 from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse
 from django.utils.functional import cached_property
-from django.views.generic import TemplateView
-from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
-from wagtail.admin.views.generic.permissions import PermissionCheckedMixin
 
 from association.membership.models import College, Membership
 from association.membership.rules.member_counts import MemberComparison, MemberSnapshot
 from association.organisations.models import Department, Organisation, TerritorySettings, TreatmentLicence
 from association.organisations.territory import department_codes
 from cms.backoffice.fields import DateField
+from cms.backoffice.reports import ReportView
 from cms.core.dated import today
-from cms.documents import exports
 
 
 class ReportDateForm(forms.Form):
@@ -35,37 +32,25 @@ class ReportDateForm(forms.Form):
         return (self.cleaned_data.get("le") if self.is_valid() else None) or today()
 
 
-class DatedReportView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
+class DatedReportView(ReportView):
     """The base of the reports for a date (?le=2025-06-30), today by default.
 
     With ?export=csv or ?export=xlsx, it returns the table named by ?table= as a spreadsheet.
     """
 
     model = Membership
-    permission_required = "view"
     header_icon = "group"
-    url_name = ""
     #: {table key: (file name, name of the method that returns its headings and rows)}
     tables = {}
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": reverse(self.url_name), "label": self.page_title}]
 
     def dispatch(self, request, *args, **kwargs):
         self.form = ReportDateForm({"le": request.GET.get("le") or today().isoformat()})
         self.day = self.form.day()
         return super().dispatch(request, *args, **kwargs)
 
-    def get(self, request, *args, **kwargs):
-        kind = request.GET.get("export")
-        if kind not in ("csv", "xlsx"):
-            return super().get(request, *args, **kwargs)
-        table = request.GET.get("table")
-        name, method = self.tables.get(table) or next(iter(self.tables.values()))
-        headings, rows = getattr(self, method)()
-        return exports.spreadsheet_response(
-            kind, f"{name} au {self.day:%Y-%m-%d}", headings, rows, in_memory=True
-        )
+    def get_export_table(self):
+        name, method = self.tables.get(self.request.GET.get("table")) or next(iter(self.tables.values()))
+        return f"{name} au {self.day:%Y-%m-%d}", *getattr(self, method)()
 
     def get_context_data(self, **kwargs):
         downloads = [

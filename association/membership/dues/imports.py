@@ -1,4 +1,4 @@
-"""The spreadsheet import and export of dues. A row gives a member's amount, call and payment for a year."""
+"""The dues of the members' workbook: a member's amount, call and payment for a year."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from collections import defaultdict
 from collections.abc import Iterable
 from datetime import date
 from decimal import Decimal
-from types import SimpleNamespace
 from typing import TYPE_CHECKING
 
 from django.db.models import F, OuterRef, Subquery
@@ -87,9 +86,9 @@ def suggest_year(labels: FileLabels) -> str:
 
 
 class DueResource(resources.Resource):
-    reference, finess, siret, rna, organisation, city = organisation_columns()
+    reference = organisation_columns()[0]
     year = Column(
-        "Année",
+        "Année de cotisation",
         "year",
         widget=DecimalCellWidget(0, FIRST_YEAR, LAST_YEAR),
         ask_if_missing=True,
@@ -97,7 +96,7 @@ class DueResource(resources.Resource):
         exact_heading_only=True,  # « Année d’adhésion » is not the year of the dues.
         help="Année de la cotisation.",
         example="2024",
-        aliases=("année de cotisation", "exercice"),
+        aliases=("année", "exercice"),
     )
     amount = Column(
         "Montant",
@@ -159,24 +158,15 @@ DUE_FIELDS = ("amount", "called_on", "due_on")
 
 
 class DuesFormat(RecordFormat):
-    """The import format that takes over a year already under way, with its calls and payments.
+    """The part of the workbook that takes over a year already under way, with its calls and payments.
 
     Imported calls and payments are numbered apart, with no e-mail and no receipt.
     """
 
     name = "dues"
-    label = "Cotisations (notre tableur)"
-    description = (
-        "Importe les cotisations d’une année en cours : montants dus, appels envoyés et paiements reçus. "
-        "Les adhésions doivent déjà être enregistrées. Aucun e-mail n’est envoyé, aucun reçu n’est établi."
-    )
     model = Due
     resource_class = DueResource
-    is_exportable = True
-    singular_noun, plural_noun = "cotisation", "cotisations"
-    is_noun_feminine = True
     record_noun = "la cotisation"
-    icon = "tag"
     locked_relations = ("membership",)
     prefetched_relations = ("membership__organisation",)
     non_field_names = frozenset({"received"})
@@ -231,12 +221,6 @@ class DuesFormat(RecordFormat):
         Due.objects.filter(invoice__in=invoices).update(invoice=None)
         delete_invoices(invoices)
 
-    def export_rows(self):
-        dues = Due.objects.with_balance().select_related("membership__organisation").order_by("year", "pk")
-        dues = dues.prefetch_related("invoice__allocations__payment")
-        data = DueResource().export([build_due_export_row(due) for due in dues])
-        return data.headers, list(data)
-
 
 def write_to_ledger(due: Due, values: dict, user: User | None) -> dict[str, object]:
     """Record the call and the payment that a staged row adds, and return their primary keys."""
@@ -264,23 +248,6 @@ def get_balances(effects: Iterable[ImportEffect]) -> dict[int, str]:
     allocations = Allocation.objects.filter(invoice=OuterRef("invoice")).order_by("-pk").values("pk")
     dues = dues.annotate(last_allocation=Subquery(allocations[:1]), reminded_on=F("invoice__reminded_on"))
     return {due.pk: f"{due.paid} {due.outstanding} {due.last_allocation} {due.reminded_on}" for due in dues}
-
-
-def build_due_export_row(due: Due) -> SimpleNamespace:
-    """Return a due and its last payment, with one attribute per spreadsheet column."""
-    payments = [allocation.payment for allocation in due.invoice.allocations.all()] if due.paid else []
-    last = next((payment for payment in reversed(payments) if not payment.cancelled_on), None)
-    return SimpleNamespace(
-        organisation=due.membership.organisation,
-        year=due.year,
-        amount=due.net_amount,
-        called_on=due.called_on,
-        due_on=due.due_on,
-        paid=due.paid or None,
-        paid_on=last and last.received_on,
-        means=last and last.means,
-        payment_reference=last and last.reference,
-    )
 
 
 def get_account(due: Due) -> DueAccount:

@@ -80,7 +80,7 @@ class MembershipResource(resources.Resource):
         widget=OrganisationReferenceWidget(),
         help="Celle de l’organisation (O00012) ; à défaut, un de ses numéros, ou son nom et sa commune.",
         example="O00012",
-        aliases=("référence organisation",),
+        aliases=("référence organisation", "organisation : référence"),
     )
     finess = Column(
         "N° FINESS", "finess", widget=ValidatedCellWidget(clean_and_pad_finess), aliases=("finess",)
@@ -100,8 +100,8 @@ class MembershipResource(resources.Resource):
         "Collège",
         "college",
         widget=LookupCellWidget(College, by=("name", "short_name", "slug"), ask_if_unknown=True),
-        required=True,
-        help="Nom ou nom court.",
+        ask_if_missing=True,
+        help="Nom ou nom court. Laissez vide pour compléter des adhérents déjà enregistrés.",
     )
     college_since = Column(
         "Collège depuis le",

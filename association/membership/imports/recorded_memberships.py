@@ -20,8 +20,9 @@ from association.membership.rules.import_rows import (
     SignatureData,
 )
 from association.membership.rules.lifecycle import ENDING_EVENTS, EventKind, get_displayed_date
+from association.membership.services.memberships import check_can_apply
 from association.organisations.models import Organisation, Partnership
-from cms.core.dated import get_last_day, has_ended
+from cms.core.errors import get_refusal
 
 if TYPE_CHECKING:
     from cms.imports.formats import LineResult
@@ -87,23 +88,11 @@ class MembershipIndex:
         """Reject the row if the application breaks a rule that the back office also enforces."""
         if on is None:
             return
-        if organisation.parent_id:
-            line_result.add_error(
-                f"C’est un site : c’est son entité juridique, « {organisation.parent} », qui adhère."
-            )
-        if organisation.closed_on and organisation.closed_on <= on:
-            line_result.add_error(
-                f"Cette organisation est fermée depuis le {organisation.closed_on:%d/%m/%Y}."
-            )
         ends = [membership.history.ended_on for membership in self.lives[organisation.pk]]
-        if ends and on < max(ends):
-            line_result.add_error(
-                f"La précédente adhésion court jusqu’au {get_last_day(max(ends)):%d/%m/%Y}.", "Candidature le"
-            )
-        for partnership in self.partnerships[organisation.pk]:
-            if partnership.start_on <= on and not has_ended(partnership, on):
-                line_result.add_error("C’est un partenaire du réseau : terminez d’abord le partenariat.")
-                break
+        if refusal := get_refusal(
+            check_can_apply, organisation, on, ends, self.partnerships[organisation.pk]
+        ):
+            line_result.add_error(refusal)
 
 
 def _get_prefetched_memberships() -> QuerySet[Membership]:

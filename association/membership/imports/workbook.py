@@ -62,12 +62,19 @@ ORGANISATIONS, MEMBERSHIPS, PEOPLE, REPRESENTATIVES, DUES = FORMATS = (
 ORGANISATION_REFERENCE = "Organisation : référence"
 
 
+NOT_A_MEMBER = (
+    "Cet adhérent n’est pas enregistré : corrigez son nom ou son numéro. Pour le créer, ajoutez au fichier "
+    "les colonnes « Collège » et « Admission le »."
+)
+
+
 class WorkbookFormat(ImportFormat):
     name = "memberships"
     label = "Adhérents (notre tableur)"
     description = (
         "Importe en une fois les adhérents, leurs représentants et leurs cotisations, un adhérent par ligne. "
-        "Les organisations et les personnes qui manquent sont créées."
+        "Les organisations et les personnes qui manquent sont créées. Pour compléter des adhérents déjà "
+        "enregistrés, il suffit de leur nom et des colonnes de la cotisation ou du représentant."
     )
     model = Membership
     resource_class = WorkbookResource
@@ -201,6 +208,8 @@ class WorkbookRun:
     Attributes:
         organisation_ids, membership_ids: Line number → primary key of its record.
         entries: The unsaved audit entries.
+        only_updates: Whether the lines only give dues or representatives to the members already recorded.
+            No organisation and no membership is then created.
     """
 
     def __init__(self, reader: WorkbookReader, lines: Sequence[FileLine]) -> None:
@@ -211,16 +220,20 @@ class WorkbookRun:
             self.lines.append(ChainedLine(line.number, cells))
             reader.check_line(line, self.lines[-1].result)
         self.organisation_ids, self.membership_ids, self.entries = {}, {}, []
+        self.has_dues_or_people = self._any_has_cells("dues", *(("person", kind) for kind in ROLE_LABELS))
+        self.only_updates = (
+            self.has_dues_or_people and not self._any_has_cells("membership") and Membership.objects.exists()
+        )
 
     def execute(self, audit_builder: ImportAuditBuilder, *, is_preview: bool) -> None:
         """Fill in the result of each line. A preview writes only what a later part needs to find."""
         last_builder = None if is_preview else audit_builder
         with_dues = [line for line in self.lines if self._has_cells(line, "dues")]
         self._import_organisations(audit_builder)
-        has_people = any(
-            self._has_cells(line, ("person", kind)) for line in self.lines for kind in ROLE_LABELS
-        )
-        self._import_memberships(audit_builder if with_dues or has_people else last_builder)
+        if self.only_updates:
+            self._find_memberships()
+        else:
+            self._import_memberships(audit_builder if self.has_dues_or_people else last_builder)
         self._import_terms(self._import_people(audit_builder), last_builder)
         parts = [self._make_part(line, "dues", ORGANISATION_REFERENCE, "Cotisation") for line in with_dues]
         self.entries += run_format(DUES, parts, last_builder)
@@ -232,6 +245,9 @@ class WorkbookRun:
     def _has_cells(self, line: ChainedLine, part: object) -> bool:
         """Return whether a line fills a part. The year alone, often given for the whole file, is no dues."""
         return any(line.cells.get(heading) for heading in self.headings[part].values() if heading != YEAR)
+
+    def _any_has_cells(self, *parts: object) -> bool:
+        return any(self._has_cells(line, part) for line in self.lines for part in parts)
 
     def _make_part(self, line: ChainedLine, part: object, reference_column: str, label: str = "") -> LinePart:
         """Return a part of a line, with the reference of its organisation unless the line is rejected."""
@@ -265,7 +281,8 @@ class WorkbookRun:
                 first_parts.setdefault(key, part)
                 part_by_line[line.number] = part
                 parts.append(part)
-        self.entries += run_format(ORGANISATIONS, parts, audit_builder, _keep_recorded_name)
+        adjust = _refuse_new_organisation if self.only_updates else _keep_recorded_name
+        self.entries += run_format(ORGANISATIONS, parts, audit_builder, adjust)
         for line in self.lines:
             if part := part_by_line.get(line.number):
                 self.organisation_ids[line.number] = part.object_id
@@ -295,11 +312,21 @@ class WorkbookRun:
             if organisation := matcher.find(cells, result):
                 references[line.number] = organisation.reference
             for message in result.messages:
-                if "choices" in message:
+                if "choices" in message and not self.only_updates:
                     message["choices"] = [*message["choices"], (NEW_ORGANISATION_ANSWER, "Aucune : la créer")]
                 if message["level"] != ERROR:
                     line.result.messages.append(message)
         return references
+
+    def _find_memberships(self) -> None:
+        """Reject the lines whose organisation has no membership."""
+        memberships = Membership.objects.filter(organisation__in=self.organisation_ids.values())
+        pks = dict(memberships.order_by("pk").values_list("organisation", "pk"))
+        for line in (line for line in self.lines if not line.result.is_rejected):
+            line.result.object_id = pks.get(self.organisation_ids[line.number])
+            self.membership_ids[line.number] = line.result.object_id
+            if line.result.object_id is None:
+                line.result.add_error(NOT_A_MEMBER)
 
     def _import_memberships(self, audit_builder: ImportAuditBuilder | None) -> None:
         parts, seen_keys = [], set()
@@ -383,3 +410,13 @@ def _keep_recorded_name(result: LineResult) -> None:
             name: change for name, change in result.changes.items() if name not in ("name", "city")
         }
         result.state = State.CHANGED if result.changes else State.UNCHANGED
+
+
+def _refuse_new_organisation(result: LineResult) -> None:
+    """Replace what would be asked in order to create an organisation with one error."""
+    _keep_recorded_name(result)
+    if result.object_id is None:
+        result.state = State.REFUSED
+        result.messages = [row for row in result.messages if row["level"] == ERROR and row["value"]]
+        if not result.messages:
+            result.add_error(NOT_A_MEMBER)

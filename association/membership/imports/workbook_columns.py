@@ -5,7 +5,7 @@ from copy import copy
 
 from import_export import resources
 
-from association.membership.dues.imports import DuesFormat
+from association.membership.dues.imports import DueResource, DuesFormat
 from association.membership.imports.membership_columns import MembershipResource
 from association.membership.representatives.imports import RepresentativeResource
 from association.membership.representatives.models import Representative
@@ -76,11 +76,7 @@ class WorkbookResource(resources.Resource):
         )
 
     def _add_dues(self) -> None:
-        for column in DuesFormat().columns():
-            if column.attribute == "year":
-                self._add("dues", column, YEAR, aliases=("exercice",))
-            elif not (column.attribute or "").startswith("organisation"):
-                self._add_all("dues", [column])
+        self._add_all("dues", (column for name, column in DueResource.fields.items() if name != "reference"))
 
     def _add_organisation(self) -> None:
         for column in OrganisationsFormat().columns():

@@ -98,20 +98,6 @@ declare_table(
         "Lettre": "letter",
     },
 )
-declare_table(
-    "membership.ExclusionProcedure",
-    "Procédures de radiation d’une organisation qui citent la personne",
-    **RETAINED_RECORD_OPTIONS,
-    account=("opened_by",),
-    is_staff_work=True,
-    texts=("reason", "hearing_report", "closing_reason", "decision"),
-    export_columns={
-        "Organisation": "membership__organisation",
-        "Ouverte le": "opened_on",
-        "Motif": "reason",
-        "Compte rendu": "hearing_report",
-    },
-)
 declare_retention(
     "membership.applications_unconfirmed",
     "Demandes d’adhésion jamais confirmées",

@@ -1,4 +1,1 @@
-"""Leaving the network: resignations (Resignation) and exclusions after a hearing (ExclusionProcedure).
-
-The entry points are in services.py, and rules.py says which step of an exclusion is allowed when.
-"""
+"""Resignations, with the letter that the member sent. The entry point is in services.py."""

@@ -6,7 +6,7 @@ from association.membership.dues.models import Due, DuesRate, DuesSettings
 from association.membership.joining.models.applications import Application
 from association.membership.joining.models.signing import OnlineSignature, SignatureCampaign, SigningLink
 from association.membership.joining.models.texts import FoundingText, Signature
-from association.membership.leaving.models import ExclusionProcedure, Resignation
+from association.membership.leaving.models import Resignation
 from association.membership.models.colleges import College
 from association.membership.models.membership_rules import MembershipRules
 from association.membership.models.memberships import CollegePeriod, Membership, MembershipEvent
@@ -22,7 +22,6 @@ __all__ = [
     "Due",
     "DuesRate",
     "DuesSettings",
-    "ExclusionProcedure",
     "FoundingText",
     "MembersPage",
     "Membership",

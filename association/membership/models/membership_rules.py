@@ -15,7 +15,7 @@ def get_default_required_texts() -> list[str]:
 
 @register_setting(icon="group")
 class MembershipRules(BaseGenericSetting):
-    """The texts that a member must sign, and the notice period before an exclusion hearing.
+    """The texts that a member must sign.
 
     They are edited in a dedicated view (backoffice/membership_rules.py), which previews the organisations
     that would become, or stop being, members.
@@ -24,12 +24,6 @@ class MembershipRules(BaseGenericSetting):
     #: The kinds of text (TextKind) that an admitted organisation must sign to become a member. May be empty.
     required_texts = models.JSONField(
         "textes à signer pour être membre", default=get_default_required_texts, blank=True
-    )
-    hearing_notice_days = models.PositiveSmallIntegerField(
-        "préavis d’audition, en jours",
-        default=15,
-        help_text="Délai entre la convocation et l’audition, dans une procédure de radiation. Voir vos "
-        "statuts.",
     )
 
     class Meta:

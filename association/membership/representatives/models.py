@@ -2,7 +2,6 @@
 
 from django.db import models
 from django.db.models import Q
-from django.urls import reverse
 
 from association.membership.representatives.querysets import RepresentativeQuerySet
 from association.organisations.models.organisations import Organisation
@@ -71,4 +70,4 @@ class Representative(Dated):
         return Term(self.person_id, self.kind, self.start_on, self.end_on, self.pk)
 
     def get_backoffice_url(self) -> str:
-        return reverse("representative:inspect", args=[self.pk])
+        return f"{self.organisation.get_backoffice_url()}#onglet-representants"

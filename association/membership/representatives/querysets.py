@@ -5,13 +5,17 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING, Self
 
-from django.db.models import Exists, OuterRef, Q, Subquery
+from django.db.models import Exists, OuterRef, Q
 
-from cms.core.dated import DatedQuerySet, active_on_q, today
+from cms.core.dated import DatedQuerySet, active_on_q
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
     from association.people.models import Person
+
+
+#: What is wrong with a representative when each annotation of `with_contact()` is false.
+CONTACT_PROBLEMS = {"has_email": "Sans adresse e-mail", "is_affiliated": "N’y exerce plus"}
 
 
 class RepresentativeQuerySet(DatedQuerySet):
@@ -30,17 +34,6 @@ class RepresentativeQuerySet(DatedQuerySet):
 
     def for_person(self, person: Person | int) -> Self:
         return self.filter(person=person)
-
-    def with_college(self, on: date | None = None) -> Self:
-        """Annotate `college_id` and `college_name` with the organisation's college on a date."""
-        on = on or today()
-        memberships = self.model._meta.get_field("organisation").related_model._meta.get_field("memberships")
-        periods = memberships.related_model._meta.get_field("college_periods").related_model.objects
-        periods = periods.active(on).filter(membership__organisation=OuterRef("organisation"))
-        return self.annotate(
-            college_id=Subquery(periods.values("college")[:1]),
-            college_name=Subquery(periods.values("college__short_name")[:1]),
-        )
 
     def with_contact(self, on: date | None = None) -> Self:
         """Annotate `has_email`, and `is_affiliated` (with the organisation or one of its sites)."""

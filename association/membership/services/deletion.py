@@ -45,14 +45,12 @@ def get_usages(membership: Membership) -> list[str]:
     ]
 
 
-def get_deletion_error(membership: Membership) -> str:
-    """Return a message that says why a membership cannot be deleted and what to do instead, or ""."""
-    if not (usages := get_usages(membership)):
-        return ""
-    return (
-        f"Cette adhésion est utilisée ({format_list(usages)}) : elle reste dans les registres. Mettez-y "
-        "plutôt fin, ou fusionnez les deux organisations si l’une est en double."
-    )
+def check_unused(membership: Membership) -> None:
+    if usages := get_usages(membership):
+        raise BusinessRuleError(
+            f"Cette adhésion est utilisée ({format_list(usages)}) : elle reste dans les registres. Mettez-y "
+            "plutôt fin, ou fusionnez les deux organisations si l’une est en double."
+        )
 
 
 @transaction.atomic
@@ -64,8 +62,7 @@ def delete_unused_membership(*, membership: Membership, user: User | None) -> No
     Raises:
         BusinessRuleError: The membership has been used.
     """
-    if error := get_deletion_error(lock_membership(membership)):
-        raise BusinessRuleError(error)
+    check_unused(lock_membership(membership))
     if membership.ended_on is None:
         representatives.end_with_membership(organisation=membership.organisation, on=today(), user=user)
     copy_to_trash(record=membership, user=user)

@@ -72,7 +72,9 @@ def change_director(
         BusinessRuleError: The director is the predecessor or already has this post, the predecessor's post
             starts on that date or later, or the terms of the representatives would overlap.
     """
-    organisation = memberships.lock_membership(membership).organisation
+    membership = memberships.lock_membership(membership)
+    memberships.check_no_end_date(membership)
+    organisation = membership.organisation
     if person == predecessor:
         raise BusinessRuleError(f"{person} ne peut pas se succéder : choisissez deux personnes différentes.")
     # A person who was just created with this workplace already has a post there, without a function.

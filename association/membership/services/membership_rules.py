@@ -38,27 +38,18 @@ def preview_rule_change(required_texts: Collection[str]) -> RuleChangeEffects:
 
 
 @transaction.atomic
-def change_rules(
-    *, required_texts: list[str], hearing_notice_days: int, user: User | None = None
-) -> RuleChangeEffects:
-    """Save the rules and recompute the status of every membership, including those that have ended.
-
-    Args:
-        hearing_notice_days: The number of days between a summons and the exclusion hearing.
-    """
+def change_rules(*, required_texts: list[str], user: User | None = None) -> RuleChangeEffects:
+    """Save the rules and recompute the status of every membership, including those that have ended."""
     rules = MembershipRules.objects.select_for_update(of=("self",)).get(pk=MembershipRules.load().pk)
     # A concurrent signature or admission waits for these locks, and then reads the new rules.
     memberships = list(Membership.objects.select_for_update(of=("self",)).order_by("pk"))
-    changes: dict[str, list] = {
-        "required_texts": [format_text_kinds(rules.required_texts), format_text_kinds(required_texts)],
-        "hearing_notice_days": [rules.hearing_notice_days, hearing_notice_days],
-    }
-    rules.required_texts, rules.hearing_notice_days = required_texts, hearing_notice_days
+    before, after = format_text_kinds(rules.required_texts), format_text_kinds(required_texts)
+    rules.required_texts = required_texts
     rules.save()
     effects = _apply_required_texts(memberships, required_texts)
     # updated_at is left unchanged: nobody edited these rows, and a membership import must remain undoable.
     Membership.objects.bulk_update(memberships, ["status", "active_from"], batch_size=500)
-    changes = {name: pair for name, pair in changes.items() if pair[0] != pair[1]}
+    changes = {"required_texts": [before, after]} if before != after else {}
     audit.record(rules, "membership.change_rules", user=user, changes=changes)
     audit.record_all([*effects.joining, *effects.leaving], "membership.follow_rules", user=user)
     return effects

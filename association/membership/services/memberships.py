@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -21,7 +22,7 @@ from association.membership.rules.lifecycle import ALLOWED_STATUSES_BY_EVENT, EN
 from association.membership.services.statuses import compute_statuses
 from association.organisations.models import Organisation, Partnership
 from cms.core import audit
-from cms.core.dated import get_last_day
+from cms.core.dated import get_last_day, has_ended
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -46,28 +47,40 @@ def apply_for_membership(
     """
     organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
     _check_not_in_future(on)
-    if organisation.parent_id:
-        raise BusinessRuleError(
-            f"« {organisation} » est un site : c’est son entité juridique, "
-            f"« {organisation.parent} », qui adhère."
-        )
-    if organisation.closed_on and organisation.closed_on <= on:
-        raise BusinessRuleError(f"« {organisation} » est fermée depuis le {organisation.closed_on:%d/%m/%Y}.")
-    if organisation.memberships.filter(ended_on__isnull=True).exists():
-        raise BusinessRuleError(f"« {organisation} » a déjà une adhésion en cours.")
-    last_end = organisation.memberships.order_by("-ended_on").values_list("ended_on", flat=True).first()
-    if last_end and on < last_end:
-        raise BusinessRuleError(
-            f"La précédente adhésion de « {organisation} » court jusqu’au {get_last_day(last_end):%d/%m/%Y}."
-        )
-    if Partnership.objects.active(on).filter(organisation=organisation).exists():
-        raise BusinessRuleError(
-            f"« {organisation} » est un partenaire du réseau : terminez d’abord le partenariat."
-        )
+    ends = list(organisation.memberships.values_list("ended_on", flat=True))
+    check_can_apply(organisation, on, ends, organisation.partnerships.all())
     membership = Membership.objects.create(organisation=organisation)
     CollegePeriod.objects.create(membership=membership, college=college, start_on=on)
     _add_event(membership, EventKind.APPLICATION, on, user=user)
     return refresh_status(membership)
+
+
+def check_can_apply(
+    organisation: Organisation, on: date, ends: Sequence[date | None], partnerships: Iterable[Partnership]
+) -> None:
+    """Raise BusinessRuleError unless an organisation may apply on a date.
+
+    Args:
+        ends: The end date of each of its memberships, or None for an open one.
+        partnerships: Its partnerships, ended or not.
+    """
+    if organisation.parent_id:
+        raise BusinessRuleError(
+            f"« {organisation} » est un site : c’est son entité juridique, "
+            f"« {organisation.parent} », qui adhère."
+        )
+    if organisation.closed_on and organisation.closed_on <= on:
+        raise BusinessRuleError(f"« {organisation} » est fermée depuis le {organisation.closed_on:%d/%m/%Y}.")
+    if None in ends:
+        raise BusinessRuleError(f"« {organisation} » a déjà une adhésion en cours.")
+    if ends and on < (last_end := max(filter(None, ends))):
+        raise BusinessRuleError(
+            f"La précédente adhésion de « {organisation} » court jusqu’au {get_last_day(last_end):%d/%m/%Y}."
+        )
+    if any(row.start_on <= on and not has_ended(row, on) for row in partnerships):
+        raise BusinessRuleError(
+            f"« {organisation} » est un partenaire du réseau : terminez d’abord le partenariat."
+        )
 
 
 @transaction.atomic
@@ -92,7 +105,7 @@ def sign_text(
     """
     membership = lock_membership(membership)
     _check_not_in_future(signed_on)
-    _check_no_end_date(membership)
+    check_no_end_date(membership)
     if signed_on < text.adopted_on:
         raise BusinessRuleError(f"Ce texte n’a été adopté que le {text.adopted_on:%d/%m/%Y}.")
     if membership.signatures.filter(text=text).exists():
@@ -158,7 +171,7 @@ def resign(*, membership: Membership, on: date, reason: str = "", user: User | N
 def exclude(
     *, membership: Membership, on: date, reason: str, decision: str, user: User | None = None
 ) -> Membership:
-    """End the membership by a decision of the network. The hearing is handled in leaving/services.py."""
+    """End the membership by a decision of the network."""
     return _apply_event(
         membership, EventKind.EXCLUSION, on, reason=reason, decision=decision, user=user, allow_future=True
     )
@@ -194,7 +207,7 @@ def change_college(
     """
     membership = lock_membership(membership)
     _check_not_in_future(on)
-    _check_no_end_date(membership)
+    check_no_end_date(membership)
     current = _get_open_period(membership)
     if current and current.college_id == college.pk:
         raise BusinessRuleError(f"« {membership} » est déjà dans ce collège : {college}.")
@@ -251,11 +264,7 @@ def _apply_event(
     membership = lock_membership(membership)
     if not allow_future:
         _check_not_in_future(on)
-    _check_no_end_date(membership)
-    if membership.status not in ALLOWED_STATUSES_BY_EVENT[kind]:
-        raise BusinessRuleError(
-            f"{kind.label} impossible : « {membership} » est au statut « {membership.get_status_display()} »."
-        )
+    check_event_allowed(membership, kind)
     last_event = membership.events.order_by("-on", "-id").first()
     if last_event and on < last_event.on:
         raise BusinessRuleError(
@@ -316,11 +325,18 @@ def lock_membership(membership: Membership) -> Membership:
     )
 
 
-def _check_no_end_date(membership: Membership) -> None:
+def check_event_allowed(membership: Membership, kind: EventKind) -> None:
+    check_no_end_date(membership)
+    if membership.status not in ALLOWED_STATUSES_BY_EVENT[kind]:
+        raise BusinessRuleError(
+            f"{kind.label} impossible : « {membership} » est au statut « {membership.get_status_display()} »."
+        )
+
+
+def check_no_end_date(membership: Membership) -> None:
     if not membership.ended_on:
         return
-    has_ended = membership.ended_on <= timezone.localdate()
-    verb = "est terminée depuis" if has_ended else "se termine déjà"
+    verb = "est terminée depuis" if membership.ended_on <= timezone.localdate() else "se termine déjà"
     raise BusinessRuleError(f"Cette adhésion {verb} le {membership.last_day:%d/%m/%Y}.")
 
 
@@ -334,7 +350,8 @@ def set_territorial_network(
     *, membership: Membership, territorial_network: str, user: User | None = None
 ) -> None:
     """Record the territorial network through which a member joined. An empty name means directly."""
-    row = Membership.objects.select_for_update().get(pk=membership.pk)
+    row = lock_membership(membership)
+    check_no_end_date(row)
     if row.territorial_network != territorial_network:
         audit.record(
             row,

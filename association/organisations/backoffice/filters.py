@@ -23,7 +23,9 @@ def get_used_organisation_types(request: HttpRequest) -> QuerySet[OrganisationTy
 
 
 class OrganisationFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
-    kind = django_filters.MultipleChoiceFilter(label="Nature", choices=Organisation.Kind, widget=CHECKBOXES)
+    kind = django_filters.MultipleChoiceFilter(
+        label="Personnalité juridique", choices=Organisation.Kind, widget=CHECKBOXES
+    )
     type = RelatedRecordsFilter(label="Type", queryset=get_used_organisation_types)
     department = RelatedRecordsFilter(label="Département", queryset=get_used_departments)
     sector = django_filters.MultipleChoiceFilter(

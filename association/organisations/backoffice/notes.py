@@ -9,11 +9,9 @@ from association.organisations.services import notes
 from cms.backoffice.display import display_value
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import TransitionView
-from cms.backoffice.views.inspection import Tab, TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, TableSection
 from cms.core.dated import today
 from cms.core.french import french_date
-
-NOTES_TAB = "Notes et e-mails"
 
 
 class NoteForm(forms.Form):
@@ -27,19 +25,14 @@ class NoteForm(forms.Form):
     )
 
 
-class NoteActionView(TransitionView):
-    def get_detail_url(self, record):
-        return f"{super().get_detail_url(record)}#{Tab(NOTES_TAB, []).id}"
-
-
-class AddNoteView(NoteActionView):
+class AddNoteView(TransitionView):
     slug, label, icon = "note", "Ajouter une note", "comment"
     form_class = NoteForm
     service, service_argument = staticmethod(notes.add_note), "organisation"
     success_message = "la note est ajoutée."
 
 
-class DeleteNoteView(NoteActionView):
+class DeleteNoteView(TransitionView):
     """The deletion of the note that the `note` URL parameter names, among those of the organisation."""
 
     label = "Supprimer la note"
@@ -81,4 +74,4 @@ def build_notes_section(organisation: Organisation) -> TableSection:
     ]
     add_link = (AddNoteView.label, reverse("organisation:note", args=[organisation.pk]))
     headings = ["Date", "Note", "Écrite par", "Action"]
-    return TableSection("Notes", headings, rows, "Aucune note.", tab=NOTES_TAB, add_link=add_link)
+    return TableSection("Notes", headings, rows, "Aucune note.", tab=SUMMARY_TAB, add_link=add_link)

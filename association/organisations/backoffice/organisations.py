@@ -19,9 +19,8 @@ from association.organisations.backoffice.notes import AddNoteView, DeleteNoteVi
 from association.organisations.backoffice.sections import get_extra_sections
 from association.organisations.contact_details import CONTACT_DETAILS
 from association.organisations.models import CancerActivity, Department, Organisation
-from association.organisations.rules.places import get_postcode_department
 from association.organisations.services import deletion
-from association.organisations.territory import department_codes
+from association.organisations.territory import department_codes, find_department
 from association.organisations.towns import find_department_for_town
 from cms.backoffice import detail_buttons
 from cms.backoffice.choosers import RecordChooserViewSet
@@ -58,10 +57,7 @@ class DeleteMistakeView(TransitionView):
     ]
     success_message = "la fiche est supprimée."
     service, service_argument = staticmethod(deletion.delete_unused_organisation), "organisation"
-
-    @classmethod
-    def is_possible(cls, record):
-        return deletion.has_no_related_records(record)
+    guard = staticmethod(deletion.check_unused)
 
     def get_detail_url(self, record):
         return super().get_detail_url(record) if record.pk else reverse(self.index_url_name)
@@ -76,7 +72,7 @@ def get_delete_buttons(record: Model, user: AbstractUser) -> list[Button]:
 
 
 class OrganisationForm(ModuleFieldsMixin, CustomFieldsModelForm):
-    """The organisation form, which derives a missing department from the address.
+    """The organisation form, which derives the department from the address unless staff choose it.
 
     It rejects attaching an organisation to a legal entity while it has an open membership of its own.
     """
@@ -103,13 +99,11 @@ class OrganisationForm(ModuleFieldsMixin, CustomFieldsModelForm):
                     "(une fusion dans l’entité juridique, par exemple)."
                 }
             )
-        if not data.get("department"):
-            postcode, town = data.get("postcode"), data.get("city") or ""
-            code = (
-                get_postcode_department(postcode)
-                if postcode
-                else find_department_for_town(town, department_codes())
-            )
+        has_moved = "postcode" in self.changed_data and "department" not in self.changed_data
+        if has_moved or not data.get("department"):
+            data["department"] = find_department(data.get("postcode")) or data.get("department")
+        if not (data["department"] or data.get("postcode")):
+            code = find_department_for_town(data.get("city") or "", department_codes())
             data["department"] = Department.objects.filter(code=code).first()
         return data
 
@@ -355,14 +349,13 @@ class OrganisationViewSet(CustomColumnsMixin, RecordViewSet):
         Column("city", label="Commune", sort_key="city"),
         Column("department_id", label="Dépt", sort_key="department", classname="bo-wide"),
         Column("type", label="Type", sort_key="type__label", classname="bo-wide"),
-        Column("get_kind_display", label="Nature", sort_key="kind", classname="bo-wide"),
     ]
     export = [
         ("Référence", "reference"),
         ("Nom affiché", "display_name"),
         ("Raison sociale", "name"),
         ("Sigle", "short_name"),
-        ("Nature", "get_kind_display"),
+        ("Personnalité juridique", "get_kind_display"),
         ("Type", "type"),
         ("Entité juridique", "parent"),
         ("N° FINESS", "finess"),
@@ -399,7 +392,7 @@ class OrganisationChooserViewSet(RecordChooserViewSet):
     choose_one_text = "Choisir une organisation"
     choose_another_text = "Choisir une autre organisation"
     edit_item_text = "Modifier cette organisation"
-    extra_columns = (("Commune", "town"), ("Type", "type"), ("Nature", "get_kind_display"))
+    extra_columns = (("Commune", "town"), ("Type", "type"), ("Personnalité juridique", "get_kind_display"))
 
     def get_object_list(self):
         return Organisation.objects.select_related("type").defer("notes", "search_text")

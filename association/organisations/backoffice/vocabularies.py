@@ -6,10 +6,8 @@ from wagtail.admin.ui.tables import Column
 from association.organisations.models import (
     Authority,
     CancerActivity,
-    Department,
     FinessCategory,
     OrganisationType,
-    Region,
     SupportiveCare,
     TumourSite,
 )
@@ -46,39 +44,6 @@ class SupportiveCareViewSet(VocabularyViewSet):
     model = SupportiveCare
     own_fields = ("basket",)
     list_filter = ["basket", "in_use"]
-
-
-class RegionViewSet(RecordViewSet):
-    model = Region
-    icon = "globe"
-    add_label = "Ajouter une région"
-    search_fields = ("name", "code")
-    panels = [FieldRowPanel([FieldPanel("code"), FieldPanel("name")])]
-    list_display = ["name", Column("code", label="Code", sort_key="code")]
-    export = [("Code", "code"), ("Nom", "name")]
-    sections = [("Région", ["name", "code", "departments"])]
-
-
-class DepartmentViewSet(RecordViewSet):
-    model = Department
-    icon = "globe"
-    add_label = "Ajouter un département"
-    search_fields = ("name", "code", "prefecture")
-    list_filter = ["region"]
-    select_related = ("region",)
-    panels = [
-        FieldRowPanel([FieldPanel("code"), FieldPanel("name")]),
-        FieldPanel("region"),
-        FieldPanel("prefecture"),
-    ]
-    list_display = [
-        "name",
-        Column("code", label="Code", sort_key="code"),
-        Column("region", label="Région", sort_key="region__name"),
-        Column("prefecture", label="Préfecture", sort_key="prefecture"),
-    ]
-    export = [("Code", "code"), ("Nom", "name"), ("Région", "region"), ("Préfecture", "prefecture")]
-    sections = [("Département", ["name", "code", "region", "prefecture"])]
 
 
 class AuthorityViewSet(RecordViewSet):
@@ -120,7 +85,5 @@ VIEWSETS = (
     TumourSiteViewSet(),
     CancerActivityViewSet(),
     SupportiveCareViewSet(),
-    RegionViewSet(),
-    DepartmentViewSet(),
     AuthorityViewSet(),
 )

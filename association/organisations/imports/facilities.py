@@ -84,8 +84,8 @@ class FacilitiesFormat(BaseOrganisationFormat):
     label = "Établissements de santé (fichier publié d’après FINESS)"
     description = (
         "Le fichier européen des établissements de santé, tel que publié. Chaque ligne est un site, "
-        "identifié par son n° FINESS. Les noms affichés, natures et types déjà enregistrés ne sont pas "
-        "modifiés."
+        "identifié par son n° FINESS. Les noms affichés, personnalités juridiques et types déjà "
+        "enregistrés ne sont pas modifiés."
     )
     icon = "site"
     resource_class = FacilityResource

@@ -114,7 +114,7 @@ class OrganisationMatcher:
             pks = [record.pk, *(pk for pk in pks if pk != record.pk)]
         if pks:
             line_result.add_question(
-                "Réponse donnée à un import précédent." if record else "De quelle organisation s’agit-il ?",
+                "Votre réponse est appliquée." if record else "De quelle organisation s’agit-il ?",
                 self._headings["reference"],
                 self._known.choices(pks),
                 value=label,

@@ -129,14 +129,15 @@ class OrganisationResource(resources.Resource):
     )
     short_name = Column("Sigle", "short_name", widget=TextCellWidget(40), example="CH Exemple")
     kind = Column(
-        "Nature",
+        "Personnalité juridique",
         "kind",
         widget=ChoiceCellWidget(Organisation.Kind, synonyms=KIND_SYNONYMS, ask_if_unknown=True),
         ask_if_missing=True,
         help="Entité juridique : un établissement, une association. Site géographique : l’une des adresses "
         "d’un établissement. Sans personnalité morale : un collectif sans statuts. Si la cellule est "
-        "vide, la nature est déduite du nom ou vous est demandée.",
+        "vide, elle est déduite du nom ou vous est demandée.",
         example="Entité juridique",
+        aliases=("nature",),
     )
     type = Column(
         "Type",
@@ -358,10 +359,14 @@ class OrganisationsFormat(CustomFieldsFormatMixin, BaseOrganisationFormat):
             values["kind"] = Kind.SITE.value
         elif is_legal_entity_name(values.get("name") or ""):
             values["kind"] = Kind.LEGAL_ENTITY.value
-            line_result.add_message(INFO, "Nature déduite du nom : entité juridique.", "Nature")
-        elif not line_result.has_error_in(("Référence", "Nature")):
+            line_result.add_message(
+                INFO, "Personnalité juridique déduite du nom : entité juridique.", "Personnalité juridique"
+            )
+        elif not line_result.has_error_in(("Référence", "Personnalité juridique")):
             ambiguity = AmbiguousCellError(
-                "Quelle est sa nature ? Elle ne peut pas être déduite du nom.", Kind.labels, is_likely=False
+                "Quelle est sa personnalité juridique ? Elle ne peut pas être déduite du nom.",
+                Kind.labels,
+                is_likely=False,
             )
             subject = ", ".join(filter(None, _get_name_and_town(values))) if values.get("name") else ""
             values.update(reader.resolve_ambiguous_cell("kind", subject, ambiguity, line_result))

@@ -67,7 +67,7 @@ class Organisation(CustomValuesModel, ClusterableModel):
         ManualFieldGroup.CLOSING: ("closed_on",),
     }
 
-    kind = models.CharField("nature", max_length=15, choices=Kind, default=Kind.LEGAL_ENTITY)
+    kind = models.CharField("personnalité juridique", max_length=15, choices=Kind, default=Kind.LEGAL_ENTITY)
     type = models.ForeignKey(
         OrganisationType,
         models.PROTECT,

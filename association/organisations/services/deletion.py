@@ -16,9 +16,12 @@ if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
 
-def has_no_related_records(organisation: Organisation) -> bool:
-    """Return whether no other record (membership, affiliation, site…) refers to the organisation."""
-    return not any(find_referencing_models(Organisation, [organisation.pk]))
+def check_unused(organisation: Organisation) -> None:
+    """Raise BusinessRuleError if another record (membership, affiliation, site…) refers to it."""
+    if any(find_referencing_models(Organisation, [organisation.pk])):
+        raise BusinessRuleError(
+            "D’autres fiches sont rattachées à cette organisation : indiquez plutôt sa date de fermeture."
+        )
 
 
 @transaction.atomic
@@ -29,10 +32,7 @@ def delete_unused_organisation(*, organisation: Organisation, user: AbstractUser
         BusinessRuleError: Other records refer to it. It must be marked as closed instead.
     """
     Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
-    if not has_no_related_records(organisation):
-        raise BusinessRuleError(
-            "D’autres fiches sont rattachées à cette organisation : indiquez plutôt sa date de fermeture."
-        )
+    check_unused(organisation)
     copy_to_trash(record=organisation, user=user)
     log(organisation, "wagtail.delete", user=user, deleted=True)
     organisation.delete()

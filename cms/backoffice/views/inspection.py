@@ -113,6 +113,7 @@ class TimelineSection:
     events: list[TimelineEvent]
     empty: str = "Aucun élément."
     tab: str = ""
+    add_link: tuple[str, str] | None = None
     template_name = "backoffice/sections/timeline.html"
 
 

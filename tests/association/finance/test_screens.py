@@ -10,6 +10,7 @@ from association.finance.services.invoices import Customer, issue_credit_note, r
 from association.finance.services.payments import cancel_payment
 from cms.backoffice.roles import Role
 from tests.association.finance.factories import IBAN, make_invoice, pay, set_finance_settings
+from tests.association.membership.dues import called
 from tests.association.membership.test_proposals_services import make_representative
 from tests.cms.backoffice.forms import shown
 from tests.factories import OrganisationFactory
@@ -70,3 +71,12 @@ def test_training_manager_cannot_reach_dues(staff_client):
     urls = [reverse(f"invoice:{name}", args=[call.pk]) for name in ("inspect", "pdf", "perte")]
     urls += [reverse(f"payment:{name}", args=[payment.pk]) for name in ("inspect", "receipt")]
     assert {client.get(url).status_code for url in urls} == {404}
+
+
+def test_payment_is_the_main_button_of_an_invoice_and_its_due_only_until_it_is_paid(staff_client):
+    due, client = called(), staff_client(Role.ACCOUNTANT)
+    urls = [record.get_backoffice_url() for record in (due, due.invoice)]
+    for url in urls:
+        assert client.get(url).context["primary_action"]["label"] == "Enregistrer un paiement"
+    pay(due.invoice)
+    assert [client.get(url).context["primary_action"] for url in urls] == [None, None]

@@ -1,11 +1,8 @@
-"""Tests of the rules for application states, campaign progress and exclusion steps."""
-
-from datetime import UTC, datetime, timedelta
+"""Tests of the rules for application states and campaign progress."""
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from hypothesis.stateful import RuleBasedStateMachine, rule
 
 from association.membership.joining.rules import applications, campaigns
 from association.membership.joining.rules.applications import (
@@ -17,11 +14,8 @@ from association.membership.joining.rules.applications import (
     get_application_steps,
     is_action_allowed,
 )
-from association.membership.leaving import rules
 from association.membership.rules.lifecycle import Status
 from cms.core import cleaners
-
-NOW = datetime(2026, 3, 2, 12, tzinfo=UTC)
 
 
 @given(st.lists(st.sampled_from(ApplicationAction)))
@@ -99,59 +93,6 @@ def test_extra_signature_never_lowers_college_progress(members, data):
         campaigns.count_signatures_by_college(after)[0],
     )
     assert all(old.share <= new.share for old, new in zip(before_rows, after_rows, strict=True))
-
-
-class Exclusion(RuleBasedStateMachine):
-    """A state machine checking that no member is excluded without a hearing.
-
-    The hearing must be scheduled with due notice and be held before the decision.
-    """
-
-    NOTICE = 15
-
-    def __init__(self):
-        super().__init__()
-        self.now = NOW
-        self.procedure = rules.ProcedureSnapshot(rules.ProcedureState.OPENED)
-        self.summoned_on = None
-
-    @rule(days=st.integers(0, 40))
-    def time_passes(self, days):
-        self.now += timedelta(days=days)
-
-    @rule(days=st.integers(-10, 60))
-    def summon(self, days):
-        hearing = self.now + timedelta(days=days)
-        if rules.check_summons(self.procedure, hearing, self.now.date(), self.NOTICE) is None:
-            assert days >= self.NOTICE
-            self.procedure = rules.ProcedureSnapshot(rules.ProcedureState.SUMMONED, hearing)
-            self.summoned_on = self.now
-
-    @rule(outcome=st.sampled_from([rules.ProcedureState.HEARD, rules.ProcedureState.ABSENT]))
-    def hear(self, outcome):
-        if rules.check_hearing(self.procedure, outcome, self.now) is None:
-            self.procedure = rules.ProcedureSnapshot(outcome, self.procedure.hearing_at)
-
-    @rule(days=st.integers(-30, 30))
-    def exclude(self, days):
-        decided = (self.now + timedelta(days=days)).date()
-        before = self.procedure
-        if rules.check_exclusion(before, decided, self.now) is None:
-            assert before.state in (rules.ProcedureState.HEARD, rules.ProcedureState.ABSENT)
-            assert before.hearing_at <= self.now
-            assert decided >= before.hearing_at.date()
-            assert before.hearing_at >= self.summoned_on + timedelta(days=self.NOTICE)
-            self.procedure = rules.ProcedureSnapshot(rules.ProcedureState.EXCLUDED, before.hearing_at)
-
-    @rule()
-    def drop(self):
-        was_open = self.procedure.state in rules.OPEN_STATES
-        assert (rules.check_drop(self.procedure) is None) == was_open
-        if was_open:
-            self.procedure = rules.ProcedureSnapshot(rules.ProcedureState.DROPPED, self.procedure.hearing_at)
-
-
-TestExclusionInAnyOrder = Exclusion.TestCase
 
 
 @given(st.text())

@@ -83,7 +83,7 @@ def test_an_organisation_becomes_candidate_then_member(staffer):
     assert "Il manque" not in detail_page(staffer, membership)
 
 
-EXCLUSION = "Ouvrir une procédure de radiation"
+EXCLUSION = "Enregistrer une radiation"
 
 
 @pytest.mark.parametrize(
@@ -91,10 +91,10 @@ EXCLUSION = "Ouvrir une procédure de radiation"
     [
         (
             "candidate",
-            {"Admettre", "Enregistrer une signature", "Changer de collège", "Refuser la candidature"},
+            {"Admettre", "Refuser la candidature"},
         ),
-        ("active", {"Enregistrer une signature", "Changer de collège", "Suspendre", EXCLUSION}),
-        ("suspended", {"Enregistrer une signature", "Changer de collège", "Lever la suspension", EXCLUSION}),
+        ("active", {"Suspendre", EXCLUSION}),
+        ("suspended", {"Lever la suspension", EXCLUSION}),
         ("refused", set()),
     ],
 )
@@ -105,9 +105,12 @@ def test_only_applicable_actions_are_offered(staffer, status, expected):
     if status == "refused":
         memberships.refuse(membership=membership, on=date(2024, 5, 1), reason="Hors territoire")
     endings = {"Enregistrer une démission", "Enregistrer une dissolution", "Enregistrer une fusion"}
-    common_actions = endings | {"Indiquer le réseau d’entrée", "Changer de direction"}
+    common_actions = endings | {"Changer de direction"}
     expected = expected | common_actions if expected else {"Enregistrer une candidature"}
     assert set(action_labels(staffer, membership)) == expected
+    page = detail_page(staffer, membership)
+    for slug in ("sign", "change-college", "reseau"):
+        assert (address(slug, membership) in page) == (status != "refused"), slug
 
 
 ACTIONS = [
@@ -133,11 +136,12 @@ def test_each_action_shows_confirmation_then_applies(staffer, slug, data, status
     assert membership.status == status
 
 
-def test_list_shows_missing_requirements_only_when_a_row_has_some(staffer):
+def test_list_shows_missing_requirements_only_when_every_row_has_some(staffer):
     member()
-    assert "lacking" not in staffer.get(reverse("membership:index")).context["table"].columns
     candidate()
-    assert "lacking" in staffer.get(reverse("membership:index")).context["table"].columns
+    url = reverse("membership:index")
+    assert "lacking" not in staffer.get(url).context["table"].columns
+    assert "lacking" in staffer.get(url, {"status": "candidate"}).context["table"].columns
 
 
 def test_a_suspension_is_lifted(staffer):
@@ -179,14 +183,14 @@ def test_double_submit_applies_action_once_with_message(staffer):
     data = {"on": "15/03/2024", "decision": "CA du 15 mars 2024"}
     staffer.post(address("admit", membership), data)
     second = staffer.post(address("admit", membership), data, follow=True)
-    assert "n’est pas possible" in shown(second)
+    assert "Admission impossible" in shown(second)
     assert membership.events.filter(kind="admission").count() == 1
 
 
 def test_history_is_shown_newest_first(staffer):
     membership = member()
     memberships.suspend(membership=membership, on=date(2024, 5, 1), reason="Cotisation non réglée")
-    page = detail_page(staffer, membership).rsplit("Historique", 1)[1]
+    page = detail_page(staffer, membership).split("bo-timeline")[1]
     order = [page.index(word) for word in ("Cotisation non réglée", "CA du 15 mars 2024", "Candidature")]
     assert order == sorted(order)
     assert "1er mai 2024" in page

@@ -2,6 +2,7 @@
 
 import pytest
 from django.urls import reverse
+from django.utils.html import escape
 
 from association.membership.models import FoundingText
 from association.organisations.models import (
@@ -18,12 +19,13 @@ from tests.factories import CollegeFactory, OrganisationFactory, founding_texts,
 pytestmark = pytest.mark.django_db
 
 
-def test_college_page_lists_and_counts_members(staffer):
+def test_college_page_counts_members_and_links_to_their_list(staffer):
     college = CollegeFactory()
     membership = member(OrganisationFactory(display_name="Clinique des Tilleuls"), college)
     page = staffer.get(reverse("college:inspect", args=[college.pk])).content.decode()
-    assert "Clinique des Tilleuls" in page
-    assert reverse("membership:inspect", args=[membership.pk]) in page
+    url = reverse("membership:index", query={"college": college.pk, "status": "active"})
+    assert escape(url) in page
+    assert list(staffer.get(url).context["object_list"]) == [membership]
     listed = {row.pk: row for row in staffer.get(reverse("college:index")).context["object_list"]}
     assert listed[college.pk].member_count == 1
 

@@ -180,3 +180,10 @@ def test_emailed_call_requires_payment_instructions():
         dues.call_all(year=2026)
     assert dues.call_due(due=due, send=False).invoice
     assert not Message.objects.exists()
+
+
+def test_partly_paid_due_cannot_be_exempted():
+    due = called()
+    pay(due.invoice, amount=20)
+    with pytest.raises(BusinessRuleError, match="a déjà reçu un paiement"):
+        dues.exempt_due(due=due, reason="Geste")

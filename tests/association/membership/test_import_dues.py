@@ -1,4 +1,4 @@
-"""Tests of importing a year's dues, calls and payments from a spreadsheet."""
+"""Tests of importing a workbook that has only a year's dues, calls and payments."""
 
 from datetime import date, timedelta
 from decimal import Decimal
@@ -44,7 +44,7 @@ def clinic(db):
 
 
 def line(organisation, **cells):
-    return {"Référence organisation": organisation.reference, "Année": str(YEAR)} | cells
+    return {"Référence organisation": organisation.reference, "Année de cotisation": str(YEAR)} | cells
 
 
 def test_postal_call_and_payment_are_imported_without_email(clinic):
@@ -54,7 +54,7 @@ def test_postal_call_and_payment_are_imported_without_email(clinic):
         "Payé": "oui",
         "Payé le": "12/02/2026",
     }
-    batch = imported("dues", line(clinic, **cells))
+    batch = imported("memberships", line(clinic, **cells))
     due = read(Due.objects.get())
     assert (due.state, due.paid, due.called_on) == ("paid", Decimal("120.00"), date(2026, 1, 15))
     assert Payment.objects.get().received_on == date(2026, 2, 12)
@@ -68,21 +68,27 @@ def test_postal_call_and_payment_are_imported_without_email(clinic):
 
 def test_payment_dates_the_call_of_a_prepared_due_until_the_import_is_undone():
     due = owing()
-    batch = imported("dues", line(due.membership.organisation, Reçu="20", **{"Reçu le": "12/02/2026"}))
+    batch = imported("memberships", line(due.membership.organisation, Reçu="20", **{"Reçu le": "12/02/2026"}))
     assert (read(due).called_on, read(due).outstanding) == (date(2026, 2, 12), 100)
     undo(batch=batch, user=None)
     assert (read(due).state, read(due).outstanding) == ("to_call", 120)
 
 
 def test_missing_year_column_is_asked_again_for_each_file(staffer, clinic):
-    cells = {"Référence organisation": clinic.reference, "Réglé": "oui", "Date règlement": "12/02/2025"}
+    cells = {
+        "Référence organisation": clinic.reference,
+        "Montant": "90",
+        "Réglé": "oui",
+        "Date règlement": "12/02/2025",
+    }
     for _ in range(2):
-        batch = staged("dues", cells)
+        batch = staged("memberships", cells)
         page = shown(staffer.get(reverse("imports:batch", args=[batch.pk]), follow=True))
-        assert "Il manque la colonne « Année »" in page
+        assert "Il manque la colonne « Année de cotisation »" in page
         assert 'value="2025"' not in page
-        batch = save_column_mapping(batch=batch, columns={}, filled={"Année": "2025"})
-        assert batch.rows.get().title == "Clinique A, 2025"
+        batch = save_column_mapping(batch=batch, columns={}, filled={"Année de cotisation": "2025"})
+        assert batch.rows.get().title == "Clinique A"
+        assert batch.rows.get().values["year"] == 2025
 
 
 @pytest.mark.parametrize(
@@ -110,26 +116,30 @@ def test_year_comes_from_the_sheet_name_and_not_from_admission_columns(clinic):
     workbook.active.append(["Référence organisation", "Admission", "Année d’adhésion"])
     workbook.active.append([clinic.reference, "12/03/2019", "2019"])
     workbook.save(content)
-    form = ColumnMappingForm(get_format("dues"), upload("dues", content.getvalue(), name="liste.xlsx"))
-    assert {field.label: field.initial for field in form.needed_constant_fields}.get("Année") == "2026"
+    form = ColumnMappingForm(
+        get_format("memberships"), upload("memberships", content.getvalue(), name="liste.xlsx")
+    )
+    assert {field.label: field.initial for field in form.needed_constant_fields}.get(
+        "Année de cotisation"
+    ) == "2026"
 
 
 def test_preview_shows_the_year_on_the_button_and_warns_of_undated_payments(staffer, clinic):
-    batch = staged("dues", line(clinic, Payé="oui"))
+    batch = staged("memberships", line(clinic, Payé="oui"))
     page = shown(staffer.get(reverse("imports:batch", args=[batch.pk])))
-    assert "Créer 1 cotisation pour 2026" in page
+    assert "avec 1 cotisation pour 2026" in page
     assert "La date d’aujourd’hui sera enregistrée pour 1 paiement" in page
 
 
 def test_unpaid_dues_without_call_date_are_reported_as_uncalled(staffer, clinic):
     for cells, warned in (({}, True), ({"Payé": "oui"}, False), ({"Appelée le": "15/01/2026"}, False)):
-        batch = staged("dues", line(clinic, Moyen="mandat", **cells))
+        batch = staged("memberships", line(clinic, Moyen="mandat", **cells))
         page = shown(staffer.get(reverse("imports:batch", args=[batch.pk])))
         assert ("1 cotisation reste à appeler" in page) == warned
 
 
 def test_due_overdue_since_postal_call_can_be_reminded(clinic):
-    imported("dues", line(clinic, **{"Appelée le": "15/01/2026", "À payer avant le": "31/03/2026"}))
+    imported("memberships", line(clinic, **{"Appelée le": "15/01/2026", "À payer avant le": "31/03/2026"}))
     assert get_invoices_to_remind() == [Due.objects.get().invoice]
     assert not dues.get_dues_to_call(YEAR).exists()
 
@@ -138,27 +148,26 @@ def test_row_adds_data_and_never_overwrites(clinic):
     due = called(organisation=factories.OrganisationFactory(), college=factories.CollegeFactory())
     pay(due.invoice, amount=20)
     organisation = due.membership.organisation
-    batch = imported("dues", line(organisation, Reçu="50 €"))
+    batch = imported("memberships", line(organisation, Reçu="50 €"))
     assert read(due).paid == Decimal("50.00")
-    assert states(staged("dues", line(organisation, Reçu="50"))) == {"unchanged": 1}
+    assert states(staged("memberships", line(organisation, Reçu="50"))) == {"unchanged": 1}
     for cells, expected in (
         ({"Reçu": "30"}, "50,00 € ont déjà été reçus"),
         ({"Reçu": "500"}, "Le paiement dépasse les 120,00 € dus"),
         ({"Montant": "80"}, "enregistrée à 120,00 €, et déjà appelée ou réduite"),
         ({"À payer avant le": "31/03/2026"}, "L’échéance est enregistrée au 01/01/2100"),
-        ({"Année": "2019"}, "n’était pas membre en 2019"),
+        ({"Année de cotisation": "2019", "Reçu": "50"}, "n’était pas membre en 2019"),
     ):
-        assert expected in join_row_messages(staged("dues", line(organisation, **cells)).rows.get())
+        assert expected in join_row_messages(staged("memberships", line(organisation, **cells)).rows.get())
     cancel_payment(payment=Payment.objects.latest("pk"), reason="Chèque sans provision")
     with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis"):
         undo(batch=batch, user=None)
 
 
-def test_reimporting_export_changes_nothing(clinic):
-    imported("dues", line(clinic, Montant="99,50", Reçu="20", Moyen="Chèque", **{"Appelée le": "15/01/2026"}))
-    owing(college=factories.CollegeFactory())
-    headings, rows = get_format("dues").export_rows()
-    assert states(upload("dues", [headings, *rows])) == {"unchanged": 2}
+def test_reimporting_a_file_changes_nothing(clinic):
+    cells = line(clinic, Montant="99,50", Reçu="20", Moyen="Chèque", **{"Appelée le": "15/01/2026"})
+    imported("memberships", cells)
+    assert states(staged("memberships", cells)) == {"unchanged": 1}
 
 
 euros = st.decimals(0, 500, places=2)

@@ -60,11 +60,10 @@ def test_record_created_by_third_party_gains_nothing_from_import(made_up):
     batch = staged(**POST, **{"N° RPPS": rpps(1), "Adresses e-mail": ""})
     assert "pas encore été vérifiée" in get_error(batch)
     hospital = made_up.affiliations.get().organisation
-    row = [hospital.reference, "Éva Durand", "eva@chu.invalid", "Titulaire", "01/09/2026"]
-    headings = ["Organisation : référence", "Personne", "Adresse e-mail", "Qualité", "À partir du"]
-    (question,) = upload("representatives", [headings, row]).rows.get().messages
-    assert "moi@exemple.invalid, identité non vérifiée" in question["choices"][0][1]
-    assert not question["likely"]
+    factories.member(hospital)
+    row = [hospital.reference, "Durand", "Éva", "eva@chu.invalid"]
+    headings = ["Référence", "Représentant", "Prénom", "Mail représentant"]
+    assert "pas encore été vérifiée" in get_error(upload("memberships", [headings, row]))
 
 
 def test_previous_email_address_is_notified(made_up):

@@ -1,9 +1,11 @@
 """Tests of the import that reads organisations, memberships, representatives and dues from the same rows."""
 
+from datetime import date
+
 import pytest
 
 from association.custom_fields.models import CustomField
-from association.membership.models import Due, Membership, MembershipRules
+from association.membership.models import CollegePeriod, Due, Membership, MembershipRules, SigningLink
 from association.membership.representatives.models import Representative
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person
@@ -124,3 +126,61 @@ def test_unknown_column_becomes_custom_field():
     assert Membership.objects.get().organisation.custom_values == {
         CustomField.objects.get(label="GHT").key: "Landes"
     }
+
+
+def read_members():
+    return [
+        list(model.objects.order_by("pk").values()) for model in (Organisation, Membership, CollegePeriod)
+    ]
+
+
+@pytest.mark.parametrize("identifier", [{"N° FINESS": "310781406"}, {"Organisation": "CH Dax"}])
+@pytest.mark.parametrize(("cells", "model"), [(DUES, Due), (HOLDER, Representative)])
+def test_file_of_dues_or_representatives_leaves_the_rest_of_the_member(identifier, cells, model):
+    imported("memberships", MEMBER | {"N° FINESS": "310781406"})
+    before = read_members()
+    batch = imported("memberships", identifier | cells)
+    assert (states(batch), model.objects.count()) == ({"changed": 1}, 1)
+    assert read_members() == before
+    undo(batch=batch, user=None)
+    assert not model.objects.exists()
+
+
+@pytest.mark.parametrize("cells", [DUES, HOLDER])
+def test_file_of_dues_or_representatives_creates_no_member(cells):
+    imported("memberships", MEMBER)
+    partner = factories.OrganisationFactory()
+    before = read_members()
+    strangers = [CLINIC, {"N° FINESS": "310781406"}, {"Référence": partner.reference}]
+    batch = imported("memberships", *(identifier | cells for identifier in [HOSPITAL, *strangers]))
+    assert states(batch) == {"changed": 1, "refused": 3}
+    for row in batch.rows.filter(state="refused"):
+        assert "Cet adhérent n’est pas enregistré" in join_row_messages(row)
+    assert read_members() == before
+
+
+def test_first_file_without_college_is_asked_for_one():
+    batch = staged("memberships", HOSPITAL | HOLDER)
+    assert batch.status == "pairing" and "Collège" in batch.error
+
+
+def test_new_holder_ends_the_term_and_the_signing_link_of_the_current_one():
+    imported("memberships", MEMBER | HOLDER | {"Représentant : désigné le": "01/04/2024"})
+    before = list(Representative.objects.values())
+    link = SigningLink.objects.create(
+        membership=Membership.objects.get(),
+        person=Person.objects.get(),
+        email="eva@dax.invalid",
+        sent_at=factories.now(),
+        expires_on=date.max,
+    )
+    successor = HOSPITAL | {"Représentant": "Luc PETIT"}
+    backdated = staged("memberships", successor | {"Représentant : désigné le": "01/01/2024"})
+    assert "déjà un titulaire" in join_row_messages(backdated.rows.get())
+    batch = imported("memberships", successor | {"Représentant : désigné le": "01/05/2025"})
+    terms = Representative.objects.order_by("start_on").values_list("person__last_name", "end_on")
+    assert list(terms) == [("Durand", date(2025, 5, 1)), ("Petit", None)]
+    link.refresh_from_db()
+    assert link.revoked_at
+    undo(batch=batch, user=None)
+    assert list(Representative.objects.values()) == before

@@ -28,7 +28,7 @@ def test_bulk_invitation_lists_unreachable_representatives(staffer):
     speaker("Paire", "secretariat@clinique.invalid")
     factories.person(email="secretariat@clinique.invalid")
     speaker("Servie", "servie@clinique.invalid", user=factories.UserFactory())
-    assert ADDRESS in shown(staffer.get(reverse("representative:index")))
+    assert ADDRESS in shown(staffer.get(reverse("membership:index")))
     page = shown(staffer.get(ADDRESS))
     for expected in (
         "1 invitation par e-mail",

@@ -1,6 +1,9 @@
 """Tests of the page of a member, of the list of members, and of writing to them."""
 
+import inspect
+import re
 from datetime import date, timedelta
+from operator import attrgetter
 
 import pytest
 from django.urls import reverse
@@ -8,10 +11,12 @@ from django.urls import reverse
 from association.custom_fields.models import CustomField
 from association.membership.services import memberships
 from association.membership.services.messages import get_sent_messages, write_to_members
+from association.organisations.backoffice import sections
 from association.organisations.services.notes import add_note
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
+from tests.association.finance.factories import make_invoice
 from tests.association.governance import making
 from tests.association.membership.dues import called
 from tests.cms.backoffice.forms import shown
@@ -21,6 +26,9 @@ from tests.queries import count_page_queries
 pytestmark = pytest.mark.django_db
 
 MESSAGE = {"subject": "Journée d’été & <b>", "text": "Venez <nombreux>."}
+
+
+TABS = ["Résumé", "Représentants", "Adhésion", "Cotisations et factures", "Offre de soins", "Participation"]
 
 
 def make_member(name, email=None, **fields):
@@ -68,6 +76,53 @@ def test_page_and_list_hide_what_the_role_may_not_view(staff_client):
     page = shown(staff_client(Role.TRAINING_MANAGER).get(reverse("membership:index")))
     assert "anne@" in page
     assert not [text for text in ("Reste dû", "Impayés", "Dernière note", "Écrire à") if text in page]
+
+
+@pytest.mark.parametrize("status", ["candidate", "admitted", "active", "suspended"])
+def test_page_has_at_most_six_tabs_and_eight_actions_in_its_menu(client, status):
+    membership = factories.member() if status in ("active", "suspended") else factories.candidate()
+    if status == "admitted":
+        memberships.admit(membership=membership, on=today(), decision="CA")
+    if status == "suspended":
+        memberships.suspend(membership=membership, on=today(), reason="Motif")
+    make_invoice(organisation=membership.organisation)
+    client.force_login(factories.UserFactory(is_superuser=True))
+    context = client.get(membership.get_backoffice_url()).context
+    assert [tab.label for tab in context["tabs"]] == TABS
+    assert len(context["other_actions"]) <= 8
+    next_steps = {
+        "candidate": "Admettre",
+        "admitted": "Enregistrer une signature",
+        "suspended": "Lever la suspension",
+    }
+    assert context["primary_action"]["label"] == next_steps.get(status, "Modifier")
+
+
+def test_sections_of_other_apps_are_in_the_six_tabs():
+    """Most of them are shown only when they have rows, so their source is read instead."""
+    for build_section in sections._sections:
+        module, source = inspect.getmodule(build_section), inspect.getsource(build_section)
+        names = re.findall(r'tab=("[^"]+"|[\w.]+)', source) or re.findall(r"\w+_TAB", source)
+        labels = {name.strip('"') if '"' in name else attrgetter(name)(module) for name in names}
+        assert labels and labels <= set(TABS), build_section
+
+
+def test_summary_shows_the_sum_owed_and_how_to_reach_the_representative(staff_client):
+    organisation = called(amount="500.00").membership.organisation
+    make_invoice(100, organisation=organisation)
+    factories.representative(factories.person(email="anne@a.invalid", phone="05 61 00 00 01"), organisation)
+    for role, owed in (
+        (Role.MEMBERSHIP_ADMINISTRATOR, "600,00"),
+        (Role.GOVERNANCE_SECRETARY, "500,00"),
+        (Role.TRAINING_MANAGER, None),
+    ):
+        page = staff_client(role).get(organisation.get_backoffice_url())
+        rows = dict(page.context["tabs"][0].sections[0].rows)
+        assert "anne@a.invalid" in rows["E-mail du représentant"]
+        assert rows["Téléphone du représentant"] == "05 61 00 00 01"
+        assert (
+            f'#onglet-cotisations-et-factures">{owed}' in rows["Reste dû"] if owed else "Reste dû" not in rows
+        )
 
 
 def test_note_is_added_once_and_deleted_only_from_its_organisation(staffer):
@@ -142,3 +197,11 @@ def test_history_omits_emails_sent_to_a_representative_outside_their_term(staff)
     assert get_sent_messages(organisation.pk).count() == 1
     organisation.representatives.update(end_on=today() - timedelta(days=1))
     assert not get_sent_messages(organisation.pk).exists()
+
+
+def test_greeting_spells_out_the_title(staff):
+    organisation = make_member("Clinique").organisation
+    holder = factories.person(title="mme", first_name="Maëlle", last_name="Roux", email="m@a.invalid")
+    factories.representative(holder, organisation)
+    write_to_members(organisation_ids=[organisation.pk], user=staff(Role.MEMBERSHIP_ADMINISTRATOR), **MESSAGE)
+    assert "Bonjour Madame Maëlle Roux," in Message.objects.get(kind="membership.message").text

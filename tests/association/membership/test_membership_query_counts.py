@@ -63,7 +63,7 @@ def test_membership_pages_stay_within_query_budget(staffer, members):
     assert count_page_queries(staffer, members[0].get_backoffice_url()) <= MAX_MEMBER_PAGE_QUERIES
     opens(
         application.get_backoffice_url(),
-        *(f"/admin/{name}/?on=01/01/2026" for name in ("membership", "organisation", "representative")),
+        *(f"/admin/{name}/?on=01/01/2026" for name in ("membership", "organisation")),
         *(reverse(name) for name in ("members_by_territory", "members_uncovered")),
         reverse("confirmationcampaign:add"),
         reverse("due:prepare", args=[YEAR]),
@@ -88,4 +88,4 @@ def test_membership_pages_stay_within_query_budget(staffer, members):
     text = factories.FoundingTextFactory(kind="network_charter", version="2", adopted_on=today())
     campaign = SignatureCampaign.objects.create(text=text, deadline=deadline)
     campaigns.open_campaign(campaign=campaign, user=None)
-    opens(campaign.get_backoffice_url(), reverse("signaturecampaign:state", args=[campaign.pk]))
+    opens(campaign.get_backoffice_url())

@@ -44,7 +44,7 @@ def test_unsigned_import_warns_then_activates_if_no_text_required(staffer, rules
     staffer.post(reverse("imports:confirm", args=[batch.pk]))
     assert names() == []
 
-    impact_preview = shown(staffer.post(rules, {"hearing_notice_days": 15, "seen": ""}))
+    impact_preview = shown(staffer.post(rules, {"seen": ""}))
     for fragment in (
         "2 organisations en plus parmi les membres",
         "Clinique A",
@@ -52,7 +52,7 @@ def test_unsigned_import_warns_then_activates_if_no_text_required(staffer, rules
     ):
         assert fragment in impact_preview, fragment
     assert names() == []
-    staffer.post(rules, {"hearing_notice_days": 15, "seen": "none"})
+    staffer.post(rules, {"seen": "none"})
     assert names() == ["Clinique A", "Clinique B"]
     assert Membership.objects.first().active_from.isoformat() == "2020-03-15"
     assert AuditEntry.objects.filter(action="membership.follow_rules").count() == 2
@@ -61,7 +61,7 @@ def test_unsigned_import_warns_then_activates_if_no_text_required(staffer, rules
     preview_url = reverse("imports:batch", args=[batch.pk])
     assert "parce qu’il manque" not in shown(staffer.get(preview_url))
     # The preview reflects the current rules, and the import is confirmed in one click.
-    staffer.post(rules, {"hearing_notice_days": 15, "required_texts": [CHARTER], "seen": CHARTER})
+    staffer.post(rules, {"required_texts": [CHARTER], "seen": CHARTER})
     assert "parce qu’il manque la charte du réseau signée" in shown(staffer.get(preview_url))
     staffer.post(reverse("imports:confirm", args=[batch.pk]))
     assert Membership.objects.count() == 3
@@ -70,27 +70,22 @@ def test_unsigned_import_warns_then_activates_if_no_text_required(staffer, rules
 def test_requiring_another_text_previews_affected_members(staffer, rules):
     factories.member(factories.OrganisationFactory(display_name="Clinique A"))
     texts = [*MembershipRules.current().required_texts, "statutes"]
-    impact_preview = shown(
-        staffer.post(rules, {"hearing_notice_days": 30, "required_texts": texts, "seen": ""})
-    )
+    impact_preview = shown(staffer.post(rules, {"required_texts": texts, "seen": ""}))
     assert "1 organisation en moins" in impact_preview
     assert "tant que leur dossier n’a pas les statuts signés" in impact_preview
     # A selection that changed since the preview is previewed again.
-    other = {"hearing_notice_days": 30, "required_texts": ["statutes"], "seen": " ".join(texts)}
+    other = {"required_texts": ["statutes"], "seen": " ".join(texts)}
     assert "1 organisation en moins" in shown(staffer.post(rules, other))
     assert names() == ["Clinique A"]
-    staffer.post(rules, {"hearing_notice_days": 30, "required_texts": texts, "seen": " ".join(texts)})
+    staffer.post(rules, {"required_texts": texts, "seen": " ".join(texts)})
     assert names() == []
-    assert MembershipRules.current().hearing_notice_days == 30
     page = shown(staffer.get("/admin/membership/", {"missing": "statutes"}))
     assert "les statuts signés" in page
 
 
 def test_change_affecting_no_member_is_saved_without_preview(staffer, rules):
     factories.member()
-    saved = staffer.post(
-        rules, {"hearing_notice_days": 20, "required_texts": [CHARTER], "seen": ""}, follow=True
-    )
+    saved = staffer.post(rules, {"required_texts": [CHARTER], "seen": ""}, follow=True)
     assert "Les règles d’adhésion sont enregistrées" in shown(saved)
     assert MembershipRules.current().required_texts == [CHARTER]
 

@@ -12,6 +12,7 @@ from hypothesis.extra.django import TestCase
 from association.membership.models import CollegePeriod, Membership
 from association.membership.rules.lifecycle import Status
 from association.membership.services import memberships
+from association.membership.services.statuses import explain_not_member
 from association.membership.tasks import refresh_ended_membership_statuses
 from association.organisations.models import Organisation, Partnership
 from cms.core.errors import BusinessRuleError
@@ -68,7 +69,7 @@ def test_ineligible_applicant_is_refused_with_reason():
     partner = OrganisationFactory()
     Partnership.objects.create(organisation=partner, kind="network", start_on=date(2020, 1, 1))
     for organisation, expected in (
-        (site, "c’est son entité juridique, « CHU d’essai », qui adhère"),
+        (site, "c’est son entité juridique, « CHU d’essai », qui adhère"),
         (partner, "partenaire"),
         (candidate().organisation, "a déjà une adhésion en cours"),
     ):
@@ -196,3 +197,9 @@ def test_concurrent_admissions_apply_once():
     outcomes = run_concurrently(*[admit] * 5)
     assert outcomes == ["done", "refused", "refused", "refused", "refused"]
     assert membership.events.filter(kind="admission").count() == 1
+
+
+def test_admitted_organisation_is_told_to_record_its_signatures():
+    membership = memberships.admit(membership=candidate(), on=date(2024, 3, 15), decision="CA")
+    explanation = explain_not_member(membership.organisation, date(2024, 6, 1))
+    assert "Enregistrer une signature" in explanation and "Règles d’adhésion" in explanation

@@ -54,7 +54,7 @@ def test_member_is_active_from_its_first_to_its_last_day_except_while_suspended(
     assert set(Membership.objects.open()) == {other}
 
 
-def test_college_of_a_member_and_its_representative_changes_on_the_day():
+def test_college_of_a_member_changes_on_the_day():
     former, current = factories.CollegeFactory.create_batch(2)
     moved, without_college = membership(), membership()
     moved.college_periods.create(college=former, **period(end=0))
@@ -63,7 +63,7 @@ def test_college_of_a_member_and_its_representative_changes_on_the_day():
     for row in (moved, without_college):
         campaign.confirmations.create(organisation=represent(factories.person(), row.organisation))
     for on, college in ((day(-1), former), (None, current)):
-        for model in (Membership, Representative, Confirmation):
+        for model in (Membership, Confirmation):
             colleges = dict(model.objects.with_college(on).values_list("organisation", "college_id"))
             assert colleges == {moved.organisation_id: college.pk, without_college.organisation_id: None}
         counts = annotated(College.objects.with_member_count(on), "member_count")

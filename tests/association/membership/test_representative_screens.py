@@ -1,6 +1,6 @@
 """Tests of the back-office screens for member representatives."""
 
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 from django.urls import reverse
@@ -42,13 +42,14 @@ def detail_page(client, record):
 def test_representative_is_designated_from_organisation_page(staffer, hospital):
     person = known(hospital=hospital)
     page = staffer.get(hospital.get_backoffice_url())
-    action = next(action for action in get_actions(page) if action["label"] == "Désigner un représentant")
-    form = staffer.get(action["url"])
+    url = reverse("representative:add", query={"organisation": hospital.pk})
+    assert url in page.text
+    form = staffer.get(url)
     assert form.context["form"].initial["organisation"] == str(hospital.pk)
     assert "Conséquences" in shown(form)
     data = {"organisation": hospital.pk, "person": person.pk, "kind": "holder", "start_on": "01/04/2024",
             "decision": "Lettre du 20 mars 2024"}  # fmt: skip
-    response = staffer.post(action["url"], data, follow=True)
+    response = staffer.post(url, data, follow=True)
     assert "la désignation est enregistrée" in shown(response)
     text = detail_page(staffer, hospital)
     for expected in ("Anne Martin", "Titulaire", "1er avril 2024", "Lettre du 20 mars 2024"):
@@ -74,12 +75,11 @@ def test_holder_is_replaced_from_organisation_page(staffer, hospital):
     factories.representative(known(hospital=hospital), hospital)
     other = known("Éva", "Durand", hospital)
     page = staffer.get(hospital.get_backoffice_url())
-    action = next(action for action in get_actions(page) if action["label"] == "Remplacer le titulaire")
-    assert "Anne Martin cesse d’être titulaire" in shown(staffer.get(action["url"]))
-    response = staffer.post(
-        action["url"], {"person": other.pk, "on": "01/05/2025", "decision": ""}, follow=True
-    )
-    assert "le nouveau titulaire est enregistré" in shown(response)
+    url = reverse("representative:remplacer", args=[Representative.objects.get().pk])
+    assert url in page.text
+    assert "Anne Martin cesse d’être titulaire" in shown(staffer.get(url))
+    response = staffer.post(url, {"person": other.pk, "on": "01/05/2025", "decision": ""}, follow=True)
+    assert "le nouveau représentant est enregistré" in shown(response)
     rows = list(Representative.objects.order_by("start_on").values_list("person", "start_on", "end_on"))
     assert rows[0][1:] == (date(2024, 4, 1), date(2025, 5, 1))
     assert rows[1] == (other.pk, date(2025, 5, 1), None)
@@ -99,9 +99,8 @@ def test_holder_is_notified_of_new_representatives_including_imports(staffer, ho
     data = {"organisation": hospital.pk, "person": deputy.pk, "kind": "deputy", "start_on": today}
     staffer.post(reverse("representative:add"), data)
     assert "Éva Durand, suppléant" in notifications()[0]
-    headings = ["Organisation : référence", "Personne : référence", "Qualité", "À partir du"]
-    line = [hospital.reference, deputy.reference, "Titulaire", "01/01/2099"]
-    batch = upload("representatives", [headings, line])
+    headings = ["Référence", "Représentant : référence", "Représentant : désigné le"]
+    batch = upload("memberships", [headings, [hospital.reference, deputy.reference, "01/01/2099"]])
     confirm(batch=batch, user=factories.UserFactory())
     assert "Éva Durand, titulaire" in notifications()[1]
 
@@ -123,7 +122,8 @@ def test_a_representation_is_ended_once(staffer, hospital):
     assert "n’est pas possible" in shown(second_response)
     row.refresh_from_db()
     assert row.end_on == date(2025, 5, 1)
-    assert "Mandat terminé depuis le 1er mai 2025" in detail_page(staffer, row)
+    assert "30 avril 2025" in detail_page(staffer, row)
+    assert url not in detail_page(staffer, row)
 
 
 def test_correction_logs_previous_values(staffer, hospital):
@@ -134,83 +134,36 @@ def test_correction_logs_previous_values(staffer, hospital):
     assert (row.kind, row.start_on, row.decision) == ("deputy", date(2024, 5, 1), "Lettre")
     entry = AuditEntry.objects.for_instance(row).get(action="membership.correct_representative")
     assert entry.values["start_on"] == ["2024-04-01", "2024-05-01"]
-    history = shown(staffer.get(reverse("representative:history", args=[row.pk])))
+    history = shown(staffer.get(reverse("organisation:history", args=[hospital.pk])))
     assert "Correction d’une représentation" in history
 
 
-@pytest.fixture
-def four(hospital):
-    """Create a holder, a deputy who no longer works there, a deputy without e-mail, and a former holder."""
-    other = factories.OrganisationFactory(display_name="Association des Essais")
-    unreachable = factories.PersonFactory(first_name="Paul", last_name="Muet")
-    factories.affiliation(unreachable, hospital)
+def test_members_list_exports_representatives_with_their_email(staffer, hospital):
     factories.representative(known(hospital=hospital), hospital)
-    factories.representative(known("Éva", "Partie"), hospital, "deputy")
-    factories.representative(unreachable, hospital, "deputy")
-    factories.representative(known("Zoé", "Ancienne"), other, end_on=date(2025, 1, 1))
-    return hospital
+    factories.representative(known("Éva", "Durand"), hospital, "deputy")
+    export = staffer.get(reverse("membership:index"), {"export": "csv"}).getvalue().decode()
+    assert "anne.martin@clinique.invalid" in export and "Éva Durand" in export
 
 
-def test_the_list_is_searched_and_filtered(staffer, four):
-    cases = [
-        ({}, {"Martin", "Partie", "Muet", "Ancienne"}),
-        ({"when": "running"}, {"Martin", "Partie", "Muet"}),
-        ({"when": "ended"}, {"Ancienne"}),
-        ({"when": "ahead"}, set()),
-        ({"kind": "deputy"}, {"Partie", "Muet"}),
-        ({"when": "running", "watch": "left"}, {"Partie"}),
-        ({"when": "running", "watch": "email"}, {"Muet"}),
-        ({"q": "eva essais"}, {"Partie"}),
-        ({"q": "association"}, {"Ancienne"}),
-    ]
-    for query, names in cases:
-        page = staffer.get(reverse("representative:index"), query)
-        assert {row.person.last_name for row in page.context["object_list"]} == names, query
+def test_dashboard_and_list_find_the_representations_to_verify(staffer, hospital):
+    titles = {
+        "no_holder=yes": "Membres sans représentant",
+        "problem=is_affiliated": "Membres dont un représentant est parti",
+        "problem=has_email": "Membres dont un représentant n’a pas d’e-mail",
+    }
 
+    def get_problems():
+        url, page = reverse("membership:index"), shown(staffer.get("/admin/"))
+        listed = [query for query in titles if staffer.get(f"{url}?{query}").context["object_list"]]
+        assert listed == [query for query, title in titles.items() if title in page]
+        return listed
 
-def test_the_list_is_filtered_by_college(staffer, four):
-    college = four.memberships.get().college_periods.get().college
-    page = staffer.get(reverse("representative:index"), {"college": college.pk})
-    assert {row.organisation for row in page.context["object_list"]} == {four}
-
-
-def test_export_includes_email_and_departure_warning(staffer, four):
-    response = staffer.get(reverse("representative:index"), {"export": "csv", "when": "running"})
-    lines = response.getvalue().decode("utf-8-sig").splitlines()
-    assert len(lines) == 4
-    assert "anne.martin@clinique.invalid" in "".join(lines)
-    assert "n’y exerce plus" in "".join(lines)
-    assert staffer.get(reverse("representative:index"), {"export": "xlsx"}).status_code == 200
-
-
-def panel_titles(client):
-    page = shown(client.get("/admin/"))
-    return [
-        title
-        for title in (
-            "Membres sans représentant",
-            "Représentants qui n’exercent plus dans leur organisation",
-            "Représentants sans adresse e-mail",
-        )
-        if title in page
-    ]
-
-
-def test_dashboard_lists_representations_to_verify(staffer, hospital):
-    assert panel_titles(staffer) == ["Membres sans représentant"]
-    page = staffer.get(reverse("organisation:index"), {"membership": "member", "silent": "yes"})
-    assert list(page.context["object_list"]) == [hospital]
-    factories.representative(factories.PersonFactory(), hospital)
-    assert panel_titles(staffer) == [
-        "Représentants qui n’exercent plus dans leur organisation",
-        "Représentants sans adresse e-mail",
-    ]
-
-
-def test_future_representative_is_labelled(staffer, hospital):
-    tomorrow = timezone.localdate() + timedelta(days=1)
-    row = factories.representative(known(hospital=hospital), hospital, start_on=tomorrow)
-    assert "Mandat à partir du" in detail_page(staffer, row)
+    assert get_problems() == ["no_holder=yes"]
+    factories.representative(known(hospital=hospital), hospital)
+    assert get_problems() == []
+    factories.representative(factories.PersonFactory(), hospital, "deputy")
+    assert get_problems() == ["problem=is_affiliated", "problem=has_email"]
+    assert "N’y exerce plus" in detail_page(staffer, hospital)
 
 
 def test_read_only_user_sees_no_actions(staff_client, hospital):
@@ -219,3 +172,4 @@ def test_read_only_user_sees_no_actions(staff_client, hospital):
     assert "Anne Martin" in shown(page)
     assert "Modifier" not in shown(page)
     assert get_actions(page) == []
+    assert "/admin/representative/" not in page.text

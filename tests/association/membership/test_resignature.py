@@ -1,13 +1,11 @@
 """Tests of the campaigns that collect signatures for a new version of a founding text."""
 
-import io
 from datetime import timedelta
 
 import pytest
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
-from openpyxl import load_workbook
 
 from association.membership.joining.services import campaigns
 from association.membership.joining.services.signing import SignatureLink
@@ -130,10 +128,6 @@ def test_progress_page_and_export_show_who_has_not_signed(staffer, campaign, mem
     assert "Muette" in missing
     assert "Alpha" not in missing
     assert "33" in detail.split("Ensemble")[1][:400]
-    export = staffer.get(reverse("signaturecampaign:state", args=[campaign.pk]))
-    rows = list(load_workbook(io.BytesIO(export.content)).active.iter_rows(values_only=True))
-    assert [row[0] for row in rows] == ["Organisation", "Alpha", "Beta", "Muette"]
-    assert [row[2] is not None for row in rows[1:]] == [True, False, False]
 
 
 def test_reminder_skips_signed_and_recently_emailed_members(campaign, members):

@@ -4,6 +4,7 @@ import pytest
 from django.urls import reverse
 
 from association.organisations.models import Department, Organisation, TerritorySettings
+from cms.backoffice.roles import Role
 from tests.cms.backoffice.forms import edit_data, shown
 from tests.factories import OrganisationFactory, candidate, member
 
@@ -121,3 +122,14 @@ def test_pasted_identifiers_may_contain_spaces(staffer):
     organisation.refresh_from_db()
     assert (organisation.siret, organisation.finess) == ("35600000000048", "310781406")
     assert organisation.postcode == "31000"
+
+
+def test_new_postcode_changes_the_department_as_a_proposal_does(staff_client):
+    organisation = OrganisationFactory(postcode="31000", department_id="31")
+    client, url = (
+        staff_client(Role.MEMBERSHIP_ADMINISTRATOR),
+        reverse("organisation:edit", args=[organisation.pk]),
+    )
+    assert client.post(url, edit_data(client, url, postcode="30000")).status_code == 302
+    organisation.refresh_from_db()
+    assert organisation.department_id == "30"

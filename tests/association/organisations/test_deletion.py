@@ -24,7 +24,7 @@ def test_only_unreferenced_organisation_can_be_deleted(staff_client):
     assert button(mistake) in shown(staffer.get(f"/admin/organisation/inspect/{mistake.pk}/"))
     assert button(hospital) not in shown(staffer.get(f"/admin/organisation/inspect/{hospital.pk}/"))
     assert "« Total » : la fiche est supprimée." in shown(staffer.post(button(mistake), follow=True))
-    assert "n’est pas possible" in shown(staffer.post(button(hospital), follow=True))
+    assert "indiquez plutôt sa date de fermeture" in shown(staffer.post(button(hospital), follow=True))
     assert set(Organisation.objects.all()) == {hospital, site}
     assert AuditEntry.objects.get(action="wagtail.delete").label == "Total"
     restore(record=DeletedRecord.objects.get(), user=None)

@@ -14,10 +14,10 @@ from tests import factories
 def test_phone_numbers_are_exported_only_for_roles_that_need_them(staff_client, role):
     client = staff_client(role)
     factories.person(phone="06 12 34 56 78")
-    for screen in ("person", "representative"):
+    for screen, heading in (("person", "Téléphone"), ("membership", "Téléphone du représentant")):
         response = client.get(f"/admin/{screen}/?export=csv")
         if response.status_code != 200:
             continue
         headings = next(csv.reader(io.StringIO(response.getvalue().decode("utf-8-sig")), delimiter=";"))
         exports_phones = role in (Role.MEMBERSHIP_ADMINISTRATOR, Role.NETWORK_ADMINISTRATOR)
-        assert ("Téléphone" in headings) is exports_phones, screen
+        assert (heading in headings) is exports_phones, screen

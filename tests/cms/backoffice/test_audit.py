@@ -93,7 +93,7 @@ def test_history_shows_old_and_new_values_in_french(staff_client):
 def test_membership_history_lists_its_actions(staff_client):
     membership = candidate()
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    page = client.get(reverse("membership:history", args=[membership.pk])).content.decode()
+    page = client.get(reverse("organisation:history", args=[membership.organisation_id])).content.decode()
     assert "Candidature – le : 10/01/2024" in page
 
 

@@ -41,7 +41,6 @@ SOME_BAD = ["9999-12-31", "\x00", "²", "9" * 5000]
 LISTS = [
     "organisation:index",
     "membership:index",
-    "representative:index",
     "due:index",
     "group:index",
     "grouprole:index",

@@ -5,11 +5,13 @@ import json
 import pytest
 from django.urls import reverse
 
+from association.finance.models import FinanceSettings
 from association.membership.services.membership_rules import change_rules
 from association.membership.services.site import init_site
 from association.organisations.models import Region, TerritorySettings
 from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
+from cms.core.modules import Module
 from cms.site.pages.models import NetworkSettings
 from tests.cms.backoffice.forms import edit_data, shown
 from tests.factories import CollegeFactory, UserFactory
@@ -20,12 +22,12 @@ IN_ORDER = [
     "Choisir les modules",
     "Mettre le site en ligne",
     "Renseigner l’identité du réseau",
+    "Indiquer le SIRET du réseau",
     "Créer les collèges",
     "Ajouter les textes fondateurs",
-    "Enregistrer les organisations",
-    "Enregistrer les adhésions",
-    "Enregistrer les personnes",
-    "Désigner les représentants et les inviter",
+    "Fixer les tarifs des cotisations",
+    "Importer vos adhérents",
+    "Inviter les représentants",
     "Définir les droits de publication",
     "Présenter le réseau sur la page d’accueil",
     "Publier les mentions légales",
@@ -38,6 +40,7 @@ IN_ORDER = [
 def first(client):
     """Return a client signed in as the first administrator of an empty site."""
     init_site()
+    FinanceSettings.load()  # Wagtail would create them during a GET.
     client.force_login(UserFactory(is_superuser=True))
     return client
 
@@ -53,7 +56,7 @@ def test_new_site_shows_checklist_and_tracks_progress(first, staff):
     for step, _ in page.context["steps"]:
         assert first.get(step.url, follow=True).status_code == 200, step.title
     CollegeFactory()
-    change_rules(required_texts=[], hearing_notice_days=15)
+    change_rules(required_texts=[])
     staff(Role.NETWORK_ADMINISTRATOR)
     assert get_completed_steps(first) == [
         "Créer les collèges",
@@ -80,3 +83,9 @@ def test_network_identity_and_region_are_set_on_one_page(first):
     menu = shown(first.get("/admin/"))
     assert "/admin/settings/pages/networksettings/" in menu
     assert "/admin/settings/organisations/territorysettings/" not in menu
+
+
+def test_steps_about_money_are_left_out_without_billing(first, switch_off):
+    switch_off(Module.BILLING)
+    titles = {step.title for step, _ in first.get("/admin/").context["steps"]}
+    assert set(IN_ORDER) - titles == {"Indiquer le SIRET du réseau", "Fixer les tarifs des cotisations"}

@@ -9,7 +9,6 @@ import pytest
 from django.urls import reverse
 
 from association.governance.models import Body, RuleSet
-from association.membership.leaving.services import open_procedure
 from association.membership.models import (
     Application,
     ChangeProposal,
@@ -24,8 +23,6 @@ from knowledge.models import OtherNetwork
 from tests import factories
 from tests.association.governance.making import bodies, create_draft_meeting, mandate, seat
 from tests.association.membership.dues import owing
-from tests.association.membership.test_representative_screens import known
-from tests.association.membership.test_resignature import make_represented_member
 from tests.association.people.test_declarations import declared
 from tests.queries import count_page_queries
 from tests.training import making
@@ -43,15 +40,6 @@ pytestmark = pytest.mark.django_db
 def partnership(rank):
     organisation = factories.OrganisationFactory()
     Partnership.objects.create(organisation=organisation, kind="network", start_on=date(2024, 1, 1))
-
-
-def exclusion(rank):
-    membership = make_represented_member(f"Membre {rank:02}")
-    open_procedure(membership=membership, reason="x", on=factories.today(), user=None)
-
-
-def representative(rank):
-    factories.representative(known(f"Prénom{rank}", "Nom"))
 
 
 def campaign(rank):
@@ -125,8 +113,6 @@ LISTS = {
     "confirmationcampaign:index": (confirmation, 20),
     "confirmation:index": (confirmation, 24),
     "due:index": (lambda rank: owing(), 28),
-    "exclusionprocedure:index": (exclusion, 30),
-    "representative:index": (representative, 24),
     "changeproposal:index": (proposal, 22),
     "group:index": (lambda rank: factories.group_role(role="lead"), 22),
     "grouprole:index": (role_in_a_group, 24),

@@ -84,8 +84,8 @@ def test_export_of_the_screen_keeps_amounts_and_dates(administrator):
 
 
 def test_export_without_identifying_columns_still_counts_its_people(administrator):
-    factories.representative(factories.person(email="anne@chu.invalid"))
-    administrator.get(reverse("representative:index"), {"columns": "none", "export": "csv", "shown": 1})
+    factories.representative(factories.person(email="anne@chu.invalid"), factories.member().organisation)
+    administrator.get(reverse("membership:index"), {"columns": "none", "export": "csv", "shown": 1})
     event = SecurityEvent.objects.get(kind=SecurityEvent.Kind.EXPORTED)
     assert (event.row_count, event.person_count) == (1, 1)
 

@@ -12,7 +12,7 @@ from tests.cms.imports.files import csv_bytes
 HEADINGS = [
     "N° FINESS",
     "Raison sociale",
-    "Nature",
+    "Personnalité juridique",
     "Code postal",
     "Commune",
     "Téléphone",
@@ -62,8 +62,8 @@ BAD_CELLS = [
     ("N° FINESS", "=310781406", "9 caractères"),
     ("Raison sociale", "X" * 201, "201 caractères"),
     ("Raison sociale", "X" * 30_000, "30000 caractères"),
-    ("Nature", "Fondation", "À quoi correspond cette valeur"),
-    ("Nature", "<script>alert(1)</script>", "À quoi correspond cette valeur"),
+    ("Personnalité juridique", "Fondation", "À quoi correspond cette valeur"),
+    ("Personnalité juridique", "<script>alert(1)</script>", "À quoi correspond cette valeur"),
     ("Code postal", "310000", "5 chiffres"),
     ("Code postal", "ABCDE", "5 chiffres"),
     ("Téléphone", "appeler le matin", "10 chiffres"),
@@ -124,7 +124,11 @@ def _shapes():
         "too-many-rows", b"Nom re\xc3\xa7u\r\n" + b"X\r\n" * 60_100, file_error="le maximum est de 60000"
     )
     yield Case("one-column", "Nom reçu\r\nLIGUE\r\n".encode())
-    yield Case("unknown-kind", "Nom reçu\r\nX\r\n".encode(), bad={2: ("Nature", "X", "Quelle est sa nature")})
+    yield Case(
+        "unknown-kind",
+        "Nom reçu\r\nX\r\n".encode(),
+        bad={2: ("Personnalité juridique", "X", "Quelle est sa personnalité juridique")},
+    )
     yield Case("old-line-ends", csv_bytes([HEADINGS, OTHER]).replace(b"\r\n", b"\r"))
     formula = ["310000484", "=HYPERLINK(1)", "Site géographique", "", "@SUM(1)", "", "", "", ""]
     yield Case("formulas-as-text", csv_bytes([HEADINGS, formula]))

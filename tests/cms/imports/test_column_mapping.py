@@ -26,7 +26,7 @@ def test_column_mapping_is_suggested_submitted_and_reused(secretary):
     batch = staged("memberships", LINE)
     assert batch.status == "pairing"
     page = secretary.get(reverse("imports:batch", args=[batch.pk]), follow=True)
-    assert "Il manque la colonne « Collège »" in shown(page)
+    assert "correspond sans doute à « Organisation »" in shown(page)
     assert "Clinique du Lac" in shown(page), "an example of what each column holds"
     form = page.context["form"]
     suggested_mapping = {field.label: field.initial for field in form.mapping_fields}
@@ -76,7 +76,6 @@ def test_header_similar_to_known_column_needs_confirmation_once(secretary):
 
 def test_header_mapping_is_suggested_for_other_formats():
     store_answer(get_heading_answer_key(get_format("memberships"), "Sigle interne"), "Organisation")
-    assert suggest_column_mapping(get_format("dues"), ["Sigle interne"]) == {"Sigle interne": "Organisation"}
     assert suggest_column_mapping(get_format("organisations"), ["Sigle interne"]) == {
         "Sigle interne": "Raison sociale"
     }

@@ -10,7 +10,6 @@ from association.merging.services.merging import merge
 from association.merging.services.undoing import undo
 from association.organisations.models import Organisation
 from cms.imports.columns import SKIP_CELL_MARKER
-from cms.imports.models import ImportBatch
 from tests import factories
 from tests.cms.backoffice.forms import shown
 from tests.cms.imports.files import imported, join_row_messages, staged, states
@@ -63,7 +62,7 @@ def test_unknown_college_is_asked_once_for_all_rows(secretary, paimpol):
         secretary.post(answer_url, {"reponse-2-1": "Établissements"}, follow=True)
     )
     assert states(batch) == {"new": 2}
-    assert "un import précédent" in join_row_messages(batch.rows.get(line=3))
+    assert "Votre réponse est appliquée" in join_row_messages(batch.rows.get(line=3))
 
 
 def test_unknown_type_and_missing_nature_are_asked_once_and_stored(secretary):
@@ -171,17 +170,16 @@ def test_employee_matches_by_name_and_account_needs_confirmation(secretary, paim
     hugo = factories.person(first_name="Hugo", last_name="Petit", user=factories.UserFactory())
     for person in (eva, hugo):
         factories.affiliation(person, paimpol)
-    line = {"Organisation": "CH Paimpol", "Qualité": "Titulaire", "À partir du": "01/01/2024"}
-    batch = staged(
-        "representatives",
-        line | {"Nom": "DURAND", "Prénom": "Éva"},
-        line | {"Nom": "M. Hugo Petit", "Qualité": "Suppléant"},
+    factories.member(paimpol)
+    line = {"Organisation": "CH Paimpol"}
+    batch = imported(
+        "memberships",
+        line | {"Représentant": "DURAND", "Prénom": "Éva"},
+        line
+        | {"Suppléant : nom": "Petit", "Suppléant : prénom": "Hugo", "Suppléant : e-mail": "h@p.invalid"},
     )
-    assert states(batch) == {"new": 1, "asked": 1}
-    accept_suggestions(secretary, batch, "De qui s’agit-il")
-    secretary.post(reverse("imports:confirm", args=[batch.pk]))
-    assert set(Representative.objects.values_list("person", flat=True)) == {eva.pk, hugo.pk}
-    assert ImportBatch.objects.get().status == "confirmed"
+    assert states(batch) == {"changed": 1, "refused": 1}
+    assert Representative.objects.get().person == eva
 
 
 def test_people_and_dues_imports_match_organisation_by_name(paimpol):
@@ -189,5 +187,5 @@ def test_people_and_dues_imports_match_organisation_by_name(paimpol):
     post = {"Employeur": "CH Paimpol", "Fonction": "Infirmière", "Depuis le": "01/01/2020"}
     batch = imported("people", {"Nom": "Durand", "Prénom": "Éva"} | post)
     assert batch.rows.get().values["post"]["organisation"] == paimpol.pk
-    due = staged("dues", {"Organisation": "CH Paimpol", "Année": "2024", "Montant": "100"}).rows.get()
-    assert due.title == "Centre hospitalier de Paimpol, 2024"
+    due = staged("memberships", {"Organisation": "CH Paimpol", "Année": "2024", "Montant": "100"}).rows.get()
+    assert due.title == "Centre hospitalier de Paimpol"

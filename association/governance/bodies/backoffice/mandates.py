@@ -148,7 +148,7 @@ def build_organisation_section(organisation: Organisation, user: User) -> TableS
         headings,
         cells,
         "Personne ne siège pour cette organisation.",
-        tab="Instances et groupes",
+        tab="Participation",
     )
 
 

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.html import format_html
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, NumberColumn, StatusTagColumn
+from wagtail.admin.ui.tables import Column, NumberColumn
 
 from association.membership.backoffice.filters import college_filter
 from association.membership.confirmations.rules import ConfirmationProgress
@@ -17,7 +17,7 @@ from association.membership.confirmations.services import confirmations as servi
 from association.membership.models import College, Confirmation, ConfirmationCampaign
 from association.membership.representatives.services import get_organisation_recipients
 from association.organisations.models import Organisation
-from cms.backoffice.display import AbsoluteDateColumn, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, Tone, link_to_record, status_tag
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
 from cms.backoffice.transitions import ActionView, TransitionView
@@ -98,14 +98,11 @@ class OpenCampaignView(RecipientPreviewMixin, ActionView):
 class SendConfirmationRemindersView(RecipientPreviewMixin, TransitionView):
     slug, label, icon = "relancer", "Relancer les adhérents sans réponse", "mail"
     service = staticmethod(services.send_confirmation_reminders)
+    guard = staticmethod(services.check_accepts_answers)
     service_argument = "campaign"
     permission_required = "manage"
     success_message = "les rappels sont envoyés."
     is_primary = True
-
-    @classmethod
-    def is_possible(cls, campaign):
-        return campaign.accepts_answers()
 
     def get_organisations_to_email(self):
         return [
@@ -122,14 +119,11 @@ class SendConfirmationRemindersView(RecipientPreviewMixin, TransitionView):
 class CloseCampaignView(TransitionView):
     slug, label, icon = "clore", "Clôturer", "lock"
     service = staticmethod(services.close_campaign)
+    guard = staticmethod(services.check_not_closed)
     service_argument = "campaign"
     permission_required = "manage"
     is_destructive = True
     success_message = "la confirmation est close."
-
-    @classmethod
-    def is_possible(cls, campaign):
-        return campaign.closed_at is None
 
     def get_consequences(self):
         return [
@@ -238,15 +232,12 @@ class SettleRemarksForm(forms.Form):
 class SettleRemarksView(TransitionView):
     slug, label, icon = "traiter", "Traiter les changements de personnes", "check"
     service = staticmethod(services.settle)
+    guard = staticmethod(services.check_to_settle)
     service_argument = "confirmation"
     permission_required = "settle"
     form_class = SettleRemarksForm
     is_primary = True
     success_message = "la suite donnée est enregistrée."
-
-    @classmethod
-    def is_possible(cls, confirmation):
-        return bool(confirmation.remarks) and confirmation.settled_at is None
 
     def get_consequences(self):
         return [
@@ -291,6 +282,11 @@ def format_progress(confirmation: Confirmation) -> str:
     return ConfirmationProgress(confirmation.progress).label
 
 
+def get_progress_tone(confirmation: Confirmation) -> Tone:
+    tones = {ConfirmationProgress.SILENT: Tone.INFO, ConfirmationProgress.TO_REVIEW: Tone.WARNING}
+    return tones.get(confirmation.progress, Tone.SUCCESS)
+
+
 def build_confirmations_section(organisation: Organisation) -> TableSection:
     """Build the section of a member's detail page that lists its yearly confirmations, latest first."""
     confirmations = organisation.confirmations.with_progress().select_related("campaign")
@@ -299,7 +295,7 @@ def build_confirmations_section(organisation: Organisation) -> TableSection:
             link_to_record(confirmation, str(confirmation.campaign.year)),
             french_date(confirmation.asked_on),
             french_date(confirmation.answered_at),
-            format_progress(confirmation),
+            status_tag(format_progress(confirmation), get_progress_tone(confirmation)),
         ]
         for confirmation in confirmations.order_by("-campaign__year")
     ]
@@ -350,12 +346,12 @@ class ConfirmationViewSet(RecordViewSet):
         Column("college_name", label="Collège", classname="bo-wide"),
         AbsoluteDateColumn("asked_on", label="Demandée le", sort_key="asked_on", classname="bo-wide"),
         AbsoluteDateColumn("answered_at", label="Date de réponse", sort_key="answered_at"),
-        StatusTagColumn(
+        StatusColumn(
             "progress_label",
             label="Réponse",
             accessor=format_progress,
             sort_key="progress",
-            primary=lambda row: row.progress == ConfirmationProgress.TO_REVIEW,
+            tone=get_progress_tone,
         ),
     ]
     export = [

@@ -8,7 +8,7 @@ from django.contrib import messages
 from django.db.models import Case, IntegerField, Value, When
 from django.shortcuts import redirect
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 
 from association.membership.confirmations.proposal_fields import (
     format_proposal_value,
@@ -18,7 +18,7 @@ from association.membership.confirmations.proposal_fields import (
 from association.membership.confirmations.rules import hash_proposed_changes
 from association.membership.confirmations.services import proposals as services
 from association.membership.models import ChangeProposal
-from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
 from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import RecordInspectView
@@ -85,13 +85,7 @@ class BaseAnswerProposalView(TransitionView):
     permission_required = "decide"
     template_name = "backoffice/members/decide.html"
     success_message = "la réponse est enregistrée."
-
-    @classmethod
-    def is_possible(cls, proposal):
-        return proposal.is_waiting
-
-    def get_unavailable_message(self):
-        return services.get_not_pending_message(self.object)
+    guard = staticmethod(services.check_pending)
 
     @property
     def seen(self) -> str:
@@ -222,11 +216,16 @@ class ProposalViewSet(RecordViewSet):
         Column("what", label="Modifications proposées", accessor=format_changed_fields, classname="bo-wide"),
         Column("proposed_by", label="Proposée par", classname="bo-wide"),
         AbsoluteDateColumn("proposed_at", label="Date", sort_key="proposed_at"),
-        StatusTagColumn(
+        StatusColumn(
             "get_state_display",
             label="Statut",
             sort_key="state",
-            primary=lambda proposal: proposal.is_waiting,
+            tone=tone_by(
+                "state",
+                warning=[ChangeProposal.State.WAITING],
+                success=[ChangeProposal.State.ACCEPTED, ChangeProposal.State.PARTLY],
+                danger=[ChangeProposal.State.DECLINED],
+            ),
         ),
     ]
     export = [

@@ -107,8 +107,7 @@ def send_confirmation_reminders(*, campaign: ConfirmationCampaign, user: User | 
         BusinessRuleError: The campaign is no longer open, or there is nobody to remind.
     """
     campaign = _lock_campaign(campaign)
-    if not campaign.accepts_answers():
-        raise BusinessRuleError("Cette confirmation n’est plus ouverte : ses liens ne sont plus valables.")
+    check_accepts_answers(campaign)
     waiting = get_confirmations_to_remind(campaign)
     sent = _send_links(campaign, waiting, user)
     if not sent:
@@ -129,8 +128,7 @@ def _explain_no_reminder(campaign: ConfirmationCampaign, waiting: Sequence[Confi
 def close_campaign(*, campaign: ConfirmationCampaign, user: User | None = None) -> ConfirmationCampaign:
     """Close a campaign, which disables its links. Raise BusinessRuleError if it is already closed."""
     campaign = _lock_campaign(campaign)
-    if campaign.closed_at:
-        raise BusinessRuleError("Cette confirmation est déjà close.")
+    check_not_closed(campaign)
     campaign.closed_at, campaign.closed_by = timezone.now(), user
     campaign.save(update_fields=["closed_at", "closed_by"])
     audit.record(campaign, "membership.close_confirmation", user=user)
@@ -190,15 +188,29 @@ def settle(*, confirmation: Confirmation, settlement: str, user: User | None = N
         BusinessRuleError: There are no remarks, or they are already processed.
     """
     confirmation = _lock_confirmation(confirmation)
-    if not confirmation.remarks:
-        raise BusinessRuleError("Aucun changement de personnes n’a été demandé.")
-    if confirmation.settled_at:
-        raise BusinessRuleError("Ces changements sont déjà traités.")
+    check_to_settle(confirmation)
     confirmation.settled_at, confirmation.settled_by = timezone.now(), user
     confirmation.settlement = settlement.strip()
     confirmation.save(update_fields=["settled_at", "settled_by", "settlement"])
     audit.record(confirmation, "membership.settle_confirmation", user=user)
     return confirmation
+
+
+def check_accepts_answers(campaign: ConfirmationCampaign) -> None:
+    if not campaign.accepts_answers():
+        raise BusinessRuleError("Cette confirmation n’est plus ouverte : ses liens ne sont plus valables.")
+
+
+def check_not_closed(campaign: ConfirmationCampaign) -> None:
+    if campaign.closed_at:
+        raise BusinessRuleError("Cette confirmation est déjà close.")
+
+
+def check_to_settle(confirmation: Confirmation) -> None:
+    if not confirmation.remarks:
+        raise BusinessRuleError("Aucun changement de personnes n’a été demandé.")
+    if confirmation.settled_at:
+        raise BusinessRuleError("Ces changements sont déjà traités.")
 
 
 def _send_links(
@@ -258,6 +270,5 @@ def _lock_unanswered(confirmation: Confirmation) -> Confirmation:
     confirmation = _lock_confirmation(confirmation)
     if confirmation.answered_at:
         raise BusinessRuleError("Vous avez déjà répondu. Pour corriger autre chose, écrivez au réseau.")
-    if not confirmation.campaign.accepts_answers():
-        raise BusinessRuleError("Cette confirmation n’est plus ouverte. Écrivez au réseau.")
+    check_accepts_answers(confirmation.campaign)
     return confirmation

@@ -31,8 +31,8 @@ from association.membership.confirmations.rules import (
 )
 from association.membership.models import ChangeProposal
 from association.membership.representatives.services import get_organisation_recipient
-from association.organisations.models import Department, Organisation, OrganisationContact
-from association.organisations.rules.places import get_postcode_department
+from association.organisations.models import Organisation, OrganisationContact
+from association.organisations.territory import find_department
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_list
@@ -200,14 +200,17 @@ def get_proposed_changes(proposal: ChangeProposal) -> list[ProposedChange]:
     return build_proposed_changes(proposal.values, get_current_field_values(proposal.organisation))
 
 
-def get_not_pending_message(proposal: ChangeProposal) -> str:
-    """Return the error message for a proposal that has already been decided or withdrawn."""
+def check_pending(proposal: ChangeProposal) -> None:
+    """Raise BusinessRuleError if a proposal has already been decided or withdrawn."""
     state = proposal.get_state_display().lower()
-    if proposal.decided_at is None:
-        return f"Cette proposition n’attend plus de réponse : {state} par le représentant."
-    by_author = f" par {proposal.decided_by}" if proposal.decided_by else ""
-    day = timezone.localtime(proposal.decided_at)
-    return f"Cette proposition a déjà reçu sa réponse : {state}{by_author} le {day:%d/%m/%Y}."
+    if proposal.decided_at:
+        by_author = f" par {proposal.decided_by}" if proposal.decided_by else ""
+        day = timezone.localtime(proposal.decided_at)
+        raise BusinessRuleError(
+            f"Cette proposition a déjà reçu sa réponse : {state}{by_author} le {day:%d/%m/%Y}."
+        )
+    if not proposal.is_waiting:
+        raise BusinessRuleError(f"Cette proposition n’attend plus de réponse : {state} par le représentant.")
 
 
 def _diff_with_organisation(
@@ -270,10 +273,7 @@ def _apply(organisation: Organisation, changes: Mapping[str, list]) -> dict[str,
 
 def _update_department(organisation: Organisation) -> dict[str, list]:
     """Set the department from the postcode, if it is a known one, and return the change for the log."""
-    department = None
-    if organisation.postcode:
-        code = get_postcode_department(organisation.postcode)
-        department = Department.objects.filter(code=code).first()
+    department = find_department(organisation.postcode)
     if department is None or department.pk == organisation.department_id:
         return {}
     before, organisation.department = organisation.department, department
@@ -341,8 +341,7 @@ def _lock_pending_proposal(proposal: ChangeProposal) -> ChangeProposal:
     """Lock the organisation, then lock and reload the proposal. Raise BusinessRuleError if not pending."""
     organisation = _lock_organisation(proposal.organisation_id)
     proposal = ChangeProposal.objects.select_for_update(of=("self",)).get(pk=proposal.pk)
-    if not proposal.is_waiting:
-        raise BusinessRuleError(get_not_pending_message(proposal))
+    check_pending(proposal)
     proposal.organisation = organisation
     return proposal
 

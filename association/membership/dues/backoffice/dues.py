@@ -44,7 +44,9 @@ class DueInspectView(RecordInspectView):
         """Offer the usual actions of the invoice first: recording a payment and reminding."""
         invoice = Invoice.objects.with_balance().filter(due=self.object).first()
         invoice_buttons = [
-            build_action_button(view, reverse(f"invoice:{view.slug}", args=[invoice.pk]), view.is_primary)
+            build_action_button(
+                view, reverse(f"invoice:{view.slug}", args=[invoice.pk]), view.is_next_step(invoice)
+            )
             for view in (RecordPaymentView, RemindView)
             if invoice and view.is_available(self.request.user, invoice)
         ]
@@ -109,6 +111,15 @@ def format_reduction(due: Due) -> str:
 
 def format_state(due: Due) -> str:
     return DueState(due.state).label
+
+
+get_due_tone = tone_by(
+    "state",
+    info=[DueState.TO_CALL],
+    success=[DueState.PAID],
+    warning=[DueState.CALLED, DueState.PARTLY],
+    danger=[DueState.LATE],
+)
 
 
 def get_year_choices() -> list[tuple[int, str]]:
@@ -181,13 +192,7 @@ class DueViewSet(RecordViewSet):
             label="Statut",
             accessor=format_state,
             sort_key="state",
-            tone=tone_by(
-                "state",
-                info=[DueState.TO_CALL],
-                success=[DueState.PAID],
-                warning=[DueState.CALLED, DueState.PARTLY],
-                danger=[DueState.LATE],
-            ),
+            tone=get_due_tone,
             is_pending=lambda due: due.outstanding,
         ),
     ]

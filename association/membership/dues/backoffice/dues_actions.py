@@ -7,7 +7,6 @@ from django.utils import timezone
 
 from association.finance.backoffice.actions import ReasonForm, amount_field
 from association.finance.models import FinanceSettings, clean_iban
-from association.membership.dues.rules import DueState
 from association.membership.dues.services import dues
 from association.membership.representatives.services import get_organisation_recipient
 from cms.backoffice.fields import DatePickerField
@@ -98,13 +97,11 @@ class DueTransitionView(TransitionView):
 class CallDueView(PaymentInstructionsMixin, DueTransitionView):
     slug, label, icon = "appeler", "Envoyer l’appel", "mail"
     service = staticmethod(dues.call_due)
+    guard = staticmethod(dues.check_to_call)
     form_class = CallDueForm
+    is_primary = True
     allows_bulk = True
     success_message = "l’appel de cotisation est enregistré."
-
-    @classmethod
-    def is_possible(cls, due):
-        return due.state == DueState.TO_CALL
 
     def get_consequences(self):
         return [f"Montant demandé : {euros(self.object.outstanding)}.", self.describe_delivery("l’appel")]
@@ -113,12 +110,9 @@ class CallDueView(PaymentInstructionsMixin, DueTransitionView):
 class ReduceDueView(DueTransitionView):
     slug, label, icon = "reduire", "Réduire le montant", "edit"
     service = staticmethod(dues.reduce_due)
+    guard = staticmethod(dues.check_reducible)
     form_class = ReductionForm
     success_message = "le nouveau montant est enregistré."
-
-    @classmethod
-    def is_possible(cls, due):
-        return due.net_amount > 0 and due.state != DueState.WRITTEN_OFF
 
     def get_initial(self):
         amount, reason = dues.get_pro_rata(self.object)
@@ -138,13 +132,10 @@ class ReduceDueView(DueTransitionView):
 class ExemptFromDueView(DueTransitionView):
     slug, label, icon = "exonerer", "Exonérer", "minus"
     service = staticmethod(dues.exempt_due)
+    guard = staticmethod(dues.check_exemptible)
     form_class = ReasonForm
     allows_bulk = True
     success_message = "l’exonération est enregistrée."
-
-    @classmethod
-    def is_possible(cls, due):
-        return due.outstanding > 0 and not due.paid
 
     def get_consequences(self):
         return [f"Les {euros(self.object.net_amount)} ne sont plus dus.", self.describe_reduction()]
@@ -153,11 +144,8 @@ class ExemptFromDueView(DueTransitionView):
 class LiftExemptionView(DueTransitionView):
     slug, label, icon = "lever", "Lever l’exonération", "rotate"
     service = staticmethod(dues.lift_exemption)
+    guard = staticmethod(dues.check_exempt)
     success_message = "la cotisation est de nouveau à appeler."
-
-    @classmethod
-    def is_possible(cls, due):
-        return due.state == DueState.EXEMPT and not due.transferred_to
 
     def get_consequences(self):
         return [f"Les {euros(self.object.amount)} sont de nouveau dus. Il restera à envoyer l’appel."]

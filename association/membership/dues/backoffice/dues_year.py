@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass, fields
 from decimal import Decimal
 
-from django.db.models import Exists, OuterRef, QuerySet
 from django.http import Http404, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -24,10 +23,8 @@ from association.membership.dues.rules import DueState, prorate
 from association.membership.dues.services import dues
 from association.membership.models import College, Due, DuesRate, Membership
 from association.membership.representatives.services import get_organisation_recipients
-from association.organisations.models import Department
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.inspection import ActionButton, arrange_actions, build_action_button
-from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS, euros, format_count
 from cms.documents import exports
@@ -72,13 +69,9 @@ class DuesTotals:
 COLUMN_HEADINGS = ("Collège", "Adhérents", "Dû", "Reçu", "Reste dû", "dont en retard", "Réduit ou perdu")
 
 
-def get_totals_by_college(
-    year: int, department: Department | None = None
-) -> tuple[list[tuple[College, DuesTotals]], DuesTotals]:
+def get_totals_by_college(year: int) -> tuple[list[tuple[College, DuesTotals]], DuesTotals]:
     """Return the totals of a year's dues for each college, and the grand total, in two queries."""
     year_dues = Due.objects.filter(year=year).with_balance()
-    if department:
-        year_dues = year_dues.filter(membership__organisation__department=department)
     by_college = {}
     for due in year_dues.order_by("pk"):
         by_college.setdefault(due.college_id, DuesTotals()).add(due)
@@ -117,7 +110,7 @@ class DuesYearMixin:
 
 
 class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
-    """The totals of a year by college, with a department filter and a CSV or XLSX export."""
+    """The totals of a year by college, with a CSV or XLSX export."""
 
     permission_required = "view"
     template_name = "backoffice/members/dues_year.html"
@@ -130,15 +123,8 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
         index = {"url": reverse("due:index"), "label": "Cotisations"}
         return [*self.breadcrumbs_items, index, {"url": "", "label": f"Année {self.year}"}]
 
-    @property
-    def departments(self) -> QuerySet[Department]:
-        owing = Due.objects.filter(year=self.year, membership__organisation__department=OuterRef("pk"))
-        return Department.objects.filter(Exists(owing))
-
     def get(self, request, *args, **kwargs):
-        department_code = normalize_text(request.GET.get("departement", ""))[:3]
-        self.department = self.departments.filter(pk=department_code).first() if department_code else None
-        self.rows, self.total = get_totals_by_college(self.year, self.department)
+        self.rows, self.total = get_totals_by_college(self.year)
         export_format = request.GET.get("export")
         return (
             self.export(export_format)
@@ -164,15 +150,11 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
             "total": self.total.format_cells(),
             "late": self.total.late_number,
             "late_url": self.list_url(state=DueState.LATE),
-            "departments": self.departments,
-            "department": self.department,
             "rates": self.has_rates,
             **arrange_actions(self.get_action_buttons() if self.user_has_permission("manage") else []),
         }
 
     def list_url(self, **query: object) -> str:
-        if self.department:
-            query["department"] = self.department.pk
         return reverse("due:index", query={"year": self.year} | query)
 
     @cached_property
@@ -180,8 +162,11 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
         return DuesRate.objects.filter(year=self.year).exists()
 
     def get_action_buttons(self) -> list[ActionButton]:
-        """Return the bulk actions of a year. The next one is primary."""
-        next_view = CallAllView if self.rows else PrepareDuesView if self.has_rates else CopyRatesView
+        """Return the bulk actions of a year. The next one, if any is left, is primary."""
+        if self.rows:
+            next_view = CallAllView if dues.get_dues_to_call(self.year).exists() else None
+        else:
+            next_view = PrepareDuesView if self.has_rates else CopyRatesView
         buttons = [
             build_action_button(view, reverse(f"due:{view.name}", args=[self.year]), view is next_view)
             for view in (CopyRatesView, PrepareDuesView, CallAllView)

@@ -246,8 +246,7 @@ def call_due(
             network has not said how to pay.
     """
     due = lock_due(due)
-    if due.state != DueState.TO_CALL:
-        raise BusinessRuleError(f"« {due} » n’est pas à appeler : {DueState(due.state).label.lower()}.")
+    check_to_call(due)
     if send:
         check_payment_instructions()
     check_seller()
@@ -329,16 +328,17 @@ def reduce_due(*, due: Due, amount: Decimal, reason: str, user: User | None = No
     """Set what a member owes for a year. Zero exempts it.
 
     If the due is called, a credit note is e-mailed, and what was paid in excess becomes the member's credit.
-    Until then, an earlier reduction can also be lessened.
+    Until then, an earlier partial reduction can also be lessened.
 
     Args:
         amount: The new amount in euros, payments included.
         reason: It is printed on the call or on the credit note.
 
     Raises:
-        BusinessRuleError: The amount is negative, unchanged or too high.
+        BusinessRuleError: The due is zero or written off, or the amount is negative, unchanged or too high.
     """
     due = lock_due(due)
+    check_reducible(due)
     maximum = due.net_amount if due.invoice else due.amount
     if amount == due.net_amount:
         raise BusinessRuleError(f"« {due} » est déjà de {euros(amount)}.")
@@ -357,8 +357,10 @@ def reduce_due(*, due: Due, amount: Decimal, reason: str, user: User | None = No
     return due
 
 
+@transaction.atomic
 def exempt_due(*, due: Due, reason: str, user: User | None = None) -> Due:
-    """Exempt a member from a due. See reduce_due()."""
+    """Exempt a member from a due of which it has paid nothing. See reduce_due()."""
+    check_exemptible(lock_due(due))
     return reduce_due(due=due, amount=ZERO_EUROS, reason=reason, user=user)
 
 
@@ -370,14 +372,34 @@ def lift_exemption(*, due: Due, user: User | None = None) -> Due:
         BusinessRuleError: The due is not exempt, or was transferred to another organisation.
     """
     due = lock_due(due)
-    if due.state != DueState.EXEMPT:
-        raise BusinessRuleError(f"« {due} » n’est pas exonérée.")
-    if due.transferred_to:
-        raise BusinessRuleError(f"« {due} » a été facturée à « {due.transferred_to} » après la fusion.")
+    check_exempt(due)
     due.invoice, due.reduction, due.reduction_reason = None, ZERO_EUROS, ""
     due.save(update_fields=["invoice", "reduction", "reduction_reason", "updated_at"])
     audit.record(due, "membership.lift_exemption", user=user, changes={"amount": [ZERO_EUROS, due.amount]})
     return due
+
+
+def check_to_call(due: Due) -> None:
+    if due.state != DueState.TO_CALL:
+        raise BusinessRuleError(f"« {due} » n’est pas à appeler : {DueState(due.state).label.lower()}.")
+
+
+def check_reducible(due: Due) -> None:
+    if not due.net_amount or due.state == DueState.WRITTEN_OFF:
+        raise BusinessRuleError(f"« {due} » ne peut pas être réduite : {DueState(due.state).label.lower()}.")
+
+
+def check_exemptible(due: Due) -> None:
+    check_reducible(due)
+    if due.paid:
+        raise BusinessRuleError(f"« {due} » a déjà reçu un paiement : réduisez plutôt son montant.")
+
+
+def check_exempt(due: Due) -> None:
+    if due.state != DueState.EXEMPT:
+        raise BusinessRuleError(f"« {due} » n’est pas exonérée.")
+    if due.transferred_to:
+        raise BusinessRuleError(f"« {due} » a été facturée à « {due.transferred_to} » après la fusion.")
 
 
 def _get_updatable_dues(year: int) -> QuerySet[Due]:

@@ -3,7 +3,7 @@
 from django import forms
 from django.utils import timezone
 
-from association.membership.joining.rules.applications import ApplicationAction, is_action_allowed
+from association.membership.joining.rules.applications import ApplicationAction
 from association.membership.joining.services import applications as services
 from association.membership.joining.services.applicant_representatives import find_matching_people
 from association.membership.joining.services.similar_organisations import get_selected_organisation_if_similar
@@ -34,7 +34,7 @@ class AcceptApplicationForm(forms.Form):
     def __init__(self, *args, application, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["organisation"].widget = organisation_chooser.widget_class()
-        for role, label in (("holder", "Titulaire"), ("deputy", "Suppléant")):
+        for role, label in (("holder", "Représentant"), ("deputy", "Suppléant")):
             name = getattr(application, f"{role}_name")
             if name:
                 self.fields[role] = self.person_field(application, role, label, name)
@@ -68,7 +68,7 @@ class AcceptApplicationForm(forms.Form):
         return self.people.get(self.cleaned_data.get(role, NEW_PERSON))
 
 
-ROLE_LABELS = (("contact", "Contact"), ("holder", "Titulaire"), ("deputy", "Suppléant"))
+ROLE_LABELS = (("contact", "Contact"), ("holder", "Représentant"), ("deputy", "Suppléant"))
 PERSON_DETAIL_FIELDS = ("function", "email", "phone")
 
 
@@ -121,11 +121,8 @@ class ApplicationTransition(TransitionView):
     transition = None
 
     @classmethod
-    def is_possible(cls, application):
-        return is_action_allowed(application.state, cls.transition)
-
-    def get_unavailable_message(self):
-        return services.get_wrong_state_message(self.object)
+    def guard(cls, application):
+        services.check_action_allowed(application, cls.transition)
 
 
 class AcceptApplicationView(ApplicationTransition):
@@ -166,14 +163,10 @@ class AcceptApplicationView(ApplicationTransition):
     def get_consequences(self):
         return [
             "L’organisation devient candidate : son adhésion attend la décision d’admission.",
-            "Le titulaire, et le suppléant s’il y en a un, sont désignés à partir d’aujourd’hui, avec leur "
-            "fonction et leur adresse.",
+            "Le représentant, et le suppléant s’il y en a un, sont désignés à partir d’aujourd’hui, avec "
+            "leur fonction et leur adresse.",
             "La page de suivi du contact est mise à jour. Aucun e-mail n’est envoyé.",
         ]
-
-    def form_valid(self, form):
-        self.form = form
-        return super().form_valid(form)
 
     def perform(self, data):
         return services.accept(

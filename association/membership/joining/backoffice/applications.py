@@ -10,17 +10,16 @@ from django import forms
 from django.db.models import Case, IntegerField, Value, When
 from django.utils import timezone
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.ui.tables import Column
 
 from association.membership.joining.backoffice.acceptance import AcceptApplicationView, ApplicationTransition
 from association.membership.joining.rules.applications import ApplicationAction
 from association.membership.joining.services import applications as services
-from association.membership.joining.services.applicant_representatives import find_matching_people
 from association.membership.joining.services.similar_organisations import find_similar_organisations
 from association.membership.models import Application, Membership
 from association.membership.rules.lifecycle import Status
 from association.organisations.rules.duplicates import REASON_LABELS
-from cms.backoffice.display import AbsoluteDateColumn, link_to_record, mailto
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record, mailto, tone_by
 from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
@@ -104,7 +103,7 @@ class ApplicationInspectView(RecordInspectView):
                     ),
                 ],
             )
-            for heading, role in (("Contact", "contact"), ("Titulaire", "holder"), ("Suppléant", "deputy"))
+            for heading, role in (("Contact", "contact"), ("Représentant", "holder"), ("Suppléant", "deputy"))
             if getattr(self.object, f"{role}_name")
         ]
         return [
@@ -120,7 +119,6 @@ class ApplicationInspectView(RecordInspectView):
             ),
             *people,
             self.similar_organisations_section(similar),
-            self.people_section(),
             self.build_fields_section(
                 "Suivi",
                 [
@@ -161,28 +159,6 @@ class ApplicationInspectView(RecordInspectView):
             labels.insert(0, "choisie dans le formulaire" if not self.object.is_over else "rattachée")
         return ", ".join(labels)
 
-    def people_section(self) -> TableSection:
-        rows = []
-        for role, label in (("holder", "Titulaire"), ("deputy", "Suppléant")):
-            parts = (getattr(self.object, f"{role}_{name}") for name in ("first_name", "last_name", "email"))
-            rows += [
-                [
-                    label,
-                    link_to_record(person),
-                    person.reference,
-                    "non vérifiée" if person.may_be_impostor else "",
-                ]
-                for person in find_matching_people(*parts)[:5]
-            ]
-        visible_rows = rows if self.request.user.has_perm("people.view_person") else []
-        return TableSection(
-            "Personnes déjà connues",
-            ["Rôle", "Personne", "Référence", "Identité"],
-            visible_rows,
-            "Aucune.",
-            tab=SUMMARY_TAB,
-        )
-
 
 class ApplicationFilterSet(WagtailFilterSet):
     state = django_filters.MultipleChoiceFilter(label="Statut", choices=Application.State, widget=CHECKBOXES)
@@ -211,11 +187,17 @@ class ApplicationViewSet(RecordViewSet):
         Column("college", label="Collège souhaité", classname="bo-wide"),
         Column("contact_name", label="Contact", classname="bo-wide"),
         AbsoluteDateColumn("created_at", label="Déposée le", sort_key="created_at"),
-        StatusTagColumn(
+        StatusColumn(
             "get_state_display",
             label="Statut",
             sort_key="state",
-            primary=lambda row: row.state == Application.State.RECEIVED,
+            tone=tone_by(
+                "state",
+                warning=[Application.State.RECEIVED],
+                info=[Application.State.CORRECTION],
+                success=[Application.State.ACCEPTED],
+                danger=[Application.State.REFUSED],
+            ),
         ),
     ]
     export = [

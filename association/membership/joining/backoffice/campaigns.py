@@ -1,27 +1,20 @@
 """The « Campagnes de signature » back-office views: recipients, sending, and progress by college."""
 
 from django.core.exceptions import ValidationError
-from django.http import Http404, HttpResponse
-from django.urls import path, reverse
 from django.utils.functional import cached_property
-from django.views.generic import View
 from wagtail.admin.forms.models import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, ObjectList
-from wagtail.admin.ui.tables import StatusTagColumn
-from wagtail.admin.views.generic import PermissionCheckedMixin
-from wagtail.admin.widgets.button import Button
 
 from association.membership.joining.rules.campaigns import CampaignState, count_signatures_by_college
 from association.membership.joining.services import campaigns as services
 from association.membership.models import SignatureCampaign
 from cms.backoffice.changes import hash_editable_state
-from cms.backoffice.display import AbsoluteDateColumn, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record, tone_by
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import french_date
-from cms.documents.exports import XLSX_CONTENT_TYPE, attachment_header, write_xlsx
 
 
 class CampaignForm(WagtailAdminModelForm):
@@ -42,11 +35,8 @@ class SignatureCampaignTransitionView(TransitionView):
     required_state = CampaignState.OPEN
 
     @classmethod
-    def is_possible(cls, campaign):
-        return campaign.state == cls.required_state
-
-    def get_unavailable_message(self):
-        return f"Cette campagne est maintenant « {self.object.get_state_display().lower()} »."
+    def guard(cls, campaign):
+        services.check_state(campaign, cls.required_state)
 
 
 def format_sent_count(count: int) -> str:
@@ -151,14 +141,6 @@ class CampaignInspectView(RecordInspectView):
             notices.append(Notice(f"Sans adresse e-mail : {without_email}. Prévenez-les par courrier."))
         return notices
 
-    @property
-    def header_more_buttons(self):
-        url = reverse("signaturecampaign:state", args=[self.object.pk])
-        return [
-            *super().header_more_buttons,
-            Button("Exporter le suivi (XLSX)", url=url, icon_name="download", priority=20),
-        ]
-
     def get_sections(self):
         return [
             self.build_fields_section(
@@ -205,46 +187,6 @@ def format_email_status(line):
     return f"{line.link.email_count} e-mail{plural}, dernier envoi le {line.written_on:%d/%m/%Y}"
 
 
-COLUMN_HEADINGS = (
-    "Organisation",
-    "Collège",
-    "Signé le",
-    "Destinataire",
-    "Adresse",
-    "E-mails envoyés",
-    "Dernier envoi",
-)
-
-
-class SignatureStatusExportView(PermissionCheckedMixin, View):
-    """The XLSX export of which members have signed and which have not."""
-
-    model = SignatureCampaign
-    any_permission_required = ["view", "change"]
-
-    def get(self, request, pk):
-        campaign = SignatureCampaign.objects.filter(pk=pk).select_related("text").first()
-        if campaign is None:
-            raise Http404
-        rows = (
-            [
-                str(line.membership),
-                line.college,
-                line.signed_on,
-                line.recipient.name if line.recipient else "",
-                line.recipient.address if line.recipient else "",
-                line.link.email_count if line.link else 0,
-                line.written_on,
-            ]
-            for line in services.get_campaign_members(campaign)
-        )
-        content = write_xlsx(COLUMN_HEADINGS, rows, title="Signatures")
-        name = f"Signatures {campaign.text.get_kind_display()} {campaign.text.version}.xlsx"
-        return HttpResponse(
-            content, content_type=XLSX_CONTENT_TYPE, headers={"Content-Disposition": attachment_header(name)}
-        )
-
-
 class CampaignViewSet(RecordViewSet):
     model = SignatureCampaign
     icon = "edit"
@@ -260,11 +202,11 @@ class CampaignViewSet(RecordViewSet):
         "__str__",
         AbsoluteDateColumn("deadline", label="À signer avant le", sort_key="deadline"),
         AbsoluteDateColumn("opened_at", label="Ouverte le", sort_key="opened_at"),
-        StatusTagColumn(
+        StatusColumn(
             "get_state_display",
             label="Statut",
             sort_key="state",
-            primary=lambda row: row.state == CampaignState.OPEN,
+            tone=tone_by("state", info=[CampaignState.OPEN]),
         ),
     ]
     export = [
@@ -274,10 +216,6 @@ class CampaignViewSet(RecordViewSet):
         ("Ouverte le", "opened_at"),
         ("Close le", "closed_at"),
     ]
-
-    def get_urlpatterns(self):
-        state = self.construct_view(SignatureStatusExportView)
-        return [*super().get_urlpatterns(), path("etat/<int:pk>/", state, name="state")]
 
 
 signature_campaign_viewset = CampaignViewSet()

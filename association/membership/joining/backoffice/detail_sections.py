@@ -5,18 +5,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.html import format_html
 
 from association.membership.backoffice.dashboard import build_list_panel
 from association.membership.joining.rules.campaigns import CampaignState
-from association.membership.leaving.models import ExclusionProcedure
-from association.membership.leaving.rules import OPEN_STATES
-from association.membership.leaving.rules import ProcedureState as ExclusionState
 from association.membership.models import Application, Membership, SignatureCampaign
+from association.membership.rules.lifecycle import Status
 from cms.backoffice import dashboard
 from cms.backoffice.display import display_value, link_to_record
-from cms.backoffice.views.inspection import SUMMARY_TAB, FieldsSection, Notice, TableSection
+from cms.backoffice.views.inspection import FieldsSection, TableSection
 from cms.core.dated import get_last_day
 from cms.core.dated import today as this_day
 from cms.core.french import french_date
@@ -25,19 +22,8 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-def get_exclusion_notices(membership: Membership, user: User) -> list[Notice]:
-    """Return a notice about an open exclusion procedure, if there is one and the user may view it."""
-    if not user.has_perm("membership.view_exclusionprocedure"):
-        return []
-    procedure = membership.exclusions.filter(state__in=OPEN_STATES).first()
-    if procedure is None:
-        return []
-    message = f"Une procédure de radiation est ouverte depuis le {french_date(procedure.opened_on)}."
-    return [Notice(message)]
-
-
 def get_joining_sections(membership: Membership, user: User) -> list[FieldsSection | TableSection]:
-    """Return the sections for the application, signing links, resignation and exclusion procedures.
+    """Return the sections for the application, signing links and resignation.
 
     A section is omitted if it is empty or the user lacks its permission.
     """
@@ -58,14 +44,12 @@ def get_joining_sections(membership: Membership, user: User) -> list[FieldsSecti
         visible += _signing_links_section(membership)
     if user.has_perm("membership.change_membership"):
         visible += _resignation_section(membership)
-    if user.has_perm("membership.view_exclusionprocedure"):
-        visible += _exclusions_section(membership)
     return visible
 
 
 def _signing_links_section(membership: Membership) -> list[TableSection]:
     links = list(membership.signing_links.select_related("campaign__text", "person"))
-    if not links:
+    if not links and membership.status != Status.ADMITTED:
         return []
     rows = [
         [
@@ -82,6 +66,7 @@ def _signing_links_section(membership: Membership) -> list[TableSection]:
             "Liens de signature",
             ["Objet", "À", "Adresse", "Dernier envoi", "Validité"],
             rows,
+            "Aucun lien envoyé.",
             tab="Adhésion",
         )
     ]
@@ -104,28 +89,6 @@ def _resignation_section(membership: Membership) -> list[FieldsSection]:
     return [FieldsSection("Démission", rows)]
 
 
-def _exclusions_section(membership: Membership) -> list[TableSection]:
-    procedures = list(membership.exclusions.all())
-    if not procedures:
-        return []
-    rows = [
-        [
-            format_html(
-                '<a href="{}">{}</a>', procedure.get_backoffice_url(), french_date(procedure.opened_on)
-            ),
-            procedure.reason,
-            display_value(procedure.hearing_at) if procedure.hearing_at else "",
-            procedure.get_state_display(),
-        ]
-        for procedure in procedures
-    ]
-    return [
-        TableSection(
-            "Procédures de radiation", ["Ouverte le", "Motif", "Audition", "Statut"], rows, tab=SUMMARY_TAB
-        )
-    ]
-
-
 # Dashboard panels.
 
 
@@ -135,16 +98,6 @@ def pending_applications_panel(user):
     return build_list_panel(
         "Candidatures en ligne à étudier", waiting, "application:index", state=Application.State.RECEIVED
     )
-
-
-@dashboard.register(permission="membership.decide_exclusionprocedure", priority=dashboard.Priority.HIGH)
-def unrecorded_hearings_panel(user):
-    """List the exclusion hearings that are past but whose outcome has not been recorded."""
-    summoned = {"state": ExclusionState.SUMMONED}
-    past = ExclusionProcedure.objects.filter(**summoned, hearing_at__lte=timezone.now())
-    past = past.select_related("membership__organisation").order_by("hearing_at", "pk")
-    title = "Auditions passées, à enregistrer"
-    return build_list_panel(title, past, "exclusionprocedure:index", **summoned, is_urgent=True)
 
 
 @dashboard.register(permission="membership.change_signaturecampaign")

@@ -126,7 +126,7 @@ def confirm(*, application: Application) -> Application:
     application = _lock_application(application)
     if application.confirmed_at and not application.is_over:
         return application
-    _check_action_allowed(application, ApplicationAction.CONFIRM)
+    check_action_allowed(application, ApplicationAction.CONFIRM)
     application.confirmed_at = timezone.now()
     return _apply_transition(application, ApplicationAction.CONFIRM, "membership.confirm_application", None)
 
@@ -135,7 +135,7 @@ def confirm(*, application: Application) -> Application:
 def correct(*, application: Application, values: Mapping[str, object]) -> Application:
     """Save the applicant's corrections. Raise BusinessRuleError if staff have not requested any."""
     application = _lock_application(application)
-    _check_action_allowed(application, ApplicationAction.CORRECT)
+    check_action_allowed(application, ApplicationAction.CORRECT)
     changes = {}
     for name in CORRECTABLE_FIELDS:
         old, new = (
@@ -154,7 +154,7 @@ def correct(*, application: Application, values: Mapping[str, object]) -> Applic
 def withdraw(*, application: Application) -> Application:
     """Withdraw an application. Raise BusinessRuleError if it is already accepted, refused or withdrawn."""
     application = _lock_application(application)
-    _check_action_allowed(application, ApplicationAction.WITHDRAW)
+    check_action_allowed(application, ApplicationAction.WITHDRAW)
     return _apply_transition(application, ApplicationAction.WITHDRAW, "membership.withdraw_application", None)
 
 
@@ -166,7 +166,7 @@ def ask_correction(*, application: Application, answer: str, user: User) -> Appl
         BusinessRuleError: The application is not awaiting review.
     """
     application = _lock_application(application)
-    _check_action_allowed(application, ApplicationAction.ASK_CORRECTION)
+    check_action_allowed(application, ApplicationAction.ASK_CORRECTION)
     application = _record_staff_answer(
         application, ApplicationAction.ASK_CORRECTION, "membership.ask_correction", answer, user
     )
@@ -183,7 +183,7 @@ def refuse(*, application: Application, answer: str, user: User) -> Application:
             or withdrawn.
     """
     application = _lock_application(application)
-    _check_action_allowed(application, ApplicationAction.REFUSE)
+    check_action_allowed(application, ApplicationAction.REFUSE)
     application = _record_staff_answer(
         application, ApplicationAction.REFUSE, "membership.refuse_application", answer, user
     )
@@ -236,7 +236,7 @@ def accept(
             a representative is refused.
     """
     application = _lock_application(application)
-    _check_action_allowed(application, ApplicationAction.ACCEPT)
+    check_action_allowed(application, ApplicationAction.ACCEPT)
     if organisation:
         organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
     _check_snapshot_is_current(application, organisation, seen)
@@ -324,16 +324,16 @@ def _lock_application(application: Application) -> Application:
     )
 
 
-def get_wrong_state_message(application: Application) -> str:
-    """Return the error message for an action that the application's current state does not allow."""
+def check_action_allowed(application: Application, action: ApplicationAction) -> None:
+    if is_action_allowed(application.state, action):
+        return
     if application.state == Application.State.UNCONFIRMED:
-        return "Le contact n’a pas encore confirmé son adresse e-mail. Attendez sa confirmation."
-    return f"Cette candidature est maintenant « {application.get_state_display().lower()} »."
-
-
-def _check_action_allowed(application: Application, action: ApplicationAction) -> None:
-    if not is_action_allowed(application.state, action):
-        raise BusinessRuleError(get_wrong_state_message(application))
+        raise BusinessRuleError(
+            "Le contact n’a pas encore confirmé son adresse e-mail. Attendez sa confirmation."
+        )
+    raise BusinessRuleError(
+        f"Cette candidature est maintenant « {application.get_state_display().lower()} »."
+    )
 
 
 def _record_staff_answer(

@@ -84,7 +84,7 @@ def open_campaign(*, campaign: SignatureCampaign, user: User | None) -> int:
             the deadline is today or earlier.
     """
     campaign = _lock_campaign(campaign)
-    _check_state(campaign, CampaignState.DRAFT)
+    check_state(campaign, CampaignState.DRAFT)
     today = timezone.localdate()
     text = campaign.text
     if text.adopted_on > today:
@@ -110,7 +110,7 @@ def remind(*, campaign: SignatureCampaign, user: User | None) -> int:
         BusinessRuleError: The campaign is not open, or there is nobody to remind.
     """
     campaign = _lock_campaign(campaign)
-    _check_state(campaign, CampaignState.OPEN)
+    check_state(campaign, CampaignState.OPEN)
     today = timezone.localdate()
     unsigned = [member for member in get_campaign_members(campaign) if not member.signed]
     reachable = [member for member in unsigned if member.recipient]
@@ -144,7 +144,7 @@ def _explain_no_reminders(without_email: int, recently_emailed: int) -> str:
 def close_campaign(*, campaign: SignatureCampaign, user: User | None) -> SignatureCampaign:
     """Close an open campaign and revoke its links. The signatures are kept."""
     campaign = _lock_campaign(campaign)
-    _check_state(campaign, CampaignState.OPEN)
+    check_state(campaign, CampaignState.OPEN)
     now = timezone.now()
     campaign.state, campaign.closed_at = CampaignState.CLOSED, now
     campaign.save(update_fields=["state", "closed_at"])
@@ -185,6 +185,6 @@ def _lock_campaign(campaign: SignatureCampaign) -> SignatureCampaign:
     )
 
 
-def _check_state(campaign: SignatureCampaign, state: CampaignState) -> None:
+def check_state(campaign: SignatureCampaign, state: CampaignState) -> None:
     if campaign.state != state:
         raise BusinessRuleError(f"Cette campagne est maintenant « {campaign.get_state_display().lower()} ».")

@@ -173,11 +173,7 @@ def send_signing_link(*, membership: Membership, user: User | None = None) -> Si
             address is known.
     """
     membership = lock_membership(membership)
-    if membership.ended_on or membership.status != Status.ADMITTED:
-        raise BusinessRuleError(
-            "Le lien de signature ne peut être envoyé qu’à une organisation admise à qui il manque une "
-            "signature."
-        )
+    check_awaiting_signatures(membership)
     if not get_unsigned_texts(membership):
         raise BusinessRuleError(
             "Le texte à signer n’est pas encore enregistré : ajoutez sa version en vigueur dans "
@@ -206,6 +202,14 @@ def send_signing_link(*, membership: Membership, user: User | None = None) -> Si
         texts=get_unsigned_texts(membership),
     )
     return link
+
+
+def check_awaiting_signatures(membership: Membership) -> None:
+    if membership.ended_on or membership.status != Status.ADMITTED:
+        raise BusinessRuleError(
+            "Le lien de signature ne peut être envoyé qu’à une organisation admise à qui il manque une "
+            "signature."
+        )
 
 
 def send_link_email(

@@ -6,11 +6,18 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from django.urls import reverse
+from django.utils.html import format_html_join
 
+from association.membership.representatives.backoffice.representative_actions import (
+    REPRESENTATIVE_ACTION_VIEWS,
+    DesignateRepresentativeView,
+)
 from association.membership.representatives.models import Representative
+from association.membership.representatives.querysets import CONTACT_PROBLEMS
 from association.people.backoffice import sections
-from cms.backoffice.display import link_to_record, mailto
+from cms.backoffice.display import Tone, link_to_record, mailto, status_tag
 from cms.backoffice.views.inspection import TableSection
+from cms.core.dated import has_ended
 from cms.core.french import french_date
 
 if TYPE_CHECKING:
@@ -19,42 +26,75 @@ if TYPE_CHECKING:
 
 
 VIEW_PERMISSION = "membership.view_representative"
-PEOPLE_TAB = "Personnes"
+REPRESENTATIVES_TAB = "Représentants"
 
 
 def get_sorted_representatives(organisation: Organisation) -> list[Representative]:
     """Return the terms of an organisation's representatives: current ones first, then holders first."""
     return sorted(
-        organisation.representatives.select_related("person").prefetch_related("person__emails"),
+        organisation.representatives.with_contact()
+        .select_related("person")
+        .prefetch_related("person__emails"),
         key=lambda row: (not row.is_active(), row.kind != Representative.Kind.HOLDER, row.start_on),
     )
 
 
-def build_representatives_section(rows: Iterable[Representative], user: User) -> TableSection:
-    """Build the section of an organisation's representatives, with how to reach the current ones."""
+def build_representatives_section(
+    organisation: Organisation, rows: Iterable[Representative], user: User
+) -> TableSection:
+    """Build the section of an organisation's representatives, with how to reach them and their actions."""
     can_view_people = user.has_perm("people.view_person")
     cells = [
         [
             link_to_record(row.person),
-            link_to_record(row, row.get_kind_display()),
-            mailto(row.person.preferred_email) if row.is_active() else "",
-            row.person.phone if row.is_active() and can_view_people else "",
-            *_format_dates(row),
-            row.decision,
+            _format_status(row),
+            _join_lines(mailto(row.person.preferred_email), can_view_people and row.person.phone)
+            if row.is_active()
+            else "",
+            _join_lines(_format_period(row), row.decision),
+            _link_to_actions(row, user),
         ]
         for row in rows
     ]
-    headings = [
-        "Personne",
-        "Qualité",
-        "Adresse e-mail",
-        "Téléphone",
-        "À partir du",
-        "Jusqu’au",
-        "Désigné par",
-    ]
-    empty = "Cette organisation n’a aucun représentant."
-    return TableSection("Représentants", headings, cells, empty, tab=PEOPLE_TAB)
+    headings = ["Personne", "Qualité", "Coordonnées", "Mandat", "Actions"]
+    add_url = reverse("representative:add", query={"organisation": organisation.pk})
+    return TableSection(
+        "Représentants",
+        headings,
+        cells,
+        "Cette organisation n’a aucun représentant.",
+        tab=REPRESENTATIVES_TAB,
+        add_link=(DesignateRepresentativeView.label, add_url)
+        if user.has_perm("membership.add_representative")
+        else None,
+    )
+
+
+def _join_lines(*lines: object) -> str:
+    return format_html_join("", "<div>{}</div>", ((line,) for line in lines if line))
+
+
+def _format_period(row: Representative) -> str:
+    start, end = _format_dates(row)
+    return f"Du {start} au {end}" if end else f"À partir du {start}"
+
+
+def _format_status(row: Representative) -> str:
+    """Return the capacity of a term loaded by `with_contact()`, and what staff should check about it."""
+    if not row.is_active():
+        return status_tag(row.get_kind_display(), Tone.NEUTRAL if has_ended(row) else Tone.INFO)
+    problems = [label for name, label in CONTACT_PROBLEMS.items() if not getattr(row, name)]
+    tags = [(row.get_kind_display(), Tone.SUCCESS), *((label, Tone.WARNING) for label in problems)]
+    return format_html_join(" ", "{}", ((status_tag(*tag),) for tag in tags))
+
+
+def _link_to_actions(row: Representative, user: User) -> str:
+    links = (
+        (reverse(f"representative:{view.slug}", args=[row.pk]), view.label, row.person, view.label.split()[0])
+        for view in REPRESENTATIVE_ACTION_VIEWS
+        if view.is_available(user, row)
+    )
+    return format_html_join(" · ", '<a href="{}" aria-label="{} : {}">{}</a>', links)
 
 
 @sections.register_section
@@ -68,7 +108,7 @@ def build_representations_section(person: Person, user: User) -> TableSection | 
     )
     cells = [
         [
-            link_to_record(row, str(row.organisation)),
+            link_to_record(row.organisation),
             row.get_kind_display(),
             *_format_dates(row),
             row.decision,
@@ -83,18 +123,3 @@ def build_representations_section(person: Person, user: User) -> TableSection | 
 
 def _format_dates(row: Representative) -> list[str]:
     return [french_date(row.start_on), french_date(row.last_day) if row.end_on else ""]
-
-
-def get_representative_buttons(
-    organisation: Organisation, rows: Iterable[Representative], user: User
-) -> list[dict[str, str | bool]]:
-    """Return the buttons of an organisation's detail page that add a representative or replace the holder."""
-    buttons = []
-    if user.has_perm("membership.add_representative"):
-        url = reverse("representative:add", query={"organisation": organisation.pk})
-        buttons.append({"url": url, "label": "Désigner un représentant", "icon": "user"})
-    holder = next((row for row in rows if row.kind == Representative.Kind.HOLDER and row.is_active()), None)
-    if holder and user.has_perm("membership.change_representative"):
-        url = reverse("representative:remplacer", args=[holder.pk])
-        buttons.append({"url": url, "label": "Remplacer le titulaire", "icon": "resubmit"})
-    return [button | {"is_destructive": False, "is_primary": False} for button in buttons]

@@ -34,7 +34,7 @@ class DesignateRepresentativeForm(RepresentativeForm):
 
 
 class ReplaceRepresentativeForm(RepresentativeForm):
-    person = PersonField("Nouveau titulaire")
+    person = PersonField("Nouveau représentant")
     on = DatePickerField("À partir du", initial=today)
     decision = DecisionField()
     anyway = make_confirmation_field("Désigner quand même cette personne")
@@ -61,7 +61,14 @@ ESPACE_ACCESS_MESSAGE = "voit cette organisation dans son espace et peut propose
 HOLDER_NOTIFIED_MESSAGE = "Le titulaire actuel, s’il y en a un, est prévenu par e-mail."
 
 
-class DesignateRepresentativeView(term_actions.BaseStartTermView):
+class ReturnToMemberMixin:
+    """A mixin for the actions that return to the representatives' tab of their organisation."""
+
+    def get_detail_url(self, record):
+        return record.get_backoffice_url()
+
+
+class DesignateRepresentativeView(ReturnToMemberMixin, term_actions.BaseStartTermView):
     model, terms = Representative, representatives
     label = "Désigner un représentant"
     form_class = DesignateRepresentativeForm
@@ -76,11 +83,11 @@ class DesignateRepresentativeView(term_actions.BaseStartTermView):
         ]
 
 
-class ReplaceRepresentativeView(term_actions.BaseReplaceTermView):
+class ReplaceRepresentativeView(ReturnToMemberMixin, term_actions.BaseReplaceTermView):
     terms = representatives
-    label = "Remplacer le titulaire"
+    label = "Remplacer le représentant"
     form_class = ReplaceRepresentativeForm
-    success_message = "le nouveau titulaire est enregistré."
+    success_message = "le nouveau représentant est enregistré."
 
     def get_consequences(self):
         return [
@@ -94,7 +101,7 @@ class ReplaceRepresentativeView(term_actions.BaseReplaceTermView):
         ]
 
 
-class EndRepresentativeView(term_actions.BaseEndTermView):
+class EndRepresentativeView(ReturnToMemberMixin, term_actions.BaseEndTermView):
     terms = representatives
     form_class = EndRepresentativeForm
 
@@ -109,7 +116,7 @@ class EndRepresentativeView(term_actions.BaseEndTermView):
         return [*sentences, HOLDER_NOTIFIED_MESSAGE]
 
 
-class CorrectRepresentativeView(term_actions.BaseCorrectTermView):
+class CorrectRepresentativeView(ReturnToMemberMixin, term_actions.BaseCorrectTermView):
     terms = representatives
     form_class = CorrectRepresentativeForm
     instead = "remplacez le titulaire ou terminez le mandat."
