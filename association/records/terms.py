@@ -110,7 +110,7 @@ def get_superseded_terms(terms: Iterable[Term], wanted: Term, conflict_rules: Co
 
 
 class TermFilterSet(AsOfDateFilterSet):
-    """The base of the « Période » filter on the listings of terms, such as mandates and representatives.
+    """The base of the « Période » filter on the listings of terms, such as mandates.
 
     A subclass declares a `when` filter with the choices running, ahead and ended, and method="filter_when".
     """

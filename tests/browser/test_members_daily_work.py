@@ -69,8 +69,6 @@ def test_college_in_a_department_is_listed_with_emails_then_written_to(secretary
     secretary.get_by_role("textbox", name="Note").fill("Viendra le 3 mars.")
     secretary.get_by_role("button", name="Ajouter une note").click()
     expect(secretary.get_by_role("cell", name="Viendra le 3 mars.")).to_be_visible()
-    secretary.get_by_role("link", name="500,00").first.click()
-    expect(secretary.get_by_role("heading", name="Cotisations", exact=True)).to_be_visible()
     tops = {tab.bounding_box()["y"] for tab in secretary.get_by_role("tab").all()}
     assert len(tops) == 1, "the tabs are on one line"
     secretary.get_by_role("tab", name="Représentants").click()

@@ -74,6 +74,7 @@ SPREADSHEETS = [
             3: "À la ligne 2, cette fonction est déjà occupée à cette date",
         },
         records=staff,
+        state="changed",
         columns={"Désigné le": "Représentant : désigné le"},
     ),
     Spreadsheet(
@@ -101,5 +102,6 @@ SPREADSHEETS = [
             4: "un titre ou un total",
         },
         records=members,
+        state="changed",
     ),
 ]

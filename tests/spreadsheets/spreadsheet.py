@@ -27,6 +27,8 @@ class Spreadsheet:
     #: {our column: value for every row}.
     columns: dict = field(default_factory=dict)
     filled: dict = field(default_factory=dict)
+    #: The state of the rows that are accepted.
+    state: str = "new"
     #: The rows that the import offers to skip.
     elsewhere: tuple = ()
 

@@ -42,7 +42,7 @@ def test_realistic_spreadsheet_imports_as_expected(sheet):
     rows = list(batch.rows.order_by("line"))
     assert [row.line for row in rows] == list(sheet.rows)
     for row, described in zip(rows, import_format.describe_rows(rows), strict=True):
-        check(row, described, sheet.rows[row.line])
+        check(row, described, sheet.rows[row.line], sheet.state)
     notes = " ".join(batch.notes).replace("\u00a0", " ")
     assert all(expected_note in notes for expected_note in sheet.notes), notes
     skippable_rows = import_format.get_out_of_scope_rows(batch.rows.all())
@@ -57,13 +57,13 @@ def test_realistic_spreadsheet_imports_as_expected(sheet):
         assert not batch.rows.filter(state="asked").exists(), "what is proposed is an answer"
 
 
-def check(row, described, expected):
+def check(row, described, expected, state):
     """Compare a preview row with the expected values. « Fiche » is the record that the row refers to."""
     if isinstance(expected, str):
         assert expected in join_row_messages(row)
         assert row.has_warning or row.state in ("refused", "asked")
         return
-    assert row.state == "new", join_row_messages(row)
+    assert row.state == state, join_row_messages(row)
     values = {"Fiche": row.title}
     for label, _, new in described:
         values[label] = f"{values[label]} ; {new}" if label in values else new

@@ -12,7 +12,6 @@ from django.utils.functional import cached_property
 from django.utils.timezone import localdate
 from wagtail.permissions import policy_registry
 
-from association.finance.backoffice.accounts import ACCOUNT_TAB
 from association.finance.models import Invoice
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.membership.backoffice.filters import MemberOrganisationFilterSet
@@ -55,12 +54,11 @@ from cms.backoffice.views.bulk import SELECTION_PARAM
 from cms.backoffice.views.history import RecordHistoryView
 from cms.backoffice.views.inspection import (
     FieldsSection,
-    Tab,
     TableSection,
     build_action_button,
     get_transition_buttons,
 )
-from cms.core.french import ZERO_EUROS, euros, format_start_date
+from cms.core.french import euros, format_start_date
 from cms.core.models import AuditEntry
 
 if TYPE_CHECKING:
@@ -227,13 +225,14 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         A user who sees the dues but not the whole ledger gets the sum of the dues.
         """
         if self.request.user.has_perm(WHOLE_LEDGER_PERMISSION):
-            unpaid = Invoice.objects.filter(organisation=self.object).unpaid()
+            unpaid = list(Invoice.objects.filter(organisation=self.object).unpaid())
+            url = unpaid and reverse("invoice:account", args=[unpaid[0].pk])
         elif self.request.user.has_perm(VIEW_DUES_PERMISSION):
-            unpaid = Due.objects.filter(membership__in=self.memberships).owed()
+            unpaid = list(Due.objects.filter(membership__in=self.memberships).owed())
+            url = reverse("due:index", query={"unpaid": "yes", "q": str(self.object)})
         else:
             return ""
-        amount = sum((row.outstanding for row in unpaid), ZERO_EUROS)
-        return link(euros(amount), f"#{Tab(ACCOUNT_TAB, []).id}")
+        return link(euros(sum(row.outstanding for row in unpaid)), url) if unpaid else "Rien"
 
 
 class MemberHistoryView(RecordHistoryView):

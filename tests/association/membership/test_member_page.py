@@ -3,6 +3,7 @@
 import inspect
 import re
 from datetime import date, timedelta
+from html import unescape
 from operator import attrgetter
 
 import pytest
@@ -116,13 +117,16 @@ def test_summary_shows_the_sum_owed_and_how_to_reach_the_representative(staff_cl
         (Role.GOVERNANCE_SECRETARY, "500,00"),
         (Role.TRAINING_MANAGER, None),
     ):
-        page = staff_client(role).get(organisation.get_backoffice_url())
+        client = staff_client(role)
+        page = client.get(organisation.get_backoffice_url())
         rows = dict(page.context["tabs"][0].sections[0].rows)
         assert "anne@a.invalid" in rows["E-mail du représentant"]
         assert rows["Téléphone du représentant"] == "05 61 00 00 01"
-        assert (
-            f'#onglet-cotisations-et-factures">{owed}' in rows["Reste dû"] if owed else "Reste dû" not in rows
-        )
+        assert ("Reste dû" in rows) == bool(owed)
+        if owed:
+            url, amount = re.fullmatch(r'<a href="(.+)">(.+)</a>', rows["Reste dû"]).groups()
+            assert amount.startswith(owed)
+            assert "500,00" in client.get(unescape(url)).text
 
 
 def test_note_is_added_once_and_deleted_only_from_its_organisation(staffer):

@@ -119,7 +119,7 @@ def test_rejected_rows_export_includes_reason(secretary, small_file):
     assert rows[0][-1] == "motif"
     assert [row[0] for row in rows[1:]] == ["310781407", None]
     assert "clé de contrôle" in rows[1][-1]
-    assert "Quelle est sa nature" in rows[2][-1]
+    assert "Quelle est sa personnalité juridique" in rows[2][-1]
 
 
 def test_undo_reverts_import_and_shows_message(secretary, small_file):
