@@ -63,10 +63,7 @@ SITE = Section(
         Screen("Agenda", "events:index", EDIT_SITE, "événement congrès journée"),
         Screen("Événements avec inscription", "training_events", "catalogue.manage_events", "atelier badges"),
     ),
-    Subject(
-        Screen("Images", "wagtailimages:index", "wagtailimages.add_image", "photo médiathèque"),
-        Screen("Images sans description", "editorial_images", "wagtailimages.add_image", "accessibilité"),
-    ),
+    Screen("Images", "wagtailimages:index", "wagtailimages.add_image", "photo médiathèque"),
     Screen("Documents", "wagtaildocs:index", "wagtaildocs.add_document", "PDF fichier médiathèque"),
     Screen("Formulaires", "wagtailforms:index", EDIT_SITE, "contact réponses enquête sondage"),
     Subject(
@@ -89,6 +86,7 @@ SITE = Section(
         Screen("Fréquentation", "traffic_report", "traffic.view_pagevisits", "statistiques visites audience"),
         make_settings_screen("Recherche du site", "search.searchsettings", "synonymes abréviations sigles"),
         Screen("Chiffres antérieurs", "historical_figures:index", "traffic.view_historicalfigure"),
+        make_import_screen("traffic"),
     ),
 )
 

@@ -22,7 +22,7 @@ from cms.site.traffic import figures
 from cms.site.traffic.models import HistoricalFigure, PageVisits
 from cms.site.traffic.yearly_figures import get_yearly_series
 
-# Historical figures, entered by hand.
+# Historical figures, entered by hand or imported.
 
 
 def format_figure_value(figure: HistoricalFigure) -> str:

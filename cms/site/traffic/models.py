@@ -89,7 +89,7 @@ class BufferFile(models.Model):
 
 
 class HistoricalFigure(models.Model):
-    """A historical figure from before this site counted, or from another site, entered by hand."""
+    """A historical figure from before this site counted, or from another site, entered or imported."""
 
     class Measure(models.TextChoices):
         VISITORS = "visitors", "Visiteurs uniques par mois"
