@@ -15,9 +15,10 @@ from wagtail.admin import messages
 from cms.backoffice import module_effects
 from cms.backoffice.transitions import ActionView
 from cms.core import audit, modules
+from cms.core.errors import BusinessRuleError
 from cms.core.french import format_list
 from cms.core.modules import REGISTERS, REQUIREMENTS, Module, ModuleSwitch
-from cms.mail.services import MessageActionError, cancel
+from cms.mail.services import cancel
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -39,7 +40,7 @@ def set_enabled_modules(*, enabled: Collection[Module], user: AbstractUser | Non
             changes = {"is_enabled": [not is_enabled, is_enabled]}
             audit.record(switch, "backoffice.edit", changes=changes, user=user)
     for message in module_effects.get_queued_emails(disabled - previously_disabled):
-        with suppress(MessageActionError):  # It has been sent in the meantime.
+        with suppress(BusinessRuleError):  # It has been sent in the meantime.
             cancel(message=message, user=user)
     if disabled != previously_disabled:
         transaction.on_commit(lambda: modules.modules_changed.send(ModuleSwitch))
