@@ -14,7 +14,7 @@ from care.models import TumorBoard
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.core.french import format_count
+from cms.core.french import agree
 from cms.mail.services import queue_email
 from observatory.activity import rules
 from observatory.activity.rules import MIN_COVERAGE, AlertLevel, FortnightComparison
@@ -247,8 +247,8 @@ def describe_change_since(bulletin: Bulletin) -> str:
                 "–" if count is None else rules.format_figure(count) for count in (row["cases"], total)
             )
             return (
-                f"{rules.format_fortnight(row['fortnight'])}, {format_count(after, 'dossier')} au "
-                f"lieu de {before}"
+                f"{rules.format_fortnight(row['fortnight'])}, {after} {agree(total or 0, 'dossier', 'dossiers')} "
+                f"au lieu de {before}"
             )
     return ""
 

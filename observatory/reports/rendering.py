@@ -54,7 +54,8 @@ def get_figure_table(chapter: dict, year: int) -> dict:
     Where the totals cover different periods or structures, the two values compared are under the change. What
     they cover is said once, under the table.
     """
-    rows, unknown, marks = [], [], {}
+    rows, unknown = [], []
+    marks: dict[str, str] = {}
     for figure in chapter["figures"]:
         if not (figure["value"] or figure["before"]):
             unknown.append(figure["label"])

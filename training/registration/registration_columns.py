@@ -21,7 +21,7 @@ DATE_AND_TIME_PATTERN = re.compile(
 class CourseReference(CellWidget):
     """The network's reference of a course, such as F00012. Any text after a dash is ignored."""
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> int | None:
         if not value:
             return None
         if not (match := COURSE_REFERENCE_PATTERN.fullmatch(value)):
@@ -30,7 +30,7 @@ class CourseReference(CellWidget):
             )
         return int(match[1])
 
-    def render(self, value, obj=None, **kwargs):
+    def render(self, value: int | None, obj: object = None, **kwargs: object) -> str:
         return f"F{value:05d}" if value else ""
 
 
@@ -40,7 +40,7 @@ class LocalDateTime(CellWidget):
     A cell that has only a date gives midnight.
     """
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> str | None:
         if not value:
             return None
         if not (match := DATE_AND_TIME_PATTERN.fullmatch(" ".join(value.split()))):
@@ -51,7 +51,7 @@ class LocalDateTime(CellWidget):
             raise ValueError(IMPLAUSIBLE_DATE_MESSAGE)
         return datetime.combine(parsed_day, parse_time(hour or "0", minute)).isoformat()
 
-    def render(self, value, obj=None, **kwargs):
+    def render(self, value: str | None, obj: object = None, **kwargs: object) -> str:
         return f"{datetime.fromisoformat(value):%d/%m/%Y %H:%M}" if value else ""
 
 
