@@ -113,7 +113,7 @@ def polled(port, meeting, console):
             start = time.perf_counter()
             answer, _ = send_request(port, "GET", f"{live}?vu={seen}", cookies)
             durations.append((time.perf_counter() - start) * 1000)
-            seen = answer.headers.get("Sitting-Version", seen)
+            seen = answer.headers.get("Meeting-Version", seen)
 
     poller = threading.Thread(target=poll)
     poller.start()

@@ -65,7 +65,7 @@ urlpatterns = [
     path("boite-locale/", include("cms.mail.urls")),
     path("personnes/", ExpertsView.as_view(), name="experts"),
     path("personnes/<slug:slug>/", PublicProfileView.as_view(), name="public_profile"),
-    path("declaration/<str:token>/", RequestedDeclarationView.as_view(), name="declaration_asked"),
+    path("declaration/<str:token>/", RequestedDeclarationView.as_view(), name="requested_declaration"),
     path("recherche/communes/", town_suggestions, name="town_suggestions"),
     path("recherche/", include("cms.site.search.urls")),
     path("reunions/sondage/<str:token>/", DatePollAnswerView.as_view(), name="date_poll_answer"),

@@ -36,6 +36,8 @@ class DataAndReportsView(PersonalAreaMixin, TemplateView):
     def get_context_data(self, **kwargs):
         user = self.request.user
         return super().get_context_data(**kwargs) | {
-            "returns": [(row, SubmissionLink(row, user.person).path) for row in get_user_submissions(user)],
+            "submissions": [
+                (row, SubmissionLink(row, user.person).path) for row in get_user_submissions(user)
+            ],
             "observatory": ObservatoryPage.address(),
         }

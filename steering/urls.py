@@ -4,4 +4,4 @@ from django.urls import path
 
 from steering.acknowledgements.views import AcknowledgementLinkView
 
-urlpatterns = [path("lecture/<str:token>/", AcknowledgementLinkView.as_view(), name="reading")]
+urlpatterns = [path("lecture/<str:token>/", AcknowledgementLinkView.as_view(), name="acknowledgement_link")]

@@ -13,8 +13,8 @@ from association.governance.meetings.backoffice import dashboard as meeting_card
 from association.governance.meetings.backoffice import member_attendance as member_attendance
 from association.governance.meetings.backoffice import next_meetings as next_meetings
 from association.governance.meetings.backoffice.viewset import meetings
-from association.governance.meetings.console import links as sitting_links  # noqa: F401 (registers by being imported)
-from association.governance.meetings.console import urls as sitting_urls  # noqa: F401
+from association.governance.meetings.console import links as console_links  # noqa: F401 (registers by being imported)
+from association.governance.meetings.console import urls as console_urls  # noqa: F401
 from association.governance.prefecture.backoffice import declarations
 from association.governance.register.backoffice import register_viewset
 from association.governance.votes.backoffice.viewset import resolution_viewset

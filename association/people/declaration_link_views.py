@@ -67,7 +67,7 @@ class BaseDeclarationLinkView(PersonalLinkMixin, DeclarationFormView):
 class RequestedDeclarationView(BaseDeclarationLinkView):
     """The form for a declaration that the network requested. It never shows earlier declarations."""
 
-    url_name = "declaration_asked"
+    url_name = "requested_declaration"
     template_name = "people/declaration_request.html"
     link_class = DeclarationLink
     target_name = "person"

@@ -181,9 +181,9 @@ class NewBoardView(ChangeBoardView):
 
 class BoardSessionFormView(ManagedBoardPage, ServiceFormView):
     def get_form_class(self):
-        if self.kwargs["act"] not in SESSION_FORMS or self.board.is_closed:
+        if self.kwargs["action"] not in SESSION_FORMS or self.board.is_closed:
             raise Http404
-        return SESSION_FORMS[self.kwargs["act"]]
+        return SESSION_FORMS[self.kwargs["action"]]
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"board": self.board}
@@ -214,5 +214,5 @@ urlpatterns = [
     path("<int:pk>/", MyBoardView.as_view(), name="espace_board"),
     path("<int:pk>/modifier/", ChangeBoardView.as_view(), name="espace_board_change"),
     path("<int:pk>/retirer/", CancelChangeRequestView.as_view(), name="espace_board_cancel_change"),
-    path("<int:pk>/dates/<slug:act>/", BoardSessionFormView.as_view(), name="espace_board_session"),
+    path("<int:pk>/dates/<slug:action>/", BoardSessionFormView.as_view(), name="espace_board_session"),
 ]

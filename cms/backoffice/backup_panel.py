@@ -16,6 +16,6 @@ if TYPE_CHECKING:
 def daily_backup_panel(user: AbstractUser) -> dashboard.DashboardPanel | None:
     if first_steps.has_daily_backup():
         return None
-    help_url = reverse("going_online")
+    help_url = reverse("launch_checklist")
     lines = [("Aucune sauvegarde automatique : voir la marche à suivre", help_url)]
     return dashboard.DashboardPanel("Sauvegarde quotidienne à configurer", 1, help_url, lines, is_urgent=True)

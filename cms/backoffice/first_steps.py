@@ -102,7 +102,7 @@ def has_chosen_modules() -> bool:
 
 @register(
     "Mettre le site en ligne",
-    "going_online",
+    "launch_checklist",
     rank=5,
     permission="jobs.view_periodicjob",
     description="Demandez un serveur dès maintenant, avec le message proposé. Vous pouvez continuer en "
@@ -115,7 +115,7 @@ def is_site_online() -> bool:
 # This step is registered here because cms.ops.backup must not import the back office.
 @register(
     "Sauvegarder chaque nuit",
-    "going_online",
+    "launch_checklist",
     rank=100,
     permission="jobs.view_periodicjob",
     description="En cas de panne ou d’erreur, vous perdrez au plus une journée de travail.",

@@ -427,7 +427,7 @@ SETTINGS = Section(
     Subject(
         Screen("Tâches de fond", "jobs_report", "jobs.view_periodicjob", "sauvegardes"),
         Screen("Journal de sécurité", "securityevent:index", "security.view_securityevent", "connexions"),
-        Screen("Mettre le site en ligne", "going_online", "jobs.view_periodicjob", "hébergement"),
+        Screen("Mettre le site en ligne", "launch_checklist", "jobs.view_periodicjob", "hébergement"),
         label="Maintenance",
     ),
     Subject(

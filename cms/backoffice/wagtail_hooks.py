@@ -129,7 +129,7 @@ def register_help_pages():
     return [
         path("aide/", include("cms.backoffice.help")),
         path("nouveautes/", WhatsNewView.as_view(), name="whats_new"),
-        path("mise-en-ligne/", LaunchChecklistView.as_view(), name="going_online"),
+        path("mise-en-ligne/", LaunchChecklistView.as_view(), name="launch_checklist"),
     ]
 
 

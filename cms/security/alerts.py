@@ -115,7 +115,7 @@ def send_alert(
             kind="backoffice.security_alert",
             to=email,
             template=f"security/{template}",
-            context={**context, "event": event, "theirs": is_own_account},
+            context={**context, "event": event, "is_own_account": is_own_account},
         )
     return True
 

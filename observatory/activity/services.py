@@ -246,10 +246,8 @@ def describe_change_since(bulletin: Bulletin) -> str:
             before, after = (
                 "–" if count is None else rules.format_figure(count) for count in (row["cases"], total)
             )
-            return (
-                f"{rules.format_fortnight(row['fortnight'])}, {after} {agree(total or 0, 'dossier', 'dossiers')} "
-                f"au lieu de {before}"
-            )
+            noun = agree(total or 0, "dossier", "dossiers")
+            return f"{rules.format_fortnight(row['fortnight'])}, {after} {noun} au lieu de {before}"
     return ""
 
 

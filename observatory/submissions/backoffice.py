@@ -354,7 +354,7 @@ class CollectionViewSet(RecordViewSet):
         ("Close le", "closed_on"),
     ]
     extra_views = (
-        ("rendu/<int:pk>/", SubmissionReviewView, "return"),
+        ("rendu/<int:pk>/", SubmissionReviewView, "submission"),
         ("remplir/<int:pk>/", StaffSubmissionFormView, "fill"),
     )
 

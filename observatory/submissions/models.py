@@ -97,4 +97,4 @@ class Submission(models.Model):
         return self.submitted_on is not None and self.submitted_on <= self.collection.due_on
 
     def get_backoffice_url(self):
-        return reverse("collection:return", args=[self.pk])
+        return reverse("collection:submission", args=[self.pk])

@@ -81,7 +81,7 @@ class CountsBase(models.Model):
         return Counts(*(getattr(self, name) for name in Counts._fields))
 
 
-class MeetingQuerySet(CountsQuerySet):
+class BoardMeetingQuerySet(CountsQuerySet):
     def overlapping(self, first: date, last: date) -> Self:
         """Return the current rows that have a day in a period. No total is longer than a year."""
         rows = self.current().filter(on__range=(first - timedelta(days=366), last))
@@ -95,7 +95,7 @@ class MeetingCount(CountsBase):
     until = models.DateField("jusqu’au", null=True)
     rank = models.PositiveSmallIntegerField("rang dans la journée", default=0)
 
-    objects = MeetingQuerySet.as_manager()
+    objects = BoardMeetingQuerySet.as_manager()
 
     class Meta:
         verbose_name = "chiffres d’une séance"

@@ -1,6 +1,6 @@
 // Papers dropped on an item of the agenda, or chosen for it, are joined at once. Without this, « Joindre » sends
 // those that were chosen.
-const HOVERED = "ag-item--hovered";
+const HOVERED = "agenda-editor-item--hovered";
 const holdsFiles = (event) => event.dataTransfer.types.includes("Files");
 
 for (const form of document.querySelectorAll("[data-joins]")) {

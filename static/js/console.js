@@ -10,7 +10,7 @@ const hasKeyboard = window.matchMedia("(hover: hover)");
 // The scroll position of the agenda, and whether the notes have the focus, are restored after a refresh.
 let read = 0;
 let writing = false;
-const notes = () => document.getElementById("st-note-text");
+const notes = () => document.getElementById("console-note-text");
 
 const side = () => document.getElementById("console-side");
 const seen = () => Number(document.getElementById("console-seen").value);
@@ -21,7 +21,7 @@ document.body.addEventListener("htmx:beforeSwap", ({ detail }) => {
     // Signed out meanwhile: the page leads to the door, and comes back.
     detail.shouldSwap = false;
     window.location.reload();
-  } else if (Number(answer.getResponseHeader("Sitting-Version") || Infinity) < seen()) {
+  } else if (Number(answer.getResponseHeader("Meeting-Version") || Infinity) < seen()) {
     detail.shouldSwap = false;
   } else if (detail.requestConfig.elt === live && live.matches(":active")) {
     // A button that is replaced while it is held down is never clicked: the next refresh brings the news.
@@ -79,7 +79,7 @@ document.body.addEventListener("submit", (event) => {
 
 // At a roll call, a letter presses the button of the name one is at.
 document.addEventListener("keydown", (event) => {
-  const name = event.target.closest(".st-call");
+  const name = event.target.closest(".console-call");
   if (name && !event.ctrlKey && !event.metaKey && !event.altKey) {
     [...name.querySelectorAll("button")].find(({ dataset }) => dataset.key === event.key.toLowerCase())?.click();
   }

@@ -17,7 +17,7 @@ async function open(link) {
   form.setAttribute("aria-labelledby", title.id);
   // What is missing is said here, rather than by the page of the form.
   form.noValidate = false;
-  link.closest(".form-block__way").replaceWith(form);
+  link.closest(".form-block__option").replaceWith(form);
   form.querySelector(FIELDS).focus();
 }
 

@@ -37,7 +37,7 @@ class AcknowledgementLink(PersonalLink):
 
     target: Acknowledgement
     purpose = "steering.reading"
-    url_name = "reading"
+    url_name = "acknowledgement_link"
     max_age = timedelta(days=365)
     ends_with_unverified_email = False
 

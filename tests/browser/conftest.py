@@ -46,7 +46,7 @@ document.addEventListener("securitypolicyviolation", (event) => {
 #: these start. A journey can then follow any link, and axe checks every section.
 UNFOLD_DETAIL_PAGE = """
 document.addEventListener("DOMContentLoaded", () => {
-  for (const widget of document.querySelectorAll(".bo-tabs, .bo-acts .w-dropdown")) {
+  for (const widget of document.querySelectorAll(".bo-tabs, .bo-actions .w-dropdown")) {
     widget.removeAttribute("data-controller");
     for (const part of widget.querySelectorAll(":scope > [hidden]")) part.hidden = false;
   }

@@ -52,7 +52,7 @@ def test_agenda_is_reordered_without_javascript(enter):
     meeting = assembly(per_college=1, convened=False)
     page = enter(SECRETARY, javascript=False)
     page.goto(meeting_action_url(meeting, "ordre-du-jour"))
-    titles = page.locator(".ag-title")
+    titles = page.locator(".agenda-editor-title")
     second = titles.nth(1).text_content()
     page.get_by_role("button", name=f"Monter {second}").click()
     expect(titles.first).to_have_text(second)

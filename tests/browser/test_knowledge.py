@@ -61,4 +61,4 @@ def test_facets_work_by_keyboard(open_page, site):
     page.wait_for_url("**localisation=urologie**")
     expect(page.get_by_role("heading", name="1 médicament")).to_be_visible()
     page.goto("/medicaments/?lettre=V")
-    expect(page.locator(".letters [aria-current=true]")).to_have_text("V")
+    expect(page.locator(".alphabet [aria-current=true]")).to_have_text("V")

@@ -59,7 +59,7 @@ def test_link_expires_after_sixty_days_or_when_person_leaves(client):
     with time_machine.travel(timezone.now() + timedelta(days=61)):
         assert DeclarationLink.load(token) is None
     Person.objects.filter(pk=person.pk).update(departed_on=factories.today())
-    assert client.get(reverse("declaration_asked", args=[token])).status_code == 404
+    assert client.get(reverse("requested_declaration", args=[token])).status_code == 404
 
 
 def test_declaration_list_sends_requests_to_people_without_one(staff_client):
@@ -69,10 +69,10 @@ def test_declaration_list_sends_requests_to_people_without_one(staff_client):
     )
     factories.affiliation(undeclared)
     page = secretary.get(reverse("declarations")).text
-    assert reverse("declaration_ask", args=[undeclared.pk]) in page
-    assert reverse("declaration_ask", args=[up_to_date.pk]) not in page
-    secretary.post(reverse("declaration_ask", args=[undeclared.pk]))
-    rejection = secretary.post(reverse("declaration_ask", args=[up_to_date.pk]), follow=True).text
+    assert reverse("request_declaration", args=[undeclared.pk]) in page
+    assert reverse("request_declaration", args=[up_to_date.pk]) not in page
+    secretary.post(reverse("request_declaration", args=[undeclared.pk]))
+    rejection = secretary.post(reverse("request_declaration", args=[up_to_date.pk]), follow=True).text
     assert "est à jour" in rejection
     assert request_emails().get().address == undeclared.preferred_email
 

@@ -84,5 +84,5 @@ URL_PARAMETERS = {
     ("/admin/careservice/", "pk"): lambda: service().pk,
     ("/admin/careservice/retirer/", "pk"): lambda: in_town().pk,
     ("/espace/rcp/", "pk"): lambda: board().pk,
-    ("/espace/rcp/", "act"): lambda: "annuler",
+    ("/espace/rcp/", "action"): lambda: "annuler",
 }

@@ -89,9 +89,9 @@ def get_sent_links():
         "training_partner_opinion": (PartnerOpinionLink(partner).token, partner.person),
         "programme_interests": (InterestsLink(speaker).token, speaker.person),
         "guideline_review": (ReviewLink(reviewer).token, reviewer.person),
-        "declaration_asked": (DeclarationLink(representative_person).token, representative_person),
+        "requested_declaration": (DeclarationLink(representative_person).token, representative_person),
         "sentinel_answer": (observatory_world.token(), observatory_world.sentinel().person),
-        "reading": (steering_world.token(), get_first_row("steering.Acknowledgement").person),
+        "acknowledgement_link": (steering_world.token(), get_first_row("steering.Acknowledgement").person),
         "newsletter_preferences": (
             newsletter_links.make_recipient_token(representative_person, newsletter),
             representative_person,
@@ -106,7 +106,7 @@ def get_sent_links():
         "care_contact_services": (care_world.contact_token(), None),
         "follow_application": application,
         "correct_application": application,
-        "training_sheet": registration_world.get_attendance_sheet_token(),
+        "training_attendance_sheet": registration_world.get_attendance_sheet_token(),
         "sign_up_confirm": (SignUpLink(SignUpRequest.objects.get()).token, None),
         "newsletter_confirm": (
             newsletter_links.make_subscription_token("a@exemple.invalid", newsletter),
@@ -246,7 +246,7 @@ class LinksSurvive(TestCase):
         assert self.closed(unverified_links) == {"guideline_review"}  # It needs a trusted e-mail address.
         for person in people:
             PersonEmail.objects.create(person=person, address=f"sure.{person.pk}@exemple.invalid")
-        still_open = {"training_opinion", "training_partner_opinion", "reading"}
+        still_open = {"training_opinion", "training_partner_opinion", "acknowledgement_link"}
         still_open |= {"newsletter_preferences", "newsletter_unsubscribe"}
         assert unverified_links.keys() - self.closed(unverified_links) == still_open
         PersonEmail.objects.filter(address__startswith="dite.").delete()

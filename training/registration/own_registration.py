@@ -160,7 +160,7 @@ class RegistrationActionsMixin:
         return f"{get_catalogue_url()}{session.course.slug}/" if seats.is_online(session) else ""
 
     def post(self, request, *args, **kwargs):
-        action, form = request.POST.get("act", ""), CancelRegistrationForm(request.POST)
+        action, form = request.POST.get("operation", ""), CancelRegistrationForm(request.POST)
         if action == "say":
             return self.save_preferences(request.POST)
         if action == "choose":

@@ -37,14 +37,14 @@ if TYPE_CHECKING:
 class BaseConvocationView(TemplateView):
     """The convocation page.
 
-    The POST field "act" selects a handler in `action_handlers`, which returns an optional success message or
+    The POST field "operation" selects a handler in `action_handlers`, which returns an optional success message or
     raises BusinessRuleError.
     """
 
     refused = ""
 
     def post(self, request, *args, **kwargs):
-        handler = self.action_handlers.get(request.POST.get("act", "answer"))
+        handler = self.action_handlers.get(request.POST.get("operation", "answer"))
         if handler is None:
             raise Http404
         try:
@@ -96,7 +96,7 @@ class BaseConvocationView(TemplateView):
     def get_written_vote_form(self, convocation: Convocation) -> WrittenVoteForm | None:
         if not convocation.can_vote_in_writing:
             return None
-        data = self.request.POST if self.request.POST.get("act") == "vote_in_writing" else None
+        data = self.request.POST if self.request.POST.get("operation") == "vote_in_writing" else None
         return WrittenVoteForm(data, meeting=self.participant.meeting, voter=self.participant)
 
     def vote_in_writing(self, data: QueryDict) -> str | None:

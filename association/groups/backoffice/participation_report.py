@@ -101,7 +101,7 @@ class ParticipationReport(GroupReportView):
             ],
             "headings": [COLUMN_HEADINGS[column] for column in COLUMNS_BY_DETAIL_LEVEL[self.form.level]],
             "counts": list(COUNT_LABELS.values()),
-            "asked": query.urlencode(),
+            "query_string": query.urlencode(),
             "may_open_people": self.request.user.has_perm("people.view_person"),
         }
 

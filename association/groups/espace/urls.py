@@ -54,9 +54,7 @@ urlpatterns = [
     path("", my_groups.MyGroupsView.as_view(), name="espace_groups"),
     path("documents/<int:pk>/", files.DocumentDownloadView.as_view(), name="espace_group_document"),
     path("comptes-rendus/<int:pk>/", files.MinutesDownloadView.as_view(), name="espace_minutes"),
-    path(
-        "actions/<int:pk>/faite/", group_home.FinishOwnActionView.as_view(), name="espace_group_action_mine"
-    ),
+    path("actions/<int:pk>/faite/", group_home.FinishOwnActionView.as_view(), name="espace_group_own_action"),
     path("<slug:slug>/", group_home.GroupHomeView.as_view(), name="espace_group"),
     path("<slug:slug>/reunions/<int:pk>/", meetings.MeetingView.as_view(), name="espace_meeting"),
     path(

@@ -363,7 +363,9 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
 
     def get_urlpatterns(self):
         scan = path("scan/<int:pk>/", self.construct_view(SignatureScanView), name="scan")
-        letter = path("lettre/<int:pk>/", self.construct_view(ResignationLetterView), name="letter")
+        letter = path(
+            "lettre/<int:pk>/", self.construct_view(ResignationLetterView), name="resignation_letter"
+        )
         proof = path("preuve/<int:pk>/", self.construct_view(SignatureProofView), name="proof")
         # The history of the organisation includes that of its memberships.
         inherited = [route for route in super().get_urlpatterns() if not route.name.startswith("history")]

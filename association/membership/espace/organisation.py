@@ -82,7 +82,7 @@ class OrganisationView(OrganisationPage, TemplateView):
         proposals = list(organisation.proposals.select_related("proposed_by")[:MAX_PROPOSALS_SHOWN])
         return super().get_context_data(**kwargs) | {
             "page_title": str(organisation),
-            "parent_is_mine": represented.filter(pk=organisation.parent_id).exists(),
+            "represents_parent": represented.filter(pk=organisation.parent_id).exists(),
             "contacts": organisation.contacts.all(),
             "sites": organisation.sites.filter(closed_on=None).order_by("search_text"),
             "membership": self.membership(),
@@ -104,7 +104,7 @@ class OrganisationView(OrganisationPage, TemplateView):
             return None
         return {
             "owner": owner,
-            "standing": MEMBERSHIP_STATUS_MESSAGES.get(
+            "status_message": MEMBERSHIP_STATUS_MESSAGES.get(
                 membership.status, f"{membership.get_status_display()}."
             ),
             "since": membership.active_from,

@@ -216,7 +216,7 @@ class AccountAdapter(DefaultAccountAdapter):
         email: str | None = None,
     ) -> None:
         if not is_rate_limited(self.request, "account_notice", key=f"{user.pk}:{template_prefix}"):
-            defaults = {"user": user, "other_ways": partial(describe_other_sign_in_methods, user)}
+            defaults = {"user": user, "other_sign_in_methods": partial(describe_other_sign_in_methods, user)}
             super().send_notification_mail(template_prefix, user, defaults | (context or {}), email)
 
     def get_reauthentication_methods(self, user: Any) -> list[dict[str, Any]]:

@@ -127,7 +127,7 @@ class AcceptInvitationView(FormView):
             "roles": [Role(role).label for role in invitation.roles] if invitation else [],
             "known": invitation is not None and invitations.has_account(invitation.email),
             "main": invitation is not None and invitations.is_primary_account_email(invitation.email),
-            "theirs": invitation is not None and invitations.is_addressed_to(invitation, user),
+            "is_addressed_to_user": invitation is not None and invitations.is_addressed_to(invitation, user),
             "login_url": f"{reverse('account_login')}?next={self.request.path}",
         }
 

@@ -288,6 +288,6 @@ class EnterSignedDeclarationView(PersonActionView):
 
 urlpatterns = [
     path("", DeclarationListView.as_view(), name="declarations"),
-    path("<int:pk>/demander/", RequestDeclarationView.as_view(), name="declaration_ask"),
+    path("<int:pk>/demander/", RequestDeclarationView.as_view(), name="request_declaration"),
     path("<int:pk>/consulter/", ReadDeclarationView.as_view(), name="declaration_read"),
 ]

@@ -53,8 +53,8 @@ class PersonalAreaMixin(LoginRequiredMixin):
         return super().get_context_data(**kwargs) | {
             "page_title": self.title,
             "person": self.person,
-            "space_menu": menu,
-            "space_tabs": tabs,
+            "espace_menu": menu,
+            "espace_tabs": tabs,
         }
 
 

@@ -24,7 +24,7 @@ class DeclarationLink(PersonalLink):
 
     target: Person
     purpose = "people.declaration"
-    url_name = "declaration_asked"
+    url_name = "requested_declaration"
     max_age = DECLARATION_LINK_MAX_AGE
 
     @classmethod

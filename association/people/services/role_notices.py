@@ -34,7 +34,7 @@ def grant_role_and_notify(*, user: User, role: str, by: User, end_on: date | Non
         "by": by,
         "role": Role(role).label,
         "last_day": assignment.last_day,
-        "other_ways": describe_other_sign_in_methods(user),
+        "other_sign_in_methods": describe_other_sign_in_methods(user),
     }
     _send_account_notice(user, "account/role_given", context)
     return assignment

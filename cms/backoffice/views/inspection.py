@@ -90,7 +90,7 @@ class TimelineEvent:
         on: The date of the event.
         details: Lines of text shown under the label.
         byline: A note on who recorded the event.
-        tone: The suffix of the CSS modifier class `bo-moment--<tone>`, such as "bad".
+        tone: The suffix of the CSS modifier class `bo-event--<tone>`, such as "bad".
     """
 
     on: date

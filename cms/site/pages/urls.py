@@ -11,6 +11,6 @@ urlpatterns = [
     path("<path:index>/flux.json", feeds.json_feed, name="feed_json"),
     path("<path:index>/agenda.ics", calendars.agenda_ics, name="agenda_calendar"),
     path("<path:event>/rendez-vous.ics", calendars.event_ics, name="event_calendar"),
-    path("couleurs/<slug:colour>.css", accent_stylesheet, name="own_colours"),
+    path("couleurs/<slug:colour>.css", accent_stylesheet, name="accent_stylesheet"),
     path("partage.png", share_card.serve_share_card, name="share_card"),
 ]

@@ -35,7 +35,7 @@ def get_back_office_urls() -> dict[str, str]:
         "membership": Membership.objects.earliest("pk").get_backoffice_url(),
         "dues": reverse("due:year", args=[Due.objects.latest("year").year]),
         "meeting": reverse("meeting:inspect", args=[assembly.pk]),
-        "console": reverse("sitting:console", args=[assembly.pk]),
+        "console": reverse("console:console", args=[assembly.pk]),
         "course": reverse("course:inspect", args=[Course.objects.earliest("pk").pk]),
         "qualiopi": reverse("training_quality"),
         "activity": reverse("observatory_activity"),

@@ -42,7 +42,7 @@ class GuidelineIndexPage(IntroducedPage):
         matches = guideline_search.filter_guidelines(rows, selected_facets)
         return super().get_context(request, *args, **kwargs) | {
             "facets": guideline_search.build_facets(rows, selected_facets),
-            "asked": selected_facets,
+            "is_filtered": selected_facets,
             "total": len(rows),
             "page_obj": paginate(matches, request.GET.get("page"), PER_PAGE),
         }

@@ -10,7 +10,7 @@ HTMX = {"HX-Request": "true"}
 
 
 def console_url(meeting, name="console"):
-    return reverse(f"sitting:{name}", args=[meeting.pk])
+    return reverse(f"console:{name}", args=[meeting.pk])
 
 
 def read(response):

@@ -48,7 +48,9 @@ def get_warning_subjects(participant):
 def test_proxy_notifies_giver_only_when_recorded_by_staff(hers, client):
     holder, other_holder = (get_participant(hers.meeting, name) for name in ("Hôpitaux 2", "Hôpitaux 3"))
     client.force_login(create_account_for(hers.person))
-    client.post(f"/espace/instances/{hers.pk}/", {"act": "answer", "kind": "proxy", "holder": holder.pk})
+    client.post(
+        f"/espace/instances/{hers.pk}/", {"operation": "answer", "kind": "proxy", "holder": holder.pk}
+    )
     assert (hers.given_proxies.count(), get_warning_subjects(hers)) == (1, [])
     proxies.give_proxy(giver=hers, holder=other_holder, via="staff")
     assert get_warning_subjects(hers)[0].startswith("Un pouvoir est donné (Hôpitaux 1)")

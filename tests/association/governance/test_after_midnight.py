@@ -52,7 +52,7 @@ def test_check_in_reading_and_departure_still_work_after_midnight(clock, meeting
     assert "Votre présence est enregistrée" in read(client.get(f"/espace/instances/{member.pk}/"))
     assert "Séance d’essai" in read(client.get("/espace/instances/")).partition("Séances passées")[0]
     assert "Libéraux 1 : arrivée enregistrée" in post_check_in(secretary, meeting, "liberaux 1")
-    assert "jamais levée" not in read(secretary.get(console_url(meeting, "ending")))
+    assert "jamais levée" not in read(secretary.get(console_url(meeting, "close_meeting")))
     closed(reload_meeting(meeting))
     clock.move_to(paris(13, 9))
     assert "a eu lieu" in read(client.get(link)), "it ended today"
@@ -67,7 +67,7 @@ def test_meeting_left_open_is_reported_next_day_and_closed_at_entered_time(clock
     meeting.items.filter(kind="patients").update(notes="Personne.")
     clock.move_to(paris(13, 9))
     assert "Encore ouverte depuis jeudi 12 mars : séance à lever" in read(secretary.get("/admin/"))
-    url = console_url(meeting, "ending")
+    url = console_url(meeting, "close_meeting")
     assert "Heure de fin" in read(secretary.get(url))
     for hour, error in (
         ("tard", "au format"),

@@ -48,7 +48,7 @@ def get_item_titles(meeting):
 
 
 def post_agenda_action(client, meeting, name, **data):
-    return client.post(meeting_action_url(meeting, "ordre-du-jour"), {"act": name} | data, follow=True)
+    return client.post(meeting_action_url(meeting, "ordre-du-jour"), {"operation": name} | data, follow=True)
 
 
 def upload_documents(client, meeting, *names, content=PDF):
@@ -87,7 +87,7 @@ def test_small_body_is_not_offered_the_tools_of_an_assembly(secretary, board, mo
     console = secretary.get(url)
     for page in (get_meeting_detail(secretary, board), shown(console)):
         assert "Feuille d’émargement" in page and not any(tool in page for tool in tools)
-    assert "Hôpitaux" not in [tab.label for tab in console.context["sitting"].tabs()]
+    assert "Hôpitaux" not in [tab.label for tab in console.context["live_meeting"].tabs()]
     monkeypatch.setattr(live_state, "MAX_SMALL_MEETING_SIZE", 0)
     page = shown(secretary.get(url))
     assert all(tool in page for tool in tools)

@@ -93,7 +93,7 @@ def test_out_of_range_id_is_refused_like_any_unknown_id(secretary, meeting, numb
     for action in ("arrive", "part", "annule"):
         assert "n’est pas convoqué à cette séance" in post_and_read("presence", {action: number})
     post_and_read("presence", {"arrive": f"{member}-{number}"})
-    assert "n’est pas à l’ordre du jour" in post_and_read("act", {"point": number})
+    assert "n’est pas à l’ordre du jour" in post_and_read("operation", {"point": number})
     assert "Choisissez le mandataire de" in post_and_read("proxy", {"porteur": number}, membre=member)
     for name, params in (("proxy", "membre"), ("speaking", "point")):
         assert secretary.get(console_url(meeting, name), {params: number}).status_code == 302
@@ -136,7 +136,7 @@ def test_console_explains_quorum_reached_then_lost(secretary, meeting):
         "Quorum atteint" in response_text
         and "8 membres ayant voix délibérative, 2 sont présents" in response_text
     )
-    secretary.post(console_url(meeting, "act"), {"ouvrir": "1"}, headers=HTMX)
+    secretary.post(console_url(meeting, "action"), {"ouvrir": "1"}, headers=HTMX)
     left = get_participant(meeting, "Libéraux 1").pk
     page = read(secretary.post(console_url(meeting, "presence"), {"part": left}, headers=HTMX))
     assert "départ enregistré" in page and "Quorum non atteint" in page and "Il en manque 1" in page
@@ -151,8 +151,8 @@ def test_departure_of_proxy_holder_loses_quorum_and_meeting_ends_without_it(secr
     opened(meeting)
     page = read(secretary.post(console_url(meeting, "presence"), {"part": holder.pk}, headers=HTMX))
     assert "Il en manque 2" in page and "1 pouvoir non compté" in page
-    assert 'name="carence"' in secretary.get(console_url(meeting, "ending")).text
-    secretary.post(console_url(meeting, "ending"), {"carence": "1"}, headers=HTMX)
+    assert 'name="carence"' in secretary.get(console_url(meeting, "close_meeting")).text
+    secretary.post(console_url(meeting, "close_meeting"), {"carence": "1"}, headers=HTMX)
     assert "Établir le procès-verbal" in buttons(secretary, meeting)
 
 
@@ -160,7 +160,7 @@ def test_double_click_records_quorum_once(secretary, meeting):
     meeting = opened(meeting)
     QuorumRecord.objects.all().delete()
     for _ in range(2):
-        secretary.post(console_url(meeting, "act"), {"constater": "1"}, headers=HTMX)
+        secretary.post(console_url(meeting, "action"), {"constater": "1"}, headers=HTMX)
     assert QuorumRecord.objects.count() == 1
 
 
@@ -230,11 +230,13 @@ def test_meeting_closes_only_after_patient_associations_item(secretary, meeting)
     post_check_in(secretary, meeting, "hopitaux 2")
     ensure_chair(meeting)
     unvoted_item = meeting.items.filter(kind="decision").first()
-    assert f"une fois la séance levée : {unvoted_item}" in read(secretary.get(console_url(meeting, "ending")))
-    page = secretary.post(console_url(meeting, "ending"), {"lever": "1"}, headers=HTMX)
+    assert f"une fois la séance levée : {unvoted_item}" in read(
+        secretary.get(console_url(meeting, "close_meeting"))
+    )
+    page = secretary.post(console_url(meeting, "close_meeting"), {"lever": "1"}, headers=HTMX)
     assert "indiquez qui a pris la parole" in read(page)
-    secretary.post(console_url(meeting, "act"), {"silence": meeting.items.get(kind="patients").pk})
-    page = secretary.post(console_url(meeting, "ending"), {"lever": "1"}, follow=True)
+    secretary.post(console_url(meeting, "action"), {"silence": meeting.items.get(kind="patients").pk})
+    page = secretary.post(console_url(meeting, "close_meeting"), {"lever": "1"}, follow=True)
     assert "La séance est levée" in read(page) and reload_meeting(meeting).state == "closed"
     assert "Cette séance est levée" in post_check_in(secretary, meeting, "hopitaux 3")
     assert Presence.objects.count() == 2
@@ -246,7 +248,7 @@ def test_a_meeting_held_on_paper_is_recorded_afterwards(secretary, meeting):
     page = read(secretary.get(console_url(meeting)))
     assert "La date de cette séance est passée. Si elle s’est tenue, ouvrez-la" in page
     assert "Ouvrir la séance" in page and "En attendant" not in page
-    secretary.post(console_url(meeting, "act"), {"ouvrir": "1"})
+    secretary.post(console_url(meeting, "action"), {"ouvrir": "1"})
     assert "Hôpitaux 1 : arrivée enregistrée" in post_check_in(secretary, meeting, "hopitaux 1")
 
 
@@ -288,7 +290,7 @@ def test_selected_roll_section_persists_across_forms(secretary, meeting):
     member = get_participant(meeting, "Hôpitaux 1").pk
     pages = [
         secretary.get(console_url(meeting), {"liste": "attendus", "membre": member}),
-        secretary.get(console_url(meeting, "ending"), {"liste": "attendus"}),
+        secretary.get(console_url(meeting, "close_meeting"), {"liste": "attendus"}),
         secretary.get(console_url(meeting, "proxy"), {"liste": "attendus", "membre": member}),
     ]
     for page in pages:
@@ -312,7 +314,7 @@ def test_remote_check_in_option_persists_until_unchecked(secretary, meeting):
     page = secretary.get(tab).content.decode()
     assert re.search(r'id="console-distance" checked', page)
     choice = secretary.get(response.url, {"q": "liberaux", "distance": "1"}).content.decode()
-    form = unescape(re.search(r'class="st-matches" method="post" action="([^"]*)"', choice)[1])
+    form = unescape(re.search(r'class="console-matches" method="post" action="([^"]*)"', choice)[1])
     secretary.post(form, {"arrive": get_participant(meeting, "Libéraux 1").pk})
     assert Presence.objects.filter(remote=True).count() == 2
     # With JavaScript, the current state of the checkbox is sent: the results form has no copy of it.
@@ -361,7 +363,7 @@ def test_room_display_follows_meeting_and_shows_no_names(secretary):
     assert "Badges" not in read(secretary.get(console_url(meeting)))
     first, second = meeting.items.all()[:2]
     opening_and_closing.start_agenda_item(item=first)
-    page = read(secretary.get(console_url(meeting, "projected")))
+    page = read(secretary.get(console_url(meeting, "projector_refresh")))
     assert f"Point en cours {first.title} Ensuite : {second.title}" in page
     assert "Le quorum est atteint : 2 présents ou représentés, il en faut 2." in page
     assert "Hôpitaux" not in page

@@ -135,7 +135,9 @@ def test_declined_proxy_returns_to_giver(client, meeting):
     assert "Pouvoirs reçus" in page and "Hôpitaux 1" in page
     assert "Je donne pouvoir" not in page, "whoever holds a proxy comes"
     for _ in range(2):
-        page = shown(client.post(holder, {"act": "decline", "proxy": Proxy.objects.get().pk}, follow=True))
+        page = shown(
+            client.post(holder, {"operation": "decline", "proxy": Proxy.objects.get().pk}, follow=True)
+        )
         assert "Vous avez refusé ce pouvoir" in page
     assert Proxy.objects.get().end_reason == Proxy.EndReason.DECLINED
     assert Message.objects.filter(kind="governance.proxy_refused").count() == 1
@@ -170,7 +172,7 @@ def test_deputy_can_be_announced_then_withdrawn(client, meeting):
     assert "Votre présence est attendue à cette séance" in page and "Je viens" not in page
     assert "C’est à Alix de Hôpitaux 1 de répondre" in shown(client.post(deputy_path, {"kind": "present"}))
     for _ in range(2):
-        client.post(deputy_path, {"act": "withdraw"})
+        client.post(deputy_path, {"operation": "withdraw"})
     assert Answer.objects.count() == 2
     assert "Claude Second ne peut pas venir à votre place" in shown(client.get(path))
     assert get_convocation_link(meeting, "Hôpitaux 1") and last_message("deputy_away")
@@ -178,7 +180,7 @@ def test_deputy_can_be_announced_then_withdrawn(client, meeting):
     client.post(path, {"kind": "present"})
     assert last_message("deputy_released").address == "second@membres.invalid"
     assert "votre présence n’est pas nécessaire" in shown(client.get(deputy_path))
-    assert "Votre présence n’est plus attendue" in shown(client.post(deputy_path, {"act": "withdraw"}))
+    assert "Votre présence n’est plus attendue" in shown(client.post(deputy_path, {"operation": "withdraw"}))
 
 
 def test_deputy_answers_when_seat_has_no_holder(client, meeting):

@@ -62,7 +62,7 @@ def test_giver_is_asked_to_answer_again_after_proxy_is_declined(client, meeting)
     assert "Merci d’indiquer si vous participez" not in shown(client.get("/espace/"))
     client.force_login(create_account_for(holder.person))
     client.post(
-        get_convocation_url(meeting, "Hôpitaux 2"), {"act": "decline", "proxy": Proxy.objects.get().pk}
+        get_convocation_url(meeting, "Hôpitaux 2"), {"operation": "decline", "proxy": Proxy.objects.get().pk}
     )
     client.force_login(giver.person.user)
     assert "Merci d’indiquer si vous participez" in shown(client.get("/espace/"))
@@ -112,7 +112,7 @@ def test_meeting_document_and_proxy_of_another_user_are_not_found(client, meetin
         client.force_login(user)
         for suffix in ("", f"documents/{document.pk}/", "rendez-vous/", "proces-verbal/"):
             assert client.get(other_url + suffix).status_code == 404, suffix
-        decline = {"act": "decline", "proxy": Proxy.objects.get().pk}
+        decline = {"operation": "decline", "proxy": Proxy.objects.get().pk}
         assert client.post(other_url, decline).status_code == 404
     client.post(get_convocation_url(meeting, "Hôpitaux 1"), decline)
     assert Proxy.objects.get().ended_at is None, "a proxy is refused by who holds it"
@@ -162,7 +162,7 @@ def test_past_meeting_accepts_no_answer(client, meeting):
         starts_at=timezone.now() - timedelta(days=2), ends_at=timezone.now() - timedelta(days=1, hours=20)
     )
     assert "Séances passées" in shown(client.get(SPACE))
-    for data in ({"kind": "present"}, {"act": "arrive", "code": "123456"}):
+    for data in ({"kind": "present"}, {"operation": "arrive", "code": "123456"}):
         assert "La date de cette séance est passée" in shown(client.post(own_url, data))
     assert not Answer.objects.exists() and "Je viens" not in shown(client.get(own_url))
 

@@ -37,7 +37,7 @@ def test_agenda_proposes_the_usual_texts_of_an_item(secretary):
     ((_, rows),) = secretary.get(url).context["parts"]
     row = next(row for row in rows if row.item.title == "Budget et cotisations")
     data = {field.html_name: field.value() for field in row.texts_form} | {
-        "act": "texts",
+        "operation": "texts",
         "item": row.item.pk,
     }
     assert "ou effacez ce texte" in shown(secretary.post(url, data))
@@ -48,6 +48,6 @@ def test_agenda_proposes_the_usual_texts_of_an_item(secretary):
     budget, dues = Resolution.objects.values_list("text", flat=True)
     assert budget.startswith("L’assemblée générale") and "Hôpitaux, 300" in dues
     secretary.post(
-        url, {"act": "texts", "item": row.item.pk, f"texts-{row.item.pk}-text_0": "Un autre texte."}
+        url, {"operation": "texts", "item": row.item.pk, f"texts-{row.item.pk}-text_0": "Un autre texte."}
     )
     assert Resolution.objects.count() == 3

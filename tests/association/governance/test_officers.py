@@ -67,7 +67,7 @@ def number(meeting, name):
 def test_vice_president_chairs_signs_and_settles_tie_if_president_is_absent(secretary, meeting):
     for name in ("Adam", "Petit", "Roux"):
         post_check_in(secretary, meeting, name)
-    response = secretary.post(console_url(meeting, "act"), {"ouvrir": "1"}, headers=HTMX)
+    response = secretary.post(console_url(meeting, "action"), {"ouvrir": "1"}, headers=HTMX)
     assert "Confirmer l’ouverture" in read(response) and reload_meeting(meeting).state == "convened"
     chairs = options(response, "preside")
     assert [name for name, _ in chairs] == [
@@ -86,7 +86,9 @@ def test_vice_president_chairs_signs_and_settles_tie_if_president_is_absent(secr
     assert "Paul Petit préside la séance" in read(
         secretary.post(console_url(meeting, "officers"), data, headers=HTMX)
     )
-    secretary.post(console_url(meeting, "act"), {"point": meeting.items.filter(kind="decision").first().pk})
+    secretary.post(
+        console_url(meeting, "action"), {"point": meeting.items.filter(kind="decision").first().pk}
+    )
     by_hand(reload_meeting(meeting), hands(1, 1, 1))
     assert "La voix du Dr Paul Petit, qui préside, est prépondérante" in read(
         secretary.get(console_url(meeting))
@@ -136,7 +138,9 @@ def test_temporary_chair_who_settles_tie_is_named_except_to_the_public(secretary
     for name in ("Adam", "Petit", "Roux"):
         post_check_in(secretary, meeting, name)
     presides("Petit")
-    secretary.post(console_url(meeting, "act"), {"point": meeting.items.filter(kind="decision").first().pk})
+    secretary.post(
+        console_url(meeting, "action"), {"point": meeting.items.filter(kind="decision").first().pk}
+    )
     ballot = by_hand(reload_meeting(meeting), hands(1, 1, 1))
     presides("Roux")
     secretary.post(console_url(meeting, "votes"), {"pour": ballot.pk}, headers=HTMX)

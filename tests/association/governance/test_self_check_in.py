@@ -35,7 +35,7 @@ def meeting(db):
 
 
 def arrives(client, path, code, **data):
-    return shown(client.post(path, {"act": "arrive", "code": code} | data, follow=True))
+    return shown(client.post(path, {"operation": "arrive", "code": code} | data, follow=True))
 
 
 def warnings_to(person):
@@ -73,7 +73,7 @@ def test_giving_ending_or_declining_a_proxy_by_link_sends_no_warning(client, mee
     client.post(path, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
     client.post(path, {"kind": "present"})
     proxy = proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 3"), holder=participant, via="staff")
-    client.post(path, {"act": "decline", "proxy": proxy.pk})
+    client.post(path, {"operation": "decline", "proxy": proxy.pk})
     assert not warnings_to(participant.person)
 
 

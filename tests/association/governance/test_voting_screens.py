@@ -170,7 +170,7 @@ def test_conflict_of_interest_declared_in_mon_espace_is_settled_at_console(secre
     member = get_participant(meeting, "Hôpitaux 1")
     phone, url = signed_in(meeting, "Hôpitaux 1"), f"/espace/instances/{member.pk}/"
     assert "Déclarer un lien d’intérêts avec" in read(phone.get(url))
-    data = {"act": "interest", "item": meeting.current_item_id, "reason": "Je dirige ce laboratoire."}
+    data = {"operation": "interest", "item": meeting.current_item_id, "reason": "Je dirige ce laboratoire."}
     assert "indiquera en séance" in read(phone.post(url, data, follow=True))
     assert "a déclaré un lien d’intérêts : Je dirige ce laboratoire." in read(
         secretary.get(console_url(meeting))

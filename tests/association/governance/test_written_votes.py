@@ -125,7 +125,9 @@ def test_staff_enter_a_vote_but_cannot_replace_the_members_own(consultation, sec
 
 def test_cancelled_consultation_takes_no_vote(consultation, secretary, client):
     url = link("blanc@bureau.invalid")
-    data = dict.fromkeys(client.get(url).context["written_vote"].fields, FOR) | {"act": "vote_in_writing"}
+    data = dict.fromkeys(client.get(url).context["written_vote"].fields, FOR) | {
+        "operation": "vote_in_writing"
+    }
     secretary.post(meeting_action_url(consultation, "annuler"), {"reason": "Erreur de texte"})
     assert "est clos" in client.post(url, data).text
 
@@ -251,7 +253,9 @@ def test_vote_cast_ahead_is_anonymous_in_a_secret_ballot(resolution):
 def test_vote_cast_ahead_counts_only_for_the_wording_that_was_read(resolution, client):
     meeting = resolution.item.meeting
     url = get_convocation_link(meeting, "Hôpitaux 1")
-    data = dict.fromkeys(client.get(url).context["written_vote"].fields, FOR) | {"act": "vote_in_writing"}
+    data = dict.fromkeys(client.get(url).context["written_vote"].fields, FOR) | {
+        "operation": "vote_in_writing"
+    }
     assert "J’ai voté par correspondance" in client.post(url, data, follow=True).text
     resolutions.reword(resolution=resolution, text="Autre chose.")
     assert "vient d’être modifié" in client.post(url, data).text

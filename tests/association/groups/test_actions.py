@@ -61,7 +61,7 @@ def test_past_due_date_or_meeting_of_another_group_is_refused(lead, room):
 def test_overdue_action_is_flagged_to_its_owner(client, room, action):
     Action.objects.update(due_on=in_days(-1))
     client.force_login(room.marc.user)
-    assert "space-card--pressing" in client.get("/espace/").text
+    assert "espace-card--urgent" in client.get("/espace/").text
     assert "en retard" in shown(client.get(ROOM))
 
 

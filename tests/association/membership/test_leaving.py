@@ -60,7 +60,7 @@ def test_resignation_stores_uploaded_letter(staffer, member):
     assert member.status == "resigned"
     detail = shown(staffer.get(member.get_backoffice_url()))
     assert "Anne Petit, Directrice" in detail
-    scan = staffer.get(reverse("membership:letter", args=[Resignation.objects.get().pk]))
+    scan = staffer.get(reverse("membership:resignation_letter", args=[Resignation.objects.get().pk]))
     assert b"".join(scan.streaming_content).startswith(b"%PDF")
 
 

@@ -59,7 +59,7 @@ CONTEXT = {
     "purpose": "Droit à l’image",
     "account": "autre@chu.invalid",
     "name": "Éva Durand",
-    "other_ways": "une clé d’accès",
+    "other_sign_in_methods": "une clé d’accès",
     "code": "4F7-K2M",
     "device": "Firefox sur Windows",
     "person": SimpleNamespace(formal_name="Dr Éva Durand"),

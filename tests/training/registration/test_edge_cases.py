@@ -127,7 +127,7 @@ def test_participant_can_state_needs_later(session, client):
     [registration] = signed_up(session, professional())
     client.force_login(registration.person.user)
     url = reverse("espace_registration", args=[registration.pk])
-    client.post(url, {"act": "say", "needs": "Boucle magnétique"})
+    client.post(url, {"operation": "say", "needs": "Boucle magnétique"})
     registration.refresh_from_db()
     assert registration.needs == "Boucle magnétique"
     assert AuditEntry.objects.get(action="registration.say").values is None

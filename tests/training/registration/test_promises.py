@@ -56,11 +56,11 @@ def test_seat_freed_day_before_is_offered_to_whole_waiting_list_only(tomorrow, m
     assert "Une place vous est proposée" in client.get("/espace/").text
     links = [link_in(last_mail(number), "/inscription/") for number in (2, 3)]
     assert "à la première personne qui l’accepte" in client.get(links[1]).text
-    assert "Votre place est réservée" in client.post(links[1], {"act": "take"}, follow=True).text
-    assert "Votre place est réservée" in client.post(links[1], {"act": "take"}, follow=True).text, (
+    assert "Votre place est réservée" in client.post(links[1], {"operation": "take"}, follow=True).text
+    assert "Votre place est réservée" in client.post(links[1], {"operation": "take"}, follow=True).text, (
         "a second click"
     )
-    assert "vient d’être attribuée" in client.post(links[0], {"act": "take"}).text
+    assert "vient d’être attribuée" in client.post(links[0], {"operation": "take"}).text
     assert list(tomorrow.registrations.order_by("pk").values_list("state", flat=True)) == [
         "cancelled", "waiting", "confirmed", "waiting",
     ]  # fmt: skip
@@ -104,7 +104,9 @@ def test_change_is_notified_automatically_and_allows_late_cancellation(site, cou
         assert expected_text in text
     link = link_in(last_mail(1), "/inscription/")
     assert "vous pouvez annuler jusqu’à son début" in client.get(link).text
-    assert "est annulée" in client.post(link, {"act": "cancel", "reason": "other_date"}, follow=True).text
+    assert (
+        "est annulée" in client.post(link, {"operation": "cancel", "reason": "other_date"}, follow=True).text
+    )
 
 
 def test_quickly_reverted_change_notifies_nobody(site, course):

@@ -96,7 +96,9 @@ def test_walk_in_attendee_gets_certificate(session, committed, staff):
 def test_participant_transfers_seat_to_colleague(client, session, committed):
     link = link_in(mailed("pro1@exemple.invalid")[0], "/inscription/")
     with committed():
-        page = client.post(link, build_form_data("noe@exemple.invalid") | {"act": "replace"}, follow=True)
+        page = client.post(
+            link, build_form_data("noe@exemple.invalid") | {"operation": "replace"}, follow=True
+        )
     assert "Votre place a été transférée à Noé Petit" in page.text
     assert states(session) == [("cancelled", None), ("waiting", None), ("confirmed", 1)]
     assert "attribuée à Noé Petit" in mailed("pro1@exemple.invalid")[-1].text
@@ -116,7 +118,7 @@ def test_unverified_employee_cannot_transfer_seat(client, session):
         factories.UserFactory()
     )  # A second account of the same person does not count as their employer.
     assert "Transférer ma place" not in client.get(link).text
-    client.post(link, build_form_data("noe@exemple.invalid") | {"act": "replace"})
+    client.post(link, build_form_data("noe@exemple.invalid") | {"operation": "replace"})
     assert session.registrations.get(state="confirmed") == holder
 
 

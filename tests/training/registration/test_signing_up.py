@@ -58,7 +58,7 @@ def test_next_in_line_accepts_seat_through_email_link(client, session):
     assert "Une place vous est proposée" in client.get(link).text
     second.refresh_from_db()
     assert second.state == "offered"
-    assert "Votre place est réservée" in client.post(link, {"act": "accept"}, follow=True).text
+    assert "Votre place est réservée" in client.post(link, {"operation": "accept"}, follow=True).text
     second.refresh_from_db()
     assert second.state == "confirmed"
 
@@ -66,7 +66,7 @@ def test_next_in_line_accepts_seat_through_email_link(client, session):
 def test_forged_link_is_rejected(client, site):
     for name in (
         "registration_page",
-        "training_sheet",
+        "training_attendance_sheet",
         "training_badge",
         "training_opinion",
     ):
@@ -78,7 +78,7 @@ def test_registration_of_another_user_is_not_found(client, session):
     client.force_login(professional(2).user)
     url = reverse("espace_registration", args=[other_registration.pk])
     assert client.get(url).status_code == 404
-    assert client.post(url, {"act": "cancel", "reason": "work"}).status_code == 404
+    assert client.post(url, {"operation": "cancel", "reason": "work"}).status_code == 404
 
 
 def test_cancellation_with_reason_is_allowed_until_deadline(client, session):
@@ -86,14 +86,14 @@ def test_cancellation_with_reason_is_allowed_until_deadline(client, session):
     sign_up(client, session, person)
     Fee.objects.create(registration=person.registrations.get(), price=390)
     url = reverse("espace_registration", args=[person.registrations.get().pk])
-    assert "Champ requis" in client.post(url, {"act": "cancel"}).text
+    assert "Champ requis" in client.post(url, {"operation": "cancel"}).text
     CourseSession.objects.update(starts_at=timezone.now() + timedelta(days=2))
     assert (
         "délai d’annulation en ligne est dépassé"
-        in client.post(url, {"act": "cancel", "reason": "work"}).text
+        in client.post(url, {"operation": "cancel", "reason": "work"}).text
     )
     CourseSession.objects.update(starts_at=timezone.now() + timedelta(days=9))
-    assert "annulée" in client.post(url, {"act": "cancel", "reason": "work"}, follow=True).text
+    assert "annulée" in client.post(url, {"operation": "cancel", "reason": "work"}, follow=True).text
 
 
 def test_course_questions_must_be_answered(client, session):

@@ -14,7 +14,7 @@ register = template.Library()
 register.filter("euros", documents.format_amount)
 register.filter("percent", documents.format_percent)
 register.filter("tie", documents.format_interest)
-register.filter("amount_in_words", documents.format_line_amount)
+register.filter("line_amount", documents.format_line_amount)
 register.filter("budget_change", documents.format_budget_change)
 register.simple_tag(get_published_team, name="published_team")
 

@@ -99,7 +99,7 @@ class RegistrationsPart(DetailPart):
             url = reverse("registration:roll", args=url_args)
             actions.append({"url": url, "label": "Saisir les présences", "icon": "check"})
         if self.unnotified_change_count:
-            url = reverse("registration:tell", args=url_args)
+            url = reverse("registration:notify_changes", args=url_args)
             actions.append({"url": url, "label": "Prévenir maintenant", "icon": "mail"})
         if (
             (self.states or self.has_started)

@@ -182,7 +182,7 @@ class RegistrationViewSet(EventScopeViewSet):
         ("refaire-le-certificat/<int:pk>/", ReissueCertificateView, "certify_again"),
         ("session/<int:pk>/inscrire/", StaffRegistrationView, "sign_up"),
         ("session/<int:pk>/venu/", WalkInView, "walk_in"),
-        ("session/<int:pk>/prevenir/", NotifyChangesView, "tell"),
+        ("session/<int:pk>/prevenir/", NotifyChangesView, "notify_changes"),
         ("session/<int:pk>/feuille/", attendance_views.SendAttendanceSheetView, "send_sheet"),
         ("session/<int:pk>/accueil/", check_in.CheckInView, "check_in"),
         ("session/<int:pk>/badges.pdf", check_in.BadgesPdfView, "badges"),

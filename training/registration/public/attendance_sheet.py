@@ -112,7 +112,7 @@ class AttendanceSheetView(PersonalLinkMixin, TemplateView):
         try:
             self.perform(request.POST)
         except BusinessRuleError as error:
-            return self.render_to_response(self.get_context_data(refusal=str(error)))
+            return self.render_to_response(self.get_context_data(error_message=str(error)))
         return redirect(request.get_full_path())
 
     def perform(self, data):
@@ -198,10 +198,10 @@ class ScannedBadgeView(TemplateView):
             messages.error(request, str(error))
         else:
             messages.success(request, f"{self.registration.person.formal_name} : présence enregistrée.")
-        return redirect("training_sheet", token=self.sheet_token)
+        return redirect("training_attendance_sheet", token=self.sheet_token)
 
 
 urlpatterns = [
     path("code/<str:code>/", ScannedBadgeView.as_view(), name="training_badge"),
-    path("<str:token>/", AttendanceSheetView.as_view(), name="training_sheet"),
+    path("<str:token>/", AttendanceSheetView.as_view(), name="training_attendance_sheet"),
 ]

@@ -26,7 +26,7 @@ class AttendanceSheetLink(PersonalLink):
     """The link to a session's attendance sheet, valid as long as its recipient is one of the trainers."""
 
     purpose = "registration.attendance_sheet"
-    url_name = "training_sheet"
+    url_name = "training_attendance_sheet"
 
     @classmethod
     def get_queryset(cls) -> QuerySet[CourseSession]:

@@ -34,7 +34,7 @@ def send_message(*, registration: Registration, subject: str, text: str, user: U
         kind="registration.letter",
         to=cast(str, registration.participant.preferred_email),
         template="registration/staff_message",
-        context=get_registration_email_context(registration) | {"letter_subject": subject, "text": text},
+        context=get_registration_email_context(registration) | {"message_subject": subject, "text": text},
         recipient=registration.person,
         key=f"registration.letter:{registration.pk}:{timezone.now():%Y%m%d%H%M}:{digest}",
         reply_to=registration.session.course.contact_email,

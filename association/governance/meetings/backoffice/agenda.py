@@ -145,7 +145,7 @@ class AgendaRow:
 class EditAgendaView(MeetingActionView):
     """The agenda editor.
 
-    The POST field "act" selects a handler. It returns the URL fragment to redirect to, or None to show the
+    The POST field "operation" selects a handler. It returns the URL fragment to redirect to, or None to show the
     page again with errors.
     """
 
@@ -174,7 +174,7 @@ class EditAgendaView(MeetingActionView):
             "rename": self.rename,
             "withdraw": self.withdraw,
             "restore_document": self.restore_document,
-        }.get(request.POST.get("act"))
+        }.get(request.POST.get("operation"))
         try:
             anchor = handler() if handler else ""
         except BusinessRuleError as error:
@@ -222,7 +222,7 @@ class EditAgendaView(MeetingActionView):
 
     def move(self) -> str:
         item = self.get_posted_item()
-        agendas.move_item(item=item, up=self.request.POST["act"] == "up", user=self.request.user)
+        agendas.move_item(item=item, up=self.request.POST["operation"] == "up", user=self.request.user)
         return f"point-{item.pk}"
 
     def remove(self) -> str:

@@ -78,7 +78,7 @@ class ConsoleActionView(ConsoleMixin, View):
             **(self.search_results or {"matches": [], "searched": False}),
         }
         response = TemplateResponse(self.request, "backoffice/governance/console/action_result.html", context)
-        response.headers["Sitting-Version"] = context["sitting"].version
+        response.headers["Meeting-Version"] = context["live_meeting"].version
         if done:
             response.headers["HX-Trigger"] = "noted"
         return response
@@ -95,7 +95,7 @@ class ConsoleActionView(ConsoleMixin, View):
             return redirect(self.next_form)
         parameters = {"liste": self.selected_tab, "distance": "1" if self.is_remote else ""}
         query = {name: value for name, value in parameters.items() if value}
-        return redirect(reverse("sitting:console", args=[self.meeting.pk], query=query))
+        return redirect(reverse("console:console", args=[self.meeting.pk], query=query))
 
 
 class RecordPresenceView(ConsoleActionView):
@@ -109,8 +109,8 @@ class RecordPresenceView(ConsoleActionView):
 
     def perform(self) -> str:
         data = self.request.POST
-        self.sitting = LiveMeeting(self.meeting, self.selected_tab)
-        self.roll = self.sitting.roll
+        self.live_meeting = LiveMeeting(self.meeting, self.selected_tab)
+        self.roll = self.live_meeting.roll
         if "part" in data:
             return self.leave(self.get_line(data["part"]))
         if "annule" in data:
@@ -140,7 +140,7 @@ class RecordPresenceView(ConsoleActionView):
         if badge_codes.is_badge_code(query):
             line = self.get_line(str(badge_codes.get_participant_by_badge(self.meeting, query).pk))
             return self.arrive(line, line.expected_attendee)
-        if not self.sitting.search_checks_in and self.sitting.can_record_proxies:
+        if not self.live_meeting.search_checks_in and self.live_meeting.can_record_proxies:
             return self.choose()
         matches = search_participants(self.roll, query)
         if len(matches) == 1:
@@ -202,7 +202,7 @@ class RunMeetingView(ConsoleActionView):
         if "ouvrir" in data:
             if is_action_allowed(self.meeting, MeetingAction.OPEN) and officers.needs_chair(self.meeting):
                 self.needs_chair = True
-                self.next_form = reverse("sitting:officers", args=[self.meeting.pk])
+                self.next_form = reverse("console:officers", args=[self.meeting.pk])
                 return ""
             return self.open_meeting()
         if "point" in data:

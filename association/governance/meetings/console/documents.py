@@ -23,15 +23,15 @@ class ConsolePdfView(ConsoleMixin, View):
 class AttendanceSheetView(ConsolePdfView):
     name = "emargement"
 
-    def render_pdf(self, sitting: LiveMeeting) -> bytes:
+    def render_pdf(self, live_meeting: LiveMeeting) -> bytes:
         return attendance_sheet.render_attendance_sheet(
-            self.meeting, [(college.name, college.lines) for college in sitting.colleges]
+            self.meeting, [(college.name, college.lines) for college in live_meeting.colleges]
         )
 
 
 class BadgesPdfView(ConsolePdfView):
     name = "badges"
 
-    def render_pdf(self, sitting: LiveMeeting) -> bytes:
-        lines = [line for college in sitting.colleges for line in college.lines]
+    def render_pdf(self, live_meeting: LiveMeeting) -> bytes:
+        lines = [line for college in live_meeting.colleges for line in college.lines]
         return attendance_sheet.render_badges(self.meeting, lines)

@@ -164,12 +164,12 @@ class CloseMeetingView(ConsoleFormView):
     form_template = "backoffice/governance/console/close_meeting.html"
 
     def get_context_data(self, **kwargs):
-        sitting = LiveMeeting(self.meeting)
+        live_meeting = LiveMeeting(self.meeting)
         return super().get_context_data(**kwargs) | {
-            "sitting": sitting,
-            "silent": [item for item in sitting.patient_slots if not item.notes],
+            "live_meeting": live_meeting,
+            "silent": [item for item in live_meeting.patient_slots if not item.notes],
             "unsettled": self.meeting.items.awaiting_decision(),
-            "quorate": any(quorum.reached for quorum in sitting.quorums),
+            "quorate": any(quorum.reached for quorum in live_meeting.quorums),
             "forgotten": is_left_open(self.meeting) and not self.meeting.is_opened_afterwards,
             "hour": self.request.POST.get("heure", ""),
         }

@@ -44,4 +44,4 @@ def get_console_buttons(record: Model, user: User) -> list[Button]:
 
 
 def _get_url(name: str, meeting: Meeting) -> str:
-    return reverse(f"sitting:{name}", args=[meeting.pk])
+    return reverse(f"console:{name}", args=[meeting.pk])

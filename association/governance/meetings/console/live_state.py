@@ -291,11 +291,11 @@ class LiveMeeting:
         meeting = self.meeting
         rules = meeting.rule_set
         return {
-            "sitting": self,
+            "live_meeting": self,
             "meeting": meeting,
             "remote": rules.remote_attendance and meeting.mode != Meeting.Mode.ON_SITE,
             "convened": meeting.state == MeetingState.CONVENED,
-            "sheet": link_to_record(meeting, "la fiche de la séance"),
+            "meeting_link": link_to_record(meeting, "la fiche de la séance"),
             "shows_proxies": self.selected_tab == PROXIES,
             "stamps": meeting.quorum_records.select_related("item").order_by("-pk")[:MAX_QUORUM_RECORDS],
         }

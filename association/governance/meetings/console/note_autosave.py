@@ -40,7 +40,7 @@ class AutosaveNoteView(ConsoleMixin, View):
         if not self.is_htmx:
             if error_message:
                 messages.error(request, error_message)
-            return redirect("sitting:console", pk)
+            return redirect("console:console", pk)
         if should_append:
             return HttpResponse(headers={"HX-Refresh": "true"})
         context = {

@@ -15,7 +15,9 @@ class MeetingOfficersView(ConsoleFormView):
     form_template = "backoffice/governance/console/officers.html"
 
     def get_context_data(self, **kwargs):
-        return super().get_context_data(**kwargs) | {"sitting": LiveMeeting(self.meeting, self.selected_tab)}
+        return super().get_context_data(**kwargs) | {
+            "live_meeting": LiveMeeting(self.meeting, self.selected_tab)
+        }
 
     def perform(self) -> str:
         data = self.request.POST

@@ -45,7 +45,7 @@ class ConsoleMixin(PermissionCheckedMixin):
         """
         return bool(self.request.POST.get("distance") or self.request.GET.get("distance"))
 
-    def get_empty_refresh_response(self, sitting: LiveMeeting) -> HttpResponse | None:
+    def get_empty_refresh_response(self, live_meeting: LiveMeeting) -> HttpResponse | None:
         """Answer the browser's periodic refresh request without rendering any HTML, when that is possible.
 
         Returns:
@@ -53,9 +53,9 @@ class ConsoleMixin(PermissionCheckedMixin):
             HTTP 204 if the browser already shows the current version of the meeting; otherwise None, and
             the caller must render the updated HTML.
         """
-        if self.request.GET.get("portes") == "fermees" and sitting.is_check_in_open:
+        if self.request.GET.get("portes") == "fermees" and live_meeting.is_check_in_open:
             return HttpResponse(headers={"HX-Refresh": "true"})
-        if self.request.GET.get("vu") == str(sitting.version):
+        if self.request.GET.get("vu") == str(live_meeting.version):
             return HttpResponse(status=204)
         return None
 
@@ -87,15 +87,15 @@ class ConsoleView(BaseConsolePageView):
 
     def get(self, request, *args, **kwargs):
         if self.selected_tab == SHORT_MEETING_TAB:
-            return redirect("sitting:short", self.meeting.pk)
+            return redirect("console:short", self.meeting.pk)
         return super().get(request, *args, **kwargs)
 
     def get_context_data(self, **kwargs):
-        sitting = LiveMeeting(self.meeting, self.selected_tab)
-        search_context = self.search_results or get_search_context(sitting.roll, self.request.GET)
+        live_meeting = LiveMeeting(self.meeting, self.selected_tab)
+        search_context = self.search_results or get_search_context(live_meeting.roll, self.request.GET)
         return (
             super().get_context_data(**kwargs)
-            | sitting.context()
+            | live_meeting.context()
             | search_context
             | {"distance": self.is_remote}
         )
@@ -107,11 +107,11 @@ class ConsoleRefreshView(ConsoleMixin, TemplateView):
     template_name = "backoffice/governance/console/live.html"
 
     def get(self, request, *args, **kwargs):
-        sitting = LiveMeeting(self.meeting, self.selected_tab)
-        if shortcut := self.get_empty_refresh_response(sitting):
+        live_meeting = LiveMeeting(self.meeting, self.selected_tab)
+        if shortcut := self.get_empty_refresh_response(live_meeting):
             return shortcut
-        response = self.render_to_response(sitting.context() | {"distance": self.is_remote})
-        response.headers["Sitting-Version"] = sitting.version
+        response = self.render_to_response(live_meeting.context() | {"distance": self.is_remote})
+        response.headers["Meeting-Version"] = live_meeting.version
         return response
 
 
@@ -121,9 +121,9 @@ class ParticipantSearchView(ConsoleMixin, TemplateView):
     template_name = "backoffice/governance/console/search_results.html"
 
     def get_context_data(self, **kwargs):
-        sitting = LiveMeeting(self.meeting, self.selected_tab)
-        search_context = get_search_context(sitting.roll, self.request.GET)
-        return sitting.context() | search_context | {"distance": self.is_remote}
+        live_meeting = LiveMeeting(self.meeting, self.selected_tab)
+        search_context = get_search_context(live_meeting.roll, self.request.GET)
+        return live_meeting.context() | search_context | {"distance": self.is_remote}
 
 
 def get_search_context(roll: ParticipantList, params: QueryDict) -> dict:

@@ -29,15 +29,15 @@ class BaseProjectorView(ConsoleMixin, TemplateView):
     """
 
     def get_context_data(self, **kwargs):
-        sitting = self.sitting
+        live_meeting = self.live_meeting
         # While an item is being discussed, only the quorum of its regime is shown.
-        quorums = sitting.quorums[:1] if sitting.current else sitting.quorums
+        quorums = live_meeting.quorums[:1] if live_meeting.current else live_meeting.quorums
         code = get_arrival_code(self.meeting)
-        question = sitting.votes.displayed_resolution if sitting.votes else None
+        question = live_meeting.votes.displayed_resolution if live_meeting.votes else None
         by_phone = bool(question and question.running and question.running.state == Ballot.State.OPEN)
         url = settings.SITE_URL + reverse("governance_vote")
         return super().get_context_data(**kwargs) | {
-            "sitting": sitting,
+            "live_meeting": live_meeting,
             "meeting": self.meeting,
             "when": format_meeting_time(self.meeting),
             "quorums": [(quorum, format_quorum_sentence(quorum)) for quorum in quorums],
@@ -53,7 +53,7 @@ class BaseProjectorView(ConsoleMixin, TemplateView):
         }
 
     @cached_property
-    def sitting(self) -> LiveMeeting:
+    def live_meeting(self) -> LiveMeeting:
         return LiveMeeting(self.meeting)
 
 
@@ -67,7 +67,7 @@ class ProjectorLiveView(BaseProjectorView):
     template_name = "backoffice/governance/console/projector_live.html"
 
     def get(self, request, *args, **kwargs):
-        return self.get_empty_refresh_response(self.sitting) or super().get(request, *args, **kwargs)
+        return self.get_empty_refresh_response(self.live_meeting) or super().get(request, *args, **kwargs)
 
 
 def format_quorum_sentence(live: QuorumStatus) -> str:

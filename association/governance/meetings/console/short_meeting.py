@@ -34,11 +34,16 @@ class ShortMeetingView(BaseConsolePageView):
     template_name = "backoffice/governance/console/short_meeting.html"
 
     def get(self, request, *args, **kwargs):
-        sitting = LiveMeeting(self.meeting)
-        return self.render_page(sitting, ShortMeetingForm(sitting=sitting))
+        live_meeting = LiveMeeting(self.meeting)
+        return self.render_page(live_meeting, ShortMeetingForm(live_meeting=live_meeting))
 
-    def render_page(self, sitting: LiveMeeting, form: ShortMeetingForm, error="", conflicts=()):
-        context = {"sitting": sitting, "meeting": sitting.meeting, "form": form, "tab": SHORT_MEETING_TAB}
+    def render_page(self, live_meeting: LiveMeeting, form: ShortMeetingForm, error="", conflicts=()):
+        context = {
+            "live_meeting": live_meeting,
+            "meeting": live_meeting.meeting,
+            "form": form,
+            "tab": SHORT_MEETING_TAB,
+        }
         return self.render_to_response(self.get_context_data(error=error, conflicts=conflicts, **context))
 
     def post(self, request, *args, **kwargs):
@@ -46,7 +51,7 @@ class ShortMeetingView(BaseConsolePageView):
         try:
             with transaction.atomic():
                 self.meeting = lock_meeting(self.meeting)
-                self.form = ShortMeetingForm(data, sitting=LiveMeeting(self.meeting))
+                self.form = ShortMeetingForm(data, live_meeting=LiveMeeting(self.meeting))
                 return redirect(self.save_and_perform(*data.get("action", "").partition(":")[::2]))
         except minutes.NotesConflictError as error:
             message, conflicts = str(error), error.items
@@ -55,9 +60,12 @@ class ShortMeetingView(BaseConsolePageView):
         except BusinessRuleError as error:
             message = str(error)
         del self.meeting  # It is loaded again, because its changes were rolled back.
-        sitting = LiveMeeting(self.meeting)
+        live_meeting = LiveMeeting(self.meeting)
         return self.render_page(
-            sitting, ShortMeetingForm(data, sitting=sitting), error=message, conflicts=conflicts
+            live_meeting,
+            ShortMeetingForm(data, live_meeting=live_meeting),
+            error=message,
+            conflicts=conflicts,
         )
 
     def save_and_perform(self, action: str, argument: str) -> str:
@@ -77,7 +85,7 @@ class ShortMeetingView(BaseConsolePageView):
         if action == "console":
             item = get_submitted_record(self.meeting.items.all(), argument, "Ce point n’existe pas.")
             opening_and_closing.start_agenda_item(item=item, user=user)
-            return reverse("sitting:console", args=[self.meeting.pk])
+            return reverse("console:console", args=[self.meeting.pk])
         if action == "close":
             return self.close()
         if action == "minutes":
@@ -116,31 +124,31 @@ class ShortMeetingView(BaseConsolePageView):
 
     def save_officers(self, *, opens: bool) -> None:
         """Open the meeting with the chosen officers, or replace those of an open meeting."""
-        sitting, data, user = LiveMeeting(self.meeting), self.form.cleaned_data, self.request.user
-        opens = opens and not sitting.is_running
-        if not (opens or sitting.is_running and {"chair", "secretary"} & set(self.form.changed_data)):
+        live_meeting, data, user = LiveMeeting(self.meeting), self.form.cleaned_data, self.request.user
+        opens = opens and not live_meeting.is_running
+        if not (opens or live_meeting.is_running and {"chair", "secretary"} & set(self.form.changed_data)):
             return
-        chair = self.get_officer(sitting, data.get("chair"), sitting.proposed_chair)
-        secretary = self.get_officer(sitting, data.get("secretary"), sitting.proposed_secretary)
+        chair = self.get_officer(live_meeting, data.get("chair"), live_meeting.proposed_chair)
+        secretary = self.get_officer(live_meeting, data.get("secretary"), live_meeting.proposed_secretary)
         roles = {"meeting": self.meeting, "chair": chair, "secretary": secretary, "user": user}
         if opens:
-            if sitting.is_check_in_open and not sitting.present:
+            if live_meeting.is_check_in_open and not live_meeting.present:
                 raise BusinessRuleError("Cochez d’abord les personnes présentes.")
             self.meeting = opening_and_closing.open_meeting(**roles)
         elif chair is None:
             raise BusinessRuleError(officers.NO_CHAIR_MESSAGE)
         else:
-            assessors = [officer.presence for officer in sitting.officers["assessor"]]
+            assessors = [officer.presence for officer in live_meeting.officers["assessor"]]
             officers.appoint_officers(assessors=assessors, **roles)
 
     @staticmethod
-    def get_officer(sitting: LiveMeeting, choice: str | None, default_id: int | None) -> Presence | None:
+    def get_officer(live_meeting: LiveMeeting, choice: str | None, default_id: int | None) -> Presence | None:
         """Return the presence of the chosen participant, or by default the one whose id is `default_id`."""
         if choice == CURRENT_USER_VALUE:
             return None
         if not choice:
-            return next((attendee for attendee in sitting.attendees if attendee.pk == default_id), None)
-        line = sitting.roll.get_line(parse_pk(choice))
+            return next((attendee for attendee in live_meeting.attendees if attendee.pk == default_id), None)
+        line = live_meeting.roll.get_line(parse_pk(choice))
         if not (line.presence and line.presence.person):
             raise BusinessRuleError(
                 f"{line.title} n’est pas parmi les personnes présentes : choisissez quelqu’un d’autre pour "
@@ -208,7 +216,7 @@ class ShortMeetingView(BaseConsolePageView):
         has_quorum = any(quorum.reached for quorum in LiveMeeting(meeting).quorums)
         needs_end_time = is_left_open(meeting) and not meeting.is_opened_afterwards
         if not has_quorum or needs_end_time or meeting.items.awaiting_decision().exists():
-            return reverse("sitting:ending", args=[meeting.pk], query={"liste": SHORT_MEETING_TAB})
+            return reverse("console:close_meeting", args=[meeting.pk], query={"liste": SHORT_MEETING_TAB})
         opening_and_closing.close_meeting(meeting=meeting, user=self.request.user)
         messages.success(self.request, "La séance est levée.")
         return self.request.path

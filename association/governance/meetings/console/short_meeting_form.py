@@ -61,19 +61,19 @@ class ShortMeetingForm(forms.Form):
     Saving therefore does not undo what others did meanwhile, such as checking in from their own link.
     """
 
-    def __init__(self, *args, sitting: LiveMeeting, **kwargs):
+    def __init__(self, *args, live_meeting: LiveMeeting, **kwargs):
         super().__init__(*args, **kwargs)
-        self.meeting = sitting.meeting
-        lines = [line for line in sitting.roll.lines if line.presence or line.expected_attendee]
+        self.meeting = live_meeting.meeting
+        lines = [line for line in live_meeting.roll.lines if line.presence or line.expected_attendee]
         lines.sort(key=_get_name_order)
-        self.attendance = [self._add_attendance(line) for line in lines if sitting.is_check_in_open]
-        if sitting.is_check_in_open:
-            self._add_officers(sitting, lines)
+        self.attendance = [self._add_attendance(line) for line in lines if live_meeting.is_check_in_open]
+        if live_meeting.is_check_in_open:
+            self._add_officers(live_meeting, lines)
         resolutions = Resolution.objects.exclude(state=Resolution.State.WITHDRAWN)
         prefetch_related_objects(
-            sitting.items, "documents", Prefetch("resolutions", resolutions.prefetch_related("ballots"))
+            live_meeting.items, "documents", Prefetch("resolutions", resolutions.prefetch_related("ballots"))
         )
-        self.items = [self._add_item(item) for item in sitting.items]
+        self.items = [self._add_item(item) for item in live_meeting.items]
 
     def _add(self, name: str, field_class: type[forms.Field], **options) -> forms.BoundField:
         self.fields[name] = field_class(required=False, show_hidden_initial=True, **options)
@@ -94,11 +94,11 @@ class ShortMeetingForm(forms.Form):
             remote = self._add(f"remote_{line.pk}", forms.BooleanField, initial=is_remote)
         return AttendanceRow(line, present, attendee, remote)
 
-    def _add_officers(self, sitting: LiveMeeting, lines: list[ParticipantLine]) -> None:
+    def _add_officers(self, live_meeting: LiveMeeting, lines: list[ParticipantLine]) -> None:
         """Add the chair and the secretary. They are chosen by participant, who may not be checked in yet."""
         names = {line.pk: str(line.presence and line.presence.person or line.title) for line in lines}
         participant_ids = {line.presence.pk: line.pk for line in lines if line.presence}
-        is_running = sitting.is_running
+        is_running = live_meeting.is_running
         self._add(
             "chair",
             forms.ChoiceField,
@@ -107,19 +107,21 @@ class ShortMeetingForm(forms.Form):
                 ("", "Choisir…" if is_running else "Selon les fonctions des présents"),
                 *((line.pk, names[line.pk]) for line in lines if not line.participant.is_guest),
             ],
-            initial=participant_ids.get(sitting.proposed_chair) if sitting.chair or not is_running else None,
+            initial=participant_ids.get(live_meeting.proposed_chair)
+            if live_meeting.chair or not is_running
+            else None,
         )
-        is_staff = sitting.secretary and sitting.secretary.presence_id is None
+        is_staff = live_meeting.secretary and live_meeting.secretary.presence_id is None
         self._add(
             "secretary",
             forms.ChoiceField,
             label="Secrétariat de séance",
             choices=[
-                ("", sitting.secretary.name if is_staff else "Selon les fonctions des présents"),
+                ("", live_meeting.secretary.name if is_staff else "Selon les fonctions des présents"),
                 (CURRENT_USER_VALUE, "Vous-même"),
                 *names.items(),
             ],
-            initial=participant_ids.get(sitting.proposed_secretary),
+            initial=participant_ids.get(live_meeting.proposed_secretary),
         )
 
     def _add_item(self, item: AgendaItem) -> ItemRow:

@@ -28,12 +28,12 @@ CONSOLE_ROUTES = {
     "live": ("direct/", pages.ConsoleRefreshView),
     "search": ("recherche/", pages.ParticipantSearchView),
     "presence": ("presences/", actions.RecordPresenceView),
-    "act": ("actes/", actions.RunMeetingView),
+    "action": ("actes/", actions.RunMeetingView),
     "proxy": ("pouvoir/", forms.RecordProxyView),
     "officers": ("presidence/", officers.MeetingOfficersView),
     "speaking": ("parole/", forms.ItemNotesView),
     "note": ("note/", note_autosave.AutosaveNoteView),
-    "ending": ("fin/", forms.CloseMeetingView),
+    "close_meeting": ("fin/", forms.CloseMeetingView),
     "votes": ("votes/", vote_actions.VoteActionsView),
     "text": ("votes/texte/", vote_forms.ResolutionTextView),
     "interest": ("votes/interet/", vote_forms.ConflictOfInterestView),
@@ -42,12 +42,12 @@ CONSOLE_ROUTES = {
     "count": ("votes/compte/", count_forms.EnterCountView),
     "correct": ("votes/corriger/", count_forms.CorrectCountView),
     "roll_call": ("votes/appel/", roll_call_form.RollCallView),
-    "take_back": ("votes/annuler/", result_forms.CancelBallotView),
-    "equals": ("votes/departager/", result_forms.BreakTieView),
+    "cancel_ballot": ("votes/annuler/", result_forms.CancelBallotView),
+    "break_tie": ("votes/departager/", result_forms.BreakTieView),
     "proclaim": ("votes/proclamer/", result_forms.ProclaimElectionView),
     "code": ("code/", vote_forms.IssueVotingCodeView),
     "projector": ("ecran/", projector.ProjectorView),
-    "projected": ("ecran/direct/", projector.ProjectorLiveView),
+    "projector_refresh": ("ecran/direct/", projector.ProjectorLiveView),
     "attendance_sheet": ("emargement/", documents.AttendanceSheetView),
     "badges": ("badges/", documents.BadgesPdfView),
 }
@@ -60,4 +60,4 @@ def register_console_urls():
         path(f"<int:pk>/{route}", view.as_view(model=Meeting), name=name)
         for name, (route, view) in CONSOLE_ROUTES.items()
     ]
-    return [path("seances/", include((patterns, "sitting")))]
+    return [path("seances/", include((patterns, "console")))]

@@ -198,7 +198,7 @@ class Meeting(BaseMeeting):
 
     def get_run_url(self) -> str:
         """Return the URL of « Tenir la séance »: the console for an assembly, one page for other bodies."""
-        return reverse("sitting:console" if self.body.is_assembly else "sitting:short", args=[self.pk])
+        return reverse("console:console" if self.body.is_assembly else "console:short", args=[self.pk])
 
 
 #: Descending regime codes give the order ordinary, extraordinary, dissolution.

@@ -116,7 +116,7 @@ class PrepareElectionView(MeetingActionView):
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
-            "lacking": self.missing_item_message,
+            "missing_item_message": self.missing_item_message,
             "agenda_url": reverse("meeting:ordre-du-jour", args=[self.object.pk]),
         }
 

@@ -223,7 +223,7 @@ class ResolutionInspectView(RecordInspectView):
         lines = [(f"{former} ({reason})",) for former, reason in ballot.corrections]
         if get_recount_error(ballot) is None:
             url = reverse(
-                "sitting:correct", args=[ballot.resolution.item.meeting_id], query={"scrutin": ballot.pk}
+                "console:correct", args=[ballot.resolution.item.meeting_id], query={"scrutin": ballot.pk}
             )
             lines.append((format_html('<a href="{}">Corriger les résultats</a>', url),))
         return format_html_join(mark_safe("<br>"), "{}", lines)

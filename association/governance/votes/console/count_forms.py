@@ -71,10 +71,10 @@ class EnterCountView(BallotConsoleView):
             "counting": ballot.state == Ballot.State.COUNTING,
             "counted": ballot.counts.filter(entered_by=self.request.user).exists(),
             "one_left": ballot.secret and ballot.by_phone and 1 in counting.count_remaining_electors(ballot),
-            "yet_to_vote": self.yet_to_vote(),
+            "pending_voters": self.pending_voters(),
         }
 
-    def yet_to_vote(self) -> dict[College | None, list[str]]:
+    def pending_voters(self) -> dict[College | None, list[str]]:
         """Return, by college, the names of the members who have not voted, once some have voted by phone."""
         ballot = self.subject
         if not ballot.by_phone or not ballot.electors.filter(voted=True).exists():
@@ -146,7 +146,7 @@ class CorrectCountView(EnterCountView):
         if self.typed.is_show_of_hands:
             return super().perform()
         corrections.reopen_count(ballot=self.subject, because=self.because, user=self.request.user)
-        form = "sitting:roll_call" if self.subject.by_name else "sitting:count"
+        form = "console:roll_call" if self.subject.by_name else "console:count"
         self.next_form = reverse(form, args=[self.meeting.pk], query={"scrutin": self.subject.pk})
         return "Le résultat est annulé : procédez à un nouveau comptage."
 

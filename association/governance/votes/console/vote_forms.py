@@ -50,7 +50,7 @@ class ResolutionTextView(CurrentItemFormView):
         text = self.request.POST.get("mots")
         if text is None:
             text = self.resolution.text if self.resolution else ""
-        return super().get_context_data(**kwargs) | {"resolution": self.resolution, "words": text}
+        return super().get_context_data(**kwargs) | {"resolution": self.resolution, "text": text}
 
     def perform(self) -> str:
         data, user = self.request.POST, self.request.user
@@ -175,7 +175,7 @@ class OpenBallotView(ConsoleFormView):
         if by_phone:
             message += ", par téléphone."
         else:
-            self.next_form = reverse("sitting:count", args=[self.meeting.pk], query={"scrutin": ballot.pk})
+            self.next_form = reverse("console:count", args=[self.meeting.pk], query={"scrutin": ballot.pk})
             message += ". Comptez les voix, puis saisissez les résultats."
         return message
 

@@ -84,7 +84,7 @@ def _resignation_section(membership: Membership) -> list[FieldsSection]:
     ]
     rows = [(label, value) for label, value in rows if value]
     if resignation.letter:
-        url = reverse("membership:letter", args=[resignation.pk])
+        url = reverse("membership:resignation_letter", args=[resignation.pk])
         rows.append(("Lettre", format_html('<a href="{}">Télécharger la lettre</a>', url)))
     return [FieldsSection("Démission", rows)]
 

@@ -68,7 +68,7 @@ class StartApplicationView(TemplateView):
         results = list(self.search(query)[:MAX_SEARCH_RESULTS]) if query else []
         return self.render_to_response(
             self.get_context_data(
-                query=query, found=results, texts=get_required_texts(), title="Demander l’adhésion"
+                query=query, results=results, texts=get_required_texts(), title="Demander l’adhésion"
             )
         )
 

@@ -123,7 +123,7 @@ class StaffAccountView(BaseStaffView):
             "assignments": [
                 (assignment, not has_ended(assignment)) for assignment in account.role_assignments.all()
             ],
-            "may_act": account.pk != self.request.user.pk
+            "can_manage": account.pk != self.request.user.pk
             and staff_ranks.can_manage_account(own_rank, staff.get_user_rank(account)),
             "oneself": account.pk == self.request.user.pk,
         }

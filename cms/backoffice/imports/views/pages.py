@@ -225,7 +225,7 @@ class UndoView(BatchMixin, ImportPageMixin, TemplateView):
         try:
             batch = start_undo(batch=self.batch, user=request.user)
         except ImportUndoBlockedError as blocked:
-            context = self.get_context_data(refusal=str(blocked), reasons=blocked.reasons)
+            context = self.get_context_data(error_message=str(blocked), reasons=blocked.reasons)
             return self.render_to_response(context)
         except BusinessRuleError as error:
             messages.error(request, str(error))
@@ -241,7 +241,7 @@ class UndoView(BatchMixin, ImportPageMixin, TemplateView):
             "batch": self.batch,
             "format": self.format,
             "done": describe_import_result(self.format, self.batch),
-            "refusal": kwargs.get("refusal", ""),
+            "error_message": kwargs.get("error_message", ""),
             "reasons": reasons[:50],
             "more": max(0, len(reasons) - 50),
         }

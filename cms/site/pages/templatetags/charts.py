@@ -100,9 +100,9 @@ def line_chart(
         "height": TOP_MARGIN + PLOT_HEIGHT + X_AXIS_HEIGHT,
         "left": LEFT_MARGIN_PERCENT,
         "right": 100 - RIGHT_MARGIN_PERCENT,
-        "words_y": TOP_MARGIN + PLOT_HEIGHT + 24,
+        "labels_y": TOP_MARGIN + PLOT_HEIGHT + 24,
         "marks": [{"value": tick, "y": _get_y(tick, ticks), "is_zero": tick == 0} for tick in ticks],
-        "words": [
+        "labels": [
             {"text": points[index][0], "x": xs[index], "anchor": _get_text_anchor(index, len(points))}
             for index in _get_labelled_indexes([row[0] for row in points])
         ],

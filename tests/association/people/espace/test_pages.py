@@ -33,12 +33,12 @@ def test_pages_load_and_are_never_cached(client, person):
 
 def test_menu_lists_only_relevant_sections_and_tabs_list_their_pages(client, person):
     context = client.get("/espace/").context
-    assert [link.label for link in context["space_menu"]] == ["Accueil", "Mes formations", "Mon compte"]
-    assert context["space_tabs"] == []
+    assert [link.label for link in context["espace_menu"]] == ["Accueil", "Mes formations", "Mon compte"]
+    assert context["espace_tabs"] == []
     context = client.get("/espace/interets/declarer/").context
-    assert [link.label for link in context["space_menu"] if link.is_current] == ["Mon compte"]
-    assert [link.url for link in context["space_tabs"] if link.is_current] == ["/espace/interets/"]
-    assert "/espace/securite/" in [link.url for link in context["space_tabs"]]
+    assert [link.label for link in context["espace_menu"] if link.is_current] == ["Mon compte"]
+    assert [link.url for link in context["espace_tabs"] if link.is_current] == ["/espace/interets/"]
+    assert "/espace/securite/" in [link.url for link in context["espace_tabs"]]
 
 
 def test_account_without_person_sees_notice(client, site):

@@ -43,7 +43,7 @@ def test_non_public_pages_are_neither_linked_nor_featured(client, site):
     compose(site.home, ("hero", {"links": links}), audiences(*links), ("featured", {"items": items}))
     deleted.delete()
     text = client.get("/").text
-    assert not any(part in text for part in ("Secret", 'href=""', "À la une", 'class="door'))
+    assert not any(part in text for part in ("Secret", 'href=""', "À la une", 'class="audience-link'))
 
 
 def test_featured_page_brings_its_image_and_summary(client, site):
