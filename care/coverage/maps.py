@@ -1,4 +1,4 @@
-"""The map of the towns that are far from a care, drawn by templates/backoffice/care/coverage_map.html."""
+"""The map of the towns that are far from a care, drawn by templates/backoffice/care/coverage.html."""
 
 from statistics import fmean
 

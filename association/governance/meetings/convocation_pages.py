@@ -37,8 +37,8 @@ if TYPE_CHECKING:
 class BaseConvocationView(TemplateView):
     """The convocation page.
 
-    The POST field "operation" selects a handler in `action_handlers`, which returns an optional success message or
-    raises BusinessRuleError.
+    The POST field "operation" selects a handler in `action_handlers`, which returns an optional success
+    message or raises BusinessRuleError.
     """
 
     refused = ""

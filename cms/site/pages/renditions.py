@@ -77,7 +77,7 @@ def _get_block_values(page: Page, block_type: str) -> list:
     return [block.value for body in bodies for block in body or () if block.block_type == block_type]
 
 
-#: The filter spec used by templates/pages/includes/team_member.html.
+#: The filter spec used by templates/pages/team_page.html.
 TEAM_PHOTO_SPEC = "fill-192x192|format-webp"
 
 

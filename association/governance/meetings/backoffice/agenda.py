@@ -145,8 +145,8 @@ class AgendaRow:
 class EditAgendaView(MeetingActionView):
     """The agenda editor.
 
-    The POST field "operation" selects a handler. It returns the URL fragment to redirect to, or None to show the
-    page again with errors.
+    The POST field "operation" selects a handler. It returns the URL fragment to redirect to, or None to show
+    the page again with errors.
     """
 
     slug, label, icon = "ordre-du-jour", "Ordre du jour", "list-ol"
