@@ -33,7 +33,7 @@ from benchmarks.measuring import SMOKE
 PEOPLE = int(os.environ.get("BENCH_PEOPLE", 12 if SMOKE else 300))
 SUBSCRIBERS = 12 if SMOKE else 50
 ARRIVAL_SECONDS = 1 if SMOKE else 60
-#: As in templates/governance/includes/voting.html.
+#: As in templates/association/governance/votes/includes/voting.html.
 POLL_SECONDS = 0.5 if SMOKE else 5
 PASSWORD = "trois cents personnes dans une salle"
 LOGIN, VOTE, SUBSCRIBE = "/compte/login/", "/espace/instances/voter/", "/lettre/abonnement/mesure/"

@@ -28,7 +28,7 @@ from benchmarks.posting import map_concurrently, send_request
 
 VOTERS = int(os.environ.get("BENCH_VOTERS", 12 if SMOKE else 200))
 RESUBMIT_INTERVAL = 10
-#: The polling interval in seconds, as in templates/backoffice/governance/console/console.html.
+#: The polling interval in seconds, as in the console.html template.
 POLL_SECONDS = 0.2 if SMOKE else 4
 ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 5))
 BARE = "/vue-nue/"

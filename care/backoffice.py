@@ -41,7 +41,7 @@ class GapsReport(reports.ReportView):
     page_title = "Annuaires à compléter"
     header_icon = "warning"
     url_name = "care_gaps"
-    template_name = "backoffice/care/gaps.html"
+    template_name = "care/backoffice/gaps.html"
 
     @cached_property
     def gaps(self) -> DirectoryGaps:

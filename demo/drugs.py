@@ -122,7 +122,7 @@ def _create_sheet_pdf(spec, variant, sections, author):
     """Create the PDF document of a drug sheet, with the same content and warning as the page."""
     public = "patients" if variant == "patients" else "professionnels"
     content = pdf.compile(
-        "drug_sheet",
+        "demo/documents/drug_sheet.typ",
         {
             "title": apply_typography(f"{spec.name} : fiche {public}"),
             "reference": f"Fiche {public}",
@@ -146,7 +146,7 @@ def contact(label, **values):
 def render_demo_pdf(title, reference, warning, *sections):
     """Render a PDF from (heading, text, list items) sections."""
     return pdf.compile(
-        "resource",
+        "demo/documents/resource.typ",
         {
             "title": apply_typography(title),
             "reference": reference,

@@ -204,6 +204,8 @@ def _decisions(meeting):
 def _publish(meetings):
     prefetch_related_objects(meetings, *MINUTES_PREFETCHES)
     for meeting in meetings:
-        content = ContentFile(pdf.compile("minutes", build_minutes_data(meeting)))
+        content = ContentFile(
+            pdf.compile("association/groups/documents/minutes.typ", build_minutes_data(meeting))
+        )
         meeting.minutes.save(f"reunion-{meeting.pk}-v1.pdf", content, save=False)
     GroupMeeting.objects.bulk_update(meetings, ["minutes"])

@@ -73,7 +73,9 @@ def make(staff, coordinator):
             )
             for order, (kind, label, euros) in enumerate(ACCOUNTS)
         )
-        accounts = pdf.compile("tables", {"title": f"Comptes annuels {year}", "about": "", "parts": []})
+        accounts = pdf.compile(
+            "cms/documents/tables.typ", {"title": f"Comptes annuels {year}", "about": "", "parts": []}
+        )
         attach_annex(
             report=report, title=f"Comptes annuels {year}", file=ContentFile(accounts, f"comptes-{year}.pdf")
         )

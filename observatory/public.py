@@ -56,7 +56,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
     def render_subpage(self, request: HttpRequest, template: str, title: str, context: dict) -> HttpResponse:
         """Render a sub-route of the page with its own title and breadcrumb."""
         context |= {"title": title, "breadcrumbs": [*self.breadcrumbs(request), (title, request.path)]}
-        return self.render(request, template=f"observatory/{template}.html", context_overrides=context)
+        return self.render(request, template=template, context_overrides=context)
 
     @path("", name="latest")
     def latest(self, request):
@@ -79,7 +79,9 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
     @path("bulletins/", name="bulletins")
     def bulletins(self, request):
         page = paginate(Bulletin.objects.defer("figures"), request.GET.get("page"), PER_PAGE)
-        return self.render_subpage(request, "bulletins", "Tous les bulletins", {"page_obj": page})
+        return self.render_subpage(
+            request, "observatory/bulletins.html", "Tous les bulletins", {"page_obj": page}
+        )
 
     @path("bulletins/<int:pk>/", name="bulletin")
     def bulletin(self, request, pk):
@@ -92,7 +94,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
         }
         return self.render_subpage(
             request,
-            "bulletin",
+            "observatory/bulletin.html",
             str(bulletin),
             context | get_bulletin_context(bulletin) | {"bulletin": bulletin},
         )
@@ -124,7 +126,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
         context = {"bulletin": bulletin, "curves": charts.build_history_chart(totals, "Dossiers")}
         return self.render_subpage(
             request,
-            "history",
+            "observatory/history.html",
             "L’activité depuis le début",
             context | {"provisional": count_provisional_fortnights(bulletin)},
         )
@@ -132,18 +134,20 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
     @path("methode/", name="method")
     def method(self, request):
         context = {"rules": ObservatorySettings.current(), "excluded": ExcludedPeriod.with_lockdown()}
-        return self.render_subpage(request, "method", "Méthode de calcul", context)
+        return self.render_subpage(request, "observatory/method.html", "Méthode de calcul", context)
 
     @path("sentinelles/", name="syntheses")
     def syntheses(self, request):
         page = paginate(Cycle.objects.published(), request.GET.get("page"), PER_PAGE)
-        return self.render_subpage(request, "syntheses", "Enquêtes sentinelles", {"page_obj": page})
+        return self.render_subpage(
+            request, "observatory/syntheses.html", "Enquêtes sentinelles", {"page_obj": page}
+        )
 
     @path("sentinelles/<int:pk>/", name="synthesis")
     def synthesis(self, request, pk):
         cycle = get_object_or_404(Cycle.objects.published(), pk=pk)
         return self.render_subpage(
-            request, "synthesis", f"Sentinelles : {str(cycle).lower()}", {"cycle": cycle}
+            request, "observatory/synthesis.html", f"Sentinelles : {str(cycle).lower()}", {"cycle": cycle}
         )
 
     @path("rapports/", name="editions")
@@ -152,7 +156,10 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
             Edition.objects.published().with_superseded().defer("content"), request.GET.get("page"), PER_PAGE
         )
         return self.render_subpage(
-            request, "editions", "Rapports d’activité et tableaux de bord", {"page_obj": page}
+            request,
+            "observatory/editions.html",
+            "Rapports d’activité et tableaux de bord",
+            {"page_obj": page},
         )
 
     @path("rapports/<int:pk>/", name="edition")
@@ -177,7 +184,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
                 for number, annex in enumerate(edition.content["annexes"], start=1)
             ],
         }
-        return self.render_subpage(request, "edition", str(edition), context)
+        return self.render_subpage(request, "observatory/edition.html", str(edition), context)
 
     @path("rapports/<int:pk>/<slug:what>/", name="edition_file")
     def edition_file(self, request, pk, what):

@@ -29,7 +29,12 @@ def send_reminder_email(
     context = {"subject": subject, "sentence": sentence, "path": path, "button_label": button_label}
     key = f"steering.{key}:{to.lower()}"
     queue_email(
-        kind="steering.reminder", to=to, template="steering/reminder", context=context, key=key, **options
+        kind="steering.reminder",
+        to=to,
+        template="steering/emails/reminder.html",
+        context=context,
+        key=key,
+        **options,
     )
 
 

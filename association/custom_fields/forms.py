@@ -89,7 +89,7 @@ class CustomFieldsPanel(Panel):
         super().__init__(heading=heading, **kwargs)
 
     class BoundPanel(Panel.BoundPanel):
-        template_name = "backoffice/custom_fields/panel.html"
+        template_name = "association/custom_fields/backoffice/panel.html"
 
         def is_shown(self):
             return bool(self.form.custom_form.fields)

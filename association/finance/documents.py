@@ -46,7 +46,11 @@ def render_invoice(invoice: Invoice) -> bytes:
         "how_to_pay": settings.payment_instructions,
         "terms": list(terms.values()),
     }
-    document = pdf.compile("invoice", data | get_amounts_data(lines, invoice.vat_regime), standards=["a-3a"])
+    document = pdf.compile(
+        "association/finance/documents/invoice.typ",
+        data | get_amounts_data(lines, invoice.vat_regime),
+        standards=["a-3a"],
+    )
     return embed_invoice_data(document, invoice, lines, settings, terms)
 
 

@@ -14,7 +14,7 @@ from cms.core.french import euros
 
 class InvoiceListView(PersonalAreaMixin, TemplateView):
     title = "Factures et reçus"
-    template_name = "espace/invoices.html"
+    template_name = "association/finance/espace/invoices.html"
     needs_person = True
 
     def get_context_data(self, **kwargs):

@@ -28,4 +28,6 @@ def get_receipt_response(payment: Payment) -> HttpResponse:
         "issued_on": payment.recorded_on,
         "cancelled_on": payment.cancelled_on,
     }
-    return generated_file_response(pdf.compile("receipt", data), f"recu-{payment.number}.pdf")
+    return generated_file_response(
+        pdf.compile("association/finance/documents/receipt.typ", data), f"recu-{payment.number}.pdf"
+    )

@@ -35,10 +35,10 @@ class InvitationAnswerView(PersonalLinkMixin, FormView):
     Opening the link records nothing. An answer is accepted until the meeting starts.
     """
 
-    template_name = "groups/answer.html"
+    template_name = "association/groups/answer.html"
     link_class = MeetingAnswerLink
     target_name = "invitee"
-    invalid_link_template = "groups/answer_invalid_link.html"
+    invalid_link_template = "association/groups/answer_invalid_link.html"
     form_class = InvitationAnswerForm
 
     def get_form_kwargs(self):

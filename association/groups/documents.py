@@ -1,4 +1,4 @@
-"""The data for the PDF minutes of a meeting, which templates/documents/minutes.typ renders."""
+"""The data for the PDF minutes of a meeting."""
 
 from collections.abc import Iterable
 from datetime import datetime

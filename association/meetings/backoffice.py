@@ -50,7 +50,7 @@ class NotifyInviteesView(TransitionView):
 class RecipientListView(NotifyInviteesView):
     """An action whose page lists the recipients, and those who have no e-mail address."""
 
-    template_name = "backoffice/meetings/recipients.html"
+    template_name = "association/meetings/backoffice/recipients.html"
     #: If false, the page has no button to confirm.
     can_send = True
 

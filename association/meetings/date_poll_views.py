@@ -149,8 +149,8 @@ class AvailabilityForm(forms.Form):
 class DatePollAnswerView(PersonalLinkMixin, FormView):
     """The page on which a person ticks the dates that suit them, without an account."""
 
-    template_name = "meetings/date_poll_answer.html"
-    invalid_link_template = "meetings/date_poll_closed.html"
+    template_name = "association/meetings/date_poll_answer.html"
+    invalid_link_template = "association/meetings/date_poll_closed.html"
     link_class = date_polls.DatePollLink
     target_name = "invitee"
     form_class = AvailabilityForm

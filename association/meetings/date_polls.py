@@ -138,7 +138,7 @@ def _email_unanswered(poll: DatePoll, *, is_reminder: bool) -> str:
         queue_email(
             kind="meetings.date_poll",
             to=invitee.person.preferred_email,
-            template="meetings/date_poll",
+            template="association/meetings/emails/date_poll.html",
             context={
                 "poll": poll,
                 "person": invitee.person,

@@ -13,7 +13,7 @@ def render_signature_proof(online: OnlineSignature) -> bytes:
     signature = online.signature
     organisation = signature.membership.organisation
     return pdf.compile(
-        "signature_proof",
+        "association/membership/documents/signature_proof.typ",
         {
             "title": "Preuve de signature",
             "reference": f"Réf. {online.reference}",

@@ -141,7 +141,7 @@ class BaseMergingView(MergePermissionMixin, WagtailAdminTemplateMixin, TemplateV
 
 
 class QueueView(BaseMergingView):
-    template_name = "backoffice/merging/queue.html"
+    template_name = "association/merging/backoffice/queue.html"
 
     def get_context_data(self, **kwargs):
         slug = self.request.GET.get("genre")
@@ -222,7 +222,7 @@ CHOICE_FIELD_PREFIX = "choix_"
 class CompareView(BaseMergingView):
     """The merge view: GET previews the merge, and POST runs it unless the records changed meanwhile."""
 
-    template_name = "backoffice/merging/compare.html"
+    template_name = "association/merging/backoffice/compare.html"
     error_message = ""
 
     def dispatch(self, request, *args, **kwargs):
@@ -304,7 +304,7 @@ class CompareView(BaseMergingView):
 class MergeWithView(BaseMergingView, FormView):
     """The « Fusionner avec un doublon » view, where the user picks the other record by hand."""
 
-    template_name = "backoffice/merging/choose_other.html"
+    template_name = "association/merging/backoffice/choose_other.html"
 
     def dispatch(self, request, *args, **kwargs):
         if not self.kinds:
@@ -349,7 +349,7 @@ def get_record_detail_url(kind: registry.MergeableModel, pk: int) -> str:
 
 
 class MergesView(BaseMergingView):
-    template_name = "backoffice/merging/merges.html"
+    template_name = "association/merging/backoffice/merges.html"
 
     def get_context_data(self, **kwargs):
         kinds = {ContentType.objects.get_for_model(kind.model).pk: kind for kind in self.kinds}
@@ -371,7 +371,7 @@ class MergesView(BaseMergingView):
 class UndoView(BaseMergingView):
     """The undo view: GET previews the undo or lists what blocks it, and POST runs it."""
 
-    template_name = "backoffice/merging/undo.html"
+    template_name = "association/merging/backoffice/undo.html"
 
     def dispatch(self, request, *args, **kwargs):
         if self.kinds:

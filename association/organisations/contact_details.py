@@ -4,7 +4,7 @@ It drives the back-office form and detail page, the spreadsheet, merging, the de
 yearly confirmation, and the changes that representatives may propose.
 
 To add a field, add its column in models/organisations.py (with a migration), add an entry to CONTACT_DETAILS,
-and display it on the public page, templates/membership/member.html.
+and display it on the public page, templates/association/membership/directory/member.html.
 """
 
 from collections.abc import Callable

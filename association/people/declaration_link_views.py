@@ -68,10 +68,10 @@ class RequestedDeclarationView(BaseDeclarationLinkView):
     """The form for a declaration that the network requested. It never shows earlier declarations."""
 
     url_name = "requested_declaration"
-    template_name = "people/declaration_request.html"
+    template_name = "association/people/declaration_request.html"
     link_class = DeclarationLink
     target_name = "person"
-    invalid_link_template = "people/declaration_request_expired.html"
+    invalid_link_template = "association/people/declaration_request_expired.html"
 
     def get_context_data(self, **kwargs):
         defaults = {"links": build_link_formset(), "nothing": False, "error": ""}

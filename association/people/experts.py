@@ -29,7 +29,7 @@ def get_experts(specialty: Specialty | None) -> QuerySet[PublicProfile]:
 class ExpertsView(TemplateView):
     """The public profiles for one specialty, such as ?specialite=SM36. It never lists everybody at once."""
 
-    template_name = "people/experts.html"
+    template_name = "association/people/experts.html"
 
     def get(self, request):
         if is_rate_limited(request, "public_profile", key=get_ip_key(request)):

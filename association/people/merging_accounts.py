@@ -118,7 +118,7 @@ def notify_of_merge(survivor: Person, before: tuple[set[str], set[str], datetime
         else get_email_before_departure(survivor)
     )
     if address and _get_messages_to(survivor).exists():
-        send_account_notice(survivor, address, "people/links_joined")
+        send_account_notice(survivor, address, "association/people/emails/links_joined.html")
     if survivor.user_id:
         notify_account_linked(survivor)
         account_names.sync_account_name(user=survivor.user)
@@ -129,7 +129,7 @@ def notify_of_merge(survivor: Person, before: tuple[set[str], set[str], datetime
             send_account_notice(
                 survivor,
                 survivor.user.email,
-                "people/records_merged",
+                "association/people/emails/records_merged.html",
                 account=survivor.user.email,
                 closed=closed_email,
             )
@@ -206,7 +206,7 @@ def handle_merge_undone(
             secure_reclaimed_person(person)
     remaining_emails = {survivor.preferred_email, survivor.user_id and survivor.user.email}
     for address in (preferred_emails | account_emails) - remaining_emails:
-        send_account_notice(survivor, address, "people/records_separated")
+        send_account_notice(survivor, address, "association/people/emails/records_separated.html")
 
 
 def _log_reopened_accounts(user_ids: list[int], merged_at: datetime) -> None:

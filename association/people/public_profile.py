@@ -53,7 +53,7 @@ def get_profile_lines(profile: PublicProfile) -> list[tuple[str, list[str]]]:
 
 
 class PublicProfileView(TemplateView):
-    template_name = "people/public_profile.html"
+    template_name = "association/people/public_profile.html"
 
     def get(self, request, *args, **kwargs):
         if is_rate_limited(request, "public_profile", key=get_ip_key(request)):

@@ -60,7 +60,7 @@ class DataOverviewView(PersonalDataPage, TemplateView):
     """The overview of the data held in each table, with its purpose and retention period."""
 
     title = "Mes données"
-    template_name = "espace/privacy/overview.html"
+    template_name = "association/privacy/espace/overview.html"
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
@@ -74,7 +74,7 @@ class FullDataView(PersonalDataPage, TemplateView):
     """The page that shows every value held about the user."""
 
     title = "Détail de mes données"
-    template_name = "espace/privacy/full_data.html"
+    template_name = "association/privacy/espace/full_data.html"
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {"sections": export.get_export_sections(self.subject)}
@@ -100,7 +100,7 @@ class ErasureRequestView(PersonalDataPage, FormView):
     """The erasure preview and request form, with the user's pending and past requests."""
 
     title = "Effacer mes données"
-    template_name = "espace/privacy/erasure.html"
+    template_name = "association/privacy/espace/erasure.html"
     form_class = ErasureRequestForm
 
     def get_context_data(self, **kwargs):

@@ -30,7 +30,7 @@ from cms.core.primary_keys import parse_pk
 
 class MyBoardsView(PersonalAreaMixin, TemplateView):
     title = "Mes RCP"
-    template_name = "care/espace/boards.html"
+    template_name = "care/boards/espace/boards.html"
 
     def get_context_data(self, **kwargs):
         managed = TumorBoard.objects.visible_to(self.request.user)
@@ -87,7 +87,7 @@ class ManagedBoardPage(PersonalAreaMixin):
 
 
 class MyBoardView(ManagedBoardPage, TemplateView):
-    template_name = "care/espace/board.html"
+    template_name = "care/boards/espace/board.html"
 
     def get_context_data(self, **kwargs):
         board = self.board
@@ -142,7 +142,7 @@ def _get_action_label(label: str, session: BoardSession) -> str:
 class ChangeBoardView(ManagedBoardPage, ServiceFormView):
     title = "Modifier une RCP"
     form_class = BoardForm
-    template_name = "care/espace/board_form.html"
+    template_name = "care/boards/espace/board_form.html"
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"entry": self.board, "user": self.request.user, "staff": False}

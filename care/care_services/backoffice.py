@@ -80,7 +80,7 @@ class CrisisDirectoryView(ActionView):
     label, button_label = CRISIS_ACTION_LABEL, "Ouvrir et confirmer"
     permission_required = "change"
     form_class = CrisisDirectoryForm
-    template_name = "backoffice/care/crisis.html"
+    template_name = "care/care_services/backoffice/crisis.html"
 
     def dispatch(self, request, *args, **kwargs):
         self.kind = SERVICE_KINDS_BY_CODE.get(request.GET.get("nature"))
@@ -91,7 +91,7 @@ class CrisisDirectoryView(ActionView):
             if self.kind is None:
                 return render(
                     request,
-                    "backoffice/care/choose_kind.html",
+                    "care/care_services/backoffice/choose_kind.html",
                     {"kinds": SERVICE_KINDS_BY_CODE.values(), "label": CRISIS_ACTION_LABEL},
                 )
         return super().dispatch(request, *args, **kwargs)
@@ -189,7 +189,7 @@ class AddServiceView(CreateEntryView):
         if self.kind is None and self.user_has_permission(self.permission_required):
             return render(
                 request,
-                "backoffice/care/choose_kind.html",
+                "care/care_services/backoffice/choose_kind.html",
                 {"kinds": SERVICE_KINDS_BY_CODE.values(), "label": self.label},
             )
         return super().dispatch(request, *args, **kwargs)

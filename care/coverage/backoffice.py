@@ -38,7 +38,7 @@ class CoverageReport(reports.ReportView):
     page_title = "Besoins de la région"
     header_icon = "site"
     url_name = "care_coverage"
-    template_name = "backoffice/care/coverage.html"
+    template_name = "care/coverage/backoffice/coverage.html"
 
     @cached_property
     def coverage(self):
@@ -133,7 +133,7 @@ class SendNeedsView(ActionView):
     label, icon = "Envoyer à l’autorité", "mail"
     permission_required = "change"
     form_class = SendNeedsForm
-    template_name = "backoffice/care/send_needs.html"
+    template_name = "care/coverage/backoffice/send_needs.html"
     success_message = "l’e-mail à l’autorité de tutelle est en cours d’envoi."
 
     @cached_property

@@ -66,7 +66,9 @@ def build_pdf(needs: Iterable[RegionalNeed]) -> AttachmentFile:
         "about": f"Situation au {french_date(today())}",
         "parts": [dict(zip(("heading", "text", "headings", "rows"), part, strict=True)) for part in parts],
     }
-    return AttachmentFile(f"besoins-{today()}.pdf", "application/pdf", pdf.compile("tables", content))
+    return AttachmentFile(
+        f"besoins-{today()}.pdf", "application/pdf", pdf.compile("cms/documents/tables.typ", content)
+    )
 
 
 def count_needs_by_year() -> list[list[str]]:

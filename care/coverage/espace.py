@@ -30,7 +30,7 @@ class RegionalNeedForm(forms.ModelForm):
 
 class RegionalNeedView(PersonalAreaMixin, FormView):
     title = "Demandes au réseau"
-    template_name = "care/espace/need.html"
+    template_name = "care/coverage/espace/need.html"
     form_class = RegionalNeedForm
 
     def get_form_kwargs(self):

@@ -1,4 +1,4 @@
-"""The map of the towns that are far from a care, drawn by templates/backoffice/care/coverage.html."""
+"""The map of the towns that are far from a care, drawn by care/coverage/backoffice/coverage.html."""
 
 from statistics import fmean
 

@@ -91,7 +91,10 @@ def answer_need(*, need: RegionalNeed, state: str, outcome: str, user: User | No
         _set_state(need, state, outcome, user)
         if email := get_requester_email(need):
             queue_email(
-                kind="care.need_answered", to=email, template="care/need_answered", context={"need": need}
+                kind="care.need_answered",
+                to=email,
+                template="care/coverage/emails/need_answered.html",
+                context={"need": need},
             )
 
 
@@ -121,7 +124,7 @@ def forward_need_to_inca(*, need: RegionalNeed, to: str, cover_note: str, user: 
     queue_email(
         kind="care.needs",
         to=to,
-        template="care/need_passed_on",
+        template="care/coverage/emails/need_passed_on.html",
         context={"need": need, "cover_note": cover_note},
     )
     audit.record(need, "care.pass_on", user=user)
@@ -144,7 +147,7 @@ def send_needs(*, to: str, cover_note: str, user: User | None = None) -> None:
     queue_email(
         kind="care.needs",
         to=to,
-        template="care/needs",
+        template="care/coverage/emails/needs.html",
         context={"count": len(needs), "cover_note": cover_note},
         attachments=[documents.build_pdf(needs), documents.build_spreadsheet(needs)],
         key=f"care.needs:{today()}:{hashlib.sha256(repr(content).encode()).hexdigest()[:16]}",

@@ -74,4 +74,4 @@ def make_download_response(batch: ValidationBatch, file_format: str) -> HttpResp
         "about": str(batch),
         "parts": [part],
     }
-    return generated_file_response(pdf.compile("tables", content), f"{name}.pdf")
+    return generated_file_response(pdf.compile("cms/documents/tables.typ", content), f"{name}.pdf")

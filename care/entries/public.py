@@ -48,7 +48,7 @@ class ErrorReportForm(HoneypotForm, forms.ModelForm):
 
 
 class ErrorReportView(VisitorFormView):
-    template_name = "care/error_report.html"
+    template_name = "care/entries/error_report.html"
     form_class = ErrorReportForm
     success_url_name = "care_error_sent"
 
@@ -88,10 +88,10 @@ class BatchAnswerForm(ChangeReviewForm):
 class BatchValidationView(PersonalLinkMixin, TemplateView):
     """The authority's answer page: the lines, then a summary to confirm, then the recorded answer."""
 
-    template_name = "care/validation.html"
+    template_name = "care/entries/validation.html"
     link_class = ValidationLink
     target_name = "batch"
-    invalid_link_template = "care/validation_link_expired.html"
+    invalid_link_template = "care/entries/validation_link_expired.html"
     invalid_link_status = 410
 
     @cached_property

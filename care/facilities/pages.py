@@ -25,7 +25,7 @@ PER_PAGE = 20
 class FacilitiesPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
-    template = "care/facilities.html"
+    template = "care/facilities/facilities.html"
     # « commune » is left out because it is free text, which would fill the page cache.
     cacheable_query_params = ("traitement", "organe", "age", "page", "v")
     max_count = 1
@@ -60,7 +60,7 @@ class FacilitiesPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "centres": centres,
             "breadcrumbs": self.get_breadcrumbs_to(request, "Centres de coordination"),
         }
-        return self.render(request, template="care/centres.html", context_overrides=context)
+        return self.render(request, template="care/facilities/centres.html", context_overrides=context)
 
     @path("carte/lieux/", name="points")
     def points(self, request):
@@ -118,7 +118,7 @@ class FacilitiesPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "sources": members.get_public_sources([organisation.source]),
             "breadcrumbs": self.get_breadcrumbs_to(request, str(organisation)),
         }
-        return self.render(request, template="care/facility.html", context_overrides=context)
+        return self.render(request, template="care/facilities/facility.html", context_overrides=context)
 
     @path("<slug:slug>/dessin/", name="facility_picture")
     def facility_picture(self, request, slug):

@@ -61,7 +61,7 @@ class Leaflet:
 
     def as_pdf(self) -> bytes:
         dated = {"about": f"À jour le {french_date(today())}", "qr": qr_code_svg(self.address)}
-        return pdf.compile("leaflet", self.content() | dated)
+        return pdf.compile("care/sharing/documents/leaflet.typ", self.content() | dated)
 
 
 def build_leaflet(name: str) -> Leaflet | None:

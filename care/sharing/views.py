@@ -148,7 +148,7 @@ def embedded_list(request, slug):
         "demo": settings.DEMO,
     }
     response = HttpResponse(
-        render_to_string("care/embedded.html", context), headers={"X-Robots-Tag": "noindex"}
+        render_to_string("care/sharing/embedded.html", context), headers={"X-Robots-Tag": "noindex"}
     )
     patch_cache_control(response, private=True, max_age=900)
     return response

@@ -131,7 +131,7 @@ class SearchableCheckboxSelect(forms.CheckboxSelectMultiple):
     The selected choices are listed first.
     """
 
-    template_name = "backoffice/long_choice.html"
+    template_name = "cms/backoffice/long_choice.html"
 
     class Media:
         css = {"all": ("css/backoffice-choices.css",)}

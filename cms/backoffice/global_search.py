@@ -307,7 +307,7 @@ class GlobalSearchView(WagtailAdminTemplateMixin, TemplateView):
 
     page_title = "Recherche"
     header_icon = "search"
-    template_name = "backoffice/search/page.html"
+    template_name = "cms/backoffice/search/page.html"
 
     def get_breadcrumbs_items(self):
         return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]

@@ -100,7 +100,7 @@ def get_screen_help(match: ResolverMatch) -> HelpPage | None:
 class HelpIndexView(WagtailAdminTemplateMixin, TemplateView):
     """The table of contents, limited to the pages that concern the reader."""
 
-    template_name = "backoffice/help/index.html"
+    template_name = "cms/backoffice/help/index.html"
     page_title = "Aide"
     header_icon = "help"
 
@@ -114,7 +114,7 @@ class HelpIndexView(WagtailAdminTemplateMixin, TemplateView):
 class HelpPageView(WagtailAdminTemplateMixin, TemplateView):
     """One page of the manual. All the staff may read it, so that links between pages always work."""
 
-    template_name = "backoffice/help/page.html"
+    template_name = "cms/backoffice/help/page.html"
     header_icon = "help"
 
     @cached_property

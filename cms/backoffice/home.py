@@ -18,7 +18,7 @@ class TodayPanel(Component):
     """The component that greets the user and lists their tasks. Wagtail's own panels come after it."""
 
     name = "today"
-    template_name = "backoffice/home/today.html"
+    template_name = "cms/backoffice/home/today.html"
     order = 50
 
     def __init__(self, request: HttpRequest) -> None:
@@ -57,7 +57,7 @@ class TodayPanel(Component):
 class AllTasksView(WagtailAdminTemplateMixin, TemplateView):
     """The list of all the user's tasks. With `?equipe=1`, an administrator also sees those of colleagues."""
 
-    template_name = "backoffice/home/all_tasks.html"
+    template_name = "cms/backoffice/home/all_tasks.html"
     page_title = "Toutes les tâches"
     header_icon = "tasks"
 

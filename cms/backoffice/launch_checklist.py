@@ -64,7 +64,7 @@ def get_requirements() -> list[HostingRequirement]:
 class LaunchChecklistView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
     model = PeriodicJob
     permission_required = "view"
-    template_name = "backoffice/launch_checklist.html"
+    template_name = "cms/backoffice/launch_checklist.html"
     page_title = "Mettre le site en ligne"
     header_icon = "site"
 

@@ -72,7 +72,7 @@ class ModulesView(ActionView):
     model = ModuleSwitch
     permission_required = "change"
     form_class = ModulesForm
-    template_name = "backoffice/modules.html"
+    template_name = "cms/backoffice/modules.html"
     label = "Modules"
     button_label = "Enregistrer"
     icon = "cogs"

@@ -61,7 +61,7 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     #: For an action on many records: reject the submission if the consequences, or the `rows` of the template
     #: context, have changed since the confirmation page was shown.
     reject_stale_preview = False
-    template_name = "backoffice/transition.html"
+    template_name = "cms/backoffice/transition.html"
     index_url_name: str | None = None
     inspect_url_name: str | None = None
 

@@ -72,7 +72,7 @@ class StoredFileInput(forms.ClearableFileInput):
         if not self.is_initial(value):
             return chooser
         clear = not self.is_required and self.clear_checkbox_name(name)
-        return render_to_string("backoffice/stored_file_input.html", {"chooser": chooser, "clear": clear})
+        return render_to_string("cms/backoffice/stored_file_input.html", {"chooser": chooser, "clear": clear})
 
 
 class FileForm(WagtailAdminModelForm):

@@ -69,7 +69,7 @@ class RecordViewSet(ModelViewSet):
     delete_view_class = RecordDeleteView
     inspect_view_class = RecordInspectView
     history_view_class = RecordHistoryView
-    inspect_template_name = "backoffice/record.html"
+    inspect_template_name = "cms/backoffice/record.html"
 
     #: The relations that the list and the export display.
     select_related: Sequence[str] = ()

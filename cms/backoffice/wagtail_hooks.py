@@ -67,7 +67,7 @@ def register_security_log():
 
 @hooks.register("register_admin_urls")
 def register_search_urls():
-    results_view = GlobalSearchView.as_view(template_name="backoffice/search/results.html")
+    results_view = GlobalSearchView.as_view(template_name="cms/backoffice/search/results.html")
     return [
         path("recherche/", GlobalSearchView.as_view(), name="global_search"),
         path("recherche/results/", results_view, name="global_search_results"),

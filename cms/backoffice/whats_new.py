@@ -77,7 +77,7 @@ class WhatsNewPanel(Component):
     """Dashboard component that shows administrators the release notes after an upgrade, until dismissed."""
 
     name = "whats_new"
-    template_name = "backoffice/home/whats_new.html"
+    template_name = "cms/backoffice/home/whats_new.html"
     order = 40
 
     def __init__(self, user):
@@ -98,7 +98,7 @@ class WhatsNewPanel(Component):
 class WhatsNewView(WagtailAdminTemplateMixin, TemplateView):
     """The « Nouveautés » page of the help menu, which lists every version."""
 
-    template_name = "backoffice/whats_new.html"
+    template_name = "cms/backoffice/whats_new.html"
     page_title = "Nouveautés"
     header_icon = "help"
 

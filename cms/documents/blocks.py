@@ -66,9 +66,9 @@ def make_table(headings: Sequence[str], rows: Sequence[Sequence[str | int]]) -> 
 
 
 def render_pdf(document: BlockDocument) -> bytes:
-    return pdf.compile("blocks", asdict(document))
+    return pdf.compile("cms/documents/blocks.typ", asdict(document))
 
 
 def render_png(block: Block) -> bytes:
     """Draw a chart or a map as it appears in the PDF."""
-    return pdf.compile_png("drawing", asdict(block))
+    return pdf.compile_png("cms/documents/drawing.typ", asdict(block))

@@ -1,4 +1,4 @@
-"""Conversion of HTML to a tree of plain values, which `templates/documents/html_parts.typ` renders."""
+"""Conversion of HTML to a tree of plain values, which `templates/cms/documents/html_parts.typ` renders."""
 
 from __future__ import annotations
 

@@ -21,9 +21,9 @@ from cms.core.symbol_fonts import translate_private_use
 from cms.documents.typesetter import Typesetter, TypesettingError
 from cms.mail import identity
 
-TEMPLATE_FOLDER = Path(settings.BASE_DIR) / "templates" / "documents"
+TEMPLATE_FOLDER = Path(settings.BASE_DIR) / "templates"
 TYPESETTER = Typesetter(fonts=Path(settings.BASE_DIR) / "static" / "fonts")
-TEMPLATE_NAME_PATTERN = re.compile(r"[a-z][a-z_]*")
+TEMPLATE_NAME_PATTERN = re.compile(r"([a-z_]+/)+[a-z_]+\.typ")
 #: Typst's error for a character that none of our fonts has. PDF/UA-1 forbids the missing-glyph box.
 MISSING_GLYPH_ERROR_PATTERN = re.compile(r'the text `"(?P<text>.+?)"` could not be displayed', re.DOTALL)
 UNICODE_ESCAPE_PATTERN = re.compile(r"\\u\{([0-9a-f]+)\}")
@@ -40,7 +40,7 @@ NON_LATIN_CHARACTER_PATTERN = re.compile(r"[^\n -~\u00a0-\u024f\u2010-\u202f\u20
 def compile(
     template_name: str, data: dict, *, folder: Path = TEMPLATE_FOLDER, standards: Iterable[str] = ("ua-1",)
 ) -> bytes:
-    """Render `templates/documents/<template_name>.typ` as a French PDF/UA-1 file with page numbers.
+    """Render a Typst template, given by its path in templates/, as a French PDF/UA-1 file with page numbers.
 
     Characters that none of our fonts has are replaced by a square.
 
@@ -56,14 +56,14 @@ def compile(
         ValueError: There is no such template.
         TypesettingError: The template is invalid, or the document exceeds the memory or time limit.
     """
-    path = folder / f"{template_name}.typ"
+    path = folder / template_name
     if not TEMPLATE_NAME_PATTERN.fullmatch(template_name) or not path.is_file():
         raise ValueError(f"not the name of a document: {template_name!r}")
     json_data = json.dumps(to_template_value(data | _get_common_data()), ensure_ascii=False)
     deadline = time.monotonic() + MAX_RETRY_SECONDS
     for _ in range(MAX_ATTEMPTS):
         try:
-            return compile_source(path, json_data, standards)
+            return compile_source(path, json_data, standards, root=folder)
         except TypesettingError as error:
             if not (match := MISSING_GLYPH_ERROR_PATTERN.search(str(error))):
                 raise
@@ -71,29 +71,35 @@ def compile(
             if not (missing := _get_missing_characters(match)) or time.monotonic() > deadline:
                 break
             json_data = json_data.translate(dict.fromkeys(map(ord, missing), PLACEHOLDER_CHARACTER))
-    return compile_source(path, NON_LATIN_CHARACTER_PATTERN.sub("?", json_data), standards)
+    return compile_source(path, NON_LATIN_CHARACTER_PATTERN.sub("?", json_data), standards, root=folder)
 
 
 def compile_png(template_name: str, data: dict) -> bytes:
     """Render a template of one page as a PNG image, sharp enough to be printed."""
     json_data = json.dumps(to_template_value(data | _get_common_data()))
-    path = TEMPLATE_FOLDER / f"{template_name}.typ"
-    return TYPESETTER.typeset(input=path, sys_inputs={"data": json_data}, format="png", ppi=200)
+    path = TEMPLATE_FOLDER / template_name
+    return TYPESETTER.typeset(
+        input=path, root=TEMPLATE_FOLDER, sys_inputs={"data": json_data}, format="png", ppi=200
+    )
 
 
 @contextmanager
 def temporary_template_folder() -> Iterator[Path]:
-    """Yield a temporary copy of the templates, to which the caller can add files to embed."""
+    """Yield a temporary copy of the Typst templates, at whose root the caller can add files to embed."""
     with TemporaryDirectory() as folder:
-        for source in TEMPLATE_FOLDER.glob("*.typ"):
-            shutil.copy(source, folder)
+        for source in TEMPLATE_FOLDER.rglob("*.typ"):
+            copy = Path(folder, source.relative_to(TEMPLATE_FOLDER))
+            copy.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(source, copy)
         yield Path(folder)
 
 
-def compile_source(path: Path, json_data: str = "{}", standards: Iterable[str] = ()) -> bytes:
-    """Compile a Typst file to PDF. The file cannot read anything outside its own folder."""
+def compile_source(
+    path: Path, json_data: str = "{}", standards: Iterable[str] = (), *, root: Path | None = None
+) -> bytes:
+    """Compile a Typst file to PDF. It cannot read anything outside `root`, by default its own folder."""
     return TYPESETTER.typeset(
-        input=path, root=path.parent, sys_inputs={"data": json_data}, pdf_standards=list(standards)
+        input=path, root=root or path.parent, sys_inputs={"data": json_data}, pdf_standards=list(standards)
     )
 
 

@@ -25,7 +25,7 @@ PAGE_COUNT_HINT_PATTERN = re.compile(r"only has (\d+) page")
 
 
 def build_bundle(template_name: str, data: dict, attachments: Iterable[dict]) -> bytes:
-    """Render `templates/documents/<template_name>.typ` as a PDF that embeds some files.
+    """Render a Typst template as a PDF that embeds some files.
 
     The result is not PDF/UA: each embedded file is only as accessible as its original.
 

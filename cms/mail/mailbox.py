@@ -32,7 +32,7 @@ class LocalMailboxView(View):
 
 
 class MessageListView(LocalMailboxView, ListView):
-    template_name = "outbox/list.html"
+    template_name = "cms/mail/local_mailbox.html"
     context_object_name = "emails"
 
     def get_queryset(self) -> QuerySet[Message]:
@@ -49,7 +49,7 @@ class MessageListView(LocalMailboxView, ListView):
 
 
 class MailboxMessageView(LocalMailboxView, DetailView):
-    template_name = "outbox/message.html"
+    template_name = "cms/mail/local_message.html"
     context_object_name = "email"
     slug_field = slug_url_kwarg = "uuid"
     queryset = Message.objects.prefetch_related("attachments")

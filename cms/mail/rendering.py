@@ -23,19 +23,18 @@ class RenderedEmail:
 
 
 def render_email(template: str, context: Mapping[str, object]) -> RenderedEmail:
-    """Render templates/emails/<template>.html, which extends emails/base.html.
+    """Render an e-mail template, which extends cms/mail/emails/base.html.
 
     The subject is also the heading at the top of both bodies. The plain text is derived from the HTML.
     """
-    name = f"emails/{template}.html"
     full_context = {
         **context,
         "identity": identity.get_current_identity(),
         "demo": settings.DEMO,
         "site_url": settings.SITE_URL,
     }
-    subject = clean_header_text(unescape(render_to_string(name, full_context | {"part": "subject"})))
+    subject = clean_header_text(unescape(render_to_string(template, full_context | {"part": "subject"})))
     html = spell_out_greeting(
-        render_to_string(name, full_context | {"part": "body", "heading": subject}).lstrip()
+        render_to_string(template, full_context | {"part": "body", "heading": subject}).lstrip()
     )
     return RenderedEmail(subject, html_to_plain_text(html), html)

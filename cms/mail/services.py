@@ -54,7 +54,7 @@ class AttachmentFile:
 def queue_email(
     *, template: str, context: Mapping[str, object], key: str | None = None, **options: Any
 ) -> Message:
-    """Render templates/emails/<template>.html and queue the result for one recipient.
+    """Render an e-mail template, given by its path in templates/, and queue the result for one recipient.
 
     Args:
         key: An idempotency key. If a message already has it, that message is returned and nothing is

@@ -114,7 +114,7 @@ def send_alert(
         outbox.queue_email(
             kind="backoffice.security_alert",
             to=email,
-            template=f"security/{template}",
+            template=f"cms/security/emails/{template}.html",
             context={**context, "event": event, "is_own_account": is_own_account},
         )
     return True

@@ -27,5 +27,8 @@ class BankDetailsAlertMixin:
         details = {"user": context.request.user, "where": self._meta.verbose_name, "text": text}
         for email in get_alert_recipients().values_list("email", flat=True):
             queue_email(
-                kind="backoffice.security_alert", to=email, template="security/bank_details", context=details
+                kind="backoffice.security_alert",
+                to=email,
+                template="cms/security/emails/bank_details.html",
+                context=details,
             )

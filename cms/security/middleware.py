@@ -83,7 +83,7 @@ class HeavyDocumentMiddleware(MiddlewareMixin):
 
     def process_exception(self, request: HttpRequest, error: Exception) -> HttpResponseBase | None:
         return (
-            render(request, "pages/too_heavy.html", status=503)
+            render(request, "cms/security/too_heavy.html", status=503)
             if isinstance(error, TypesettingLimitError)
             else None
         )

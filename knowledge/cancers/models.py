@@ -20,7 +20,7 @@ from knowledge.guidelines.guideline_search import is_withdrawn
 
 
 class CancerIndexPage(IntroducedPage):
-    template = "knowledge/cancer_index_page.html"
+    template = "knowledge/cancers/cancer_index_page.html"
     max_count = 1
     subpage_types = ["knowledge.CancerPage"]
     add_label = "Ajouter un cancer"
@@ -63,7 +63,7 @@ class CancerPage(IntroducedPage):
     )
     body = BodyField(verbose_name="texte", blank=True)
 
-    template = "knowledge/cancer_page.html"
+    template = "knowledge/cancers/cancer_page.html"
     api_fields = ["introduction", "body"]
     parent_page_types = ["knowledge.CancerIndexPage"]
     subpage_types = []

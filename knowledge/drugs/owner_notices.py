@@ -25,7 +25,7 @@ def notify_owner(sheet: DrugSheetPage) -> None:
     queue_email(
         kind="knowledge.drug_sheet_not_published",
         to=owner.email,
-        template="knowledge/drug_sheet_not_published",
+        template="knowledge/drugs/emails/drug_sheet_not_published.html",
         context={
             "name": owner.get_full_name(),
             "page": sheet,

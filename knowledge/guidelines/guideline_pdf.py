@@ -56,7 +56,8 @@ def build_pdf(displayed: DisplayedText, request: HttpRequest, *, brief: bool) ->
     """Build the PDF of a published guideline, or of its one-page summary if `brief` is true."""
     text, version = displayed.text, displayed.version
     context = {"displayed": displayed, "page": text, "callouts": get_callouts(text) if brief else ()}
-    html = render_to_string(f"knowledge/pdf/{'summary' if brief else 'full_text'}.html", context, request)
+    name = "summary" if brief else "full_text"
+    html = render_to_string(f"knowledge/guidelines/pdf/{name}.html", context, request)
     data = {
         "title": text.title,
         "reference": f"{text.get_family_display()}, version {version.number}"
@@ -73,5 +74,5 @@ def build_pdf(displayed: DisplayedText, request: HttpRequest, *, brief: bool) ->
         for index, (title, image) in enumerate(() if brief else _get_public_images(displayed)):
             with image.get_rendition(PDF_IMAGE_SPEC).open_file() as picture:
                 (folder / f"{index}.png").write_bytes(picture.read())
-            data["pictures"].append({"title": f"En image : {title}", "file": f"{index}.png"})
-        return pdf.compile("guideline", data, folder=folder)
+            data["pictures"].append({"title": f"En image : {title}", "file": f"/{index}.png"})
+        return pdf.compile("knowledge/guidelines/documents/guideline.typ", data, folder=folder)

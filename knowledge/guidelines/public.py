@@ -46,7 +46,7 @@ class FeedbackForm(HoneypotForm, forms.ModelForm):
 
 
 class FeedbackView(VisitorFormView):
-    template_name = "knowledge/feedback.html"
+    template_name = "knowledge/guidelines/feedback.html"
     form_class = FeedbackForm
     success_url_name = "guideline_feedback_sent"
 
@@ -116,10 +116,10 @@ class ReviewGuidelineView(PersonalLinkMixin, TemplateView):
     A GET request records nothing. The link is personal and expires when the review ends.
     """
 
-    template_name = "knowledge/reviewing.html"
+    template_name = "knowledge/guidelines/reviewing.html"
     link_class = ReviewLink
     target_name = "review"
-    invalid_link_template = "knowledge/review_link_expired.html"
+    invalid_link_template = "knowledge/guidelines/review_link_expired.html"
 
     def get_context_data(self, **kwargs):
         text = self.review.page.lifecycle.submitted_revision.as_object()

@@ -11,7 +11,7 @@ from newsletter.audiences.subscription_preferences import SubscriptionPreference
 
 class MyNewslettersView(PersonalAreaMixin, SubscriptionPreferencesMixin, TemplateView):
     title = "Mes newsletters"
-    template_name = "audiences/espace/newsletters.html"
+    template_name = "newsletter/audiences/espace/newsletters.html"
     needs_person = True
     source = SubscriptionPreference.Source.SPACE
 

@@ -21,9 +21,9 @@ from newsletter.issues.models import Newsletter
 
 
 class SubscriptionPreferencesView(PersonalLinkMixin, SubscriptionPreferencesMixin, TemplateView):
-    template_name = "audiences/preferences.html"
+    template_name = "newsletter/audiences/preferences.html"
     target_name = "linked_newsletter"
-    invalid_link_template = "audiences/invalid_link.html"
+    invalid_link_template = "newsletter/audiences/invalid_link.html"
 
     def load_link(self, token):
         self.subscriber, newsletter = links.load_recipient_token(token) or (None, None)
@@ -41,9 +41,9 @@ class UnsubscribeView(PersonalLinkMixin, TemplateView):
     scanners send GET requests.
     """
 
-    template_name = "audiences/unsubscribe.html"
+    template_name = "newsletter/audiences/unsubscribe.html"
     target_name = "newsletter"
-    invalid_link_template = "audiences/invalid_link.html"
+    invalid_link_template = "newsletter/audiences/invalid_link.html"
     stopped = False
 
     def load_link(self, token):
@@ -72,7 +72,7 @@ class UnsubscribeView(PersonalLinkMixin, TemplateView):
 
 
 class SubscribeView(VisitorFormView):
-    template_name = "audiences/subscribe.html"
+    template_name = "newsletter/audiences/subscribe.html"
     form_class = EmailAddressForm
     success_url_name = "newsletter_subscription_requested"
 
@@ -95,9 +95,9 @@ class SubscriptionRequestedView(SubscribeView):
 
 
 class ConfirmSubscriptionView(PersonalLinkMixin, TemplateView):
-    template_name = "audiences/confirm.html"
+    template_name = "newsletter/audiences/confirm.html"
     target_name = "newsletter"
-    invalid_link_template = "audiences/invalid_link.html"
+    invalid_link_template = "newsletter/audiences/invalid_link.html"
     done = False
 
     def load_link(self, token):

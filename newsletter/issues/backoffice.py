@@ -271,7 +271,7 @@ class NewContentView(IssueActionView):
     label, icon = "Ajouter des contenus", "plus"
     button_label = "Ajouter les contenus cochés"
     form_class = NewContentForm
-    template_name = "backoffice/issues/new_content.html"
+    template_name = "newsletter/issues/backoffice/new_content.html"
     success_message = "les contenus sont ajoutés au brouillon."
 
     def dispatch(self, request, *args, **kwargs):

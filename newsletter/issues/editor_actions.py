@@ -36,7 +36,7 @@ class EditorActionsPanel(Panel):
     """Panel that shows the action buttons of a saved issue, the state of its sending and its results."""
 
     class BoundPanel(Panel.BoundPanel):
-        template_name = "backoffice/issues/editor_actions.html"
+        template_name = "newsletter/issues/backoffice/editor_actions.html"
 
         class Media:
             css = {"all": ["css/backoffice-newsletters.css"]}

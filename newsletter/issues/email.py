@@ -60,11 +60,11 @@ def render_issue_email(issue: IssuePage, now: datetime | None = None) -> EmailCo
     }
     try:
         html = mrml.to_html(
-            render_to_string("issues/email.mjml", context), render_options=RENDER_OPTIONS
+            render_to_string("newsletter/issues/email.mjml", context), render_options=RENDER_OPTIONS
         ).content
     except OSError as error:
         raise ValueError(str(error)) from error
-    text = html_to_plain_text(render_to_string("issues/email_text.html", context))
+    text = html_to_plain_text(render_to_string("newsletter/issues/email_text.html", context))
     return EmailContent(context["subject"], context["preheader"], html, text)
 
 

@@ -139,7 +139,7 @@ class NewsletterIndexPage(RoutablePageMixin, BasePage):
 
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
-    template = "issues/newsletter_index_page.html"
+    template = "newsletter/issues/newsletter_index_page.html"
     cacheable_query_params = ("page",)
     max_count = 1
     subpage_types = ["issues.IssuePage"]
@@ -180,7 +180,7 @@ class NewsletterIndexPage(RoutablePageMixin, BasePage):
             raise Http404
         return self.render(
             request,
-            template="issues/archive.html",
+            template="newsletter/issues/archive.html",
             context_overrides={
                 "newsletter": newsletter,
                 "page_obj": paginate(
@@ -226,7 +226,7 @@ class IssuePage(BasePage):
     exclude_fields_in_copy = ["number"]
     may_have_alias = False  # An alias would have the same number.
 
-    template = "issues/issue_page.html"
+    template = "newsletter/issues/issue_page.html"
     parent_page_types = ["issues.NewsletterIndexPage"]
     subpage_types = []
     listed_in_site_map = False
@@ -242,7 +242,7 @@ class IssuePage(BasePage):
         FieldPanel("picture"),
         FieldPanel("body"),
         MultiFieldPanel(
-            [HelpPanel(template="backoffice/issues/sending_panel.html")],
+            [HelpPanel(template="newsletter/issues/backoffice/sending_panel.html")],
             heading="Test et envoi",
             permission=SEND_PERMISSION,
         ),
@@ -322,5 +322,5 @@ class IssuePage(BasePage):
 
         content = personalize_with_sample(render_issue_email(self))
         if mode_name == "text":
-            return render(request, "issues/text_preview.html", {"content": content})
+            return render(request, "newsletter/issues/text_preview.html", {"content": content})
         return make_preview_response(content)

@@ -67,7 +67,7 @@ def raise_alerts(on: date | None = None) -> None:
     ]
     if new_alerts:
         notify_observatory_team(
-            "alerts",
+            "observatory/activity/emails/alerts.html",
             {"alerts": new_alerts},
             key=f"{on}:{new_alerts[0].scope}:{new_alerts[0].fortnight}:{len(new_alerts)}",
         )
@@ -334,13 +334,13 @@ def send_submission_reminders(on: date | None = None) -> None:
         queue_email(
             kind="observatory.delivery",
             to=email,
-            template="observatory/delivery",
+            template="observatory/activity/emails/delivery.html",
             context={"name": recipient.name, "period": period, "boards": boards},
             recipient=recipient.record,
             key=f"observatory.delivery:{fortnight}:{email}",
         )
     notify_observatory_team(
-        "late",
+        "observatory/activity/emails/late.html",
         {"period": period, "names": list_submitter_names(late), "reminded": len(recipients)},
         key=fortnight,
     )

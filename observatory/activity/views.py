@@ -131,7 +131,7 @@ class ActivityView(reports.ReportView):
     page_title = "Activité des RCP"
     header_icon = "crosshairs"
     url_name = "observatory_activity"
-    template_name = "backoffice/observatory/activity.html"
+    template_name = "observatory/activity/backoffice/activity.html"
 
     def get(self, request, *args, **kwargs):
         self.boards = load_boards()

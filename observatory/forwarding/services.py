@@ -60,7 +60,7 @@ def forward(
         queue_email(
             kind="observatory.forward",
             to=address,
-            template="observatory/forward",
+            template="observatory/forwarding/emails/forward.html",
             context=context,
             reply_to=user.email if user else "",
         )

@@ -36,6 +36,8 @@ class Lesson(DetailPageMixin, FollowUpTask):
         FAILED = "failed", "Point à améliorer"
         WORKED = "worked", "Point fort"
 
+    email_template = "observatory/lessons/emails/lesson.html"
+
     crisis = models.ForeignKey(
         Crisis, models.PROTECT, null=True, blank=True, related_name="lessons", verbose_name="crise",
         limit_choices_to={"begun_at__isnull": False},

@@ -26,7 +26,9 @@ def draft_report(*, year: int, user: User | None = None) -> Report:
     figures = EditionContent(Edition.Kind.REPORT, year).by_code
     known = {code: figure for code, figure in figures.items() if figure["number"] not in ("", "0")}
     for chapter in report.chapters.filter(text="", written_at=None):
-        lines = render_to_string("observatory/proposed_chapter.html", {"topic": chapter.topic, "year": year})
+        lines = render_to_string(
+            "observatory/reports/proposed_chapter.html", {"topic": chapter.topic, "year": year}
+        )
         kept = " ".join(
             line.strip() for line in lines.splitlines() if not rules.find_text_problems(line, known)
         )

@@ -16,7 +16,7 @@ class ReportRequestForm(EmailAddressForm):
 class ReportRequestView(VisitorFormView):
     """The form with which a visitor asks to receive a published edition by e-mail."""
 
-    template_name = "observatory/request.html"
+    template_name = "observatory/reports/request.html"
     form_class = ReportRequestForm
     success_url_name = "report_request_sent"
 

@@ -18,7 +18,7 @@ from observatory.sentinels.services import SentinelLink
 class BaseSentinelLinkView(PersonalLinkMixin, FormView):
     link_class = SentinelLink
     target_name = "sentinel"
-    invalid_link_template = "observatory/sentinel/link_expired.html"
+    invalid_link_template = "observatory/sentinels/link_expired.html"
     invalid_link_status = 410
 
     def get_context_data(self, **kwargs):
@@ -26,7 +26,7 @@ class BaseSentinelLinkView(PersonalLinkMixin, FormView):
 
 
 class SentinelAnswerView(BaseSentinelLinkView):
-    template_name = "observatory/sentinel/answer.html"
+    template_name = "observatory/sentinels/answer.html"
 
     @cached_property
     def cycle(self):
@@ -74,7 +74,7 @@ class SentinelAnswerView(BaseSentinelLinkView):
 
 
 class SentinelHandOverView(BaseSentinelLinkView):
-    template_name = "observatory/sentinel/hand_over.html"
+    template_name = "observatory/sentinels/hand_over.html"
     form_class = HandOverForm
 
     def form_valid(self, form):

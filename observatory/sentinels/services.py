@@ -130,7 +130,7 @@ def _queue_survey_email(answer: Answer, cycle: Cycle, sentinel: Sentinel, remind
     queue_email(
         kind="observatory.ask",
         to=address,
-        template="observatory/ask",
+        template="observatory/sentinels/emails/ask.html",
         context={
             "sentinel": sentinel,
             "cycle": cycle,
@@ -159,9 +159,17 @@ def run_survey_schedule(on: date | None = None) -> None:
     if on <= cycle.closes_on:
         send_survey_emails(cycle, on)
         if on >= cycle.opened_on + rules.CALLS and unanswered.exists():
-            notify_observatory_team("calls", {"cycle": cycle, "silent": unanswered.count()}, key=cycle.pk)
+            notify_observatory_team(
+                "observatory/sentinels/emails/calls.html",
+                {"cycle": cycle, "silent": unanswered.count()},
+                key=cycle.pk,
+            )
     elif on <= cycle.closes_on + rules.CALLS:
-        notify_observatory_team("synthesis", {"cycle": cycle, "silent": unanswered.count()}, key=cycle.pk)
+        notify_observatory_team(
+            "observatory/sentinels/emails/synthesis.html",
+            {"cycle": cycle, "silent": unanswered.count()},
+            key=cycle.pk,
+        )
 
 
 # Answers, given through the link or by telephone.
@@ -222,7 +230,10 @@ def record_answer(
         if severity == Severity.SEVERE:
             context = {"difficulty": difficulty, "answer": answer}
             notify_observatory_team(
-                "severe", context, key=f"{answer.pk}:{theme}", also=settings.coordinator_email
+                "observatory/sentinels/emails/severe.html",
+                context,
+                key=f"{answer.pk}:{theme}",
+                also=settings.coordinator_email,
             )
     for message in Message.objects.filter(
         key__startswith=get_survey_email_key_prefix(answer), state__in=(State.QUEUED, State.CLAIMED)
@@ -271,7 +282,7 @@ def appoint_sentinel(
         queue_email(
             kind="observatory.welcome",
             to=person.preferred_email,
-            template="observatory/welcome",
+            template="observatory/sentinels/emails/welcome.html",
             context={"sentinel": sentinel},
             recipient=person,
         )
@@ -327,7 +338,11 @@ def hand_over(*, sentinel: Sentinel, name: str = "", email: str = "") -> None:
     if _lock_sentinel(sentinel).end_on is None:
         end_sentinel_role(sentinel=sentinel)
         Sentinel.objects.filter(pk=sentinel.pk).update(successor_name=name, successor_email=email)
-        notify_observatory_team("left", {"sentinel": sentinel, "named": bool(name)}, key=sentinel.pk)
+        notify_observatory_team(
+            "observatory/sentinels/emails/left.html",
+            {"sentinel": sentinel, "named": bool(name)},
+            key=sentinel.pk,
+        )
 
 
 @transaction.atomic
@@ -450,7 +465,7 @@ def _notify_sentinels(cycle: Cycle, path: str) -> None:
             queue_email(
                 kind="observatory.published",
                 to=address,
-                template="observatory/published",
+                template="observatory/sentinels/emails/published.html",
                 context=context,
                 recipient=person,
             )

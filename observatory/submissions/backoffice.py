@@ -260,7 +260,7 @@ class SubmissionReviewView(SubmissionMixin, ActionView):
 
     label = "Données transmises"
     form_class = SubmissionReviewForm
-    template_name = "backoffice/observatory/submission.html"
+    template_name = "observatory/submissions/backoffice/submission.html"
 
     def get_page_subtitle(self):
         return f"{self.submission} : {self.submission.get_state_display().lower()}"

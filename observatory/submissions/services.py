@@ -88,7 +88,7 @@ def send_submission_emails(submissions: Sequence[Submission], occasion: str, onc
             queue_email(
                 kind="observatory.submission",
                 to=recipient.address,
-                template="observatory/submission",
+                template="observatory/submissions/emails/submission.html",
                 context={
                     "name": recipient.name,
                     "submission": submission,

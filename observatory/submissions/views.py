@@ -21,7 +21,7 @@ from observatory.submissions.services import SubmissionLink
 class BaseSubmissionFormView(TemplateView):
     """The base view of the submission form. Subclasses provide the Submission as `self.submission`."""
 
-    template_name = "observatory/link/submission.html"
+    template_name = "observatory/submissions/link/submission.html"
 
     @cached_property
     def lines(self):
@@ -79,5 +79,5 @@ class BaseSubmissionFormView(TemplateView):
 class SubmissionLinkView(PersonalLinkMixin, BaseSubmissionFormView):
     link_class = SubmissionLink
     target_name = "submission"
-    invalid_link_template = "observatory/link/expired.html"
+    invalid_link_template = "observatory/submissions/link/expired.html"
     invalid_link_status = 410

@@ -45,7 +45,7 @@ class StaffUploadPageMixin(StaffUploadMixin, WagtailAdminTemplateMixin):
 
 class UploadCountsView(StaffUploadPageMixin, views.UploadCountsView):
     page_title = "Transmettre l’activité des RCP"
-    template_name = "backoffice/observatory/upload.html"
+    template_name = "observatory/uploads/backoffice/upload.html"
 
 
 class OfflineCounterView(StaffUploadMixin, views.BaseOfflineCounterView):
@@ -133,7 +133,7 @@ class QualityReport(reports.ReportView):
     page_title = "Qualité des données"
     header_icon = "tasks"
     url_name = "observatory_quality"
-    template_name = "backoffice/observatory/quality.html"
+    template_name = "observatory/uploads/backoffice/quality.html"
 
     def get_export_table(self):
         boards, due = TumorBoard.objects.validated(), get_due_fortnight()

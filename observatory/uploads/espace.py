@@ -36,7 +36,7 @@ class BoardContactPage(PersonalAreaMixin):
 
 class UploadActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
     title = "Activité de mes RCP"
-    template_name = "observatory/espace/activity.html"
+    template_name = "observatory/uploads/espace/activity.html"
 
     def extracts(self) -> QuerySet[Extract]:
         """Return the extracts uploaded in Mon espace whose boards are all managed by the user."""
@@ -78,7 +78,7 @@ class UploadActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
 
 class UploadCountsView(BoardContactPage, views.UploadCountsView):
     title = "Transmettre l’activité des RCP"
-    template_name = "observatory/espace/upload.html"
+    template_name = "observatory/uploads/espace/upload.html"
 
 
 class OfflineCounterView(BoardContactPage, views.BaseOfflineCounterView):

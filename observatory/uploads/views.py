@@ -188,7 +188,7 @@ class BaseOfflineCounterView(UploadViewMixin, View):
             "network": NetworkSettings.current().name,
             "made_on": today(),
         }
-        page = render_to_string("observatory/counter.html", context)
+        page = render_to_string("observatory/uploads/counter.html", context)
         return generated_file_response(page, "compteur-rcp.html", "text/html; charset=utf-8")
 
 

@@ -12,10 +12,10 @@ from steering.models import AcknowledgementRound
 
 
 class AcknowledgementLinkView(PersonalLinkMixin, TemplateView):
-    template_name = "steering/acknowledgement.html"
+    template_name = "steering/acknowledgements/acknowledgement.html"
     link_class = AcknowledgementLink
     target_name = "acknowledgement"
-    invalid_link_template = "steering/acknowledgement_link_expired.html"
+    invalid_link_template = "steering/acknowledgements/acknowledgement_link_expired.html"
     invalid_link_status = 410
 
     @cached_property

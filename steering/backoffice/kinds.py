@@ -60,7 +60,7 @@ class KindCreateView(RecordCreateView):
             "header_icon": self.header_icon,
             "breadcrumbs_items": self.get_breadcrumbs_items(),
         }
-        return TemplateResponse(request, "backoffice/steering/kinds.html", context)
+        return TemplateResponse(request, "steering/backoffice/kinds.html", context)
 
     def post(self, request, *args, **kwargs):
         return (super().post if self.kind else self.get)(request, *args, **kwargs)

@@ -186,6 +186,7 @@ class Step(FollowUpTask):
     """A task of a project: a deliverable, an action, a recommendation or a correspondent's review."""
 
     UNIQUE_FIELDS = ("title", "responsible")
+    email_template = "steering/projects/emails/step.html"
 
     project = project_foreign_key("steps")
     title = models.CharField("intitulé", max_length=250, validators=[validate_no_patient_data])

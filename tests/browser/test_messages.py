@@ -17,7 +17,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 def letter(live_server):
     link = f"{live_server.url}/compte/login/"
     rendered = render_email(
-        "people/invitation",
+        "association/people/emails/invitation.html",
         {
             "invitation": {"first_name": "Éva", "last_name": "", "invited_by": "Hugo"},
             "roles": ["Formations"],

@@ -21,7 +21,7 @@ def render_billing_pdf(document: BillingDocument) -> bytes:
     )
     title = document.label if is_quote else f"{document.label} de formation"
     return pdf.compile(
-        "training_quote" if is_quote else "training_agreement",
+        "training/billing/documents/quote.typ" if is_quote else "training/billing/documents/agreement.typ",
         document.content
         | get_amounts_data(document.lines.all(), document.content["vat_regime"])
         | {

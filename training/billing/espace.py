@@ -33,7 +33,7 @@ MAX_LISTED_ROWS = 100
 
 class BillingDocumentListView(PersonalAreaMixin, TemplateView):
     title = "Devis et conventions"
-    template_name = "billing/espace/documents.html"
+    template_name = "training/billing/espace/documents.html"
     needs_person = True
 
     def get_context_data(self, **kwargs):

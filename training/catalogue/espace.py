@@ -44,7 +44,7 @@ def get_own_needs(person: Person) -> QuerySet[TrainingNeed]:
 
 class TrainingNeedsView(PersonalAreaMixin, TemplateView):
     title = "Besoins de formation"
-    template_name = "espace/training_needs.html"
+    template_name = "training/catalogue/espace/training_needs.html"
     needs_person = True
 
     def get_context_data(self, **kwargs):

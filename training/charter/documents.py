@@ -16,7 +16,7 @@ def charter_pdf(content: dict, checksum: str) -> bytes:
     """
     signatory, capacity, signed_on = content["signature"]
     return pdf.compile(
-        "funding_charter",
+        "training/charter/documents/funding_charter.typ",
         {
             "title": content["title"],
             "reference": f"Dossier de financement {content['year']}, version {content['version']}",

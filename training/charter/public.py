@@ -129,10 +129,10 @@ class DeclareInterestsView(BaseDeclarationLinkView):
     """
 
     url_name = "programme_interests"
-    template_name = "charter/interests.html"
+    template_name = "training/charter/interests.html"
     link_class = interests.InterestsLink
     target_name = "interest"
-    invalid_link_template = "charter/interests_over.html"
+    invalid_link_template = "training/charter/interests_over.html"
 
     def get_context_data(self, **kwargs):
         answered = self.get_submitted_declaration() is not None and "change" not in self.request.GET

@@ -63,7 +63,7 @@ def answer_complaint(*, complaint: Complaint, answer: str, user: User | None = N
         queue_email(
             kind="quality.complaint_answer",
             to=email,
-            template="quality/complaint_answer",
+            template="training/quality/emails/complaint_answer.html",
             context={"complaint": complaint, "person": complaint.person},
             recipient=complaint.person,
             key=f"complaint:{complaint.pk}",
@@ -124,7 +124,7 @@ def send_improvement_reminders() -> int:
             queue_email(
                 kind="quality.improvement_due",
                 to=responsible.email,
-                template="quality/improvement_due",
+                template="training/quality/emails/improvement_due.html",
                 context={
                     "improvement": improvement,
                     "address": f"{settings.SITE_URL}{improvement.get_backoffice_url()}",
@@ -240,7 +240,7 @@ def _request_opinion(
         queue_email(
             kind="quality.partner_opinion",
             to=email,
-            template="quality/partner_opinion",
+            template="training/quality/emails/partner_opinion.html",
             context={
                 "opinion": opinion,
                 "title": session.course.public_title(),

@@ -123,7 +123,7 @@ def render_session_document(session: CourseSession, name: str) -> tuple[str, byt
     """Return the file name and PDF content of one of GENERATED_DOCUMENTS."""
     title, parts = GENERATED_DOCUMENTS[name]
     content = {"title": title, "about": str(session), "parts": list(parts(session))}
-    return f"{title}.pdf", pdf.compile("tables", content)
+    return f"{title}.pdf", pdf.compile("cms/documents/tables.typ", content)
 
 
 def _section(

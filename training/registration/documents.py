@@ -29,7 +29,7 @@ def attendance_pdf(session: CourseSession) -> bytes:
     registrations = list(attendance.get_expected_registrations(session))
     team = [str(member.trainer) for member in session.course.team.teaching()]
     return pdf.compile(
-        "training_attendance",
+        "training/registration/documents/attendance.typ",
         {
             "title": session.course.public_title(),
             "provider": session.course.provider.name,
@@ -93,7 +93,7 @@ def certificate_pdf(certificate: Certificate) -> bytes:
         if data["has_stamp"]:
             with provider.stamp.storage.open(provider.stamp.name) as stamp:
                 (folder / "stamp.png").write_bytes(stamp.read())
-        return pdf.compile("training_certificate", data, folder=folder)
+        return pdf.compile("training/registration/documents/certificate.typ", data, folder=folder)
 
 
 def badges_pdf(session: CourseSession) -> bytes:
@@ -118,4 +118,7 @@ def badges_pdf(session: CourseSession) -> bytes:
         )
     title = session.course.public_title()
     heading = f"{Truncator(title).chars(60)}, {session.when}"
-    return pdf.compile("badges", {"title": title, "heading": heading, "badges": badges})
+    return pdf.compile(
+        "association/governance/meetings/documents/badges.typ",
+        {"title": title, "heading": heading, "badges": badges},
+    )

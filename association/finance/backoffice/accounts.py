@@ -45,7 +45,7 @@ def build_account_section(
 class AccountView(RecordInspectView):
     """The account of an invoice's customer, who may have no record of their own."""
 
-    template_name = "backoffice/record.html"
+    template_name = "cms/backoffice/record.html"
     header_more_buttons = ()
 
     def get_header_title(self):

@@ -24,7 +24,7 @@ class DepositListView(ActionView):
     label, icon = "À déposer sur Chorus Pro", "upload"
     button_label = "Enregistrer le dépôt"
     permission_required = "manage"
-    template_name = "backoffice/finance/chorus_pro.html"
+    template_name = "association/finance/backoffice/chorus_pro.html"
     form_class = DepositForm
     success_message = "le dépôt est enregistré."
 

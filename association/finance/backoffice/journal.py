@@ -31,7 +31,7 @@ class JournalView(ReportView):
     url_name = "finance_journal"
     page_title = "Export comptable"
     header_icon = "download"
-    template_name = "backoffice/finance/journal.html"
+    template_name = "association/finance/backoffice/journal.html"
 
     @cached_property
     def form(self) -> PeriodForm:

@@ -80,7 +80,7 @@ class ReconciliationView(ActionView):
     label, button_label = "Rapprochement bancaire", "Importer le relevé"
     permission_required = "manage"
     form_class = StatementForm
-    template_name = "backoffice/finance/reconciliation.html"
+    template_name = "association/finance/backoffice/reconciliation.html"
 
     @cached_property
     def rows(self) -> list[Row]:

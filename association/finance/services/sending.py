@@ -34,7 +34,7 @@ def send_invoice(invoice: Invoice, template: str = "invoice") -> Message | None:
     return queue_email(
         kind=f"finance.{template}",
         to=recipient.address,
-        template=f"finance/{template}",
+        template=f"association/finance/emails/{template}.html",
         context={
             "invoice": invoice,
             "name": recipient.name,

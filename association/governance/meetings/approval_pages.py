@@ -40,7 +40,7 @@ def minutes_response(meeting: Meeting) -> HttpResponseBase:
 class MemberMinutesView(PersonalLinkMixin, TemplateView):
     link_class = MinutesLink
     target_name = "participant"
-    invalid_link_template = "governance/minutes_invalid_link.html"
+    invalid_link_template = "association/governance/meetings/minutes_invalid_link.html"
 
     def get(self, request, *args, **kwargs):
         # Until the minutes are signed, each download compiles a PDF.
@@ -52,7 +52,7 @@ class MemberMinutesView(PersonalLinkMixin, TemplateView):
 class BaseApprovalView(PersonalLinkMixin, TemplateView):
     link_class = approvals.ApprovalLink
     target_name = "approval"
-    invalid_link_template = "governance/minutes_invalid_link.html"
+    invalid_link_template = "association/governance/meetings/minutes_invalid_link.html"
 
 
 class ChangesForm(forms.Form):
@@ -64,7 +64,7 @@ class ChangesForm(forms.Form):
 class ApprovalView(BaseApprovalView):
     """The page where the president reads an agenda or the minutes, then approves or asks for changes."""
 
-    template_name = "governance/approval.html"
+    template_name = "association/governance/meetings/approval.html"
 
     def post(self, request, *args, **kwargs):
         user = request.user if request.user.is_authenticated else None

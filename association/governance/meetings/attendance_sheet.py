@@ -24,7 +24,7 @@ def render_attendance_sheet(meeting: Meeting, colleges: Iterable[tuple[str, list
         colleges: Pairs of (college name, participants).
     """
     return pdf.compile(
-        "governance_attendance",
+        "association/governance/meetings/documents/attendance.typ",
         get_meeting_header_data(meeting)
         | {
             "proxies": describe_proxy_rules(meeting.rule_set),
@@ -36,7 +36,7 @@ def render_attendance_sheet(meeting: Meeting, colleges: Iterable[tuple[str, list
 def render_badges(meeting: Meeting, lines: Iterable[ParticipantLine]) -> bytes:
     """Render the participants' badges as a PDF, ten per page, each with the QR code scanned at check-in."""
     return pdf.compile(
-        "badges",
+        "association/governance/meetings/documents/badges.typ",
         {
             "title": meeting.title,
             "heading": f"{meeting.body.short_name}, {french_date(meeting.starts_at)}",

@@ -1,4 +1,4 @@
-"""The convocation PDF (templates/documents/governance_convocation.typ) and shared document helpers."""
+"""The data of the convocation PDF, and shared document helpers."""
 
 from __future__ import annotations
 
@@ -24,7 +24,9 @@ def make_convocation_attachment(meeting: Meeting) -> AttachmentFile:
 
 def render_convocation_pdf(meeting: Meeting) -> bytes:
     """Render the convocation as a PDF. The meeting may still be a draft."""
-    return pdf.compile("governance_convocation", _get_convocation_data(meeting))
+    return pdf.compile(
+        "association/governance/meetings/documents/convocation.typ", _get_convocation_data(meeting)
+    )
 
 
 def get_meeting_header_data(meeting: Meeting) -> dict[str, str]:

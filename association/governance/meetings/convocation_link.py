@@ -26,7 +26,7 @@ class ConvocationLinkMixin(PersonalLinkMixin):
 
     link_class = ConvocationLink
     target_name = "participant"
-    invalid_link_template = "governance/convocation_invalid_link.html"
+    invalid_link_template = "association/governance/convocation_invalid_link.html"
     via = Answer.Via.LINK
 
     @property
@@ -38,7 +38,7 @@ class ConvocationLinkMixin(PersonalLinkMixin):
 
 
 class ConvocationView(ConvocationLinkMixin, BaseConvocationView):
-    template_name = "governance/convocation.html"
+    template_name = "association/governance/meetings/convocation.html"
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {

@@ -60,7 +60,7 @@ class DeclareView(ActionView):
     label, button_label = "Déclarer un changement", "Enregistrer la déclaration"
     permission_required = "add"
     form_class = DeclarationForm
-    template_name = "backoffice/governance/prefecture_declaration.html"
+    template_name = "association/governance/prefecture/backoffice/prefecture_declaration.html"
     success_message = "la déclaration est enregistrée."
 
     def get_context_data(self, **kwargs):
@@ -100,7 +100,7 @@ class OfficerDetailsView(ActionView):
     label, button_label = "Coordonnées des dirigeants", "Enregistrer"
     permission_required = "add"
     form_class = OfficerDetailsForm
-    template_name = "backoffice/governance/officer_details.html"
+    template_name = "association/governance/prefecture/backoffice/officer_details.html"
     success_message = "les coordonnées sont enregistrées."
 
     def perform(self, data):

@@ -31,7 +31,7 @@ class GovernancePage(RoutablePageMixin, BasePage):
 
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
-    template = "governance/governance_page.html"
+    template = "association/governance/register/governance_page.html"
     max_count = 1
     sitemap_paths = ("textes-fondateurs/",)
     subpage_types = []
@@ -67,7 +67,9 @@ class GovernancePage(RoutablePageMixin, BasePage):
             "texts": [(name, versions) for name, versions in texts if versions],
             "breadcrumbs": [*self.breadcrumbs(request), ("Textes fondateurs", "")],
         }
-        return self.render(request, template="governance/founding_texts.html", context_overrides=context)
+        return self.render(
+            request, template="association/governance/register/founding_texts.html", context_overrides=context
+        )
 
     @path("<slug:slug>/", name="body")
     def show_body(self, request, slug):
@@ -77,7 +79,7 @@ class GovernancePage(RoutablePageMixin, BasePage):
         members = get_section_page(request, MembersPage)
         return self.render(
             request,
-            template="governance/body.html",
+            template="association/governance/register/body.html",
             context_overrides={
                 "shown": public_bodies[0],
                 "body": body,
@@ -98,7 +100,7 @@ class GovernancePage(RoutablePageMixin, BasePage):
         body_url = f"{self.get_url(request)}{body.slug}/"
         return self.render(
             request,
-            template="governance/decisions.html",
+            template="association/governance/register/decisions.html",
             context_overrides={
                 "body": body,
                 "rows": rows,

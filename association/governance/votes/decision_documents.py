@@ -62,7 +62,7 @@ def render_result_sheet_pdf(result_sheet: dict) -> bytes:
     """Render the result sheet of a ballot: the electors, the outcome and each step of the count."""
     election = result_sheet["kind"] == "election"
     return pdf.compile(
-        "governance_result",
+        "association/governance/votes/documents/result.typ",
         result_sheet
         | {
             "title": result_sheet["question"],

@@ -39,7 +39,7 @@ class CountPaperBallotsView(PersonalAreaMixin, TemplateView):
     """
 
     title = "Dépouillement"
-    template_name = "governance/espace/counting.html"
+    template_name = "association/governance/votes/espace/counting.html"
     refused = ""
 
     @cached_property
@@ -101,7 +101,7 @@ class VotingView(PersonalAreaMixin, VotingPage):
     """The page « Voter », for signed-in users who are attending a meeting."""
 
     title = "Voter"
-    template_name = "governance/espace/voting.html"
+    template_name = "association/governance/votes/espace/voting.html"
 
     @property
     def needs_person(self) -> bool:

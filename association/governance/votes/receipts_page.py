@@ -9,7 +9,7 @@ from cms.links.views import PersonalLinkMixin
 
 
 class ReceiptsPage(PersonalLinkMixin, TemplateView):
-    template_name = "governance/receipts.html"
+    template_name = "association/governance/votes/receipts.html"
     link_class = ReceiptsLink
     target_name = "ballot"
 

@@ -29,7 +29,7 @@ VOTING_CODE_SESSION_KEY = "governance.voting_code"
 class VotingCodePage(VotingPage):
     """The voting page for a phone that has entered a member's voting code."""
 
-    template_name = "governance/voting.html"
+    template_name = "association/governance/votes/voting.html"
     by_code = True
 
     def dispatch(self, request, *args, **kwargs):

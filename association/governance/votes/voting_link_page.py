@@ -25,10 +25,10 @@ class VotingLink(ConvocationLink):
 class VotingLinkPage(PersonalLinkMixin, VotingPage):
     """The voting page for the recipient of a convocation, while they attend for its participant."""
 
-    template_name = "governance/voting.html"
+    template_name = "association/governance/votes/voting.html"
     link_class = VotingLink
     target_name = "participant"
-    invalid_link_template = "governance/convocation_invalid_link.html"
+    invalid_link_template = "association/governance/convocation_invalid_link.html"
 
     @cached_property
     def casters(self) -> list[Participant]:

@@ -193,7 +193,7 @@ class RecordAttendanceView(HeldMeetingView):
     transition = GroupMeetingAction.ATTENDANCE
     service = staticmethod(take_attendance)
     form_class = StaffAttendanceForm
-    template_name = "backoffice/groups/roll_call.html"
+    template_name = "association/groups/backoffice/roll_call.html"
     success_message = "l’émargement est enregistré."
 
     @classmethod
@@ -215,7 +215,7 @@ class EditMeetingNotesView(HeldMeetingView):
     slug, label, icon = "noter", "Décisions et compte rendu", "list-ol"
     transition = GroupMeetingAction.NOTE
     form_class = NotesForm
-    template_name = "backoffice/groups/notes.html"
+    template_name = "association/groups/backoffice/notes.html"
     success_message = "les notes sont enregistrées."
 
     @classmethod

@@ -67,7 +67,7 @@ class ParticipationReport(GroupReportView):
     permission_required = "report"  # The report names people.
     page_title = "Participation aux réunions"
     header_icon = "calendar-check"
-    template_name = "backoffice/groups/participation.html"
+    template_name = "association/groups/backoffice/participation.html"
 
     def table(self):
         headings = [COLUMN_HEADINGS[column] for column in COLUMNS_BY_DETAIL_LEVEL[self.form.level]]

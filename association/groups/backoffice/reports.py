@@ -44,7 +44,7 @@ class CompositionReport(GroupReportView):
     form_class = CompositionFilterForm
     page_title = "Composition des groupes"
     header_icon = "group"
-    template_name = "backoffice/groups/composition.html"
+    template_name = "association/groups/backoffice/composition.html"
 
     def composition(self):
         return get_composition(self.form.groups(), self.form.on)

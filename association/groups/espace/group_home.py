@@ -28,7 +28,7 @@ MAX_PAST_MEETINGS_SHOWN = 24
 
 
 class GroupHomeView(GroupPage, TemplateView):
-    template_name = "groups/espace/group.html"
+    template_name = "association/groups/espace/group.html"
 
     def get_context_data(self, **kwargs):
         group = self.group

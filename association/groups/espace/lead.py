@@ -49,7 +49,7 @@ class LeadPageMixin(GroupPage):
 class GroupManagementView(LeadPageMixin, TemplateView):
     """The management page of a group, which shows one tab at a time."""
 
-    template_name = "groups/espace/lead.html"
+    template_name = "association/groups/espace/lead.html"
 
     def get_context_data(self, bound=None, problem="", **kwargs):
         """Build the context of the page.

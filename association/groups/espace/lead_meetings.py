@@ -36,7 +36,7 @@ class PlanMeetingView(LeadActionView):
 class GroupDatePollView(DatePollMixin, LeadFormView):
     """The date poll of a group. The chosen date becomes a draft meeting."""
 
-    template_name = "groups/espace/date_poll.html"
+    template_name = "association/groups/espace/date_poll.html"
 
     @property
     def owner(self) -> WorkingGroup:

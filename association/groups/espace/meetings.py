@@ -12,7 +12,7 @@ from association.groups.services.meetings import answer
 
 
 class MeetingView(MeetingPage, TemplateView):
-    template_name = "groups/espace/meeting.html"
+    template_name = "association/groups/espace/meeting.html"
 
     def get_context_data(self, **kwargs):
         meeting, invitee, is_member = self.meeting, self.invitee, self.is_member

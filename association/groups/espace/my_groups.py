@@ -15,7 +15,7 @@ from cms.core.dated import today
 
 class MyGroupsView(PersonalAreaMixin, TemplateView):
     title = "Mes groupes"
-    template_name = "groups/espace/mine.html"
+    template_name = "association/groups/espace/index.html"
     needs_person = True
 
     def get_context_data(self, **kwargs):

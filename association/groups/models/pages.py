@@ -16,7 +16,7 @@ MIN_MEMBERS_FOR_FIGURES = 50
 class GroupsPage(RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
-    template = "groups/groups_page.html"
+    template = "association/groups/groups_page.html"
     max_count = 1
     subpage_types = []
     content_panels = [*BasePage.content_panels, FieldPanel("intro")]
@@ -48,7 +48,7 @@ class GroupsPage(RoutablePageMixin, BasePage):
         pending, delivered = public_directory.get_public_deliverables(group)
         return self.render(
             request,
-            template="groups/group.html",
+            template="association/groups/group.html",
             context_overrides={
                 "group": group,
                 "people": public_directory.get_public_members(group),

@@ -41,7 +41,7 @@ def send_digests() -> None:
         queue_email(
             kind="groups.digest",
             to=person.preferred_email,
-            template="groups/digest",
+            template="association/groups/emails/digest.html",
             context={"person": person, "groups": sorted(links_by_group.items())},
             recipient=person,
             key=f"groups.digest:{day}:{person.pk}",

@@ -66,7 +66,7 @@ def send_emails(
         queue_email(
             kind=f"groups.{kind}",
             to=email,
-            template=f"groups/{kind}",
+            template=f"association/groups/emails/{kind}.html",
             context=get_invitee_email_context(meeting, invitee) | context,
             recipient=invitee.person,
             attachments=[calendar],

@@ -38,7 +38,7 @@ def publish_minutes(*, meeting: GroupMeeting, correction: str = "", user: User |
     data = _prepare_next_version(
         GroupMeeting.objects.select_related("group").get(pk=meeting.pk), correction, now
     )
-    content = pdf.compile("minutes", data)
+    content = pdf.compile("association/groups/documents/minutes.typ", data)
     with transaction.atomic():
         meeting = lock_group_meeting(meeting)
         if _prepare_next_version(meeting, correction, now) != data:

@@ -54,7 +54,7 @@ class RoleService(TermService[GroupRole, WorkingGroup]):
             queue_email(
                 kind="groups.added",
                 to=email,
-                template="groups/added",
+                template="association/groups/emails/added.html",
                 context={"role": row, "by": getattr(user, "person", None)},
                 recipient=row.person,
                 key=f"groups.added:{row.group_id}:{row.person_id}:{row.role}:{today()}",

@@ -168,7 +168,7 @@ class WriteToMembersView(ActionView):
     label, button_label = "Écrire à ces adhérents", "Envoyer"
     permission_required = "change"
     form_class = MessageForm
-    template_name = "backoffice/members/write.html"
+    template_name = "association/membership/backoffice/write.html"
     reject_stale_preview = True
 
     @cached_property

@@ -42,7 +42,7 @@ class MembershipRulesView(ActionView):
     header_icon = "group"
     permission_required = "change"
     form_class = MembershipRulesForm
-    template_name = "backoffice/members/rules.html"
+    template_name = "association/membership/backoffice/rules.html"
     #: The kinds of required text whose consequences are being previewed.
     previewed = None
 

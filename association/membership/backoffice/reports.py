@@ -89,7 +89,7 @@ class TerritoryReport(DatedReportView):
     """The number of members by college and department, compared with the same date a year earlier."""
 
     page_title = "Adhérents par collège et par territoire"
-    template_name = "backoffice/members/territory_report.html"
+    template_name = "association/membership/backoffice/territory_report.html"
     url_name = "members_by_territory"
     tables = {
         "effectifs": ("Adhérents par collège et département", "counts"),
@@ -210,7 +210,7 @@ class NonMemberFacilitiesReport(DatedReportView):
     """The authorised facilities that are not members, which the network could still invite (D12)."""
 
     page_title = "Établissements autorisés non adhérents"
-    template_name = "backoffice/members/uncovered_report.html"
+    template_name = "association/membership/backoffice/uncovered_report.html"
     url_name = "members_uncovered"
     header_icon = "home"
     tables = {"etablissements": ("Établissements autorisés non adhérents", "rows")}

@@ -116,7 +116,7 @@ MAX_CONTACT_FORMS = 30
 class ProposeChangesView(OrganisationPage, TemplateView):
     """The proposal form, pre-filled with the current data or with the organisation's one pending proposal."""
 
-    template_name = "espace/organisation/propose.html"
+    template_name = "association/membership/confirmations/espace/propose.html"
 
     @cached_property
     def waiting(self):

@@ -43,10 +43,10 @@ class RemarksForm(forms.Form):
 class ConfirmationView(PersonalLinkMixin, TemplateView):
     """The page that shows a member its recorded data, to confirm (« Tout est exact ») or to correct."""
 
-    template_name = "membership/confirmation.html"
+    template_name = "association/membership/confirmations/confirmation.html"
     link_class = ConfirmationLink
     target_name = "confirmation"
-    invalid_link_template = "membership/confirmation_invalid_link.html"
+    invalid_link_template = "association/membership/confirmations/confirmation_invalid_link.html"
     invalid_link_status = 410
 
     @property

@@ -25,7 +25,7 @@ PER_PAGE = 30
 class MembersPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
-    template = "membership/members_page.html"
+    template = "association/membership/directory/members_page.html"
     cacheable_query_params = ("v",)
     max_count = 1
     sitemap_paths = ("partenaires/",)
@@ -54,7 +54,7 @@ class MembersPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         """Serve the list of partners: organisations that work with the network without being members."""
         return self.render(
             request,
-            template="membership/partners.html",
+            template="association/membership/directory/partners.html",
             context_overrides={
                 "partnerships": members.get_active_partnerships(),
                 "breadcrumbs": self.get_breadcrumbs_to(request, "Partenaires"),
@@ -80,7 +80,7 @@ class MembersPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         places = [organisation, *members.get_open_sites(organisation)]
         return self.render(
             request,
-            template="membership/member.html",
+            template="association/membership/directory/member.html",
             context_overrides={
                 "membership": membership,
                 "organisation": organisation,

@@ -56,7 +56,7 @@ class OrganisationsView(PersonalAreaMixin, TemplateView):
     """The list of the organisations that the user represents. It redirects if there is only one."""
 
     title = "Mes organisations"
-    template_name = "espace/organisation/list.html"
+    template_name = "association/membership/espace/organisation/list.html"
     needs_person = True
 
     def get(self, request, *args, **kwargs):
@@ -72,7 +72,7 @@ class OrganisationsView(PersonalAreaMixin, TemplateView):
 
 class OrganisationView(OrganisationPage, TemplateView):
     title = "Mon organisation"
-    template_name = "espace/organisation/detail.html"
+    template_name = "association/membership/espace/organisation/detail.html"
 
     def get_context_data(self, **kwargs):
         organisation = self.organisation
@@ -140,7 +140,7 @@ class OrganisationPeopleView(OrganisationPage, TemplateView):
     """The list of affiliated professionals. It shows their names and job titles, and no other details."""
 
     title = "Professionnels rattachés"
-    template_name = "espace/organisation/people.html"
+    template_name = "association/membership/espace/organisation/people.html"
 
     def get_context_data(self, **kwargs):
         posts = paginate(

@@ -69,7 +69,7 @@ def notify_previous_holders(
                 queue_email(
                     kind="membership.representatives_changed",
                     to=representative.person.preferred_email,
-                    template="membership/representatives_changed",
+                    template="association/membership/representatives/emails/representatives_changed.html",
                     context=context | {"merged": bool(merged_into)},
                     recipient=representative.person,
                 )
@@ -83,7 +83,7 @@ def notify_of_suspension(organisation: Organisation, day: date) -> None:
         queue_email(
             kind="membership.suspended",
             to=representative.person.preferred_email,
-            template="membership/suspended",
+            template="association/membership/representatives/emails/suspended.html",
             context={"person": representative.person, "organisation": organisation, "day": day},
             recipient=representative.person,
         )
@@ -205,7 +205,7 @@ def invite_all(*, user: User | None) -> int:
         queue_email(
             kind=INVITATION_EMAIL_KIND,
             to=invitation.address,
-            template="members/representative_invitation",
+            template="association/membership/representatives/emails/representative_invitation.html",
             context={"invitation": invitation},
             recipient=invitation.person,
             key=f"{INVITATION_EMAIL_KIND}:{invitation.person.pk}:{today()}",

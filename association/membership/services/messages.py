@@ -42,7 +42,7 @@ def write_to_members(*, organisation_ids: Iterable[int], subject: str, text: str
         queue_email(
             kind="membership.message",
             to=address,
-            template="members/message",
+            template="association/membership/emails/message.html",
             context={"title": subject, "message": text, "name": recipient.name},
             recipient=recipient.record,
             reply_to=user.email,

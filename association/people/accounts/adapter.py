@@ -109,7 +109,7 @@ class AccountAdapter(DefaultAccountAdapter):
     ) -> EmailMultiAlternatives:
         """Render an allauth e-mail from a single project template that gives the subject, HTML and text."""
         name = template_prefix.rpartition("/")[2]
-        rendered = render_email(f"account/{name}", context)
+        rendered = render_email(f"association/people/accounts/emails/{name}.html", context)
         mail = EmailMultiAlternatives(rendered.subject, rendered.text, self.get_from_email(), [email])
         mail.attach_alternative(rendered.html, "text/html")
         mail.record = context.get("user")  # type: ignore[attr-defined]

@@ -77,7 +77,7 @@ class EmailAddressesView(AllauthEmailView):
 
 
 class SecondFactorRequiredView(LoginRequiredMixin, TemplateView):
-    template_name = "account/second_factor_required.html"
+    template_name = "association/people/accounts/second_factor_required.html"
 
 
 class ActiveSessionsView(LoginRequiredMixin, TemplateView):
@@ -117,7 +117,7 @@ class AcceptInvitationView(FormView):
     """The view that creates an invited colleague's account, or lets an existing user join with theirs."""
 
     form_class = InvitationForm
-    template_name = "account/invitation.html"
+    template_name = "association/people/accounts/invitation.html"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         invitation = invitations.find_invitation(self.kwargs["key"])
@@ -157,7 +157,7 @@ class FirstAdministratorView(FormView):
     """The view that creates the first account of a new site, through the link given at installation."""
 
     form_class = FirstAdministratorForm
-    template_name = "account/first_administrator.html"
+    template_name = "association/people/accounts/first_administrator.html"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(

@@ -79,7 +79,7 @@ def handle_changed_credentials(request: Any, user: User) -> None:
         queue_email(
             kind="people.account_notice",
             to=former_email,
-            template="account/changed_by_hand",
+            template="association/people/accounts/emails/changed_by_hand.html",
             context=context,
             recipient=user,
         )

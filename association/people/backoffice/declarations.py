@@ -91,7 +91,7 @@ class DeclarationViewMixin(PermissionCheckedMixin, WagtailAdminTemplateMixin):
 class DeclarationListView(DeclarationViewMixin, TemplateView):
     """The declaration status of everybody who has a current affiliation or has made a declaration."""
 
-    template_name = "backoffice/declarations/list.html"
+    template_name = "association/people/backoffice/declarations/list.html"
 
     def people(self) -> QuerySet[Person]:
         current_affiliations = Affiliation.objects.filter(active_on_q(), person=OuterRef("pk"))
@@ -193,7 +193,7 @@ class ReadDeclarationView(DeclarationViewMixin, SingleObjectMixin, FormView):
     permission_required = "read"
     queryset = InterestDeclaration.objects.select_related("person").prefetch_related("links")
     form_class = AccessReasonForm
-    template_name = "backoffice/declarations/read.html"
+    template_name = "association/people/backoffice/declarations/read.html"
     page_title = "Consulter une déclaration d’intérêts"
 
     def setup(self, request, *args, **kwargs):
@@ -236,7 +236,7 @@ class EnterSignedDeclarationView(PersonActionView):
 
     slug, label, icon = "declaration", "Saisir une déclaration d’intérêts", "doc-full-inverse"
     form_class = SignedDeclarationForm
-    template_name = "backoffice/declarations/record.html"
+    template_name = "association/people/backoffice/declarations/record.html"
     success_message = "la déclaration est enregistrée pour un an."
     permission_required = "add"
 

@@ -25,7 +25,7 @@ class RecordDepartureView(TransitionView):
     guard = staticmethod(Person.check_not_departed)
     service, service_argument = staticmethod(departures.record_departure), "person"
     success_message = "tout a pris fin."
-    template_name = "backoffice/people/departure.html"
+    template_name = "association/people/backoffice/departure.html"
     consequences = [
         "Les éléments ci-dessous prennent fin à cette date. La personne ne reçoit plus aucun e-mail.",
         (

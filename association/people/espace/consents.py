@@ -16,7 +16,7 @@ MAX_CONSENTS_SHOWN = 50
 class ConsentsView(PersonalAreaMixin, TemplateView):
     title = "Mes consentements"
     needs_person = True
-    template_name = "espace/consents.html"
+    template_name = "association/people/espace/consents.html"
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {

@@ -47,7 +47,7 @@ def get_person_declaration_status(person: Person) -> str:
 
 class DeclarationListView(PersonalAreaMixin, TemplateView):
     title = "Mes liens d’intérêts"
-    template_name = "espace/declarations.html"
+    template_name = "association/people/espace/declarations.html"
     needs_person = True
 
     def get_context_data(self, **kwargs):
@@ -66,7 +66,7 @@ class DeclarationDetailView(PersonalAreaMixin, TemplateView):
     """The detail page of one of the user's own declarations, with its access log."""
 
     title = "Ma déclaration d’intérêts"
-    template_name = "espace/declaration.html"
+    template_name = "association/people/espace/declaration.html"
     needs_person = True
 
     def get_context_data(self, **kwargs):
@@ -82,7 +82,7 @@ class DeclareInterestsView(PersonalAreaMixin, DeclarationFormView):
 
     title = "Déclarer mes liens d’intérêts"
     needs_person = True
-    template_name = "espace/declare.html"
+    template_name = "association/people/espace/declare.html"
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)

@@ -8,7 +8,7 @@ from association.people.espace.pages import PersonalAreaMixin
 
 class MemberAreaHomeView(PersonalAreaMixin, TemplateView):
     title = "Mon espace"
-    template_name = "espace/home.html"
+    template_name = "association/people/espace/home.html"
 
     def get_context_data(self, **kwargs):
         to_do, to_know = registry.get_espace_panels(self.request)

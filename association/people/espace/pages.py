@@ -25,7 +25,7 @@ def get_linked_person(user: User) -> Person | None:
 class PersonalAreaMixin(LoginRequiredMixin):
     """The mixin for Mon espace views: it requires sign-in, disables caching and adds the menu.
 
-    A subclass sets `title` and uses a template that extends espace/base.html.
+    A subclass sets `title` and uses a template that extends association/people/espace/base.html.
     """
 
     title = ""
@@ -65,7 +65,7 @@ class ServiceFormView(FormView):
     calls the service and may return another success message.
     """
 
-    template_name = "espace/form.html"
+    template_name = "association/people/espace/form.html"
     success_message = "Les modifications sont enregistrées."
 
     def form_valid(self, form):

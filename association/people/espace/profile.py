@@ -70,7 +70,7 @@ class ProfileViewMixin(PersonalAreaMixin):
 
 
 class ProfileView(ProfileViewMixin, TemplateView):
-    template_name = "espace/profile.html"
+    template_name = "association/people/espace/profile.html"
 
     def get_context_data(self, **kwargs):
         person = self.person
@@ -111,7 +111,7 @@ class ProfileFormView(ProfileViewMixin, FormView):
 
 class EditProfileView(ProfileFormView):
     title = "Modifier mon profil"
-    template_name = "espace/form.html"
+    template_name = "association/people/espace/form.html"
     form_class = ProfileForm
 
     def get_form_kwargs(self):
@@ -132,7 +132,7 @@ class ConfirmProfileView(ProfileViewMixin, View):
 @method_decorator(reauthentication_required, name="dispatch")
 class AddEmailView(ProfileFormView):
     title = "Ajouter une adresse"
-    template_name = "espace/form.html"
+    template_name = "association/people/espace/form.html"
     form_class = EmailForm
     success_message = "Pour confirmer cette adresse, ouvrez le lien envoyé par e-mail."
 
@@ -144,7 +144,7 @@ class VerifyEmailView(ProfileViewMixin, TemplateView):
     """The page behind a verification link. It requires a POST, since opening a link proves nothing."""
 
     title = "Confirmer une adresse"
-    template_name = "espace/verify_email.html"
+    template_name = "association/people/espace/verify_email.html"
 
     @locks_own_person
     def post(self, request, token):
@@ -186,7 +186,7 @@ class FindOrganisationView(ProfileViewMixin, TemplateView):
     """The first step of adding an affiliation: searching for the organisation."""
 
     title = "Ajouter un lieu d’exercice"
-    template_name = "espace/find_organisation.html"
+    template_name = "association/people/espace/find_organisation.html"
 
     def get_context_data(self, **kwargs):
         query = normalize_text(self.request.GET.get("q", ""))[:100]
@@ -200,7 +200,7 @@ class FindOrganisationView(ProfileViewMixin, TemplateView):
 
 class BeginAffiliationView(ProfileFormView):
     title = "Ajouter un lieu d’exercice"
-    template_name = "espace/form.html"
+    template_name = "association/people/espace/form.html"
     form_class = BeginAffiliationForm
     success_message = "Le lieu d’exercice est ajouté."
 
@@ -227,7 +227,7 @@ class BeginAffiliationView(ProfileFormView):
 
 class EndAffiliationView(ProfileFormView):
     title = "Je n’y travaille plus"
-    template_name = "espace/form.html"
+    template_name = "association/people/espace/form.html"
     form_class = EndAffiliationForm
     success_message = "La date de fin est enregistrée."
 

@@ -17,7 +17,7 @@ from cms.security.rate_limits import is_rate_limited, too_many_requests
 class PublicProfileView(PersonalAreaMixin, FormView):
     title = "Ma fiche publique"
     needs_person = True
-    template_name = "espace/public_profile.html"
+    template_name = "association/people/espace/public_profile.html"
     form_class = PublicProfileForm
 
     @property

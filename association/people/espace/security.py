@@ -13,7 +13,7 @@ from association.people.espace.pages import PersonalAreaMixin
 
 class AccountSecurityView(PersonalAreaMixin, TemplateView):
     title = "Sécurité"
-    template_name = "espace/security.html"
+    template_name = "association/people/espace/security.html"
 
     def get_context_data(self, **kwargs):
         user = self.request.user

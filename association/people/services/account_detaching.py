@@ -64,7 +64,7 @@ def detach_account(*, person: Person, user: User, keep: Iterable[PersonEmail] | 
     security_log.record(SecurityEvent.Kind.ACCOUNT_DETACHED, user=account, person=person.pk)
     audit.record(person, "people.detach_account", user=user, data={"user": account.pk}, changes=changes)
     for address in {account.email, *removed_addresses}:
-        send_account_notice(person, address, "people/account_detached")
+        send_account_notice(person, address, "association/people/emails/account_detached.html")
     secure_reclaimed_person(person)
     return person
 
@@ -124,4 +124,4 @@ def secure_reclaimed_person(person: Person) -> None:
         profile.published = False
         profile.save(update_fields=["published"])  # Saving also removes it from the search index.
     if address := Person.objects.get(pk=person.pk).preferred_email:
-        send_account_notice(person, address, "people/record_recovered")
+        send_account_notice(person, address, "association/people/emails/record_recovered.html")

@@ -79,7 +79,9 @@ def notify_account_linked(person: Person) -> None:
     """
     account = cast(User, person.user)
     for email in person.emails.reliable().exclude(address__in=get_allauth_verified_addresses(account)):
-        send_account_notice(person, email.address, "people/account_linked", account=account.email)
+        send_account_notice(
+            person, email.address, "association/people/emails/account_linked.html", account=account.email
+        )
 
 
 def get_psc_rpps(user: User | int) -> str | None:

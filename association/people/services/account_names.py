@@ -55,5 +55,8 @@ def notify_namesakes(user: User) -> None:
         if is_lookalike_name(other, user):
             context = {"account": user.email, "name": str(user)}
             queue_email(
-                kind="people.account_notice", to=other.email, template="account/namesake", context=context
+                kind="people.account_notice",
+                to=other.email,
+                template="association/people/accounts/emails/namesake.html",
+                context=context,
             )

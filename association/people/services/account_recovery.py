@@ -87,7 +87,7 @@ def _notify_removed_addresses(user: User, addresses: list[str]) -> None:
         queue_email(
             kind="people.account_notice",
             to=address,
-            template="account/address_removed",
+            template="association/people/accounts/emails/address_removed.html",
             context={},
             recipient=user,
         )

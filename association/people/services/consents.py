@@ -81,7 +81,7 @@ def record_consent(
             kind="people.consent_noted",
             to=contact.address,
             has_unverified_recipient=contact.is_unverified_third_party,
-            template="people/consent_noted",
+            template="association/people/emails/consent_noted.html",
             context={"person": person, "by": str(user), "purpose": ConsentPurpose(purpose).label},
             recipient=person,
         )

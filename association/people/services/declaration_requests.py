@@ -61,7 +61,7 @@ def request_declaration(*, person: Person, user: User) -> Person:
     queue_email(
         kind="people.declaration_request",
         to=address,
-        template="people/declaration_request",
+        template="association/people/emails/declaration_request.html",
         context={"person": person, "token": DeclarationLink(person).token},
         recipient=person,
         key=f"people.declaration_request:{person.pk}:{today()}",

@@ -84,7 +84,7 @@ def declare_interests(
             kind="people.declared_for_you",
             to=contact.address,
             has_unverified_recipient=contact.is_unverified_third_party,
-            template="people/declared_for_you",
+            template="association/people/emails/declared_for_you.html",
             context={"person": person, "by": str(user), "declared_on": on},
             recipient=person,
         )
@@ -175,7 +175,7 @@ def send_declaration_reminders(on: date | None = None) -> None:
             queue_email(
                 kind="people.declaration_reminder",
                 to=person.preferred_email,
-                template="people/declaration_reminder",
+                template="association/people/emails/declaration_reminder.html",
                 context={"declaration": declaration, "person": person, "today": on},
                 recipient=person,
                 key=f"people.declaration:{declaration.pk}:{reminder}",

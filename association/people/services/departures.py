@@ -67,7 +67,7 @@ def record_departure(*, person: Person, reason: str, on: date, user: User | None
     }
     audit.record(person, "people.gone", user=user, changes=changes)
     if email and offices:
-        send_account_notice(person, email, "people/offices_ended", offices=offices)
+        send_account_notice(person, email, "association/people/emails/offices_ended.html", offices=offices)
     return person
 
 
@@ -103,7 +103,7 @@ def cancel_departure(*, person: Person, user: User | None = None) -> tuple[Perso
     ]
     notify_former_address(person, undo_data.get(LAST_EMAIL_KEY))
     if email := person.preferred_email:
-        send_account_notice(person, email, "people/departure_undone")
+        send_account_notice(person, email, "association/people/emails/departure_undone.html")
     return person, [sentence for sentences in warnings for sentence in sentences]
 
 

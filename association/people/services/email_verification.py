@@ -61,7 +61,7 @@ def send_verification_link(*, email: PersonEmail) -> None:
     queue_email(
         kind=VERIFICATION_EMAIL_KIND,
         to=email.address,
-        template="people/verify_email",
+        template="association/people/emails/verify_email.html",
         context={"person": person, "token": EmailVerificationLink(email).token},
         recipient=person,
     )

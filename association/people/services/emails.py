@@ -139,7 +139,7 @@ def notify_former_address(person: Person, former_address: str | None) -> None:
         queue_email(
             kind="people.address_changed",
             to=former_address,
-            template="people/address_changed",
+            template="association/people/emails/address_changed.html",
             context={"person": person},
             recipient=person,
         )
@@ -157,7 +157,9 @@ def notify_new_addresses(email_ids: Iterable[int] | QuerySet) -> None:
     )
     for email in new_emails.exclude(Exists(sign_in_addresses)).select_related("person__user"):
         person = email.person
-        send_account_notice(person, email.address, "people/account_linked", account=person.user.email)
+        send_account_notice(
+            person, email.address, "association/people/emails/account_linked.html", account=person.user.email
+        )
 
 
 def send_account_notice(person: Person, address: str, template: str, **extra_context: object) -> None:

@@ -13,27 +13,28 @@ MAX_REMINDER_DELAY = timedelta(days=30)
 
 
 class HasResponsible(Protocol):
-    """The attribute that each concrete FollowUpTask defines."""
+    """The attributes that each concrete FollowUpTask defines."""
 
     responsible: Person | None
+    email_template: str
 
 
 def notify_responsible(task: FollowUpTask, overdue: bool = False) -> None:
     """E-mail the person responsible for a task that is not done, once per e-mail address and due date.
 
-    The kind of message and its template are named after the model: `steering.step` and
-    `emails/steering/step.html`.
+    The kind of message is named after the model, as in `steering.step`.
 
     Args:
         task: Its `responsible` is a Person or None. If it has a `reply_to`, replies go to that address.
         overdue: Send the reminder instead of the message that assigns the task.
     """
-    person, kind = cast(HasResponsible, task).responsible, task._meta.label_lower
+    owned_task = cast(HasResponsible, task)
+    person, kind = owned_task.responsible, task._meta.label_lower
     if person and person.preferred_email and not (task.done_on or person.departed_on):
         queue_email(
             kind=kind,
             to=person.preferred_email,
-            template=kind.replace(".", "/"),
+            template=owned_task.email_template,
             context={"task": task, "overdue": overdue},
             recipient=person,
             reply_to=getattr(task, "reply_to", ""),

@@ -154,7 +154,12 @@ def accept_invitation(*, key: str, password: str) -> User:
         holder, _ = staff.lock_accounts(holder, None)
         if holder.email != invitation.email:
             remove_addresses(holder, [invitation.email], main=holder.email, by=invitation.invited_by)
-            _send_account_notice(holder, holder.email, "account/address_taken_by_invitation", invitation)
+            _send_account_notice(
+                holder,
+                holder.email,
+                "association/people/accounts/emails/address_taken_by_invitation.html",
+                invitation,
+            )
     if is_primary_account_email(invitation.email):
         raise BusinessRuleError("Un compte existe déjà à cette adresse : connectez-vous pour accepter.")
     user = User(email=invitation.email, first_name=invitation.first_name, last_name=invitation.last_name)
@@ -191,7 +196,9 @@ def join_with_account(*, key: str, user: User, password: str) -> User:
     if other_emails := sorted(_get_account_emails(user) - {invitation.email}):
         remove_addresses(user, other_emails, main=invitation.email, by=user)
     for email in other_emails:
-        _send_account_notice(user, email, "account/address_left_by_invitation", invitation)
+        _send_account_notice(
+            user, email, "association/people/accounts/emails/address_left_by_invitation.html", invitation
+        )
     _set_password(user, password)
     user.save(update_fields=["password"])
     security_log.record(SecurityEvent.Kind.PASSWORD_CHANGED, user=user)
@@ -286,7 +293,7 @@ def _send_invitation(invitation: Invitation, key: str) -> None:
     queue_email(
         kind="people.invitation",
         to=invitation.email,
-        template="people/invitation",
+        template="association/people/emails/invitation.html",
         context={
             "invitation": invitation,
             "roles": roles,

@@ -45,7 +45,7 @@ def send_profile_reminders(on: date | None = None) -> int:
         queue_email(
             kind="people.profile_reminder",
             to=person.preferred_email,
-            template="people/profile_reminder",
+            template="association/people/emails/profile_reminder.html",
             context={"person": person},
             recipient=person,
             key=key,

@@ -94,7 +94,7 @@ def confirm_identity(*, person: Person, seen: str | None = None, user: User | No
         queue_email(
             kind="people.profile_online",
             to=person.preferred_email,
-            template="people/profile_online",
+            template="association/people/emails/profile_online.html",
             context={"person": person},
             recipient=person,
         )

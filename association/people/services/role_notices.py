@@ -36,7 +36,7 @@ def grant_role_and_notify(*, user: User, role: str, by: User, end_on: date | Non
         "last_day": assignment.last_day,
         "other_sign_in_methods": describe_other_sign_in_methods(user),
     }
-    _send_account_notice(user, "account/role_given", context)
+    _send_account_notice(user, "association/people/accounts/emails/role_given.html", context)
     return assignment
 
 
@@ -45,7 +45,7 @@ def end_role_and_notify(*, assignment: RoleAssignment, by: User) -> None:
     """End a role today and notify its holder by e-mail. See `staff.end_role` for the errors."""
     user = staff.end_role(assignment=assignment, by=by)
     context = {"by": by, "role": Role(assignment.role).label}
-    _send_account_notice(user, "account/role_ended", context)
+    _send_account_notice(user, "association/people/accounts/emails/role_ended.html", context)
 
 
 def _send_account_notice(user: User, template: str, context: dict) -> None:

@@ -135,7 +135,7 @@ def notify_of_new_administrator(*, user: User, by: User, end_on: date | None = N
         queue_email(
             kind="backoffice.security_alert",
             to=email,
-            template="security/new_administrator",
+            template="cms/security/emails/new_administrator.html",
             context={"account": user, "by": by, "last_day": end_on and get_last_day(end_on)},
         )
 
@@ -202,7 +202,11 @@ def close_account(*, user: User, by: User) -> User:
 def deactivate_account_and_notify(user: User, by: User | None) -> User:
     """Close an account and notify its owner. The caller must have checked that `by` may do so."""
     queue_email(
-        kind="people.account_notice", to=user.email, template="account/closed", context={}, recipient=user
+        kind="people.account_notice",
+        to=user.email,
+        template="association/people/accounts/emails/closed.html",
+        context={},
+        recipient=user,
     )
     return deactivate_account(user, by)
 
@@ -352,7 +356,7 @@ def remove_second_factors(*, user: User, by: User | None) -> User:
     queue_email(
         kind="people.account_notice",
         to=user.email,
-        template="account/second_factors_removed",
+        template="association/people/accounts/emails/second_factors_removed.html",
         context={"by": by},
     )
     return user

@@ -104,7 +104,7 @@ class PrintableRegisterView(PermissionCheckedMixin, WagtailAdminTemplateMixin, T
     permission_required = "view"
     header_icon = "clipboard-list"
     page_title = "Registre des traitements"
-    template_name = "backoffice/privacy/register.html"
+    template_name = "association/privacy/backoffice/register.html"
 
     def get_breadcrumbs_items(self):
         index = {"url": reverse("processingactivity:index"), "label": self.page_title}

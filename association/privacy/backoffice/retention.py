@@ -31,7 +31,7 @@ class RetentionPeriodsView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Te
     permission_required = "view"
     header_icon = "time"
     page_title = "Durées de conservation"
-    template_name = "backoffice/privacy/periods.html"
+    template_name = "association/privacy/backoffice/periods.html"
 
     def get_breadcrumbs_items(self):
         return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]

@@ -97,7 +97,7 @@ def _send_warning(user: User, last_seen_at: datetime, now: datetime, retention_m
     queue_email(
         kind="privacy.inactive_account",
         to=user.email,
-        template="privacy/inactive_account",
+        template="association/privacy/emails/inactive_account.html",
         context={
             "seen": last_seen_at,
             "ends_on": max(last_seen_at + relativedelta(months=retention_months), now + MIN_NOTICE_PERIOD),

@@ -67,7 +67,7 @@ def _create_request(
         person=person, user=user, due_on=received_on + relativedelta(months=1)
     )
     audit.record(request, "privacy.ask_erasure", user=by, data={"due_on": request.due_on.isoformat()})
-    _notify_requester(request, "privacy.request_received", "privacy/request_received")
+    _notify_requester(request, "privacy.request_received", "association/privacy/emails/request_received.html")
     return request
 
 
@@ -90,7 +90,7 @@ def refuse_request(*, request: ErasureRequest, reason: str, by: User) -> Erasure
     request = _lock_pending_request(request)
     request.answer = reason.strip()
     decided = _close_request(request, ErasureRequest.State.REFUSED, "privacy.refuse_request", by)
-    _notify_requester(decided, "privacy.request_refused", "privacy/request_refused")
+    _notify_requester(decided, "privacy.request_refused", "association/privacy/emails/request_refused.html")
     return decided
 
 
@@ -129,7 +129,7 @@ def grant_request(*, request: ErasureRequest, by: User) -> ErasureRequest:
         queue_email(
             kind=ERASURE_NOTICE_KIND,
             to=email,
-            template="privacy/erased",
+            template="association/privacy/emails/erased.html",
             context={"groups": describe_erasure_outcome(outcome), "name": name},
             key=f"privacy.erased:{request.pk}",
         )

@@ -31,7 +31,7 @@ CRITICAL_FIELDS = ("kind", "sites", "organisation", "closed_on", "schedule", "cu
 class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
-    template = "care/boards.html"
+    template = "care/boards/boards.html"
     cacheable_query_params = ("localisation", "type", "departement", "visio", "page", "v")
     max_count = 1
     subpage_types = []
@@ -69,7 +69,7 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "is_asked": is_asked,
             "breadcrumbs": self.get_breadcrumbs_to(request, "Quelle RCP pour ce dossier ?"),
         }
-        response = self.render(request, template="care/board_search.html", context_overrides=context)
+        response = self.render(request, template="care/boards/board_search.html", context_overrides=context)
         add_never_cache_headers(response)
         return response
 
@@ -114,4 +114,4 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "sessions": sessions[:MAX_UPCOMING_SESSIONS],
             "breadcrumbs": self.get_breadcrumbs_to(request, board.title),
         }
-        return self.render(request, template="care/board.html", context_overrides=context)
+        return self.render(request, template="care/boards/board.html", context_overrides=context)

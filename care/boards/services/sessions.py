@@ -308,7 +308,7 @@ def notify_participants(
         queue_email(
             kind="care.sessions_changed",
             to=email,
-            template="care/sessions_changed",
+            template="care/boards/emails/sessions_changed.html",
             context={"board": board, "removed": sorted(before - after), "added": sorted(after - before)},
             reply_to=board.professional_email or board.email or user.email,
         )

@@ -21,7 +21,7 @@ from cms.links.views import PersonalLinkMixin
 class ContactLinkMixin(PersonalLinkMixin):
     link_class = links.DirectoryContactLink
     target_name = "link"
-    invalid_link_template = "care/contact_link_expired.html"
+    invalid_link_template = "care/care_services/contact_link_expired.html"
     invalid_link_status = 410
 
     @cached_property
@@ -47,7 +47,7 @@ class ContactLinkMixin(PersonalLinkMixin):
 
 
 class ContactServicesView(ContactLinkMixin, TemplateView):
-    template_name = "care/contact_services.html"
+    template_name = "care/care_services/contact_services.html"
 
     def get_context_data(self, **kwargs):
         services = self.services.with_last_confirmation().select_related("organisation")
@@ -86,7 +86,7 @@ class ContactServicesView(ContactLinkMixin, TemplateView):
 
 
 class CorrectServiceView(ContactLinkMixin, FormView):
-    template_name = "care/contact_service_form.html"
+    template_name = "care/care_services/contact_service_form.html"
     form_class = ServiceForm
 
     def get_form_kwargs(self):
@@ -102,7 +102,7 @@ class CorrectServiceView(ContactLinkMixin, FormView):
 
 
 class WithdrawServiceView(ContactLinkMixin, TemplateView):
-    template_name = "care/contact_withdraw.html"
+    template_name = "care/care_services/contact_withdraw.html"
 
     def get(self, request, *args, **kwargs):
         if not self.service.is_private_practice:

@@ -10,7 +10,7 @@ from cms.site.pages.visitor_forms import EmailAddressForm, VisitorFormView
 
 
 class JoinDirectoryView(VisitorFormView):
-    template_name = "care/join.html"
+    template_name = "care/care_services/join.html"
     form_class = PractitionerApplicationForm
     success_url_name = "care_join_sent"
 
@@ -23,7 +23,7 @@ class JoinDirectoryView(VisitorFormView):
 
 
 class RequestContactLinkView(VisitorFormView):
-    template_name = "care/ask_link.html"
+    template_name = "care/care_services/ask_link.html"
     form_class = EmailAddressForm
     success_url_name = "care_link_sent"
 

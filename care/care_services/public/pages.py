@@ -59,7 +59,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         "document des professionnels : services proposés", max_length=2000, default=PROFESSIONAL_FIELDS
     )
 
-    template = "care/help.html"
+    template = "care/care_services/help.html"
     searched_fields = ("intro", "body", "also_holds")
     also_holds = (
         "Dépliants et affiches à imprimer pour une salle d’attente, liste à intégrer, données ouvertes."
@@ -129,7 +129,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "place": next((place for place in places if place.slug == request.GET.get("lieu")), None),
             "breadcrumbs": self.get_breadcrumbs_to(request, "Dépliants et affiches"),
         }
-        return self.render(request, template="care/leaflets.html", context_overrides=context)
+        return self.render(request, template="care/care_services/leaflets.html", context_overrides=context)
 
     @path("donnees/", name="data")
     def data(self, request):
@@ -138,7 +138,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "licence": open_data.OPEN_DATA_LICENCE,
             "breadcrumbs": self.get_breadcrumbs_to(request, "Données ouvertes"),
         }
-        return self.render(request, template="care/data.html", context_overrides=context)
+        return self.render(request, template="care/care_services/data.html", context_overrides=context)
 
     @path("nouveautes/", name="news")
     def news(self, request):
@@ -151,7 +151,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "page_obj": paginate(changes_since(since), request.GET.get("page"), 30),
             "breadcrumbs": self.get_breadcrumbs_to(request, "Mises à jour"),
         }
-        return self.render(request, template="care/news.html", context_overrides=context)
+        return self.render(request, template="care/care_services/news.html", context_overrides=context)
 
     @path("<slug:slug>/", name="service")
     def service(self, request, slug):
@@ -171,7 +171,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             and bool(service.referral or service.professional_phone or service.professional_email),
             "breadcrumbs": self.get_breadcrumbs_to(request, service.title),
         }
-        return self.render(request, template="care/service.html", context_overrides=context)
+        return self.render(request, template="care/care_services/service.html", context_overrides=context)
 
 
 def _build_result_rows(results, professional, in_crisis=()):

@@ -211,4 +211,6 @@ def _erase_contact_data(address: str, kinds: Iterable[str]) -> None:
 
 def _send_link_email(address: str, name: str) -> None:
     context = {"path": DirectoryContactLink(links.renew_contact_link(address)).path}
-    queue_email(kind=f"care.{name}", to=address, template=f"care/{name}", context=context)
+    queue_email(
+        kind=f"care.{name}", to=address, template=f"care/care_services/emails/{name}.html", context=context
+    )

@@ -25,7 +25,7 @@ from cms.core.french import format_count
 class CreateBatchView(ActionView):
     label, button_label = "Préparer un lot", "Préparer le lot"
     permission_required = "add"
-    template_name = "backoffice/care/make_batch.html"
+    template_name = "care/entries/backoffice/make_batch.html"
     success_message = "il reste à l’envoyer à l’autorité."
 
     @cached_property
@@ -92,7 +92,7 @@ class WrittenAnswerForm(ChangeReviewForm):
 class WrittenAnswerView(OpenBatchActionView):
     slug, label, icon = "reponse", "Enregistrer une réponse écrite", "doc-full"
     form_class = WrittenAnswerForm
-    template_name = "backoffice/care/change_review_form.html"
+    template_name = "care/entries/backoffice/change_review_form.html"
     consequences = (
         "Les lignes sans motif de refus sont publiées immédiatement. Cette réponse est définitive.",
         "Les refus et leur motif sont envoyés par e-mail au responsable de chaque fiche.",

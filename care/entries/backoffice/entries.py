@@ -31,7 +31,7 @@ from cms.core.primary_keys import parse_pk
 class EntryFormMixin:
     """A view mixin that displays the viewset's `entry_form` in fieldsets and saves it as staff."""
 
-    template_name = "backoffice/care/entry_form.html"
+    template_name = "care/entries/backoffice/entry_form.html"
     button_label = "Enregistrer"
     object = None
 
@@ -89,7 +89,7 @@ class CheckChangesView(TransitionView):
     slug, label, icon, is_primary = "verifier", "Vérifier les modifications", "check", True
     button_label = "Enregistrer la vérification"
     form_class = CheckChangesForm
-    template_name = "backoffice/care/change_review_form.html"
+    template_name = "care/entries/backoffice/change_review_form.html"
     guard = staticmethod(changes.check_has_proposals)
 
     @cached_property

@@ -120,7 +120,7 @@ def send_link(*, batch: ValidationBatch, to: str, user: User | None = None) -> N
     queue_email(
         kind="care.batch",
         to=to,
-        template="care/batch",
+        template="care/entries/emails/batch.html",
         context=context | {"token": ValidationLink(batch).token},
     )
 

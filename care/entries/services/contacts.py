@@ -82,7 +82,7 @@ def email_entry_contacts(
     own e-mail.
 
     Args:
-        name: Selects the template `care/<name>` and the e-mail kind `care.<name>`.
+        name: Selects the template `care/entries/emails/<name>.html` and the e-mail kind `care.<name>`.
         context: Receives a contact's entries and returns extra template context. The template always gets
             `entries`, `name`, `by_link` and `path`, the page where the entries are managed.
         key: A deduplication key: a contact receives the e-mail only once per key.
@@ -98,7 +98,7 @@ def email_entry_contacts(
             queue_email(
                 kind=f"care.{name}",
                 to=email,
-                template=f"care/{name}",
+                template=f"care/entries/emails/{name}.html",
                 context={"name": recipient.name, "entries": contact_entries, "by_link": by_link, "path": path}
                 | context(contact_entries),
                 recipient=recipient.record,
@@ -131,7 +131,7 @@ def send_contact_welcome(contact: DirectoryContact) -> None:
         queue_email(
             kind="care.contact_welcome",
             to=email,
-            template="care/contact_welcome",
+            template="care/entries/emails/contact_welcome.html",
             context={"contact": contact, "address": email},
             recipient=contact.person,
             key=f"care.contact_welcome:{contact.pk}:{contact.person_id}:{contact.organisation_id}",

@@ -55,7 +55,7 @@ def answer_report(*, report: ErrorReport, answer: str, user: User | None = None)
         queue_email(
             kind="care.error_answered",
             to=report.email,
-            template="care/error_answered",
+            template="care/entries/emails/error_answered.html",
             context={"report": report},
         )
     report.email = ""

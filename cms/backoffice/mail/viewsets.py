@@ -62,7 +62,7 @@ class EmailPreviewSection:
     url: str
     heading: str = "Aperçu de l’e-mail"
     sandbox: str = preview.SANDBOX
-    template_name = "backoffice/sections/email_preview.html"
+    template_name = "cms/backoffice/mail/email_preview.html"
 
 
 class MessageInspectView(RecordInspectView):

@@ -17,7 +17,7 @@ MAX_LISTED_REFERRERS = 10
 RECORD_CONTEXT_NAMES = ("page", "image", "document", "object")
 
 
-@register.inclusion_tag("backoffice/list_references.html", takes_context=True)
+@register.inclusion_tag("cms/backoffice/list_references.html", takes_context=True)
 def list_references(context):
     """List the objects that reference the view's record or, for a page, any of its descendants."""
     record = next((context[name] for name in RECORD_CONTEXT_NAMES if name in context), None)

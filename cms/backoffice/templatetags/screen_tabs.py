@@ -7,6 +7,6 @@ from cms.backoffice.menu import get_tabs
 register = template.Library()
 
 
-@register.inclusion_tag("backoffice/screen_tabs.html")
+@register.inclusion_tag("cms/backoffice/screen_tabs.html")
 def screen_tabs(request):
     return {"tabs": [(screen, screen.is_current(request)) for screen in get_tabs(request)]}

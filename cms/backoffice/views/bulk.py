@@ -66,7 +66,7 @@ class BulkTransitionView(ActionView):
 
     request: AuthenticatedRequest
     transition = cast(type[TransitionView], None)
-    template_name = "backoffice/lists/bulk_transition.html"
+    template_name = "cms/backoffice/lists/bulk_transition.html"
 
     def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
         super().setup(request, *args, **kwargs)
@@ -144,7 +144,7 @@ class BulkTransitionView(ActionView):
             "outcomes": sorted(outcomes, key=lambda outcome: outcome.is_accepted),
             "subject": _describe_count(sum(outcome.is_accepted for outcome in outcomes), len(outcomes)),
         }
-        return TemplateResponse(self.request, "backoffice/lists/bulk_result.html", context)
+        return TemplateResponse(self.request, "cms/backoffice/lists/bulk_result.html", context)
 
     def apply(self, record: Model) -> Outcome:
         """Submit the form to the transition's view, for the state that the previous records left."""

@@ -44,7 +44,7 @@ class FieldsSection:
 
     heading: str
     rows: list[tuple[str, object]] = field(default_factory=list)
-    template_name = "backoffice/sections/fields.html"
+    template_name = "cms/backoffice/sections/fields.html"
 
 
 @dataclass
@@ -67,7 +67,7 @@ class TableSection:
     _: KW_ONLY
     tab: str = ""
     add_link: tuple[str, str] | None = None
-    template_name = "backoffice/sections/table.html"
+    template_name = "cms/backoffice/sections/table.html"
 
     @cached_property
     def number_columns(self) -> set[int]:
@@ -79,7 +79,7 @@ class TableSection:
 class CollapsedTableSection(TableSection):
     """Table section that is collapsed until it is clicked, used for past items."""
 
-    template_name = "backoffice/sections/collapsed_table.html"
+    template_name = "cms/backoffice/sections/collapsed_table.html"
 
 
 @dataclass
@@ -114,7 +114,7 @@ class TimelineSection:
     empty: str = "Aucun élément."
     tab: str = ""
     add_link: tuple[str, str] | None = None
-    template_name = "backoffice/sections/timeline.html"
+    template_name = "cms/backoffice/sections/timeline.html"
 
 
 @dataclass
@@ -203,7 +203,7 @@ def get_transition_buttons(viewset: RecordViewSet, record: Model, user: Abstract
 
 
 def arrange_actions(actions: Sequence[ActionButton], defaults: Sequence[ActionButton] = ()) -> dict[str, Any]:
-    """Return the context of `backoffice/actions.html`: one primary action, and the others for the menu.
+    """Return the context of `cms/backoffice/actions.html`: one primary action, and the others for the menu.
 
     The primary action is the first one marked `is_primary`, or else the first of `defaults`, such as
     « Modifier ». A record whose work is over may have none. Destructive actions come last in the menu.

@@ -38,8 +38,8 @@ PK_PLACEHOLDER = "999999999"
 class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
     """The list of a model's records. Its whole state is in the URL, so a saved view is a query string."""
 
-    template_name = "backoffice/lists/index.html"
-    results_template_name = "backoffice/lists/results.html"
+    template_name = "cms/backoffice/lists/index.html"
+    results_template_name = "cms/backoffice/lists/results.html"
     #: The links that act on all the listed records. They receive the list's query string.
     list_buttons: Sequence[Button] = ()
 

@@ -32,7 +32,7 @@ class ExportColumn(Column):
 class RecordTable(Table):
     """Table whose rows have a checkbox, a link in their first column and a menu of actions."""
 
-    template_name = "backoffice/lists/table.html"
+    template_name = "cms/backoffice/lists/table.html"
     classname = "listing bo-list"
 
     def __init__(

@@ -64,7 +64,9 @@ def write_export_archive(
         progress(done, total)
     _log_export(user, "Pages", rows=len(written_pages))
     context = {"tables": sorted(contents), "pages": written_pages, "day": timezone.localdate()}
-    archive.writestr("Sommaire.html", render_to_string("backoffice/full_export/contents.html", context))
+    archive.writestr(
+        "Sommaire.html", render_to_string("cms/ops/full_export/backoffice/contents.html", context)
+    )
 
 
 def _write_table(
@@ -165,4 +167,4 @@ class StandalonePageRenderer:
             if path := self.document_paths.get(DOCUMENT_URL_PATTERN.search(link["href"])[1]):
                 link["href"] = root_prefix + quote(path)
         context = {"page": page, "draft": draft, "main": mark_safe(main.decode_contents())}  # noqa: S308 our own page
-        return render_to_string("backoffice/full_export/page.html", context)
+        return render_to_string("cms/ops/full_export/backoffice/page.html", context)

@@ -31,7 +31,7 @@ class OwnExportMixin(PermissionCheckedMixin):
 
 
 class ExportView(OwnExportMixin, WagtailAdminTemplateMixin, TemplateView):
-    template_name = "backoffice/full_export/export.html"
+    template_name = "cms/ops/full_export/backoffice/export.html"
     page_title = "Tout exporter"
     header_icon = "download"
 

@@ -55,7 +55,7 @@ class CrisisPagePart(CrisisPart):
             "network": NetworkSettings.current(),
             "demo": settings.DEMO,
         }
-        return [("Sur le site", render_to_string("editorial/crisis_preview.html", context))]
+        return [("Sur le site", render_to_string("cms/site/editorial/crisis_preview.html", context))]
 
     def describe_end(self, crisis: Crisis) -> list[str]:
         if crisis.page is None:

@@ -49,7 +49,7 @@ class CrisisPage(BasePage):
     contacts = BodyField([("contact", ContactBlock())], verbose_name="contacts utiles", blank=True)
 
     searched_fields = ("introduction", "text", "contacts", "items")
-    template = "editorial/crisis_page.html"
+    template = "cms/site/editorial/crisis_page.html"
     api_fields = ["introduction", "text", "contacts", "items"]
     api_related = ("items__theme",)
     parent_page_types = ["pages.HomePage", "pages.StandardPage"]

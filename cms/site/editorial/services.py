@@ -151,7 +151,7 @@ def send_crisis_reminder(on: date | None = None) -> Message | None:
     return queue_email(
         kind=CRISIS_REMINDER_KIND,
         to=user.email,
-        template="editorial/crisis_reminder",
+        template="cms/site/editorial/emails/crisis_reminder.html",
         context={
             "first_name": user.first_name,
             "crisis": crisis,

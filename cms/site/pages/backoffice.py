@@ -155,7 +155,7 @@ class SiteSectionsForm(forms.Form):
 class SiteSectionsView(WagtailAdminTemplateMixin, TemplateView):
     page_title = "Rubriques du site"
     header_icon = "site"
-    template_name = "backoffice/site/sections.html"
+    template_name = "cms/site/pages/backoffice/sections.html"
 
     def dispatch(self, request, *args, **kwargs):
         if not can_create_sections(request.user):

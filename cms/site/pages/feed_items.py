@@ -71,7 +71,7 @@ def get_agenda_feed_items(request: HttpRequest, index: EventIndexPage) -> list[F
 
 
 def _make_agenda_item(entry: AgendaEntry, index_url: str) -> FeedItem:
-    when = strip_tags(render_to_string("pages/includes/event_when.html", {"entry": entry}))
+    when = strip_tags(render_to_string("cms/site/pages/includes/event_when.html", {"entry": entry}))
     parts = [when.strip(), entry.place, f"organisé par {entry.organiser}" if entry.organiser else ""]
     where_and_when = " · ".join(part for part in parts if part)
     return FeedItem(

@@ -36,7 +36,7 @@ def notify_network(*, page: FormPage, submission: FormSubmission) -> Message | N
     return services.queue_email(
         kind=FORM_SUBMISSION_KIND,
         to=recipient,
-        template="pages/form_answer",
+        template="cms/site/pages/emails/form_answer.html",
         context={"page": page, "answers_url": settings.SITE_URL + path},
         key=f"{FORM_SUBMISSION_KIND}:{submission.pk}",
     )
@@ -54,6 +54,6 @@ def send_confirmation(*, page: FormPage, form: forms.Form) -> None:
         services.queue_email(
             kind=FORM_CONFIRMATION_KIND,
             to=emails[0],
-            template="pages/form_confirmation",
+            template="cms/site/pages/emails/form_confirmation.html",
             context={"page": page},
         )

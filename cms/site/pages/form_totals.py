@@ -84,8 +84,8 @@ def count_answers(question: str, field: forms.Field, submissions: Sequence[Mappi
 class SubmissionsView(SubmissionsListView):
     """Wagtail's list of submissions, with the totals of all those that match its date filter."""
 
-    template_name = "backoffice/site/submissions.html"
-    results_template_name = "backoffice/site/submissions_results.html"
+    template_name = "cms/site/pages/backoffice/submissions.html"
+    results_template_name = "cms/site/pages/backoffice/submissions_results.html"
     page_title = "Réponses"
 
     def get_context_data(self, **kwargs):

@@ -45,7 +45,7 @@ class CropsWidget(forms.TextInput):
             "share": FOCAL_AREA_SHARE,
             "portrait_y": PORTRAIT_POINT[1],
         }
-        return render_to_string("backoffice/site/image_crops.html", context)
+        return render_to_string("cms/site/pages/backoffice/image_crops.html", context)
 
 
 class FocalPointField(forms.RegexField):

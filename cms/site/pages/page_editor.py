@@ -28,7 +28,7 @@ class PublishButton(PublishMenuItem):
     The Enter key activates the first button of a form, and must not publish the page.
     """
 
-    template_name = "backoffice/site/publish_button.html"
+    template_name = "cms/site/pages/backoffice/publish_button.html"
 
 
 @hooks.register("construct_page_action_menu")
@@ -43,7 +43,7 @@ def choose_default_action(items, request, context):
     )
     others = [item for item in items if item.name != PublishButton.name]
     if approve:
-        approve.template_name = "backoffice/site/approve_button.html"
+        approve.template_name = "cms/site/pages/backoffice/approve_button.html"
         items.remove(approve)
         items.insert(0, approve)
     elif len(others) < len(items) and not workflow_items:

@@ -12,7 +12,7 @@ class PageHeadPanel(Panel):
     """A panel with the link to add a child page, the identity placeholders used, and what a draft lacks."""
 
     class BoundPanel(Panel.BoundPanel):
-        template_name = "backoffice/site/page_head.html"
+        template_name = "cms/site/pages/backoffice/page_head.html"
 
         @cached_property
         def add_url(self) -> str:

@@ -1,6 +1,6 @@
 """The registry of sections that apps add to the privacy page.
 
-    privacy_sections.register(PrivacySection("traffic/privacy_section.html", get_context, order=10))
+    privacy_sections.register(PrivacySection("cms/site/privacy_section.html", get_context, order=10))
 
 Their text comes from templates and current settings, so editing the page cannot remove it, and it stays
 accurate when the network changes a setting.

@@ -22,9 +22,9 @@ NEWS_ITEM_SPEC = "fill-640x360|format-webp"
 SHARE_IMAGE_SPEC = "fill-1200x630|format-jpeg"
 #: The filter specs of the responsive sources in templates/components/picture.html.
 PICTURE_SPECS = [f"format-{kind}|width-{width}" for kind in ("avif", "webp", "jpeg") for width in (480, 960)]
-#: The poster filter specs of templates/blocks/video.html, for an external video and for a hosted one.
+#: The poster filter specs of templates/cms/site/pages/blocks/video.html: external, then hosted.
 POSTER_SPECS = {"url": "fill-960x540|format-webp", "film": "fill-960x540|format-jpeg"}
-#: The filter specs of templates/pages/includes/hero.html, by layout.
+#: The filter specs of templates/cms/site/pages/includes/hero.html, by layout.
 HERO_SIZES = {"cover": ("800x400", "1600x800"), "side": ("560x420", "1120x840")}
 #: By section of templates/blocks/sections/: its list, the image of each item, and the filter specs.
 SECTION_SPECS = {
@@ -77,7 +77,7 @@ def _get_block_values(page: Page, block_type: str) -> list:
     return [block.value for body in bodies for block in body or () if block.block_type == block_type]
 
 
-#: The filter spec used by templates/pages/team_page.html.
+#: The filter spec used by templates/cms/site/pages/team_page.html.
 TEAM_PHOTO_SPEC = "fill-192x192|format-webp"
 
 

@@ -94,7 +94,7 @@ class FailedSearch(models.Model):
 
 class FailedSearchesPanel(Panel):
     class BoundPanel(Panel.BoundPanel):
-        template_name = "backoffice/site/failed_searches.html"
+        template_name = "cms/site/search/backoffice/failed_searches.html"
 
         def get_context_data(self, parent_context=None):
             searches = FailedSearch.objects.all()[:MAX_FAILED_SEARCHES_SHOWN]

@@ -49,7 +49,7 @@ def search(request: HttpRequest) -> HttpResponse:
         and not registry.get_person_kind_slugs().isdisjoint(parameters.kinds),
         "breadcrumbs": [("Accueil", "/"), ("Recherche", request.path)],
     }
-    return render(request, "search/search.html", context | results_context)
+    return render(request, "cms/site/search/search.html", context | results_context)
 
 
 def _get_results_context(request: HttpRequest, search_results: SearchResults) -> dict:

@@ -92,7 +92,7 @@ class TrafficReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
     permission_required = "view"
     page_title = "Fréquentation"
     header_icon = "view"
-    template_name = "backoffice/traffic/report.html"
+    template_name = "cms/site/traffic/backoffice/report.html"
 
     @cached_property
     def form(self):

@@ -9,4 +9,4 @@ def get_section_context() -> dict[str, bool]:
     return {"visitors": settings.TRAFFIC_COUNTS_VISITORS}
 
 
-register(PrivacySection("traffic/privacy_section.html", get_section_context, order=10))
+register(PrivacySection("cms/site/privacy_section.html", get_section_context, order=10))

@@ -45,7 +45,7 @@ class UploadView(ImportActionView):
     label = "Importer un site WordPress"
     button_label = "Voir l’aperçu"
     form_class = UploadForm
-    template_name = "wordpress/upload.html"
+    template_name = "cms/site/wordpress/upload.html"
 
     def perform(self, data):
         return services.create_import(**data, user=self.request.user)
@@ -71,7 +71,7 @@ class BatchView(ImportActionView):
 
 class DetailView(BatchView):
     label = "Import WordPress"
-    template_name = "wordpress/detail.html"
+    template_name = "cms/site/wordpress/detail.html"
 
     def post(self, request, *args, **kwargs):
         if self.batch.status != WordPressImport.Status.READY:  # A second click shows the progress.

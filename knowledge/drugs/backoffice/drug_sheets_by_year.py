@@ -55,7 +55,7 @@ class DrugSheetsByYearReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, 
     page_title = "Fiches médicament par année"
     header_icon = "clipboard-list"
     url_name = "knowledge_drug_sheets_by_year"
-    template_name = "backoffice/knowledge/drug_sheets_by_year.html"
+    template_name = "knowledge/drugs/backoffice/drug_sheets_by_year.html"
 
     def get_breadcrumbs_items(self):
         return [*self.breadcrumbs_items, {"url": reverse(self.url_name), "label": self.page_title}]

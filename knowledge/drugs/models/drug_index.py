@@ -9,7 +9,7 @@ PER_PAGE = 15
 
 
 class DrugIndexPage(IntroducedPage):
-    template = "knowledge/drug_index_page.html"
+    template = "knowledge/drugs/drug_index_page.html"
     cacheable_query_params = ("q", "lettre", "public", "localisation", "voie", "page")
     max_count = 1
     parent_page_types = ["pages.HomePage", "pages.StandardPage"]

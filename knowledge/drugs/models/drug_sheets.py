@@ -96,7 +96,7 @@ class DrugSheetPage(ThemedPage):
     searched_fields = ("summary", "sections", "contacts", "validator")
     base_form_class = DrugSheetForm
     exclude_fields_in_copy = ["drug"]
-    template = "knowledge/drug_sheet_page.html"
+    template = "knowledge/drugs/drug_sheet_page.html"
     api_fields = [
         *api_fields.DRUG_SHEET_API_FIELDS,
         "variant",

@@ -280,7 +280,7 @@ class DispatchRecipientsView(GuidelineTransition):
 
     slug, label, icon = "destinataires", "Voir les destinataires", "group"
     permission_required = "dispatch"
-    template_name = "backoffice/knowledge/dispatch_recipients.html"
+    template_name = "knowledge/guidelines/backoffice/dispatch_recipients.html"
     http_method_names = ["get", "head"]
     guard = None
 

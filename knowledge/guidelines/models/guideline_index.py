@@ -12,7 +12,7 @@ PER_PAGE = 24
 
 
 class GuidelineIndexPage(IntroducedPage):
-    template = "knowledge/guideline_index_page.html"
+    template = "knowledge/guidelines/guideline_index_page.html"
     cacheable_query_params = (*guideline_search.FACETS, "page")
     max_count = 1
     subpage_types = ["knowledge.GuidelinePage"]

@@ -104,7 +104,7 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         help_text="Les spécialités manquantes sont signalées dans le suivi du référentiel.",
     )
 
-    template = "knowledge/guideline_page.html"
+    template = "knowledge/guidelines/guideline_page.html"
     api_fields = [
         *api_fields.GUIDELINE_API_FIELDS,
         "family",

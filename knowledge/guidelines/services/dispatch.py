@@ -81,7 +81,7 @@ def dispatch(
             queue_email(
                 kind="knowledge.dispatch",
                 to=address,
-                template="knowledge/dispatch",
+                template="knowledge/guidelines/emails/dispatch.html",
                 context={
                     "name": recipients[address].name,
                     "audience": audience,

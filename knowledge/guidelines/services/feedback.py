@@ -46,7 +46,7 @@ def record_feedback(
         queue_email(
             kind="knowledge.feedback",
             to=address,
-            template="knowledge/feedback",
+            template="knowledge/guidelines/emails/feedback.html",
             context={
                 "name": owner,
                 "page": page,

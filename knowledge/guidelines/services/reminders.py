@@ -47,7 +47,7 @@ def _send_revision_reminder(lifecycle_id: int, on: date) -> bool:
         queue_email(
             kind="knowledge.review_reminder",
             to=address,
-            template="knowledge/review_reminder",
+            template="knowledge/guidelines/emails/review_reminder.html",
             context={
                 "name": name,
                 "page": lifecycle.page,

@@ -94,7 +94,7 @@ def send_review_link(review: GuidelineReview, lifecycle: GuidelineLifecycle) -> 
     queue_email(
         kind="knowledge.review_request",
         to=address,
-        template="knowledge/review_request",
+        template="knowledge/guidelines/emails/review_request.html",
         context={
             "person": review.person,
             "review": review,

@@ -22,7 +22,7 @@ class DossierPage(ThemedPage):
 
     search_kind = search_kinds.DOSSIER_SEARCH_KIND
     searched_fields = ("introduction", "sections", "contacts_title", "contacts")
-    template = "knowledge/dossier_page.html"
+    template = "knowledge/library/dossier_page.html"
     api_fields = ["introduction", "sections", "contacts_title", "contacts"]
     parent_page_types = ["pages.HomePage", "pages.StandardPage"]
     subpage_types = []

@@ -8,7 +8,7 @@ PER_PAGE = 15
 
 
 class LibraryPage(IntroducedPage):
-    template = "knowledge/library_page.html"
+    template = "knowledge/library/library_page.html"
     cacheable_query_params = ("q", "nature", "theme", "public", "editeur", "page")
     max_count = 1
     parent_page_types = ["pages.HomePage", "pages.StandardPage"]

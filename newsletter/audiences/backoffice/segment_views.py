@@ -48,7 +48,7 @@ class SegmentFormView(PermissionCheckedMixin, WagtailAdminTemplateMixin, View):
     viewset = model = None
     index_url_name = inspect_url_name = None
     permission_required = "change"
-    template_name = "backoffice/audiences/segment.html"
+    template_name = "newsletter/audiences/backoffice/segment.html"
     page_title = "Segment"
     header_icon = "group"
     _show_breadcrumbs = True
@@ -131,4 +131,4 @@ class RecipientCountView(PermissionCheckedMixin, View):
         newsletter = Newsletter.objects.filter(pk=newsletter_id).first() if newsletter_id else None
         contacts = [kind for kind in request.POST.getlist("contacts") if kind in Contact.Kind.values]
         preview = preview_segment(conditions, contacts, newsletter)
-        return render(request, "backoffice/audiences/count.html", {"preview": preview})
+        return render(request, "newsletter/audiences/backoffice/count.html", {"preview": preview})

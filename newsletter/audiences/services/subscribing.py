@@ -28,7 +28,7 @@ def request_subscription(*, newsletter: Newsletter, address: str) -> None:
     queue_email(
         kind="letters.ask",
         to=address,
-        template="audiences/confirm_subscription",
+        template="newsletter/audiences/emails/confirm_subscription.html",
         context={"newsletter": newsletter, "token": make_subscription_token(address, newsletter)},
         key=f"letters.ask:{newsletter.pk}:{canonical_email(address)}:{timezone.now():%Y%m%d%H}",
     )

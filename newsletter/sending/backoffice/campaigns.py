@@ -47,7 +47,7 @@ class ProgressSection:
     campaign: Campaign
     progress: CampaignProgress
     heading: str = "Avancement"
-    template_name = "backoffice/sending/progress.html"
+    template_name = "newsletter/sending/backoffice/progress.html"
 
 
 def get_campaign_notices(campaign: Campaign) -> list[Notice]:
@@ -231,7 +231,7 @@ class CampaignViewSet(RecordViewSet):
     icon = "mail"
     add_enabled = edit_enabled = False
     inspect_view_class = CampaignInspectView
-    inspect_template_name = "backoffice/sending/campaign.html"
+    inspect_template_name = "newsletter/sending/backoffice/campaign.html"
     select_related = ("issue__newsletter",)
     search_fields = ("subject",)
     ordering = ("-created_at", "-pk")

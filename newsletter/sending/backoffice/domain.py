@@ -20,7 +20,7 @@ class DomainReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateVi
     page_title = "Domaine d’envoi des newsletters"
     header_icon = "globe"
     url_name = "newsletter_domain"
-    template_name = "backoffice/sending/domain.html"
+    template_name = "newsletter/sending/backoffice/domain.html"
 
     def get_breadcrumbs_items(self):
         return [*self.breadcrumbs_items, {"url": reverse(self.url_name), "label": self.page_title}]

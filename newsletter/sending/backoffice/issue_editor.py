@@ -142,7 +142,7 @@ class SendIssueView(IssueActionView):
     permission_required = "approve"
     form_class = SendingForm
     icon = "mail"
-    template_name = "backoffice/sending/confirm.html"
+    template_name = "newsletter/sending/backoffice/confirm.html"
 
     @property
     def label(self):

@@ -36,7 +36,7 @@ class ResultsReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
     page_title = "Résultats des newsletters"
     header_icon = "view"
     url_name = "newsletter_results"
-    template_name = "backoffice/sending/results.html"
+    template_name = "newsletter/sending/backoffice/results.html"
 
     def get_breadcrumbs_items(self):
         return [*self.breadcrumbs_items, {"url": reverse(self.url_name), "label": self.page_title}]

@@ -68,7 +68,7 @@ def pause_automatically(campaign: Campaign, reason: str) -> None:
         queue_email(
             kind="sending.held",
             to=address,
-            template="sending/paused",
+            template="newsletter/sending/emails/paused.html",
             context={"campaign": campaign, "path": path},
         )
 

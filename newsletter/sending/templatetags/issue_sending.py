@@ -33,7 +33,7 @@ def _get_unfinished_campaign(issue: IssuePage) -> Campaign | None:
     return Campaign.objects.filter(issue=issue.pk).exclude(state__in=Campaign.State.final()).first()
 
 
-@register.inclusion_tag("backoffice/sending/issue_status.html")
+@register.inclusion_tag("newsletter/sending/backoffice/issue_status.html")
 def issue_status(issue: IssuePage, request: HttpRequest) -> dict:
     """Show the campaign in progress with its actions, then the totals of all the campaigns of an issue."""
     context = {"can_view_reports": request.user.has_perm("sending.view_campaign")}
@@ -65,7 +65,7 @@ def issue_status(issue: IssuePage, request: HttpRequest) -> dict:
     }
 
 
-@register.inclusion_tag("backoffice/sending/issue_sending.html")
+@register.inclusion_tag("newsletter/sending/backoffice/issue_sending.html")
 def issue_sending(issue: IssuePage, request: HttpRequest) -> dict:
     """Show the problems of the saved draft, and the fields that test, send or schedule it.
 

@@ -243,7 +243,7 @@ class ImportGridView(ActionView):
     label, icon = "Importer la grille de l’INCa", "upload"
     permission_required = "add"
     form_class = IncaGridForm
-    template_name = "backoffice/observatory/preview.html"
+    template_name = "observatory/indicators/backoffice/preview.html"
     success_message = "la grille est enregistrée."
     salt, section = "observatory.grid", None
 

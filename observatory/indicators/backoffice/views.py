@@ -60,7 +60,7 @@ class IndicatorDashboardView(reports.ReportView):
     page_title = "Tableau de bord"
     header_icon = "table"
     url_name = "observatory_dashboard"
-    template_name = "backoffice/observatory/dashboard.html"
+    template_name = "observatory/indicators/backoffice/dashboard.html"
 
     @cached_property
     def content(self) -> EditionContent:
@@ -120,7 +120,7 @@ reports.register(IndicatorDashboardView, "tableau-de-bord")
 class ChartSection:
     heading: str
     rows: list
-    template_name = "backoffice/observatory/curve.html"
+    template_name = "observatory/indicators/backoffice/curve.html"
 
 
 def build_chart_section(figures: Sequence[IndicatorFigure]) -> ChartSection:
@@ -144,7 +144,7 @@ def build_chart_section(figures: Sequence[IndicatorFigure]) -> ChartSection:
 
 
 class IndicatorDetailView(RecordInspectView):
-    template_name = "backoffice/observatory/indicator_detail.html"
+    template_name = "observatory/indicators/backoffice/indicator_detail.html"
 
     @cached_property
     def readings(self) -> dict[int, YearMeasurements]:

@@ -65,7 +65,7 @@ class FreezeEditionView(ActionView):
     label, icon = "Valider la version définitive", "lock"
     permission_required = "add"
     form_class = FreezeEditionForm
-    template_name = "backoffice/observatory/freeze.html"
+    template_name = "observatory/reports/backoffice/freeze.html"
     success_message = "la version définitive est validée. Relisez son PDF, puis publiez-la."
     consequences = [
         "Les textes et les chiffres sont figés dans un PDF. Toute correction nécessitera une nouvelle "

@@ -30,7 +30,7 @@ class EditHighlightView(ActionView):
     label, button_label = "Fait marquant", "Enregistrer"
     permission_required = "change"
     form_class = HighlightForm
-    template_name = "backoffice/observatory/highlight.html"
+    template_name = "observatory/reports/backoffice/highlight.html"
     consequences = ["Cette ligne figurera dans le rapport d’activité, qui est public."]
 
     def highlight(self) -> Highlight:

@@ -78,7 +78,7 @@ class EditChapterView(ActionView):
 
     label, button_label = "Écrire un chapitre", "Enregistrer et vérifier"
     form_class = ChapterForm
-    template_name = "backoffice/observatory/chapter.html"
+    template_name = "observatory/reports/backoffice/chapter.html"
 
     def dispatch(self, request, *args, **kwargs):
         self.keeps = self.user_has_permission("change")

@@ -157,7 +157,7 @@ def _queue_edition_email(delivery: EditionDelivery, page_url: str) -> None:
     delivery.message = queue_email(
         kind="observatory.requested" if delivery.to == RecipientType.REQUEST else "observatory.edition",
         to=delivery.address,
-        template="observatory/edition",
+        template="observatory/reports/emails/edition.html",
         context={
             "delivery": delivery,
             "path": f"{page_url}rapports/{edition.pk}/",

@@ -108,7 +108,7 @@ def _notify_owner(chapter: Chapter, late: bool) -> None:
         queue_email(
             kind="observatory.chapter",
             to=chapter.owner.email,
-            template="observatory/chapter",
+            template="observatory/reports/emails/chapter.html",
             context={"chapter": chapter, "late": late},
             key=f"observatory.chapter:{chapter.pk}:{chapter.owner_id}:{chapter.due_on}:{int(late)}",
         )

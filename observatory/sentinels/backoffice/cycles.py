@@ -72,7 +72,7 @@ class SynthesisForm(forms.Form):
 class PublishSynthesisView(TransitionView):
     slug, label, icon, is_primary = "synthese", "Publier la synthèse", "globe", True
     form_class = SynthesisForm
-    template_name = "backoffice/observatory/synthesis.html"
+    template_name = "observatory/sentinels/backoffice/synthesis.html"
     service, service_argument = staticmethod(services.publish_synthesis), "cycle"
     success_message = "la synthèse est publiée."
     guard = staticmethod(services.check_can_publish)
@@ -131,7 +131,7 @@ class PhoneAnswerView(ActionView):
 
     label, button_label = "Saisir une réponse", "Enregistrer ces difficultés"
     permission_required = "change"
-    template_name = "backoffice/observatory/phone_answer.html"
+    template_name = "observatory/sentinels/backoffice/phone_answer.html"
 
     @cached_property
     def answer(self):

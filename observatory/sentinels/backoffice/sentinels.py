@@ -120,7 +120,7 @@ class SentinelFilters(WagtailFilterSet):
 
 
 class SentinelIndexView(RecordIndexView):
-    template_name = "backoffice/observatory/sentinels.html"
+    template_name = "observatory/sentinels/backoffice/sentinels.html"
 
     def get_vacancies_section(self) -> CollapsedTableSection:
         """List the organisations that have no sentinel, each with a link to appoint one."""

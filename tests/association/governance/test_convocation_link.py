@@ -331,7 +331,11 @@ def test_documents_too_large_to_merge_are_served_separately(meeting, monkeypatch
     documents = [{"title": name, "item": "", "file": ContentFile(pdf, "a.pdf")} for name in ("Un", "Deux")]
     monkeypatch.setattr(pdf_bundle, "MAX_TOTAL_BYTES", len(pdf) + 1)
     text = read(
-        pdf_bundle.build_bundle("governance_document_bundle", get_meeting_header_data(meeting), documents)
+        pdf_bundle.build_bundle(
+            "association/governance/meetings/documents/document_bundle.typ",
+            get_meeting_header_data(meeting),
+            documents,
+        )
     ).words
     assert "Un , page 2" in text
     assert "Deux – à télécharger à part" in text

@@ -74,7 +74,7 @@ def test_departure_ends_everything_with_one_notification(surgeon):
     queue_email(
         kind="outbox.other",
         to="pro1@exemple.invalid",
-        template="people/account_linked",
+        template="association/people/emails/account_linked.html",
         context={"person": surgeon, "account": "eva@exemple.invalid"},
         recipient=surgeon,
     )

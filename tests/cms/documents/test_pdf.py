@@ -3,7 +3,6 @@
 import re
 from datetime import date
 from decimal import Decimal
-from pathlib import Path
 
 import pytest
 from hypothesis import example, given
@@ -53,7 +52,11 @@ def test_pdf_has_title_language_and_accessibility_tags():
     NetworkSettings(
         name="Réseau d’Occitanie", address="1 rue des Fleurs\n31000 Toulouse", rna="W313000000"
     ).save()
-    parsed_pdf = read(pdf.compile("minutes", minutes(summary="Un point sur la télé-expertise.")))
+    parsed_pdf = read(
+        pdf.compile(
+            "association/groups/documents/minutes.typ", minutes(summary="Un point sur la télé-expertise.")
+        )
+    )
     assert parsed_pdf.title == "Réunion de printemps"
     assert parsed_pdf.language.startswith("fr")
     assert parsed_pdf.tagged
@@ -64,7 +67,12 @@ def test_pdf_has_title_language_and_accessibility_tags():
 
 
 def test_pages_are_numbered():
-    parsed_pdf = read(pdf.compile("minutes", minutes(summary="\n".join(["Une phrase de plus."] * 200))))
+    parsed_pdf = read(
+        pdf.compile(
+            "association/groups/documents/minutes.typ",
+            minutes(summary="\n".join(["Une phrase de plus."] * 200)),
+        )
+    )
     assert parsed_pdf.pages > 2
     assert f"Page 2 sur {parsed_pdf.pages}" in parsed_pdf.words
 
@@ -72,14 +80,16 @@ def test_pages_are_numbered():
 @pytest.mark.parametrize("demo", [True, False])
 def test_pdf_is_marked_as_demo_only_in_demo_mode(settings, demo):
     settings.DEMO = demo
-    assert ("Démonstration" in read(pdf.compile("minutes", minutes())).words) is demo
+    assert (
+        "Démonstration" in read(pdf.compile("association/groups/documents/minutes.typ", minutes())).words
+    ) is demo
 
 
 @pytest.mark.parametrize("text", HOSTILE.values(), ids=HOSTILE)
 def test_user_text_is_not_evaluated_as_markup(text):
     parsed_pdf = read(
         pdf.compile(
-            "minutes",
+            "association/groups/documents/minutes.typ",
             minutes(
                 title=text[:200],
                 summary=text,
@@ -96,12 +106,19 @@ def test_user_text_is_not_evaluated_as_markup(text):
 
 
 def test_missing_glyph_becomes_box_and_other_text_is_kept():
-    parsed_pdf = read(pdf.compile("minutes", minutes(summary="Merci 😀 à 中 tous, α ≥ 2")))
+    parsed_pdf = read(
+        pdf.compile("association/groups/documents/minutes.typ", minutes(summary="Merci 😀 à 中 tous, α ≥ 2"))
+    )
     assert "Merci □ à □ tous, α ≥ 2" in parsed_pdf.words
 
 
 def test_combining_mark_on_euro_sign_keeps_other_euro_signs():
-    parsed_pdf = read(pdf.compile("minutes", minutes(summary="€\u20dd é\u20dd ɏ 中 puis 90 € réglés")))
+    parsed_pdf = read(
+        pdf.compile(
+            "association/groups/documents/minutes.typ",
+            minutes(summary="€\u20dd é\u20dd ɏ 中 puis 90 € réglés"),
+        )
+    )
     assert "90 € réglés" in parsed_pdf.words
 
 
@@ -109,7 +126,9 @@ def test_combining_mark_on_euro_sign_keeps_other_euro_signs():
 @example(text="0\u0e33")
 @given(text=st.text(max_size=200))
 def test_any_input_text_produces_pdf(text):
-    assert read(pdf.compile("minutes", minutes(title=text or "Titre", summary=text))).tagged
+    assert read(
+        pdf.compile("association/groups/documents/minutes.typ", minutes(title=text or "Titre", summary=text))
+    ).tagged
 
 
 def test_dates_and_decimals_are_passed_to_template_as_strings():
@@ -119,19 +138,21 @@ def test_dates_and_decimals_are_passed_to_template_as_strings():
     }
 
 
-@pytest.mark.parametrize("name", ["../minutes", "nothing", "minutes.typ", ""])
+@pytest.mark.parametrize(
+    "name", ["../templates/cms/documents/tables.typ", "cms/nothing.typ", "base.html", ""]
+)
 def test_unknown_template_name_is_rejected(name):
     with pytest.raises(ValueError, match="not the name of a document"):
         pdf.compile(name, {})
 
 
 def test_templates_fetch_no_package():
-    for template in Path(pdf.TEMPLATE_FOLDER).glob("*.typ"):
+    for template in pdf.TEMPLATE_FOLDER.rglob("*.typ"):
         assert "@preview" not in template.read_text()
 
 
 def test_templates_use_non_breaking_spaces_with_french_punctuation():
     """French needs a non-breaking space (~ in Typst) before : ; ? ! and inside « »."""
-    for template in pdf.TEMPLATE_FOLDER.glob("*.typ"):
+    for template in pdf.TEMPLATE_FOLDER.rglob("*.typ"):
         text = re.sub(r"(?m)^//.*", "", template.read_text())
         assert not re.findall(r'.* [:;?!](?=[\s\]"]).*|.*« .*|.* ».*', text), template.name

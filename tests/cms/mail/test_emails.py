@@ -12,24 +12,25 @@ from django.utils import timezone
 
 from cms.mail.rendering import render_email
 
-FOLDER = Path(settings.BASE_DIR) / "templates" / "emails"
+FOLDER = Path(settings.BASE_DIR) / "templates"
+BASE = "cms/mail/emails/base.html"
 PARTS = {
-    "base",
-    "button",
-    "account/not_you",
-    "account/not_your_factor",
-    "account/other_ways",
-    "groups/meeting_details",
-    "care/includes/otherwise",
-    "groups/answers",
-    "governance/meeting_details",
-    "registration/connections",
-    "registration/facts",
-    "registration/other_dates",
-    "registration/price",
-    "terms_noted",
+    BASE,
+    "cms/mail/emails/button.html",
+    "association/people/accounts/emails/not_you.html",
+    "association/people/accounts/emails/not_your_factor.html",
+    "association/people/accounts/emails/other_sign_in_methods.html",
+    "association/groups/emails/meeting_details.html",
+    "care/emails/includes/otherwise.html",
+    "association/groups/emails/answers.html",
+    "association/governance/meetings/emails/meeting_details.html",
+    "training/registration/emails/connections.html",
+    "training/registration/emails/facts.html",
+    "training/registration/emails/other_dates.html",
+    "training/registration/emails/price.html",
+    "cms/mail/emails/terms_noted.html",
 }
-ALL = sorted(str(path.relative_to(FOLDER).with_suffix("")) for path in FOLDER.rglob("*.html"))
+ALL = sorted(str(path.relative_to(FOLDER)) for path in FOLDER.glob("**/emails/**/*.html"))
 MESSAGES = [name for name in ALL if name not in PARTS]
 LINK = "http://testserver/compte/lien/cle-4f/"
 #: The template context of the account and people e-mails.
@@ -93,7 +94,7 @@ class Reader(HTMLParser):
         return [attributes for tag, attributes in self.tags if tag == name]
 
 
-@pytest.fixture(params=[name for name in MESSAGES if name.split("/")[0] in ("account", "people")])
+@pytest.fixture(params=[name for name in MESSAGES if name.startswith("association/people/")])
 def rendered(request, db):
     return render_email(request.param, CONTEXT)
 
@@ -153,15 +154,15 @@ def test_the_typography_is_french(rendered):
 @pytest.mark.django_db
 def test_demo_notice_appears_in_both_parts(settings):
     settings.DEMO = True
-    rendered = render_email("people/invitation", CONTEXT)
+    rendered = render_email("association/people/emails/invitation.html", CONTEXT)
     assert "Démonstration" in rendered.html
     assert "Démonstration" in rendered.text
 
 
 @pytest.mark.parametrize("name", MESSAGES)
 def test_every_email_uses_base_layout(name):
-    source = (FOLDER / f"{name}.html").read_text()
-    extended = re.match(r'{% extends "emails/(.+)\.html" %}', source)[1]
-    assert extended in ("base", *MESSAGES)
-    assert extended != "base" or "{% block subject %}" in source
+    source = (FOLDER / name).read_text()
+    extended = re.match(r'{% extends "(.+)" %}', source)[1]
+    assert extended in (BASE, *MESSAGES)
+    assert extended != BASE or "{% block subject %}" in source
     assert "<h1" not in source

@@ -47,7 +47,7 @@ def test_a_subject_is_plain_text_on_one_line():
     class Someone:
         formal_name = 'Mme "O’Hara" & <fils>'
 
-    rendered = render_email("people/invitation", {
+    rendered = render_email("association/people/emails/invitation.html", {
         "invitation": {"first_name": "Éva & <b>", "last_name": "", "invited_by": Someone.formal_name},
         "roles": ["Communication"], "link": "http://testserver/x/",
     })  # fmt: skip

@@ -61,7 +61,11 @@ def test_repeated_producer_queues_message_once(sink):
         "roles": [],
         "link": "http://a/b/",
     }
-    email_kwargs = {"kind": "tests.notice", "to": "eva@chu.invalid", "template": "people/invitation"}
+    email_kwargs = {
+        "kind": "tests.notice",
+        "to": "eva@chu.invalid",
+        "template": "association/people/emails/invitation.html",
+    }
     first = queue_email(
         **email_kwargs,
         context=context,

@@ -64,7 +64,7 @@ class SessionSalesView(ActionView):
     label, icon = "Devis et factures de la session", "tag"
     button_label = "Établir et envoyer"
     permission_required = "manage"
-    template_name = "backoffice/billing/session.html"
+    template_name = "training/billing/backoffice/session.html"
     form_class = IssueDocumentsForm
 
     @cached_property

@@ -29,7 +29,7 @@ def send_document(*, document: BillingDocument) -> Message | None:
     return queue_email(
         kind="billing.paper",
         to=recipient.address,
-        template="billing/document",
+        template="training/billing/emails/document.html",
         context={
             "document": document,
             "title": document.content["course"]["title"],
@@ -72,7 +72,7 @@ def notify_agreement_recorded(*, document: BillingDocument, by: str) -> None:
         queue_email(
             kind="billing.agreement_noted",
             to=recipient.address,
-            template="billing/agreement_noted",
+            template="training/billing/emails/agreement_noted.html",
             context={
                 "document": document,
                 "by": by,

@@ -35,7 +35,7 @@ class EventsReport(reports.ReportView):
     page_title = "Événements avec inscription"
     header_icon = "date"
     url_name = "training_events"
-    template_name = "backoffice/catalogue/events.html"
+    template_name = "training/catalogue/backoffice/events.html"
 
     def get_export_table(self):
         rows = [

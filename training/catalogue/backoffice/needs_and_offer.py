@@ -36,7 +36,7 @@ class NeedsAndOfferReport(reports.ReportView):
     page_title = "Besoins et offre de formation"
     header_icon = "comment"
     url_name = "training_adequacy"
-    template_name = "backoffice/catalogue/adequacy.html"
+    template_name = "training/catalogue/backoffice/adequacy.html"
 
     def dispatch(self, request, *args, **kwargs):
         self.form = NeedsAndOfferFilterForm(request.GET)

@@ -128,7 +128,7 @@ class PublishView(EventScopeFormMixin, ActionView):
     label, button_label = "Publier une formation ou un événement", "Publier"
     permission_required = "add"
     form_class = PublishForm
-    template_name = "backoffice/catalogue/publish.html"
+    template_name = "training/catalogue/backoffice/publish.html"
     success_message = "la page est en ligne et les inscriptions sont ouvertes."
 
     def get_initial(self):

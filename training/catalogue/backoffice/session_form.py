@@ -45,7 +45,7 @@ class SlotVenuePanel(MultiFieldPanel):
     """A collapsed panel for a half-day's own venue and trainers, which are usually left empty."""
 
     class BoundPanel(MultiFieldPanel.BoundPanel):
-        template_name = "backoffice/catalogue/elsewhere.html"
+        template_name = "training/catalogue/backoffice/elsewhere.html"
 
         @property
         def is_open(self):
@@ -71,7 +71,7 @@ class HalfDaysPanel(InlinePanel):
         return options
 
     class BoundPanel(InlinePanel.BoundPanel):
-        template_name = "backoffice/catalogue/half_days.html"
+        template_name = "training/catalogue/backoffice/half_days.html"
 
         def get_context_data(self, parent_context=None):
             days = [today() + timedelta(days=number) for number in range(HOLIDAY_LOOKAHEAD_DAYS)]

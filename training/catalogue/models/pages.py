@@ -19,7 +19,7 @@ class CataloguePage(RoutablePageMixin, BasePage):
 
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
-    template = "catalogue/catalogue_page.html"
+    template = "training/catalogue/catalogue_page.html"
     cacheable_query_params = (*offer.CATALOGUE_FACETS, "q", "page")
     max_count = 1
     subpage_types = []
@@ -44,7 +44,7 @@ class CataloguePage(RoutablePageMixin, BasePage):
             raise Http404
         return self.render(
             request,
-            template="catalogue/course.html",
+            template="training/catalogue/course.html",
             context_overrides={
                 "offered_course": offered,
                 "course": offered.course,

@@ -148,7 +148,7 @@ class SubmitCharterView(CharterTransitionView):
 class CharterApprovalView(ContentApprovalView, CharterTransitionView):
     """The base view that shows a charter's content, its changes and the points to check before approval."""
 
-    template_name = "backoffice/charter/reading.html"
+    template_name = "training/charter/backoffice/reading.html"
 
     @cached_property
     def content(self):

@@ -17,7 +17,7 @@ class IndependenceReport(reports.ReportView):
     page_title = "Indépendance des formations"
     header_icon = "decimal"
     url_name = "training_independence"
-    template_name = "backoffice/charter/meter.html"
+    template_name = "training/charter/backoffice/meter.html"
 
     def dispatch(self, request, *args, **kwargs):
         self.dossiers = register.latest_versions(register.get_dossiers())

@@ -17,7 +17,7 @@ class FundingRegisterPage(RoutablePageMixin, BasePage):
 
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
-    template = "charter/register_page.html"
+    template = "training/charter/register_page.html"
     cacheable_query_params = ("annee", "financeur", "page")
     max_count = 1
     subpage_types = []
@@ -44,7 +44,7 @@ class FundingRegisterPage(RoutablePageMixin, BasePage):
             raise Http404
         return self.render(
             request,
-            template="charter/text.html",
+            template="training/charter/text.html",
             context_overrides={
                 "text": adopted[0],
                 "earlier": adopted[1:],
@@ -60,7 +60,7 @@ class FundingRegisterPage(RoutablePageMixin, BasePage):
             raise Http404
         return self.render(
             request,
-            template="charter/line.html",
+            template="training/charter/line.html",
             context_overrides={
                 "dossier": dossier,
                 "line": versions[0],

@@ -165,7 +165,7 @@ def send_back(*, charter: FundingCharter, note: str, user: User) -> FundingChart
         "review_note": ["", charter.review_note],
     }
     audit.record(charter, "charter.send_back", user=user, changes=changes)
-    notify_preparers(charter, "charter/sent_back", by=user)
+    notify_preparers(charter, "training/charter/emails/sent_back.html", by=user)
     return charter
 
 
@@ -244,7 +244,7 @@ def sign_and_publish(
     charter = sign(charter=charter, signatory=signatory, expected_checksum=expected_checksum, user=user)
     with suppress(BusinessRuleError):
         charter = publish(charter=charter, user=user)
-    notify_preparers(charter, "charter/approved")
+    notify_preparers(charter, "training/charter/emails/approved.html")
     return charter
 
 
@@ -263,7 +263,7 @@ def _notify_signatory(
                 kind="charter.signed",
                 to=contact.address,
                 has_unverified_recipient=contact.is_unverified_third_party,
-                template="charter/signed",
+                template="training/charter/emails/signed.html",
                 context=context | {"person": person},
                 recipient=person,
                 attachments=[

@@ -98,7 +98,7 @@ def request_declaration(*, interest: ProgrammeInterest, user: User | None = None
     queue_email(
         kind="charter.interests",
         to=email,
-        template="charter/interests",
+        template="training/charter/emails/interests.html",
         context={
             "person": interest.person,
             "course": charter.course,
@@ -199,11 +199,11 @@ def _receive_declaration(interest: ProgrammeInterest, declaration: InterestDecla
             state__in=CharterState.unpublished_states()
         ):
             amendment = open_version(course=charter.course, reason="Liens d’intérêts déclarés.")
-            notify_preparers(amendment, "charter/declared", interest=row, is_online=True)
+            notify_preparers(amendment, "training/charter/emails/declared.html", interest=row, is_online=True)
         return
     is_last = all(map(has_valid_declaration, get_charter_interests(charter)))
     if was_submitted or (is_news and (has_interests(row) or (is_last and row.asked_at))):
-        notify_preparers(charter, "charter/declared", interest=row)
+        notify_preparers(charter, "training/charter/emails/declared.html", interest=row)
 
 
 @transaction.atomic

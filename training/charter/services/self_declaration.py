@@ -68,7 +68,7 @@ def require_review(*, charter: FundingCharter, has_company: bool, user: User) ->
         audit.record(charter, ANNOUNCE_FUNDING, user=user)
     reason = get_review_reason(charter)
     if reason and not user.has_perm("charter.change_fundingcharter"):
-        notify_preparers(charter, "charter/to_complete", by=user, reason=reason)
+        notify_preparers(charter, "training/charter/emails/to_complete.html", by=user, reason=reason)
     return reason
 
 

@@ -52,7 +52,7 @@ def _get_permitted_users(action: str) -> QuerySet[User]:
 
 def notify_approvers(charter: FundingCharter, user: User | None) -> None:
     """E-mail the users who should now review or sign the charter that `user` has passed on."""
-    _notify(get_next_approvers(charter), charter, "charter/to_approve", {"by": user})
+    _notify(get_next_approvers(charter), charter, "training/charter/emails/to_approve.html", {"by": user})
 
 
 def notify_preparers(charter: FundingCharter, template: str, **context: object) -> None:

@@ -26,7 +26,7 @@ class QualiopiOverviewView(reports.ReportView):
     page_title = "Qualiopi : suivi des indicateurs"
     header_icon = "clipboard-list"
     url_name = "training_quality"
-    template_name = "backoffice/quality/board.html"
+    template_name = "training/quality/backoffice/board.html"
 
     def get_export_table(self):
         rows = [

@@ -66,7 +66,7 @@ class SessionDpcView(CourseSessionActionView):
     permission_policy = ModelPermissionPolicy(Registration)  # Managing events is not enough.
     label, icon = "Liste pour l’ANDPC", "group"
     button_label = "Enregistrer"
-    template_name = "backoffice/quality/dpc.html"
+    template_name = "training/quality/backoffice/dpc.html"
     form_class = DpcNumberForm
     index_url_name = "coursesession:index"
     success_message = "le numéro est enregistré."

@@ -47,7 +47,7 @@ class NeedsReport(reports.ReportView):
     page_title = "Aménagements demandés"
     header_icon = "user"
     url_name = "training_needs"
-    template_name = "backoffice/quality/needs.html"
+    template_name = "training/quality/backoffice/needs.html"
 
     def get_export_table(self):
         rows = []

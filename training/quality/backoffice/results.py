@@ -23,7 +23,7 @@ OPINIONS_HEADINGS = ["De la part de", "Session", "Donné le", "Note sur 5", "Sug
 class TableReport(reports.ReportView):
     """A report made of one table, introduced by `about`, a sentence on the source of its figures."""
 
-    template_name = "backoffice/quality/table.html"
+    template_name = "training/quality/backoffice/table.html"
     about = ""
 
     def get_context_data(self, **kwargs):

@@ -99,7 +99,7 @@ class YearlyReport(reports.ReportView):
     page_title = "Bilan pédagogique et financier"
     header_icon = "calendar-alt"
     url_name = "training_yearly"
-    template_name = "backoffice/quality/yearly.html"
+    template_name = "training/quality/backoffice/yearly.html"
 
     @property
     def year(self) -> int:

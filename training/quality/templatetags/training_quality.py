@@ -19,14 +19,14 @@ if TYPE_CHECKING:
 register = template.Library()
 
 
-@register.inclusion_tag("quality/welcome_documents.html")
+@register.inclusion_tag("training/quality/welcome_documents.html")
 def welcome_documents() -> dict:
     """Render the links to the documents to read before a session."""
     documents = WelcomeDocument.objects.filter(in_use=True) if is_available(WelcomeDocument) else ()
     return {"documents": documents, "site_url": settings.SITE_URL}
 
 
-@register.inclusion_tag("quality/course_results.html")
+@register.inclusion_tag("training/quality/course_results.html")
 def course_results(course: Course) -> dict:
     """Render a course's ratings and participants' progress, if enough of them have answered."""
     results = get_course_results(course)

@@ -44,7 +44,7 @@ class CheckInView(CourseSessionActionView):
 
     label, icon = "Accueil des participants", "group"
     form_class = CheckInForm
-    template_name = "backoffice/registration/check_in.html"
+    template_name = "training/registration/backoffice/check_in.html"
 
     @cached_property
     def slot(self) -> SessionSlot:

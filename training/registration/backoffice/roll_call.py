@@ -114,7 +114,7 @@ class RollCallForm(forms.Form):
 class RollCallView(CourseSessionActionView):
     label, icon = "Saisir les présences", "check"
     form_class = RollCallForm
-    template_name = "backoffice/registration/roll.html"
+    template_name = "training/registration/backoffice/roll.html"
     log = None
 
     @cached_property

@@ -79,7 +79,7 @@ class WalkInView(CourseSessionActionView):
     permission_required = "add"
     label, icon = "Ajouter un participant non inscrit", "plus"
     form_class = WalkInForm
-    template_name = "backoffice/registration/walk_in.html"
+    template_name = "training/registration/backoffice/walk_in.html"
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"begun": walk_ins.get_started_slots(self.session)}

@@ -51,7 +51,7 @@ class UntrainedReport(reports.ReportView):
     page_title = "Membres sans personne formée"
     header_icon = "group"
     url_name = "training_untrained"
-    template_name = "backoffice/catalogue/untrained.html"
+    template_name = "training/registration/backoffice/untrained.html"
 
     def get_export_table(self):
         return (

@@ -59,7 +59,7 @@ class RegisterColleaguesForm(PayerFields, ColleagueOrKnownForm):
 
 class RegisterColleaguesView(PersonalAreaMixin, FormView):
     title = "Inscrire des collègues"
-    template_name = "registration/espace/colleagues.html"
+    template_name = "training/registration/espace/colleagues.html"
     form_class = RegisterColleaguesForm
     needs_person = True
 

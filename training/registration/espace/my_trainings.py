@@ -16,7 +16,7 @@ MAX_PAST_REGISTRATIONS = 50
 
 class MyTrainingsView(PersonalAreaMixin, TemplateView):
     title = "Mes formations"
-    template_name = "registration/espace/mine.html"
+    template_name = "training/registration/espace/index.html"
 
     def get_context_data(self, **kwargs):
         registrations = Registration.objects.visible_to(self.request.user).select_related("session__course")
@@ -32,7 +32,7 @@ class RegistrationView(PersonalAreaMixin, RegistrationActionsMixin, TemplateView
     """The page of one of the user's own registrations. Any other registration gives a 404."""
 
     title = "Mon inscription"
-    template_name = "registration/espace/registration.html"
+    template_name = "training/registration/espace/registration.html"
 
     def dispatch(self, request, *args, **kwargs):
         if request.user.is_authenticated:

@@ -29,7 +29,7 @@ class ReplaceParticipantForm(ColleagueOrKnownForm):
 
 class ReplaceParticipantView(PersonalAreaMixin, FormView):
     title = "Remplacer un inscrit"
-    template_name = "registration/espace/replace.html"
+    template_name = "training/registration/espace/replace.html"
     form_class = ReplaceParticipantForm
 
     @cached_property

@@ -55,10 +55,10 @@ def get_seen_mark_id(data: Mapping[str, str]) -> int | None:
 class AttendanceSheetView(PersonalLinkMixin, TemplateView):
     """The trainer's attendance sheet. Each tap submits the form, and is saved at once or refused."""
 
-    template_name = "registration/attendance_sheet.html"
+    template_name = "training/registration/attendance_sheet.html"
     link_class = AttendanceSheetLink
     target_name = "session"
-    invalid_link_template = "registration/invalid_link.html"
+    invalid_link_template = "training/registration/invalid_link.html"
 
     def dispatch(self, request, *args, **kwargs):
         response = super().dispatch(request, *args, **kwargs)
@@ -144,7 +144,7 @@ class AttendanceSheetView(PersonalLinkMixin, TemplateView):
 class ScannedBadgeView(TemplateView):
     """The page opened by scanning a badge: a check-in button for the trainer, an explanation for others."""
 
-    template_name = "registration/badge.html"
+    template_name = "training/registration/badge.html"
 
     def dispatch(self, request, *args, **kwargs):
         self.registration = attendance.get_registration_by_badge(kwargs["code"])

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 class VerifyCertificateView(TemplateView):
     """The verification page, reached by /certificat/?code=… or by the QR code on the certificate."""
 
-    template_name = "registration/check.html"
+    template_name = "training/registration/check.html"
 
     def dispatch(self, request, *args, **kwargs):
         if "code" in request.GET:

@@ -38,8 +38,8 @@ class QuestionnaireView(PersonalLinkMixin, FormView):
     `save_answers(form)`, which raises BusinessRuleError if the invitation is already answered.
     """
 
-    template_name = "registration/questionnaire.html"
-    invalid_link_template = "registration/invalid_link.html"
+    template_name = "training/registration/questionnaire.html"
+    invalid_link_template = "training/registration/invalid_link.html"
     target_name = "invitation"
 
     def get_context_data(self, **kwargs):

@@ -14,11 +14,11 @@ from training.registration.services.links import RegistrationLink
 class RegistrationLinkMixin(PersonalLinkMixin):
     link_class = RegistrationLink
     target_name = "registration"
-    invalid_link_template = "registration/invalid_link.html"
+    invalid_link_template = "training/registration/invalid_link.html"
 
 
 class RegistrationPage(RegistrationLinkMixin, RegistrationActionsMixin, TemplateView):
-    template_name = "registration/page.html"
+    template_name = "training/registration/page.html"
 
     def get_context_data(self, **kwargs):
         url = reverse("registration_certificate", args=[self.kwargs["token"]])

@@ -96,7 +96,7 @@ class SignUpView(SignUpPage):
     never acts for the signed-in user, and only sends a link to the address typed.
     """
 
-    template_name = "registration/sign_up.html"
+    template_name = "training/registration/sign_up.html"
 
     def dispatch(self, request, pk):
         self.session = get_public_session_or_404(request, pk)
@@ -158,10 +158,10 @@ class SignUpView(SignUpPage):
 class ConfirmSignUpView(PersonalLinkMixin, SignUpPage):
     """The page of the e-mailed link. It shows a button until the guest confirms, then their registration."""
 
-    template_name = "registration/confirm_sign_up.html"
+    template_name = "training/registration/confirm_sign_up.html"
     link_class = guests.SignUpLink
     target_name = "sign_up"
-    invalid_link_template = "registration/invalid_link.html"
+    invalid_link_template = "training/registration/invalid_link.html"
 
     @property
     def session(self):

@@ -77,7 +77,7 @@ def send_attendance_sheet_links(*, session: CourseSession) -> int:
         queue_email(
             kind=EMAIL_KIND,
             to=email,
-            template="registration/attendance_sheet",
+            template="training/registration/emails/attendance_sheet.html",
             context={
                 "person": person,
                 "title": session.course.public_title(),

@@ -133,7 +133,7 @@ def send_link(request_id: int) -> None:
     queue_email(
         kind="registration.confirm_address",
         to=request.email,
-        template="registration/confirm_address",
+        template="training/registration/emails/confirm_address.html",
         context={
             "title": session.course.public_title(),
             "timetable": session.timetable,

@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     from cms.mail.services import AttachmentFile
 
 
-#: The states that have an e-mail template of the same name in templates/emails/registration/.
+#: The states that have an e-mail template of the same name in training/registration/emails/.
 NOTIFIED_STATES = State.upcoming() | State.withdrawn()
 #: The e-mails that confirm the seat, place and dates. The first one sent counts as the « convocation ».
 CONVOCATION_TEMPLATES = (State.CONFIRMED, "reminder")
@@ -144,7 +144,7 @@ def send_registration_email(
         kind=f"registration.{template}",
         to=email.address,
         has_unverified_recipient=email.is_unverified_third_party,
-        template=f"registration/{template}",
+        template=f"training/registration/emails/{template}.html",
         context=get_registration_email_context(registration) | extra_context,
         recipient=person,
         attachments=build_calendar_files(registration, session, days_known),

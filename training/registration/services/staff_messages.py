@@ -33,7 +33,7 @@ def send_message(*, registration: Registration, subject: str, text: str, user: U
     queue_email(
         kind="registration.letter",
         to=cast(str, registration.participant.preferred_email),
-        template="registration/staff_message",
+        template="training/registration/emails/staff_message.html",
         context=get_registration_email_context(registration) | {"message_subject": subject, "text": text},
         recipient=registration.person,
         key=f"registration.letter:{registration.pk}:{timezone.now():%Y%m%d%H%M}:{digest}",

@@ -12,7 +12,7 @@ from training.registration.services.terms import get_sign_up_terms
 register = template.Library()
 
 
-@register.inclusion_tag("registration/includes/sign_up.html", takes_context=True)
+@register.inclusion_tag("training/registration/includes/sign_up.html", takes_context=True)
 def sign_up_form(context, session_id: int, form: SignUpForm | None = None) -> dict:
     """Render the form of an open session: the guest form, or a single button for a signed-in person.
 

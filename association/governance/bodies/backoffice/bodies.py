@@ -117,7 +117,7 @@ class CreateSeatsView(TransitionView):
     slug, label, icon = "creer-sieges", "Créer des sièges", "circle-plus"
     form_class = CreateSeatsForm
     success_message = "les sièges sont créés."
-    template_name = "backoffice/governance/create_seats.html"
+    template_name = "association/governance/bodies/backoffice/create_seats.html"
     consequences = [
         "Indiquez le nombre de sièges à ajouter par collège. Ils seront numérotés à la suite et vacants "
         "jusqu’à la nomination d’un titulaire.",
@@ -147,7 +147,7 @@ class BodyDatePollView(DatePollMixin, TransitionView):
     """The date poll of a body that has seats. The chosen date becomes a draft meeting."""
 
     slug, label, icon = "sondage", "Sondage de dates", "calendar-alt"
-    template_name = "backoffice/meetings/date_poll.html"
+    template_name = "association/governance/bodies/backoffice/date_poll.html"
 
     guard = staticmethod(check_takes_seats)
 

@@ -56,7 +56,7 @@ class EditDraftView(DraftActionView):
     slug, label, icon = "modifier", "Modifier les règles", "edit"
     is_primary = True
     form_class = forms.DraftRuleSetForm
-    template_name = "backoffice/governance/edit_rules.html"
+    template_name = "association/governance/bodies/backoffice/edit_rules.html"
     success_message = "les règles sont enregistrées. Elles ne s’appliquent qu’une fois adoptées."
     consequences = [
         "Cette version ne s’appliquera qu’après son adoption.",
@@ -107,7 +107,7 @@ class AdoptRuleSetView(DraftActionView):
     slug, label, icon = "adopter", "Adopter", "check"
     permission_required = "adopt"
     form_class = forms.AdoptRuleSetForm
-    template_name = "backoffice/governance/adopt.html"
+    template_name = "association/governance/bodies/backoffice/adopt.html"
     success_message = "la version est adoptée. Elle n’est plus modifiable."
     consequences = [
         "Ces règles remplacent les précédentes à partir de la date choisie et ne seront plus modifiables.",

@@ -84,7 +84,7 @@ class RuleCell:
             kind = "voices"
         else:
             kind = "tick" if self.field.widget_type == "checkbox" else "field"
-        return f"backoffice/governance/cells/{kind}.html"
+        return f"association/governance/bodies/backoffice/cells/{kind}.html"
 
 
 @dataclass(frozen=True)

@@ -15,7 +15,7 @@ class ArticlesSection:
 
     heading: str
     chapters: list
-    template_name = "backoffice/governance/articles.html"
+    template_name = "association/governance/bodies/backoffice/articles.html"
 
 
 @dataclass
@@ -25,4 +25,4 @@ class RuleChangesSection:
     heading: str
     changes: list
     empty: str = "Les règles sont identiques."
-    template_name = "backoffice/governance/changes.html"
+    template_name = "association/governance/bodies/backoffice/changes.html"

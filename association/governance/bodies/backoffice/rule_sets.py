@@ -131,7 +131,7 @@ class RuleSetViewSet(RecordViewSet):
     add_label = "Préparer une version"
     add_view_class = CreateDraftView
     inspect_view_class = RuleSetInspectView
-    inspect_template_name = "backoffice/governance/rule_set.html"
+    inspect_template_name = "association/governance/bodies/backoffice/rule_set.html"
     filterset_class = RuleSetFilterSet
     search_fields = ("body__name", "body__short_name", "adopted_by")
     ordering = ("body__order", "body__name", "-version")

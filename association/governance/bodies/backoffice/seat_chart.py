@@ -40,7 +40,7 @@ class SeatChart:
     heading: str = "Sièges par collège"
     #: One (CollegeSeats, its tiles) pair per college.
     parts: list = field(init=False)
-    template_name = "backoffice/governance/seat_chart.html"
+    template_name = "association/governance/bodies/backoffice/seat_chart.html"
 
     def __post_init__(self):
         self.parts = [

@@ -44,7 +44,9 @@ def notify_on_mandate_change(*seats: Seat) -> Iterator[None]:
             terms = after[seat]
             if get_remaining_terms(old_terms) != get_remaining_terms(terms):
                 others = [mandate for mandate in old_terms if mandate.person_id not in notified]
-                _notify(others, "governance/seat_changed", seat=seat, terms=terms)
+                _notify(
+                    others, "association/governance/bodies/emails/seat_changed.html", seat=seat, terms=terms
+                )
 
 
 def _notify_starts_and_ends(before: list[Mandate], after: list[Mandate]) -> set[int]:
@@ -87,7 +89,7 @@ def _notify_holder(mandate: Mandate, event: str, day: date | None, **context: ob
         queue_email(
             kind=f"governance.{event}",
             to=person.preferred_email,
-            template=f"governance/{event}",
+            template=f"association/governance/bodies/emails/{event}.html",
             context=context | {"person": person, "mandate": mandate},
             recipient=person,
             key=f"governance.{event}:{mandate.pk}:{day}",
@@ -96,12 +98,20 @@ def _notify_holder(mandate: Mandate, event: str, day: date | None, **context: ob
 
 def notify_office_changed(seat: Seat) -> None:
     """Notify a seat's current and future holders and deputies that its office has changed."""
-    _notify(_get_unexpired_mandates(seat), "governance/seat_office_changed", seat=seat)
+    _notify(
+        _get_unexpired_mandates(seat),
+        "association/governance/bodies/emails/seat_office_changed.html",
+        seat=seat,
+    )
 
 
 def notify_voting_right_changed(seat: Seat) -> None:
     """Notify a seat's current and future holders and deputies that it has gained or lost its vote."""
-    _notify(_get_unexpired_mandates(seat), "governance/seat_vote_changed", seat=seat)
+    _notify(
+        _get_unexpired_mandates(seat),
+        "association/governance/bodies/emails/seat_vote_changed.html",
+        seat=seat,
+    )
 
 
 def _notify(mandates: Iterable[Mandate], template: str, **context: object) -> None:

@@ -150,7 +150,7 @@ class EditAgendaView(MeetingActionView):
     """
 
     slug, label, icon = "ordre-du-jour", "Ordre du jour", "list-ol"
-    template_name = "backoffice/governance/meetings/agenda.html"
+    template_name = "association/governance/meetings/backoffice/agenda.html"
 
     #: The page stays available after the convocation, because documents and texts can still be added.
     meeting_action = MeetingAction.CHANGE_DOCUMENTS

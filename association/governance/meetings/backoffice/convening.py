@@ -20,7 +20,7 @@ from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 class ParticipantListView(RecipientListView, NotifyParticipantsView):
     """The list of recipients by college, with the members who cannot vote."""
 
-    template_name = "backoffice/governance/meetings/convene.html"
+    template_name = "association/governance/meetings/backoffice/convene.html"
     #: Whether the user can first send a test copy to their own address.
     copies = False
     #: What the convocation lacks, as a list of Remark.

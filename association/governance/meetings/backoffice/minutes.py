@@ -82,7 +82,7 @@ class EditAgendaNotesView(MeetingActionView):
     slug, label, icon = "notes", "Résumé des débats", "edit"
     guard = staticmethod(minutes.check_takes_notes)
     form_class = AgendaNotesForm
-    template_name = "backoffice/governance/meetings/notes.html"
+    template_name = "association/governance/meetings/backoffice/notes.html"
     success_message = "les notes sont enregistrées."
     #: The items whose notes somebody else changed while the form was open.
     written = ()

@@ -77,7 +77,9 @@ class ConsoleActionView(ConsoleMixin, View):
             "next_form": self.next_form,
             **(self.search_results or {"matches": [], "searched": False}),
         }
-        response = TemplateResponse(self.request, "backoffice/governance/console/action_result.html", context)
+        response = TemplateResponse(
+            self.request, "association/governance/meetings/backoffice/console/action_result.html", context
+        )
         response.headers["Meeting-Version"] = context["live_meeting"].version
         if done:
             response.headers["HX-Trigger"] = "noted"

@@ -49,7 +49,11 @@ class ConsoleFormView(ConsoleActionView, BaseConsolePageView):
         return super().dispatch(request, *args, **kwargs)
 
     def get_template_names(self):
-        return [self.form_template if self.is_htmx else "backoffice/governance/console/desk_page.html"]
+        return [
+            self.form_template
+            if self.is_htmx
+            else "association/governance/meetings/backoffice/console/desk_page.html"
+        ]
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
@@ -70,7 +74,7 @@ class RecordProxyView(ConsoleFormView):
     """The form that records a proxy received on paper, or revokes one recorded by mistake."""
 
     page_title = "Pouvoir remis sur papier"
-    form_template = "backoffice/governance/console/proxy.html"
+    form_template = "association/governance/meetings/backoffice/console/proxy.html"
     not_found_message = "Cherchez d’abord le membre qui donne pouvoir."
 
     @cached_property
@@ -123,7 +127,7 @@ class ItemNotesView(ConsoleFormView):
     """The form for an item's notes: the discussion summary, or who spoke for the patients' associations."""
 
     page_title = "Résumé des débats"
-    form_template = "backoffice/governance/console/item_notes.html"
+    form_template = "association/governance/meetings/backoffice/console/item_notes.html"
     not_found_message = "Choisissez le point dans l’ordre du jour."
 
     @cached_property
@@ -161,7 +165,7 @@ class CloseMeetingView(ConsoleFormView):
     """The form that closes the meeting, or records a lack of quorum if no regime has reached its quorum."""
 
     page_title = "Lever la séance"
-    form_template = "backoffice/governance/console/close_meeting.html"
+    form_template = "association/governance/meetings/backoffice/console/close_meeting.html"
 
     def get_context_data(self, **kwargs):
         live_meeting = LiveMeeting(self.meeting)

@@ -48,4 +48,4 @@ class AutosaveNoteView(ConsoleMixin, View):
             "refused": error_message,
             "seen": previous_text if error_message else item.notes,
         }
-        return render(request, "backoffice/governance/console/note_status.html", context)
+        return render(request, "association/governance/meetings/backoffice/console/note_status.html", context)

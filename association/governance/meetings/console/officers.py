@@ -12,7 +12,7 @@ CURRENT_USER_VALUE = "moi"
 
 class MeetingOfficersView(ConsoleFormView):
     page_title = "Bureau de séance"
-    form_template = "backoffice/governance/console/officers.html"
+    form_template = "association/governance/meetings/backoffice/console/officers.html"
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {

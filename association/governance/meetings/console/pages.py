@@ -82,7 +82,7 @@ class ConsoleView(BaseConsolePageView):
     """
 
     page_title = "Tenir la séance"
-    template_name = "backoffice/governance/console/console.html"
+    template_name = "association/governance/meetings/backoffice/console/console.html"
     search_results = None
 
     def get(self, request, *args, **kwargs):
@@ -104,7 +104,7 @@ class ConsoleView(BaseConsolePageView):
 class ConsoleRefreshView(ConsoleMixin, TemplateView):
     """The live fragment of the console, rendered only if something has changed."""
 
-    template_name = "backoffice/governance/console/live.html"
+    template_name = "association/governance/meetings/backoffice/console/live.html"
 
     def get(self, request, *args, **kwargs):
         live_meeting = LiveMeeting(self.meeting, self.selected_tab)
@@ -118,7 +118,7 @@ class ConsoleRefreshView(ConsoleMixin, TemplateView):
 class ParticipantSearchView(ConsoleMixin, TemplateView):
     """The participants that match the text typed so far."""
 
-    template_name = "backoffice/governance/console/search_results.html"
+    template_name = "association/governance/meetings/backoffice/console/search_results.html"
 
     def get_context_data(self, **kwargs):
         live_meeting = LiveMeeting(self.meeting, self.selected_tab)

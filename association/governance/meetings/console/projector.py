@@ -58,13 +58,13 @@ class BaseProjectorView(ConsoleMixin, TemplateView):
 
 
 class ProjectorView(BaseProjectorView):
-    template_name = "backoffice/governance/console/projector.html"
+    template_name = "association/governance/meetings/backoffice/console/projector.html"
 
 
 class ProjectorLiveView(BaseProjectorView):
     """The live fragment of the projected screen, polled every few seconds."""
 
-    template_name = "backoffice/governance/console/projector_live.html"
+    template_name = "association/governance/meetings/backoffice/console/projector_live.html"
 
     def get(self, request, *args, **kwargs):
         return self.get_empty_refresh_response(self.live_meeting) or super().get(request, *args, **kwargs)

@@ -31,7 +31,7 @@ class ShortMeetingView(BaseConsolePageView):
     """
 
     page_title = "Tenir la séance"
-    template_name = "backoffice/governance/console/short_meeting.html"
+    template_name = "association/governance/meetings/backoffice/console/short_meeting.html"
 
     def get(self, request, *args, **kwargs):
         live_meeting = LiveMeeting(self.meeting)

@@ -53,7 +53,7 @@ class MemberAreaConvocationMixin(PersonalAreaMixin):
 
 
 class ConvocationView(MemberAreaConvocationMixin, BaseConvocationView):
-    template_name = "governance/espace/convocation.html"
+    template_name = "association/governance/meetings/espace/convocation.html"
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {

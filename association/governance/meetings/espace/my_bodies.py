@@ -23,7 +23,7 @@ PAST_MEETINGS_PER_PAGE = 20
 
 class MyBodiesView(PersonalAreaMixin, TemplateView):
     title = "Mes instances"
-    template_name = "governance/espace/my_bodies.html"
+    template_name = "association/governance/meetings/espace/my_bodies.html"
     needs_person = True
 
     def get_context_data(self, **kwargs):

@@ -155,7 +155,7 @@ def request_approval(*, meeting: Meeting, subject: str, user: User | None = None
     queue_email(
         kind="governance.approval_request",
         to=person.preferred_email,
-        template="governance/approval_request",
+        template="association/governance/meetings/emails/approval_request.html",
         context=get_meeting_email_context(meeting)
         | {"approval": approval, "person": person, "link": ApprovalLink(approval).url},
         recipient=person,
@@ -232,7 +232,7 @@ def _notify_requester(approval: Approval) -> None:
         queue_email(
             kind="governance.approval_answer",
             to=requester.email,
-            template="governance/approval_answer",
+            template="association/governance/meetings/emails/approval_answer.html",
             context=get_meeting_email_context(approval.meeting)
             | {"approval": approval, "page": settings.SITE_URL + approval.meeting.get_backoffice_url()},
         )

@@ -159,7 +159,7 @@ def send_convocation_preview(
     queue_email(
         kind="governance.convocation_copy",
         to=user.email,
-        template="governance/convocation_copy",
+        template="association/governance/meetings/emails/convocation_copy.html",
         context=get_meeting_email_context(meeting)
         | {
             "person": Person(first_name=user.first_name, last_name=user.last_name),

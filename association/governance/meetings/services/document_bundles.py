@@ -52,7 +52,11 @@ def build_document_bundles() -> None:
             storage.save(
                 path,
                 ContentFile(
-                    build_bundle("governance_document_bundle", get_meeting_header_data(meeting), rows)
+                    build_bundle(
+                        "association/governance/meetings/documents/document_bundle.typ",
+                        get_meeting_header_data(meeting),
+                        rows,
+                    )
                 ),
             )
     with suppress(FileNotFoundError):  # exists() cannot be used, because an object store has no folders.

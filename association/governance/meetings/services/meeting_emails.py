@@ -144,7 +144,7 @@ def make_email_sender(
         queue_email(
             kind=f"governance.{kind}",
             to=cast(str, recipient.email),
-            template=f"governance/{kind}",
+            template=f"association/governance/meetings/emails/{kind}.html",
             context=common
             | {
                 "person": person,

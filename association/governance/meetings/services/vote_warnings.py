@@ -93,7 +93,9 @@ def notify_vote_activity(participant: Participant, by: Person | None, occasion: 
         queue_email(
             kind="governance.acted_for_you",
             to=email,
-            template="governance/vote_used" if is_doubtful or is_outside else "governance/acted_for_you",
+            template="association/governance/meetings/emails/vote_used.html"
+            if is_doubtful or is_outside
+            else "association/governance/meetings/emails/acted_for_you.html",
             context=get_meeting_email_context(participant.meeting)
             | EMPTY_EVENT_CONTEXT
             | what

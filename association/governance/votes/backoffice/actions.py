@@ -108,7 +108,7 @@ class PrepareElectionView(MeetingActionView):
     slug, label, icon = "election", "Préparer une élection", "group"
     meeting_action = MeetingAction.PREPARE_VOTE
     form_class = forms.ElectionForm
-    template_name = "backoffice/governance/prepare_vote.html"
+    template_name = "association/governance/votes/backoffice/prepare_vote.html"
     success_message = "l’élection est préparée. Ajoutez maintenant les candidats."
 
     def get_form_kwargs(self):

@@ -85,7 +85,7 @@ class StartConsultationView(ActionView):
     label, button_label = START_LABEL, "Envoyer la consultation"
     permission_required = "add"
     form_class = ConsultationForm
-    template_name = "backoffice/governance/meetings/consultation.html"
+    template_name = "association/governance/votes/backoffice/consultation.html"
     success_message = "la consultation est ouverte."
     consequences = [
         "Chaque membre reçoit aussitôt les textes et un lien pour voter, sans compte. Les textes ne seront "

@@ -52,7 +52,7 @@ class EnterCountView(BallotConsoleView):
     """
 
     page_title = "Saisir les résultats"
-    form_template = "backoffice/governance/console/count.html"
+    form_template = "association/governance/votes/backoffice/console/count.html"
     #: The result of the show of hands just entered, displayed for confirmation.
     read_back = ""
 
@@ -129,7 +129,7 @@ class CorrectCountView(EnterCountView):
     """
 
     page_title = "Corriger les résultats"
-    form_template = "backoffice/governance/console/correct.html"
+    form_template = "association/governance/votes/backoffice/console/correct.html"
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {

@@ -15,7 +15,7 @@ from cms.core.primary_keys import parse_pk
 
 class CancelBallotView(BallotConsoleView):
     page_title = "Annuler ce vote"
-    form_template = "backoffice/governance/console/cancel_ballot.html"
+    form_template = "association/governance/votes/backoffice/console/cancel_ballot.html"
 
     def perform(self):
         because = normalize_text(self.request.POST.get("motif", ""))
@@ -27,7 +27,7 @@ class BreakTieView(BallotConsoleView):
     """The form for choosing among candidates tied for the last seats, under the statutes or by lot."""
 
     page_title = "Départager"
-    form_template = "backoffice/governance/console/break_tie.html"
+    form_template = "association/governance/votes/backoffice/console/break_tie.html"
 
     @cached_property
     def tied(self):
@@ -60,7 +60,7 @@ class ProclaimElectionView(ConsoleFormView):
     """The confirmation form for proclaiming an election, showing who takes each seat and who leaves."""
 
     page_title = "Proclamer l’élection"
-    form_template = "backoffice/governance/console/proclaim.html"
+    form_template = "association/governance/votes/backoffice/console/proclaim.html"
     not_found_message = "Cette élection ne fait pas partie de cette séance."
 
     @cached_property

@@ -28,7 +28,7 @@ class RollCallView(BallotConsoleView):
     """
 
     page_title = "Appel nominal"
-    form_template = "backoffice/governance/console/roll_call.html"
+    form_template = "association/governance/votes/backoffice/console/roll_call.html"
     ended = False
 
     def get_context_data(self, **kwargs):

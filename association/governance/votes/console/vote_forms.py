@@ -33,7 +33,7 @@ class ResolutionTextView(CurrentItemFormView):
     """The form that creates a resolution, or edits or withdraws the one whose ID is in `?texte=`."""
 
     page_title = "Texte mis aux voix"
-    form_template = "backoffice/governance/console/text.html"
+    form_template = "association/governance/votes/backoffice/console/text.html"
 
     @cached_property
     def subject(self) -> AgendaItem | None:
@@ -69,7 +69,7 @@ class AllowVoteView(CurrentItemFormView):
     """The form that allows a vote on an item not announced as a decision, with a reason for the minutes."""
 
     page_title = "Soumettre ce point au vote"
-    form_template = "backoffice/governance/console/allow_vote.html"
+    form_template = "association/governance/votes/backoffice/console/allow_vote.html"
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
@@ -87,7 +87,7 @@ class ConflictOfInterestView(CurrentItemFormView):
     """The form that records a conflict of interest. The member withdraws unless the chair overrules."""
 
     page_title = "Lien d’intérêts"
-    form_template = "backoffice/governance/console/interest.html"
+    form_template = "association/governance/votes/backoffice/console/interest.html"
 
     def get_context_data(self, **kwargs):
         lines = [line for line in LiveMeeting(self.meeting).roll.lines if line.participant.has_vote]
@@ -119,7 +119,7 @@ class OpenBallotView(ConsoleFormView):
     """
 
     page_title = "Mettre aux voix"
-    form_template = "backoffice/governance/console/open_vote.html"
+    form_template = "association/governance/votes/backoffice/console/open_vote.html"
     not_found_message = "Ce texte n’est pas à l’ordre du jour de cette séance."
     #: Maps each voting method to (secret, by_phone).
     WAYS = {
@@ -184,7 +184,7 @@ class IssueVotingCodeView(ConsoleFormView):
     """The form that issues a voting code to an attendee without an account. The code is shown only once."""
 
     page_title = "Code de vote"
-    form_template = "backoffice/governance/console/code.html"
+    form_template = "association/governance/votes/backoffice/console/code.html"
     not_found_message = "Cherchez d’abord le membre dans la salle."
 
     @cached_property

@@ -288,7 +288,7 @@ def withdraw_candidate(*, candidate: Candidate, user: User | None = None) -> Res
         queue_email(
             kind="governance.candidate_withdrawn",
             to=current.person.preferred_email,
-            template="governance/candidate_withdrawn",
+            template="association/governance/votes/emails/candidate_withdrawn.html",
             context={"person": current.person, "resolution": election},
             recipient=current.person,
         )

@@ -52,7 +52,7 @@ def build_recipient_preview(organisations: Sequence[Organisation]) -> tuple[list
 class RecipientPreviewMixin:
     """A mixin for action views that list the recipients before sending any e-mail."""
 
-    template_name = "backoffice/members/dues_action.html"
+    template_name = "association/membership/backoffice/dues_action.html"
     reject_stale_preview = True
 
     def get_organisations_to_email(self) -> Iterable[Organisation]:

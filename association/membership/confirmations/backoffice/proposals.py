@@ -34,7 +34,7 @@ class ProposalChangesSection:
     heading: str
     waiting: bool
     rows: list = field(default_factory=list)
-    template_name = "backoffice/members/changes.html"
+    template_name = "association/membership/confirmations/backoffice/changes.html"
 
 
 def get_change_rows(proposal: ChangeProposal) -> list[dict[str, object]]:
@@ -83,7 +83,7 @@ class BaseAnswerProposalView(TransitionView):
     """The base view for accepting or declining a pending proposal. It displays each proposed change."""
 
     permission_required = "decide"
-    template_name = "backoffice/members/decide.html"
+    template_name = "association/membership/confirmations/backoffice/decide.html"
     success_message = "la réponse est enregistrée."
     guard = staticmethod(services.check_pending)
 

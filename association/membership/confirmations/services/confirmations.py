@@ -228,7 +228,7 @@ def _send_links(
         queue_email(
             kind="membership.confirmation",
             to=recipient.address,
-            template="members/confirmation",
+            template="association/membership/confirmations/emails/confirmation.html",
             context={
                 "confirmation": confirmation,
                 "campaign": campaign,

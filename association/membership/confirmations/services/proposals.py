@@ -317,7 +317,7 @@ def _send_decision_email(proposal: ChangeProposal, address: str, name: str, reci
     queue_email(
         kind="membership.proposal_answer",
         to=address,
-        template="members/proposal_answer",
+        template="association/membership/confirmations/emails/proposal_answer.html",
         context={
             "proposal": proposal,
             "name": name,

@@ -113,7 +113,7 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
     """The totals of a year by college, with a CSV or XLSX export."""
 
     permission_required = "view"
-    template_name = "backoffice/members/dues_year.html"
+    template_name = "association/membership/dues/backoffice/dues_year.html"
     header_icon = "tag"
 
     def get_page_title(self):
@@ -188,7 +188,7 @@ class DuesYearActionView(DuesYearMixin, ActionView):
 
     name = ""
     permission_required = "manage"
-    template_name = "backoffice/members/dues_action.html"
+    template_name = "association/membership/backoffice/dues_action.html"
     reject_stale_preview = True
     headings = ()
 

@@ -130,7 +130,7 @@ class AcceptApplicationView(ApplicationTransition):
     transition = ApplicationAction.ACCEPT
     is_primary = True
     form_class = AcceptApplicationForm
-    template_name = "backoffice/members/accept.html"
+    template_name = "association/membership/joining/backoffice/accept.html"
     success_message = "l’organisation est candidate, et ses représentants sont désignés."
 
     def get_form_kwargs(self):

@@ -59,7 +59,7 @@ class JoiningPage(TemplateView):
 class StartApplicationView(TemplateView):
     """The first page, where applicants search for their organisation by name, FINESS or SIRET number."""
 
-    template_name = "membership/joining/start.html"
+    template_name = "association/membership/joining/start.html"
 
     def get(self, request, *args, **kwargs):
         query = normalize_text(request.GET.get("q", ""))[:100]
@@ -82,7 +82,7 @@ class StartApplicationView(TemplateView):
 
 
 class SubmitApplicationView(JoiningPage):
-    template_name = "membership/joining/apply.html"
+    template_name = "association/membership/joining/apply.html"
     title = "Votre demande d’adhésion"
 
     def get_context_data(self, **kwargs):
@@ -132,7 +132,7 @@ class SubmitApplicationView(JoiningPage):
 
 
 class ApplicationSentView(JoiningPage):
-    template_name = "membership/joining/sent.html"
+    template_name = "association/membership/joining/sent.html"
     title = "Consultez votre messagerie"
 
 
@@ -141,11 +141,11 @@ class ApplicationLinkView(PersonalLinkMixin, JoiningPage):
 
     link_class = ApplicationLink
     target_name = "application"
-    invalid_link_template = "membership/joining/invalid_link.html"
+    invalid_link_template = "association/membership/joining/invalid_link.html"
 
 
 class TrackApplicationView(ApplicationLinkView):
-    template_name = "membership/joining/follow.html"
+    template_name = "association/membership/joining/follow.html"
     title = "Suivre votre demande d’adhésion"
 
     def get_context_data(self, **kwargs):
@@ -189,7 +189,7 @@ class WithdrawApplicationView(ApplicationLinkActionView):
 
 
 class CorrectApplicationView(ApplicationLinkView):
-    template_name = "membership/joining/correct.html"
+    template_name = "association/membership/joining/correct.html"
     title = "Corriger votre demande"
 
     def get(self, request, token):

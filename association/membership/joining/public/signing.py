@@ -12,10 +12,10 @@ from cms.security.rate_limits import is_rate_limited, too_many_requests
 
 
 class SignFoundingDocumentView(PersonalLinkMixin, JoiningPage):
-    template_name = "membership/joining/sign.html"
+    template_name = "association/membership/joining/sign.html"
     link_class = signing.SignatureLink
     target_name = "link"
-    invalid_link_template = "membership/joining/invalid_link.html"
+    invalid_link_template = "association/membership/joining/invalid_link.html"
 
     def load_link(self, token):
         """Accept the link if its recipient still represents the member, or if nothing is left to sign.

@@ -49,7 +49,7 @@ def refuse(
         queue_email(
             kind="membership.application_refused",
             to=application.contact_email,
-            template="members/application_refused",
+            template="association/membership/joining/emails/application_refused.html",
             context={"application": application, "token": ApplicationLink(application).token},
             recipient=application,
             key=f"membership.application_refused:{application.pk}",

@@ -91,7 +91,7 @@ def designate_from_application(
                 queue_email(
                     kind="membership.representatives_changed",
                     to=existing.preferred_email,
-                    template="members/named_by_applicant",
+                    template="association/membership/joining/emails/named_by_applicant.html",
                     context={"person": existing, "organisation": organisation, "kind": kind},
                     recipient=existing,
                 )

@@ -95,7 +95,11 @@ def apply_online(
     )
     application.texts.set(texts)
     _log(application, "membership.apply_online", None, {"texts": [text.pk for text in texts]})
-    _email_contact(application, "membership.application_link", "members/application_received")
+    _email_contact(
+        application,
+        "membership.application_link",
+        "association/membership/joining/emails/application_received.html",
+    )
     return application
 
 
@@ -170,7 +174,11 @@ def ask_correction(*, application: Application, answer: str, user: User) -> Appl
     application = _record_staff_answer(
         application, ApplicationAction.ASK_CORRECTION, "membership.ask_correction", answer, user
     )
-    _email_contact(application, "membership.application_correction", "members/application_correction")
+    _email_contact(
+        application,
+        "membership.application_correction",
+        "association/membership/joining/emails/application_correction.html",
+    )
     return application
 
 
@@ -187,7 +195,11 @@ def refuse(*, application: Application, answer: str, user: User) -> Application:
     application = _record_staff_answer(
         application, ApplicationAction.REFUSE, "membership.refuse_application", answer, user
     )
-    _email_contact(application, "membership.application_refused", "members/application_refused")
+    _email_contact(
+        application,
+        "membership.application_refused",
+        "association/membership/joining/emails/application_refused.html",
+    )
     return application
 
 

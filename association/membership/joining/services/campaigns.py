@@ -171,7 +171,11 @@ def _send_links(campaign: SignatureCampaign, members: Iterable[CampaignMember]) 
                 expires_on=campaign.deadline + LINK_GRACE_PERIOD,
             )
         signing.send_link_email(
-            link, member.recipient, RESIGNATURE_EMAIL_KIND, "members/resignature", campaign=campaign
+            link,
+            member.recipient,
+            RESIGNATURE_EMAIL_KIND,
+            "association/membership/joining/emails/resignature.html",
+            campaign=campaign,
         )
         sent += 1
     return sent

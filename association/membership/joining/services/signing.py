@@ -198,7 +198,7 @@ def send_signing_link(*, membership: Membership, user: User | None = None) -> Si
         link,
         recipient,
         "membership.signing_link",
-        "members/signing_link",
+        "association/membership/joining/emails/signing_link.html",
         texts=get_unsigned_texts(membership),
     )
     return link

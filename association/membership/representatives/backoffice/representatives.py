@@ -20,7 +20,7 @@ class InviteAllView(ActionView):
     model = Representative
     label, icon = "Inviter les représentants", "mail"
     permission_required = "add"
-    template_name = "backoffice/members/dues_action.html"
+    template_name = "association/membership/backoffice/dues_action.html"
     reject_stale_preview = True
     success_message = "Les invitations sont faites."
 

@@ -92,7 +92,7 @@ class BaseStaffView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
 
 
 class StaffListView(BaseStaffView):
-    template_name = "backoffice/staff/list.html"
+    template_name = "association/people/accounts/backoffice/staff/list.html"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         pending = Invitation.objects.filter(accepted_at=None, revoked_at=None).select_related("invited_by")
@@ -112,7 +112,7 @@ class StaffListView(BaseStaffView):
 
 
 class StaffAccountView(BaseStaffView):
-    template_name = "backoffice/staff/account.html"
+    template_name = "association/people/accounts/backoffice/staff/account.html"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         account = get_object_or_404(get_staff_accounts(), pk=self.kwargs["pk"])
@@ -135,7 +135,7 @@ class StaffAccountView(BaseStaffView):
 class UnlinkedAccountsView(BaseStaffView):
     """The list of accounts whose verified address matches no person, or several, for staff to correct."""
 
-    template_name = "backoffice/staff/unlinked.html"
+    template_name = "association/people/accounts/backoffice/staff/unlinked.html"
     page_title = "Comptes sans fiche"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:

@@ -11,7 +11,7 @@ from cms.imports.uploads import choose_sheet, save_column_mapping
 
 
 class ColumnMappingView(BatchMixin, ImportPageMixin, TemplateView):
-    template_name = "backoffice/imports/columns.html"
+    template_name = "cms/backoffice/imports/columns.html"
     page_title = "Correspondance des colonnes"
 
     def get_extra_breadcrumbs(self):

@@ -35,7 +35,7 @@ class HistoryView(ImportsMixin, ImportPageMixin, TemplateView):
     """
 
     page_title = "Imports"
-    template_name = "backoffice/imports/index.html"
+    template_name = "cms/backoffice/imports/index.html"
 
     def get_breadcrumbs_items(self):
         return [*self.breadcrumbs_items, {"url": "", "label": "Imports"}]
@@ -63,7 +63,7 @@ class HistoryView(ImportsMixin, ImportPageMixin, TemplateView):
 
 
 class UploadView(FormatMixin, ImportPageMixin, TemplateView):
-    template_name = "backoffice/imports/upload.html"
+    template_name = "cms/backoffice/imports/upload.html"
 
     def get_page_title(self):
         return "Nouvel import"
@@ -112,7 +112,7 @@ class BatchView(BatchMixin, ImportPageMixin, TemplateView):
         return self.batch.file_name
 
     def get_template_names(self):
-        return [f"backoffice/imports/{'progress' if self.batch.is_processing else 'batch'}.html"]
+        return [f"cms/backoffice/imports/{'progress' if self.batch.is_processing else 'batch'}.html"]
 
     def get_extra_breadcrumbs(self):
         return [{"url": "", "label": self.batch.file_name}]
@@ -143,7 +143,7 @@ class BatchView(BatchMixin, ImportPageMixin, TemplateView):
 class CorrectRowView(BatchMixin, RecordPreviewEditMixin, ImportPageMixin, TemplateView):
     """The form that corrects the cells of one row, which is then analysed again."""
 
-    template_name = "backoffice/imports/correct.html"
+    template_name = "cms/backoffice/imports/correct.html"
 
     def get_page_title(self):
         return f"Corriger la ligne {self.row.line}"
@@ -206,7 +206,7 @@ class CorrectRowView(BatchMixin, RecordPreviewEditMixin, ImportPageMixin, Templa
 class UndoView(BatchMixin, ImportPageMixin, TemplateView):
     """The page that asks for confirmation and undoes an import, or lists the reasons why it cannot."""
 
-    template_name = "backoffice/imports/undo.html"
+    template_name = "cms/backoffice/imports/undo.html"
     page_title = "Annuler cet import"
 
     def get_extra_breadcrumbs(self):

@@ -69,7 +69,7 @@ class AnnouncementMixin:
     """A mixin for action views that shows the form, then the consequences and previews to confirm."""
 
     form_class = AnnouncementForm
-    template_name = "backoffice/editorial/announce.html"
+    template_name = "cms/site/editorial/backoffice/announce.html"
     #: The Announcement being previewed, or None while the form is being filled in.
     announcement = None
     #: The Crisis, or None if it does not exist yet.

@@ -12,11 +12,11 @@ register = template.Library()
 
 @register.simple_tag(takes_context=True)
 def workflow_email(context: template.Context, name: str, part: str) -> str:
-    """Render one part ("subject", "text" or "html") of templates/emails/editorial/<name>.html."""
+    """Render one part ("subject", "text" or "html") of cms/site/editorial/emails/<name>.html."""
     page = context["page"]
     state = page.current_workflow_state
     rendered = render_email(
-        f"editorial/{name}",
+        f"cms/site/editorial/emails/{name}.html",
         {
             "first_name": context["user"].first_name,
             "title": page.get_admin_display_title(),

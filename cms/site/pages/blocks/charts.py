@@ -28,7 +28,7 @@ class ChartBlock(blocks.StructBlock):
         label = "Graphique"
         icon = "order-up"
         group = FIGURES_BLOCK_GROUP
-        template = "blocks/chart.html"
+        template = "cms/site/pages/blocks/chart.html"
         description = "Des barres ou des courbes, avec le tableau de leurs chiffres."
         preview_value = {
             "title": "Fiches de réunion de concertation par an",

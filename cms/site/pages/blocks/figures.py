@@ -28,7 +28,7 @@ class KeyFiguresBlock(blocks.StructBlock):
         label = "Chiffres clés"
         icon = "decimal"
         group = FIGURES_BLOCK_GROUP
-        template = "blocks/figures.html"
+        template = "cms/site/pages/blocks/figures.html"
         description = "De un à six chiffres à retenir, avec leur source."
         preview_value = {
             "figures": [
@@ -76,7 +76,7 @@ class PastedTableBlock(blocks.StructBlock):
         label = "Tableau"
         icon = "table"
         group = FIGURES_BLOCK_GROUP
-        template = "blocks/table.html"
+        template = "cms/site/pages/blocks/table.html"
         description = "Un tableau collé depuis un tableur ; les nombres sont alignés automatiquement."
         preview_value = {
             "caption": "Adhérents et sièges par collège",

@@ -21,9 +21,9 @@ class DocumentsBlock(blocks.StructBlock):
         label = "Documents à télécharger"
         icon = "doc-full"
         group = MEDIA_BLOCK_GROUP
-        template = "blocks/documents.html"
+        template = "cms/site/pages/blocks/documents.html"
         description = "Un ou plusieurs documents, avec leur format et leur taille."
-        preview_template = "blocks/previews/documents.html"
+        preview_template = "cms/site/pages/blocks/previews/documents.html"
 
     def bulk_to_python(self, values):
         return super().bulk_to_python([_upgrade_single_document(value) for value in values])
@@ -69,9 +69,9 @@ class VideoBlock(blocks.StructBlock):
         label = "Vidéo"
         icon = "media"
         group = MEDIA_BLOCK_GROUP
-        template = "blocks/video.html"
+        template = "cms/site/pages/blocks/video.html"
         description = "Une vidéo hébergée sur ce site, avec sa transcription, ou un lien vers un autre site."
-        preview_template = "blocks/previews/video.html"
+        preview_template = "cms/site/pages/blocks/previews/video.html"
 
     def clean(self, value):
         value = super().clean(value)

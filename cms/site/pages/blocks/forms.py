@@ -59,9 +59,9 @@ class FormBlock(blocks.StructBlock):
         label = "Formulaire"
         icon = "form"
         group = LINKS_BLOCK_GROUP
-        template = "blocks/form.html"
+        template = "cms/site/pages/blocks/form.html"
         description = "Un formulaire du site, que l’on ouvre et remplit sans quitter la page."
-        preview_template = "blocks/previews/form.html"
+        preview_template = "cms/site/pages/blocks/previews/form.html"
 
     def get_context(self, value, parent_context=None):
         """Build the context, silently omitting a form that is unpublished, restricted or deleted."""

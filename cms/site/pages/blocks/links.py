@@ -27,7 +27,7 @@ class LinkBlock(blocks.StructBlock):
     class Meta:
         label = "Lien"
         icon = "link"
-        template = "blocks/link.html"
+        template = "cms/site/pages/blocks/link.html"
         description = "Un lien vers une page du site ou vers une adresse."
 
     def clean(self, value):
@@ -42,6 +42,6 @@ class ButtonBlock(LinkBlock):
         label = "Bouton"
         icon = "arrow-right"
         group = LINKS_BLOCK_GROUP
-        template = "blocks/button.html"
+        template = "cms/site/pages/blocks/button.html"
         description = "Un lien mis en avant : un par page suffit souvent."
         preview_value = {"label": "Prendre rendez-vous", "page": None, "url": "https://exemple.invalid/"}

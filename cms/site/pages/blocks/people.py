@@ -23,7 +23,7 @@ class TimelineBlock(blocks.ListBlock):
         label = "Frise"
         icon = "date"
         group = LINKS_BLOCK_GROUP
-        template = "blocks/timeline.html"
+        template = "cms/site/pages/blocks/timeline.html"
         description = "Des événements par ordre chronologique."
         preview_value = [
             {"date": "1999", "title": "Convention constitutive", "text": "<p>Signée par les fondateurs.</p>"},
@@ -47,7 +47,7 @@ class PeopleBlock(blocks.StructBlock):
         label = "Équipe"
         icon = "group"
         group = LINKS_BLOCK_GROUP
-        template = "blocks/people.html"
+        template = "cms/site/pages/blocks/people.html"
         description = "Les personnes d’un pôle ou d’un site, avec leur fonction."
         preview_value = {
             "title": "Pôle médical",

@@ -35,6 +35,6 @@ class PictureBlock(blocks.StructBlock):
         label = "Image"
         icon = "image"
         group = MEDIA_BLOCK_GROUP
-        template = "blocks/picture.html"
+        template = "cms/site/pages/blocks/picture.html"
         description = "Une image et sa légende."
-        preview_template = "blocks/previews/picture.html"
+        preview_template = "cms/site/pages/blocks/previews/picture.html"

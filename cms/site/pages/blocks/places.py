@@ -41,7 +41,7 @@ class PlacesBlock(blocks.StructBlock):
         label = "Carte"
         icon = "globe"
         group = LINKS_BLOCK_GROUP
-        template = "blocks/places.html"
+        template = "cms/site/pages/blocks/places.html"
         description = "Des lieux numérotés sur la carte du territoire, avec leur liste."
 
     def get_preview_value(self):

@@ -32,9 +32,9 @@ class RelatedPagesBlock(blocks.StructBlock):
         label = "Pages liées"
         icon = "copy"
         group = LINKS_BLOCK_GROUP
-        template = "blocks/related.html"
+        template = "cms/site/pages/blocks/related.html"
         description = "Des cartes vers d’autres pages du site, avec leur titre et leur description."
-        preview_template = "blocks/previews/related.html"
+        preview_template = "cms/site/pages/blocks/previews/related.html"
 
     def get_context(self, value, parent_context=None):
         """Build the context, silently omitting pages that are unpublished or restricted."""

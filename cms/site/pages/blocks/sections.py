@@ -76,7 +76,7 @@ class HeroBlock(SectionBlock):
     class Meta:
         label = "En-tête"
         icon = "home"
-        template = "pages/includes/hero.html"
+        template = "cms/site/pages/includes/hero.html"
         description = "Le grand titre de la page, avec une photo, la recherche ou des boutons."
 
     def get_context(self, value, parent_context=None):
@@ -112,7 +112,7 @@ class AudiencesBlock(SectionBlock):
         label = "Accès rapides"
         label_format = ""
         icon = "link"
-        template = "blocks/sections/audiences.html"
+        template = "cms/site/pages/blocks/sections/audiences.html"
         description = "Les liens les plus demandés, par public : patients, professionnels…"
 
     def get_context(self, value, parent_context=None):
@@ -138,7 +138,7 @@ class FeaturedBlock(SectionBlock):
     class Meta:
         label = "À la une"
         icon = "pick"
-        template = "blocks/sections/featured.html"
+        template = "cms/site/pages/blocks/sections/featured.html"
         description = "Les pages de votre choix, avec leur image et leur résumé."
 
     def get_context(self, value, parent_context=None):
@@ -175,7 +175,7 @@ class BannerBlock(SectionBlock):
     class Meta:
         label = "Bannière"
         icon = "thumbtack"
-        template = "blocks/sections/banner.html"
+        template = "cms/site/pages/blocks/sections/banner.html"
         description = "Une campagne ou une annonce en couleur, qui peut paraître et disparaître à date fixe."
 
     def clean(self, value):
@@ -209,7 +209,7 @@ class ColumnsBlock(SectionBlock):
     class Meta:
         label = "Colonnes"
         icon = "table"
-        template = "blocks/sections/columns.html"
+        template = "cms/site/pages/blocks/sections/columns.html"
         description = (
             "Jusqu’à quatre textes côte à côte. Avec une seule colonne, l’image est à côté du texte."
         )
@@ -220,7 +220,7 @@ class FiguresSectionBlock(SectionBlock, KeyFiguresBlock):
 
     class Meta:
         group = LAYOUT_GROUP
-        template = "blocks/sections/figures.html"
+        template = "cms/site/pages/blocks/sections/figures.html"
         form_layout = ["title", "figures", "source"]
 
 
@@ -240,7 +240,7 @@ class GalleryBlock(SectionBlock):
     class Meta:
         label = "Galerie"
         icon = "image"
-        template = "blocks/sections/gallery.html"
+        template = "cms/site/pages/blocks/sections/gallery.html"
         description = "Des photos en mosaïque, qu’un clic agrandit."
 
 
@@ -261,7 +261,7 @@ class LogosBlock(SectionBlock):
     class Meta:
         label = "Logos"
         icon = "site"
-        template = "blocks/sections/logos.html"
+        template = "cms/site/pages/blocks/sections/logos.html"
         description = "Une rangée de logos de partenaires ou de financeurs."
 
 
@@ -272,7 +272,7 @@ class NewsBlock(SectionBlock):
         label = "Actualités"
         icon = "doc-full"
         group = AUTOMATIC_GROUP
-        template = "blocks/sections/news.html"
+        template = "cms/site/pages/blocks/sections/news.html"
         description = "Les trois dernières actualités."
 
 
@@ -283,7 +283,7 @@ class AgendaBlock(SectionBlock):
         label = "Agenda"
         icon = "calendar"
         group = AUTOMATIC_GROUP
-        template = "blocks/sections/agenda.html"
+        template = "cms/site/pages/blocks/sections/agenda.html"
         description = "Les quatre prochaines dates de l’agenda."
 
 
@@ -294,7 +294,7 @@ class CoursesBlock(SectionBlock):
         label = "Formations"
         icon = "clipboard-list"
         group = AUTOMATIC_GROUP
-        template = "blocks/sections/courses.html"
+        template = "cms/site/pages/blocks/sections/courses.html"
         description = "Les trois prochaines formations, si le catalogue est publié."
 
 
@@ -306,7 +306,7 @@ class MembersMapBlock(SectionBlock):
         label = "Carte des adhérents"
         icon = "globe"
         group = AUTOMATIC_GROUP
-        template = "blocks/sections/map.html"
+        template = "cms/site/pages/blocks/sections/map.html"
         description = "Le nombre d’adhérents et leur carte, avec un lien vers l’annuaire."
 
 
@@ -329,7 +329,7 @@ class SpeakersBlock(SectionBlock):
         label = "Intervenants"
         icon = "group"
         group = EVENT_GROUP
-        template = "blocks/sections/speakers.html"
+        template = "cms/site/pages/blocks/sections/speakers.html"
         description = "Des portraits, avec le nom et la fonction de chaque personne."
 
 
@@ -351,7 +351,7 @@ class ProgrammeBlock(SectionBlock):
         label = "Programme"
         icon = "time"
         group = EVENT_GROUP
-        template = "blocks/sections/programme.html"
+        template = "cms/site/pages/blocks/sections/programme.html"
         description = "Une journée, heure par heure. Ajoutez un bloc par journée."
 
 
@@ -375,7 +375,7 @@ class SignUpBlock(SectionBlock):
         label = "Inscription"
         icon = "form"
         group = EVENT_GROUP
-        template = "blocks/sections/sign_up.html"
+        template = "cms/site/pages/blocks/sections/sign_up.html"
         description = "Les dates, les places restantes et le formulaire d’inscription d’un événement."
 
 

@@ -16,7 +16,7 @@ class ParagraphBlock(blocks.RichTextBlock):
         label = "Texte"
         icon = "pilcrow"
         group = TEXT_BLOCK_GROUP
-        template = "blocks/paragraph.html"
+        template = "cms/site/pages/blocks/paragraph.html"
         description = "Des paragraphes, des intertitres, des listes."
         preview_value = (
             "<h2>Avant la consultation</h2><p>Notez vos questions et venez accompagné si vous le pouvez. "
@@ -38,7 +38,7 @@ class CalloutBlock(blocks.StructBlock):
         label = "Encadré"
         icon = "info-circle"
         group = TEXT_BLOCK_GROUP
-        template = "blocks/callout.html"
+        template = "cms/site/pages/blocks/callout.html"
         description = "Une information à ne pas manquer, sur un fond de couleur."
         preview_value = {
             "tone": "warning",
@@ -55,7 +55,7 @@ class QuoteBlock(blocks.StructBlock):
         label = "Citation"
         icon = "openquote"
         group = TEXT_BLOCK_GROUP
-        template = "blocks/quote.html"
+        template = "cms/site/pages/blocks/quote.html"
         description = "Une citation et son auteur."
         preview_value = {"text": "Personne ne soigne seul.", "author": "Une infirmière coordinatrice"}
 
@@ -75,7 +75,7 @@ class AccordionBlock(blocks.StructBlock):
         label = "Volets à déplier"
         icon = "collapse-down"
         group = TEXT_BLOCK_GROUP
-        template = "blocks/accordion.html"
+        template = "cms/site/pages/blocks/accordion.html"
         description = "Des précisions masquées par défaut. N’y placez pas d’information essentielle."
         preview_value = {
             "folds": [

@@ -32,7 +32,7 @@ class EventIndexPage(IntroducedPage):
     are its feeds (cms/site/pages/feeds.py).
     """
 
-    template = "pages/event_index_page.html"
+    template = "cms/site/pages/event_index_page.html"
     max_count = 1
     subpage_types = ["pages.EventPage"]
     add_label = "Annoncer un événement"
@@ -98,7 +98,7 @@ class EventPage(ThemedPage):
     search_kind = search_kinds.EVENT_SEARCH_KIND
     searched_fields = (*DEFAULT_SEARCHED_FIELDS, "place", "address", "organiser", "cancelled_note")
 
-    template = "pages/event_page.html"
+    template = "cms/site/pages/event_page.html"
     api_fields = [
         "summary",
         "starts_at",

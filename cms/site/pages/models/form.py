@@ -85,8 +85,8 @@ class FormPage(FormMixin, IntroducedPage):
         help_text="Reçoit un e-mail à chaque réponse, sans son contenu. Par défaut : l’adresse du réseau.",
     )
 
-    template = "pages/form_page.html"
-    landing_page_template = "pages/form_page_landing.html"
+    template = "cms/site/pages/form_page.html"
+    landing_page_template = "cms/site/pages/form_page_landing.html"
     base_form_class = FormPageForm
     form_builder = AccessibleFormBuilder
     subpage_types = []
@@ -144,7 +144,7 @@ class FormPage(FormMixin, IntroducedPage):
             "guard": self.guard(auto_id=id_format),
             "error_message": "",
         }
-        return TemplateResponse(request, "pages/includes/public_form.html", context)
+        return TemplateResponse(request, "cms/site/pages/includes/public_form.html", context)
 
     def handle_post(self, request: HttpRequest) -> HttpResponse:
         """Validate and save a submission. Bots and duplicates get the confirmation, but are not saved."""

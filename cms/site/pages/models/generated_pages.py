@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 class SiteMapPage(IntroducedPage):
     listed_in_site_map = False
 
-    template = "pages/site_map_page.html"
+    template = "cms/site/pages/site_map_page.html"
     max_count = 1
     subpage_types = []
 
@@ -33,7 +33,7 @@ class PersonalDataPage(IntroducedPage):
 
     body = BodyField(verbose_name="texte", blank=True)
 
-    template = "pages/personal_data_page.html"
+    template = "cms/site/pages/personal_data_page.html"
     max_count = 1
     subpage_types = []
     content_panels = [*IntroducedPage.content_panels, "body"]

@@ -81,7 +81,7 @@ class HomePage(ComposedPage):
 
     search_kind = None  # The home page is not a search result: every search starts from it.
 
-    template = "pages/home_page.html"
+    template = "cms/site/pages/home_page.html"
     parent_page_types = ["wagtailcore.Page"]
     max_count = 1
 
@@ -95,7 +95,7 @@ class HomePage(ComposedPage):
 class LandingPage(ComposedPage):
     body = make_body_field(get_default_landing_blocks)
 
-    template = "pages/landing_page.html"
+    template = "cms/site/pages/landing_page.html"
     page_description = "Pour un congrès ou une campagne : grande photo, colonnes, programme, inscription…"
 
     class Meta:

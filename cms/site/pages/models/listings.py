@@ -33,7 +33,7 @@ class FaqPage(ListingPage):
     subjects = BodyField(page_blocks.FAQ_BLOCKS, verbose_name="questions", blank=True)
 
     searched_fields = (*DEFAULT_SEARCHED_FIELDS, "subjects")
-    template = "pages/faq_page.html"
+    template = "cms/site/pages/faq_page.html"
     api_fields = ["introduction", "subjects"]
     content_panels = [*ListingPage.content_panels, "subjects"]
 
@@ -78,7 +78,7 @@ class LinksPage(ListingPage):
     subjects = BodyField(page_blocks.REFERENCE_BLOCKS, verbose_name="liens", blank=True)
 
     searched_fields = (*DEFAULT_SEARCHED_FIELDS, "subjects")
-    template = "pages/links_page.html"
+    template = "cms/site/pages/links_page.html"
     api_fields = ["introduction", "subjects"]
     content_panels = [*ListingPage.content_panels, "subjects"]
 
@@ -91,7 +91,7 @@ class TeamPage(ListingPage):
     body = BodyField(verbose_name="texte", blank=True, help_text="Sous les équipes.")
 
     searched_fields = (*DEFAULT_SEARCHED_FIELDS, "teams")
-    template = "pages/team_page.html"
+    template = "cms/site/pages/team_page.html"
     content_panels = [*ListingPage.content_panels, "teams", "body"]
 
     class Meta:
@@ -119,7 +119,7 @@ class PressPage(ListingPage):
     kits = BodyField(page_blocks.PRESS_KIT_BLOCKS, verbose_name="dossiers et documents", blank=True)
 
     searched_fields = (*DEFAULT_SEARCHED_FIELDS, "contact_name", "contact_role", "releases", "kits")
-    template = "pages/press_page.html"
+    template = "cms/site/pages/press_page.html"
     content_panels = [
         *ListingPage.content_panels,
         MultiFieldPanel(

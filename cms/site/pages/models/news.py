@@ -42,7 +42,7 @@ class NewsIndexPage(IntroducedPage):
     """The news index. Its feeds are flux.rss and flux.json under its URL (cms/site/pages/feeds.py)."""
 
     cacheable_query_params = ("annee", "page")
-    template = "pages/news_index_page.html"
+    template = "cms/site/pages/news_index_page.html"
     api_fields = ["introduction"]
     max_count = 1
     subpage_types = ["pages.NewsPage"]
@@ -92,7 +92,7 @@ class NewsPage(ThemedPage):
 
     search_kind = search_kinds.NEWS_SEARCH_KIND
 
-    template = "pages/news_page.html"
+    template = "cms/site/pages/news_page.html"
     api_fields = [
         "published_on",
         "summary",

@@ -28,7 +28,7 @@ class StandardPage(IntroducedPage):
         help_text="Pour une traduction ou une version facile à lire. Un lien mène de l’une à l’autre.",
     )
 
-    template = "pages/standard_page.html"
+    template = "cms/site/pages/standard_page.html"
     api_fields = ["introduction", "body"]
     content_panels = [*IntroducedPage.content_panels, "body"]
     promote_panels = [

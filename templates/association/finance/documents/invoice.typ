@@ -1,0 +1,28 @@
+// An invoice, a call for dues or a credit note. See association/finance/documents.py for what `data` holds.
+#import "/cms/documents/letterhead.typ": data, day, letter, lines, soft
+#import "/association/finance/documents/sale.typ": amounts, parties
+
+#show: letter.with(title: data.title, reference: day(data.issued_on))
+
+#parties(data.customer, data.siret)
+#v(8pt)
+#if data.service_code != "" [Code service~: *#data.service_code* \ ]
+#if data.order_number != "" [Votre n° de commande ou d’engagement~: *#data.order_number* \ ]
+#data.corrects
+
+== #data.subject
+#lines(data.notes)
+
+#amounts[Désignation]
+
+#if data.due_on == none [
+  Ce montant vient en déduction du document d’origine, ou vous est remboursé s’il est déjà payé.
+] else [
+  À payer au plus tard le *#day(data.due_on)*, en rappelant le numéro *#data.number*.
+
+  #if data.how_to_pay != "" [
+    == Comment payer
+    #lines(data.how_to_pay)
+  ]
+  #text(fill: soft, size: 9pt, data.terms.join(" "))
+]

@@ -1,7 +1,0 @@
-// One chart or map, as a picture for a Word file. data: a Block of cms/documents/blocks.py.
-#import "letterhead.typ": data, ink
-#import "drawings.typ": drawing
-
-#set page(width: 166mm, height: auto, margin: 1mm)
-#set text(font: ("Atkinson Hyperlegible Next", "Libertinus Serif"), fill: ink, lang: "fr")
-#drawing(data)

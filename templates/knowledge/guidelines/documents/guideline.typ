@@ -1,0 +1,34 @@
+// A guideline on paper. `data`: title, reference, warning, facts, parts, pictures: (title, file), address,
+// and brief: the summary, whose letters get smaller to hold on a page. Nothing is ever cut.
+#import "/cms/documents/letterhead.typ": data, letter, madder, soft
+#import "/cms/documents/html_parts.typ": drawn
+
+#show: letter.with(title: data.title, reference: data.reference)
+
+#let body = {
+  if data.warning != "" {
+    block(width: 100%, inset: 8pt, stroke: 1pt + madder, text(fill: madder, weight: "bold", data.warning))
+  }
+  par(text(fill: soft, data.facts))
+  drawn(data.parts)
+  for one in data.pictures {
+    heading(level: 2, one.title)
+    layout(room => {
+      let wide = image(one.file, alt: one.title, width: room.width)
+      if measure(wide).height > 20cm { image(one.file, alt: one.title, height: 20cm) } else { wide }
+    })
+  }
+  v(8pt)
+  par(text(fill: soft)[
+    #if data.brief [Ce résumé ne remplace pas le texte complet :] else [La version qui fait foi :]
+    #link(data.address)
+  ])
+}
+
+#if data.brief {
+  context {
+    let room = 297mm - 26mm - here().position().y - 12mm
+    let size = (10.5pt, 9.5pt, 8.5pt).find(size => measure(text(size: size, body), width: 166mm).height <= room)
+    text(size: if size == none { 9.5pt } else { size }, body)
+  }
+} else { body }

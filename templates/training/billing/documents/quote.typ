@@ -1,0 +1,19 @@
+// A quote. See training/billing/documents.py for what `data` holds.
+#import "/cms/documents/letterhead.typ": data, day, letter
+#import "/association/finance/documents/sale.typ": amounts, parties
+
+#show: letter.with(title: data.title, reference: day(data.issued_on))
+
+#parties(data.payer, if data.payer_kind == "fund" { "" } else { data.siret })
+#v(8pt)
+#if data.order_number != "" [Votre référence~: *#data.order_number*]
+
+== #data.course.title
+#for line in data.description [#par(line)]
+
+#amounts[Participant]
+
+Ce devis est valable jusqu’au *#day(data.due_on)*. Seules les heures suivies sont facturées.
+
+#v(8pt)
+#if data.agreed != "" [#data.agreed] else [Bon pour accord, date, nom et signature~:]
