@@ -1,5 +1,7 @@
 """Back-office viewsets of the ledger."""
 
+from django.templatetags.static import static
+from django.utils.html import format_html
 from wagtail import hooks
 
 from association.finance.backoffice import dashboard as dashboard
@@ -15,3 +17,8 @@ reports.register(JournalView, "journal")
 @hooks.register("register_admin_viewset")
 def register_viewsets():
     return [invoice_viewset, payment_viewset, bank_line_viewset]
+
+
+@hooks.register("insert_global_admin_css")
+def ledger_css() -> str:
+    return format_html('<link rel="stylesheet" href="{}">', static("association/finance/tables.css"))

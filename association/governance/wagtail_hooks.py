@@ -27,4 +27,4 @@ def register_viewsets():
 
 @hooks.register("insert_global_admin_css")
 def seats_css():
-    return format_html('<link rel="stylesheet" href="{}">', static("css/backoffice-seats.css"))
+    return format_html('<link rel="stylesheet" href="{}">', static("association/governance/bodies/seats.css"))

@@ -17,5 +17,5 @@ def register_viewsets():
 
 
 @hooks.register("insert_global_admin_css")
-def groups_css():
-    return format_html('<link rel="stylesheet" href="{}">', static("css/backoffice-groups.css"))
+def roll_call_css():
+    return format_html('<link rel="stylesheet" href="{}">', static("association/meetings/roll-call.css"))

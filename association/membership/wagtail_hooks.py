@@ -1,7 +1,5 @@
 """Back-office viewsets and reports of the membership app."""
 
-from django.templatetags.static import static
-from django.utils.html import format_html
 from wagtail import hooks
 
 from association.membership.backoffice import dashboard as dashboard
@@ -55,8 +53,3 @@ def register_viewsets():
 
 reports.register(TerritoryReport, "adherents-par-college")
 reports.register(NonMemberFacilitiesReport, "autorises-non-adherents")
-
-
-@hooks.register("insert_global_admin_css")
-def report_styles():
-    return format_html('<link rel="stylesheet" href="{}">', static("css/backoffice-reports.css"))

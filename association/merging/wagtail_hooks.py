@@ -29,4 +29,4 @@ def merging_urls():
 
 @hooks.register("insert_global_admin_css")
 def merging_css():
-    return format_html('<link rel="stylesheet" href="{}">', static("css/merging.css"))
+    return format_html('<link rel="stylesheet" href="{}">', static("association/merging/merging.css"))

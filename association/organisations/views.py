@@ -9,6 +9,6 @@ from association.organisations.towns import MAX_QUERY_LENGTH, suggest_towns
 
 @require_safe
 def town_suggestions(request: HttpRequest) -> JsonResponse:
-    """Return the towns that match ?q=, in the format of static/js/site-search.js."""
+    """Return the towns that match ?q=, in the format of static/cms/site/search/site-search.js."""
     towns = suggest_towns(request.GET.get("q", "").strip()[:MAX_QUERY_LENGTH], sorted(department_codes()))
     return JsonResponse({"suggestions": [{"title": town.name, "kind": town.postcode} for town in towns]})

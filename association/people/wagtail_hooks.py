@@ -1,8 +1,6 @@
 """The back office viewsets and URLs for people."""
 
-from django.templatetags.static import static
 from django.urls import include, path
-from django.utils.html import format_html
 from wagtail import hooks
 
 from association.people.accounts import wagtail_hooks as staff_hooks  # noqa: F401 (joins by being imported)
@@ -20,8 +18,3 @@ def register_viewsets():
 @hooks.register("register_admin_urls")
 def register_people_urls():
     return [path("declarations/", include(declarations.urlpatterns))]
-
-
-@hooks.register("insert_global_admin_css")
-def insert_people_css():
-    return format_html('<link rel="stylesheet" href="{}">', static("css/backoffice-people.css"))

@@ -126,7 +126,7 @@ class NativeLastDayField(LastDayField, NativeDateField):
 
 
 class SearchableCheckboxSelect(forms.CheckboxSelectMultiple):
-    """Checkboxes for a long list of choices, with a search box (static/js/find-choice.js).
+    """Checkboxes for a long list of choices, with a search box (static/cms/backoffice/long-choice.js).
 
     The selected choices are listed first.
     """
@@ -134,8 +134,8 @@ class SearchableCheckboxSelect(forms.CheckboxSelectMultiple):
     template_name = "cms/backoffice/long_choice.html"
 
     class Media:
-        css = {"all": ("css/backoffice-choices.css",)}
-        js = (forms.Script("js/find-choice.js", defer=True),)
+        css = {"all": ("cms/backoffice/long-choice.css",)}
+        js = (forms.Script("cms/backoffice/long-choice.js", defer=True),)
 
     def optgroups(self, name, value, attrs=None):
         groups = super().optgroups(name, value, attrs)

@@ -104,23 +104,18 @@ def register_all_tasks_page():
 
 @hooks.register("insert_global_admin_css")
 def back_office_css():
-    names = (
-        "tokens",
-        "backoffice",
-        "backoffice-records",
-        "backoffice-detail",
-        "backoffice-acts",
-        "backoffice-reading",
-        "backoffice-home",
-        "backoffice-help",
-    )
-    links = ((static(f"css/{name}.css"),) for name in names)
+    components = (
+        "base", "status", "tabs", "notices", "detail", "tables", "actions", "forms", "timeline",
+        "image-crops", "home", "help",
+    )  # fmt: skip
+    paths = ["cms/site/tokens.css", *(f"cms/backoffice/{name}.css" for name in components)]
+    links = ((static(path),) for path in paths)
     return format_html_join("\n", '<link rel="stylesheet" href="{}">', links)
 
 
 @hooks.register("insert_global_admin_js")
 def back_office_js():
-    scripts = ((static(f"js/{name}.js"),) for name in ("added-rows", "date-picker"))
+    scripts = ((static(f"cms/backoffice/{name}.js"),) for name in ("added-rows", "date-picker"))
     return format_html_join("\n", '<script src="{}"></script>', scripts)
 
 

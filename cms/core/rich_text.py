@@ -24,7 +24,7 @@ STRUCK_TAGS = {"del", "s", "strike"}
 def format_script(text: str, tag: str) -> str:
     """Write a superscript or a subscript as plain text: ⁹ and ₂ where possible, else ^(1,5) and _(max).
 
-    static/js/clipboard-reader.js applies the same rule to what is pasted into a plain field.
+    static/cms/site/pages/clipboard-reader.js applies the same rule to what is pasted into a plain field.
 
     Args:
         tag: "sup" or "sub".

@@ -2,7 +2,7 @@
 
 These fonts draw signs in place of letters: in Symbol, "m" is drawn as "µ". Office stores such a sign as
 the letter, or as the private-use character U+F000 + its code. The script that reads the clipboard
-(static/js/clipboard-reader.js) receives these tables too.
+(static/cms/site/pages/clipboard-reader.js) receives these tables too.
 """
 
 import re

@@ -39,7 +39,7 @@ class EditorActionsPanel(Panel):
         template_name = "newsletter/issues/backoffice/editor_actions.html"
 
         class Media:
-            css = {"all": ["css/backoffice-newsletters.css"]}
+            css = {"all": ["newsletter/backoffice.css"]}
 
         def get_context_data(self, parent_context=None):
             issue, user = self.instance, self.request.user

@@ -42,7 +42,9 @@ TEMPLATE_HEADINGS = [
     "Date", "RCP", "Tenue", "Nombre de dossiers", "Premières présentations", "Nouveaux patients",
     "Enregistrés", "Discutés", "Nombre de médecins", "Quorum",
 ]  # fmt: skip
-READER_SCRIPTS = [f"js/counter/{name}.js" for name in ("reading", "cells", "tables", "counting", "page")]
+READER_SCRIPTS = [
+    f"observatory/uploads/counter/{name}.js" for name in ("reading", "cells", "tables", "counting", "page")
+]
 WORKBOOK_LIBRARY = "vendor/sheetjs/xlsx.core.min.js"
 TOO_MANY_ROWS_MESSAGE = "Ce fichier a trop de séances : importez une année à la fois."
 INVALID_ROWS_MESSAGE = (
@@ -178,7 +180,9 @@ class BaseOfflineCounterView(UploadViewMixin, View):
 
     def get(self, request):
         script = _read_static_files([WORKBOOK_LIBRARY, *READER_SCRIPTS])
-        style = _read_static_files(["css/tokens.css", "css/counter.css", "css/reader.css"])
+        style = _read_static_files(
+            ["cms/site/tokens.css", "observatory/uploads/counter.css", "observatory/uploads/reader.css"]
+        )
         context = {
             "policy": f"default-src 'none'; script-src {_make_csp_hash(script)}; "
             f"style-src {_make_csp_hash(style)}; form-action 'none'; base-uri 'none'",

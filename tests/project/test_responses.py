@@ -13,7 +13,9 @@ from tests.factories import UserFactory
 pytestmark = pytest.mark.django_db
 
 
-@pytest.mark.parametrize("path", ["/", "/robots.txt", "/static/css/tokens.css", "/nulle-part/", "/admin/"])
+@pytest.mark.parametrize(
+    "path", ["/", "/robots.txt", "/static/cms/site/tokens.css", "/nulle-part/", "/admin/"]
+)
 def test_every_response_has_security_policy_even_https_redirect(settings, path):
     for settings.SECURE_SSL_REDIRECT in (False, True):
         policy = Client().get(path)["Content-Security-Policy"]

@@ -19,7 +19,7 @@ FIRST_PERSON_PAYER_CHOICES = [
     (Payer.EMPLOYER, "Mon employeur"),
     (Payer.FUND, Payer.FUND.label),
 ]
-#: The fields that apply to each type of payer. static/css/sign-up.css hides the others.
+#: The fields that apply to each type of payer. static/training/registration/sign-up.css hides the others.
 FIELDS_BY_PAYER = {
     Payer.PERSON: ("billed_to",),
     Payer.EMPLOYER: ("siret", "billed_to", "order_number", "billing_email"),
@@ -75,7 +75,8 @@ class PayerFields(forms.Form):
     def _add_other_employer_field(self) -> None:
         """Add the checkbox that reveals the SIRET and address, which otherwise come from the record.
 
-        static/css/sign-up.css does the hiding. It needs a placeholder to tell that a field is empty.
+        static/training/registration/sign-up.css does the hiding. It needs a placeholder to tell that a field
+        is empty.
         """
         names = list(self.fields)
         self.fields["other_employer"] = forms.BooleanField(

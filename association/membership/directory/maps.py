@@ -42,7 +42,7 @@ def get_outlines_version(geometry: dict[str, object]) -> str:
 
 
 def build_marker(organisation: Organisation, name: str, detail: str, url: str) -> dict[str, object]:
-    """Return a marker in the format of static/js/places-map.js. The organisation must have a position."""
+    """Return a marker in the format of map.js. The organisation must have a position."""
     latitude, longitude = organisation.map_position
     return {
         "lat": latitude,

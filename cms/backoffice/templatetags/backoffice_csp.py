@@ -15,7 +15,7 @@ def nonce() -> str:
 
 @register.filter(is_safe=True)
 def run_once_added(html: str) -> str:
-    """Disable the scripts in an InlinePanel's empty form, so that static/js/added-rows.js runs them instead.
+    """Disable the scripts in an InlinePanel's empty form, so that added-rows.js runs them instead.
 
     Wagtail would run copies of the scripts, and a copy loses its nonce. The choosers and date pickers of a
     newly added row would then not work.

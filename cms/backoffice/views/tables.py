@@ -13,9 +13,9 @@ from typing import Any
 from django.contrib.humanize.templatetags.humanize import intcomma
 from django.db.models import Model
 from django.utils.formats import localize
-from django.utils.html import conditional_escape, escape, strip_tags
+from django.utils.html import escape, strip_tags
 from django.utils.safestring import SafeString, mark_safe
-from wagtail.admin.ui.tables import BooleanColumn, Column, DateColumn, NumberColumn, StatusTagColumn, Table
+from wagtail.admin.ui.tables import BooleanColumn, Column, DateColumn, NumberColumn, Table
 from wagtail.admin.widgets.button import Button
 
 from cms.backoffice.display import FormattedColumn, StatusColumn, find_number_columns, status_tag
@@ -106,9 +106,6 @@ def _render_value(column: Column, record: Model, value: Any) -> str:
         return ""
     if isinstance(column, StatusColumn):
         return status_tag(value, column.get_tone(record))
-    if isinstance(column, StatusTagColumn):
-        modifier = " w-status--primary" if column.get_primary(record) else ""
-        return f'<span class="w-status{modifier}">{conditional_escape(value)}</span>'
     if isinstance(column, NumberColumn):
         return escape(intcomma(value))
     if hasattr(value, "__html__"):

@@ -34,7 +34,7 @@ def keep_top_of_portrait(instance: Image, raw: bool, **kwargs) -> None:
 
 
 class CropsWidget(forms.TextInput):
-    """A picture to click on, and the crops that result. static/js/image-crops.js draws them."""
+    """A picture to click on, and the crops that result. static/cms/site/pages/image-crops.js draws them."""
 
     #: The stored image, if it has already been uploaded.
     image: Image | None = None

@@ -120,7 +120,7 @@ def register_page_links(features):
 @hooks.register("insert_global_admin_js")
 def load_image_crops_script():
     """Load the script of the image form, which an image chooser can open on any screen."""
-    return format_html('<script src="{}" defer></script>', static("js/image-crops.js"))
+    return format_html('<script src="{}" defer></script>', static("cms/site/pages/image-crops.js"))
 
 
 @hooks.register("insert_global_admin_js")
@@ -137,9 +137,9 @@ def load_paste_scripts():
     }
     return format_html(
         '<script src="{}" data-characters="{}" defer></script><script src="{}" defer></script>',
-        static("js/clipboard-reader.js"),
+        static("cms/site/pages/clipboard-reader.js"),
         json.dumps(characters, ensure_ascii=False, separators=(",", ":")),
-        static("js/pasted-text.js"),
+        static("cms/site/pages/pasted-text.js"),
     )
 
 

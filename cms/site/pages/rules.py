@@ -40,7 +40,7 @@ MIN_CONTRAST_RATIO = 4.5
 
 
 def get_colour_tokens(colour: str) -> dict[str, str]:
-    """Return the colour tokens of static/css/tokens.css, by name, for an accent colour given as #rrggbb.
+    """Return the colour tokens of static/cms/site/tokens.css, by name, for an accent colour given as #rrggbb.
 
     A colour that is too light is darkened just enough to reach MIN_CONTRAST_RATIO.
     """

@@ -1,6 +1,6 @@
-"""The site's stylesheets: css/site.css, which bundles the CSS of every page, and the accent colour's.
+"""The site's stylesheets: site.css, which bundles the CSS of every page, and the accent colour's.
 
-static/css/ has one file per layer. A staticfiles finder concatenates them into css/site.css during
+static/cms/site/ has one file per component. A staticfiles finder concatenates them into site.css during
 collectstatic or, in development, when the file is requested.
 """
 
@@ -17,21 +17,22 @@ from django.views.decorators.cache import cache_control
 
 from cms.site.pages.rules import get_colour_tokens
 
-BUNDLE_PATH = "css/site.css"
+BUNDLE_PATH = "cms/site/site.css"
 CSS_LAYERS = (
-    "tokens", "base", "layout", "header", "menu", "suggestions", "components", "tables", "navigation",
-    "forms", "public-forms", "prose", "blocks", "charts", "footer", "themes",
+    "tokens", "base", "layout", "header", "menu", "suggestions", "icons", "buttons", "tags", "share", "cards",
+    "alerts", "empty-state", "drawings", "tables", "navigation", "forms", "public-forms", "prose", "blocks",
+    "charts", "footer", "themes",
 )  # fmt: skip
 
 
 def build_css_bundle() -> str:
     """Return the CSS layers concatenated in cascade order, so that later ones override earlier ones."""
-    folder = Path(settings.BASE_DIR, "static", "css")
+    folder = Path(settings.BASE_DIR, "static", "cms", "site")
     return "\n".join((folder / f"{layer}.css").read_text() for layer in CSS_LAYERS)
 
 
 class LayersFinder(BaseFinder):
-    """The staticfiles finder that provides css/site.css. It is listed in STATICFILES_FINDERS."""
+    """The staticfiles finder that provides cms/site/site.css. It is listed in STATICFILES_FINDERS."""
 
     @property
     def storage(self) -> FileSystemStorage:
@@ -72,7 +73,7 @@ class LayersFinder(BaseFinder):
         return path
 
 
-# The stylesheet for the network's accent colour, which overrides the defaults in css/site.css.
+# The stylesheet for the network's accent colour, which overrides the defaults in cms/site/site.css.
 
 YEAR_SECONDS = 365 * 24 * 3600
 

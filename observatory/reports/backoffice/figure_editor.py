@@ -23,7 +23,7 @@ class FigureHandler(InlineEntityElementHandler):
 
 @hooks.register("register_rich_text_features")
 def register_figure_feature(features):
-    feature = EntityFeature({"type": "FIGURE", "attributes": ["code"]}, js=["js/report-figures.js"])
+    feature = EntityFeature({"type": "FIGURE", "attributes": ["code"]}, js=["observatory/reports/figures.js"])
     features.register_editor_plugin("draftail", "report-figure", feature)
     features.register_converter_rule(
         "contentstate",

@@ -41,9 +41,9 @@ class FormChooserBlock(blocks.PageChooserBlock):
 class FormBlock(blocks.StructBlock):
     """A form's title, a summary of its fields, and a button that opens the form in place.
 
-    The button loads the fields (static/js/form-in-place.js) because a form contains a per-visitor token,
-    which would prevent caching the page. Without JavaScript, the button links to the form page. The form page
-    receives the submission in both cases.
+    The button loads the fields (static/cms/site/pages/form-in-place.js) because a form contains a per-visitor
+    token, which would prevent caching the page. Without JavaScript, the button links to the form page. The
+    form page receives the submission in both cases.
     """
 
     title = blocks.CharBlock(

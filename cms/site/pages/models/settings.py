@@ -18,7 +18,7 @@ LAYOUT_RELATIONS = ("logo", "menuandfootersettings", "alertbanner__link_page")
 
 
 class SiteTheme(models.TextChoices):
-    """The designs of the public site. All but the first are in static/css/themes.css."""
+    """The designs of the public site. All but the first are in static/cms/site/themes.css."""
 
     MESH = "mesh", "Maille : sobre et très lisible, fond sable, motif tissé"
     JOURNAL = "journal", "Revue : titres à empattements, angles droits, nom centré"

@@ -329,7 +329,7 @@ def test_large_staff_upload_reaches_django(endpoints, site, staff):
 
 
 def test_static_responses_have_security_headers(visit):
-    for path in ("/static/nothing.js", "/static/css/site.css"):
+    for path in ("/static/nothing.js", "/static/cms/site/site.css"):
         response, _ = visit(path)
         assert "frame-ancestors 'self'" in response.headers["Content-Security-Policy"], path
         assert response.headers["X-Content-Type-Options"] == "nosniff"

@@ -213,7 +213,7 @@ def test_every_block_has_an_icon_and_a_preview(officer, site):
         assert block.is_previewable, name
         response = officer.get("/admin/block-preview/", {"id": block.definition_prefix})
         assert response.status_code == 200, name
-        assert "css/site.css" in response.text, name
+        assert "cms/site/site.css" in response.text, name
         expected = f"<h2>{block.heading}</h2>" if hasattr(block, "heading") else 'class="'
         assert expected in response.text, name
 
