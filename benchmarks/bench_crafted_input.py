@@ -34,7 +34,7 @@ def get_cases():
     from cms.privacy.mentions import Mentions
     from cms.privacy.subjects import Subject
     from cms.security.export_counts import ExportCounter
-    from cms.site.pages.placeholders import get_placeholder_errors
+    from cms.site.pages.editing.placeholders import get_placeholder_errors
     from cms.site.pages.templatetags.typography import typographic
     from knowledge.other_networks import feeds
     from knowledge.other_networks.html_cleaning import sanitize_imported_html

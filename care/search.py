@@ -11,7 +11,7 @@ from care.models import AssociatedSite, BoardsPage, CareService, FacilitiesPage,
 from care.page_urls import get_public_page_url
 from cms.imports.models import ImportBatch
 from cms.site.pages.audiences import Audience
-from cms.site.pages.search_kinds import SearchKind
+from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.search import registry
 
 BOARD_SEARCH_KIND = SearchKind("rcp", "RCP", order=55, icon="calendar")

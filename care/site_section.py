@@ -1,7 +1,7 @@
 """Registration of the directory pages as sections of the site."""
 
 from care.models import BoardsPage, FacilitiesPage, HelpPage
-from cms.site.pages.site_sections import SiteSection, register
+from cms.site.pages.sections.site_sections import SiteSection, register
 
 SUPPORTIVE_CARE_TEXT = (
     "<h2>Se faire aider</h2><p>Les soins de support ne sont pas réservés à ceux qui vont mal. On y a droit "

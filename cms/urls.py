@@ -23,8 +23,8 @@ from cms.ops.jobs.views import health
 from cms.site import views
 from cms.site.pages.api.urls import router as api
 from cms.site.pages.backoffice import WorkflowTasksView
-from cms.site.pages.image_serving import serve_rendition
-from cms.site.pages.shared_passwords import collection_password_view, page_password_view
+from cms.site.pages.images.image_serving import serve_rendition
+from cms.site.pages.restrictions.shared_passwords import collection_password_view, page_password_view
 from cms.site.search.sitemap import serve_sitemap
 from cms.site.traffic.views import record_visit_beacon
 from knowledge.library.serving import serve_document

@@ -5,10 +5,10 @@ from django.utils import timezone
 from association.groups.models import GroupsPage
 from association.membership.directory.models import MembersPage
 from association.membership.models import College
-from cms.site.pages import site_sections
-from cms.site.pages.legal_pages import create_legal_pages
+from cms.site.pages.legal.legal_pages import create_legal_pages
 from cms.site.pages.models import HomePage, NewsIndexPage, StandardPage
-from cms.site.pages.site_section_creation import create_missing_sections
+from cms.site.pages.sections import site_sections
+from cms.site.pages.sections.site_section_creation import create_missing_sections
 from demo import body, texts
 from demo.existing import update
 from demo.writing import add_page, apply_typography, link, paragraph, timeline

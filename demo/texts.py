@@ -1,7 +1,7 @@
 """The text of the pages. Real facts cite their source; the rest is fictitious."""
 
-from cms.site.pages import accessibility
-from cms.site.pages.legal_pages import format_html_list
+from cms.site.pages.legal import accessibility
+from cms.site.pages.legal.legal_pages import format_html_list
 from cms.site.pages.models import PersonalDataPage, StandardPage
 
 HEADLINE = "Face au cancer, bien entouré partout en Occitanie"

@@ -10,7 +10,7 @@ from django.utils import timezone
 from wagtail.documents.models import Document
 from wagtail.models import Page
 
-from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.search.failed_searches import add_failed_searches
 from cms.site.traffic.downloads import DOCUMENT_KIND_CODE
 from cms.site.traffic.models import Downloads, HistoricalFigure, MonthlyVisitors, PageVisits

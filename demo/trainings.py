@@ -7,10 +7,10 @@ from association.organisations.models import Organisation
 from association.people.models import Profession
 from association.records.working_days import is_working_day
 from cms.core.dated import today
-from cms.site.pages import site_sections
 from cms.site.pages.audiences import Audience
 from cms.site.pages.models import NetworkSettings, Theme
-from cms.site.pages.site_section_creation import create_missing_sections
+from cms.site.pages.sections import site_sections
+from cms.site.pages.sections.site_section_creation import create_missing_sections
 from demo import training_charters
 from demo.chance import seeded_random
 from demo.training_texts import COURSES, NEEDS, PARTNER

@@ -1,6 +1,6 @@
 """The kinds of search results of this app, ranked before the news."""
 
-from cms.site.pages.search_kinds import SearchKind
+from cms.site.pages.indexing.search_kinds import SearchKind
 
 CANCER_SEARCH_KIND = SearchKind("cancers", "Cancers", order=5, is_featured=True)
 GUIDELINE_SEARCH_KIND = SearchKind("referentiels", "Référentiels", order=10)

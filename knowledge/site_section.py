@@ -1,6 +1,6 @@
 """The main pages of the site for cancers, guidelines, drug sheets and the library."""
 
-from cms.site.pages import site_sections
+from cms.site.pages.sections import site_sections
 from knowledge.models import CancerIndexPage, DrugIndexPage, GuidelineIndexPage, LibraryPage
 
 for section in (

@@ -20,7 +20,7 @@ from wagtail.log_actions import get_active_log_context
 from wagtail.models import Page, ReferenceIndex, Revision, TaskState
 
 from association.membership.models import FoundingText
-from cms.site.pages.image_uploads import ImageForm
+from cms.site.pages.images.image_uploads import ImageForm
 from knowledge.guidelines.rules import State
 from knowledge.models import DrugSheetPage, GuidelinePage
 

@@ -11,8 +11,8 @@ from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from care.page_urls import get_public_page_url
 from cms.core.dated import today
 from cms.documents import exports
+from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models.base import IntroducedPage
-from cms.site.pages.pagination import paginate
 from observatory.activity import charts, rules
 from observatory.activity.models import Alert, Bulletin, ExcludedPeriod
 from observatory.configuration import ObservatorySettings

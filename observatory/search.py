@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from cms.core.rich_text import html_to_text
-from cms.site.pages.search_kinds import SearchKind
+from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.search import registry
 from observatory.models import Edition, ObservatoryPage
 

@@ -1,6 +1,6 @@
 """Registration of the observatory page as a site section."""
 
-from cms.site.pages.site_sections import SiteSection, register
+from cms.site.pages.sections.site_sections import SiteSection, register
 from observatory.models import ObservatoryPage
 
 register(

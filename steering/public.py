@@ -8,7 +8,7 @@ from cms.core.dated import today
 from cms.core.french import euros
 from cms.site.pages.fields import BodyField
 from cms.site.pages.models.base import IntroducedPage
-from cms.site.pages.site_sections import get_section_page
+from cms.site.pages.sections.site_sections import get_section_page
 from steering.agreements.models import Agreement
 from steering.attachments import Attachment
 from steering.projects.models import Phase, Project

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from care.page_urls import get_public_page_url
-from cms.site.pages.search_kinds import SearchKind
+from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.search import registry
 from steering.models import Project, ProjectsPage
 

@@ -1,6 +1,6 @@
 """Registration of the pages of the projects and of the funders as sections of the site."""
 
-from cms.site.pages.site_sections import SiteSection, register
+from cms.site.pages.sections.site_sections import SiteSection, register
 from steering.models import FundersPage, ProjectsPage
 
 register(

@@ -4,8 +4,8 @@ from collections.abc import Iterable, Iterator
 
 from association.governance.bodies import public_directory
 from association.governance.models import Body, GovernancePage
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.search_kinds import SearchKind
+from cms.site.pages.indexing.search_kinds import SearchKind
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.search import registry
 
 BODY_SEARCH_KIND = SearchKind("instances", "Instances", order=55, icon="user")

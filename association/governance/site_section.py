@@ -1,7 +1,7 @@
 """The registration of the governance page as one of the standard sections of the site."""
 
 from association.governance.models import GovernancePage
-from cms.site.pages import site_sections
+from cms.site.pages.sections import site_sections
 
 site_sections.register(
     site_sections.SiteSection(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from django.db.models import Exists, QuerySet
 
 from association.groups.models import GroupsPage, WorkingGroup
-from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.layout.navigation import filter_public_pages
 
 
 def get_pages_showing_group(group: int | None) -> QuerySet[GroupsPage]:

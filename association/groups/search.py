@@ -4,8 +4,8 @@ from collections.abc import Iterable, Iterator
 
 from association.groups import public_directory
 from association.groups.models import GroupsPage, StatusPeriod, WorkingGroup
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.search_kinds import SearchKind
+from cms.site.pages.indexing.search_kinds import SearchKind
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.search import registry
 
 GROUP_SEARCH_KIND = SearchKind("groupes", "Groupes de travail", order=50, icon="user")

@@ -1,7 +1,7 @@
 """Registration of the working groups page as one of the site's standard sections."""
 
 from association.groups.models import GroupsPage
-from cms.site.pages import site_sections
+from cms.site.pages.sections import site_sections
 
 site_sections.register(
     site_sections.SiteSection(

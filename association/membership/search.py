@@ -8,8 +8,8 @@ from association.membership.models import CollegePeriod, Membership, MembershipE
 from association.merging.models import Merge
 from association.organisations.models import Organisation
 from cms.imports.models import ImportBatch
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.search_kinds import SearchKind
+from cms.site.pages.indexing.search_kinds import SearchKind
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.search import registry
 
 MEMBER_SEARCH_KIND = SearchKind("adherents", "Adhérents", order=60, icon="building")

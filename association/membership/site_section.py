@@ -1,7 +1,7 @@
 """Registration of the members' directory as a section of the public site."""
 
 from association.membership.directory.models import MembersPage
-from cms.site.pages import site_sections
+from cms.site.pages.sections import site_sections
 
 site_sections.register(
     site_sections.SiteSection(

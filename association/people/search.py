@@ -10,7 +10,7 @@ from association.merging.models import Merge
 from association.people.models import Affiliation, Consent, Person, PublicProfile
 from association.people.public_profile import get_profile_lines
 from association.people.services.public_profiles import get_published_profiles
-from cms.site.pages.search_kinds import SearchKind
+from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.search import registry
 
 PEOPLE_SEARCH_KIND = SearchKind("personnes", "Personnes", order=70, icon="user", personal=True)

@@ -12,7 +12,7 @@ from care.entries.forms import SUSPENSION_FIELDS, EntryForm
 from care.entries.values import serialize_value
 from care.models import CareService
 from cms.core.cleaners import contains_url_or_email
-from cms.site.pages.form_fields import HoneypotForm
+from cms.site.pages.public_forms.form_fields import HoneypotForm
 
 ADDRESS_FIELDS = ("street", "postcode", "city")
 

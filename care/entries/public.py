@@ -18,9 +18,9 @@ from care.models import BoardsPage, Entry, ErrorReport, FacilitiesPage, HelpPage
 from cms.core.cleaners import normalize_line, normalize_multiline
 from cms.core.errors import BusinessRuleError
 from cms.links.views import PersonalLinkMixin
-from cms.site.pages.form_fields import HoneypotForm
-from cms.site.pages.site_sections import require_section_access
-from cms.site.pages.visitor_forms import VisitorFormView
+from cms.site.pages.public_forms.form_fields import HoneypotForm
+from cms.site.pages.public_forms.visitor_forms import VisitorFormView
+from cms.site.pages.sections.site_sections import require_section_access
 
 # « Signaler une erreur » is offered on an entry and on the page of a facility. It needs no account.
 

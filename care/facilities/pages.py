@@ -16,8 +16,8 @@ from care.entries.models.contacts import CentreAttachment
 from care.entries.professionals import is_professional
 from care.facilities.directory import FacilitySearch, get_organisations_with_page
 from care.facilities.models import AssociatedSite
+from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import BasePage
-from cms.site.pages.pagination import paginate
 
 PER_PAGE = 20
 

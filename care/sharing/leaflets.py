@@ -25,7 +25,7 @@ from cms.core.dated import today
 from cms.core.french import french_date
 from cms.documents import pdf
 from cms.documents.qr_codes import qr_code_svg
-from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.templatetags.typography import phone
 
 #: The number of lines that fit on one page.

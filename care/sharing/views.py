@@ -27,9 +27,9 @@ from care.sharing.links import get_directory_urls, get_news_with_urls
 from cms.core import shared_cache
 from cms.core.dated import today
 from cms.documents import exports
-from cms.site.pages.cacheable import cacheable
-from cms.site.pages.feed_items import clean_xml_text
 from cms.site.pages.models import NetworkSettings
+from cms.site.pages.serving.cacheable import cacheable
+from cms.site.pages.syndication.feed_items import clean_xml_text
 
 FEED_MAX_AGE, MAX_FEED_ITEMS = timedelta(days=92), 100
 

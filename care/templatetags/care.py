@@ -17,7 +17,7 @@ from care.facilities.directory import get_organisations_with_page
 from care.models import BoardsPage, CrisisDirectory, DirectorySettings, FacilitiesPage, HelpPage
 from cms.core import shared_cache
 from cms.core.dated import today
-from cms.site.pages.site_sections import get_section_page
+from cms.site.pages.sections.site_sections import get_section_page
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation

@@ -20,7 +20,7 @@ DISCOVERED_MODULES = {
     "confirmed_parts": "what members read again each year (association.membership.confirmations)",
     "crisis_part": "what begins and ends with a crisis (cms.site.editorial.crisis_kit)",
     "first_steps": "what a new network does first, on the home page of the back office (cms.backoffice)",
-    "feed": "a feed in RSS and JSON (cms.site.pages.feed_items)",
+    "feed": "a feed in RSS and JSON (cms.site.pages.syndication.feed_items)",
     "health_checks": "what /health/ looks at (cms.ops.jobs.health)",
     "ignored_tables": "tables no public page shows: writing there empties no cache (cms.site.page_cache)",
     "mail_kinds": "kinds of messages (cms.mail.kinds)",
@@ -35,7 +35,7 @@ DISCOVERED_MODULES = {
     ),
     "personal_data": "what each table holds of people, how long, and what erasure does (cms.privacy)",
     "profile_lines": "lines of the public page of a person (association.people.public_profile)",
-    "site_section": "a page every site has once, such as the agenda (cms.site.pages.site_sections)",
+    "site_section": "a page every site has once, such as the agenda (cms.site.pages.sections.site_sections)",
     "search": "what the search of the site finds (cms.site.search)",
     "tasks": "periodic jobs and tasks that are taken up again (cms.ops.jobs)",
 }

@@ -155,7 +155,7 @@ TEMPLATES = [
                 "django.contrib.auth.context_processors.auth",
                 "django.contrib.messages.context_processors.messages",
                 "wagtail.contrib.settings.context_processors.settings",
-                "cms.site.pages.context_processors.site_chrome",
+                "cms.site.pages.layout.context_processors.site_chrome",
             ],
         },
     }
@@ -259,7 +259,7 @@ STATICFILES_DIRS = [BASE_DIR / "static"]
 STATICFILES_FINDERS = [
     "django.contrib.staticfiles.finders.FileSystemFinder",
     "django.contrib.staticfiles.finders.AppDirectoriesFinder",
-    "cms.site.pages.stylesheet.LayersFinder",
+    "cms.site.pages.layout.stylesheet.LayersFinder",
 ]
 MEDIA_URL = "/media/"
 MEDIA_ROOT = DATA_DIR / "media"
@@ -331,7 +331,9 @@ WAGTAIL_GRAVATAR_PROVIDER_URL = None
 WAGTAIL_ENABLE_UPDATE_CHECK = False
 WAGTAIL_ENABLE_WHATS_NEW_BANNER = False
 WAGTAIL_CONTENT_LANGUAGES = LANGUAGES
-WAGTAILADMIN_RICH_TEXT_EDITORS = {"default": {"WIDGET": "cms.site.pages.rich_text_editor.RichTextEditor"}}
+WAGTAILADMIN_RICH_TEXT_EDITORS = {
+    "default": {"WIDGET": "cms.site.pages.editing.rich_text_editor.RichTextEditor"}
+}
 WAGTAILADMIN_PERMITTED_LANGUAGES = LANGUAGES
 WAGTAIL_USER_TIME_ZONES = ["Europe/Paris"]
 WAGTAIL_DATE_FORMAT = "%d/%m/%Y"
@@ -348,8 +350,8 @@ WAGTAILEMBEDS_FINDERS = []  # An embed would contact another host.
 WAGTAILSEARCH_BACKENDS = {
     "default": {"BACKEND": "wagtail.search.backends.database", "SEARCH_CONFIG": "french_unaccent"}
 }
-# The size matches the nginx limit. Photographs are downscaled first (cms/site/pages/image_uploads.py), so the
-# pixel limit only concerns other images.
+# The size matches the nginx limit. Photographs are downscaled first (cms/site/pages/images/image_uploads.py),
+# so the pixel limit only concerns other images.
 WAGTAILIMAGES_MAX_UPLOAD_SIZE = 24 * 1024 * 1024
 WAGTAILIMAGES_MAX_IMAGE_PIXELS = 25_000_000
 WAGTAILIMAGES_IMAGE_FORM_BASE = "knowledge.validated_files.ValidatedImageForm"

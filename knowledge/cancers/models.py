@@ -10,9 +10,9 @@ from association.organisations.models import TumourSite
 from care.cancer_sites import get_care_offer
 from care.facilities.rules import Organ
 from cms.site.pages.fields import BodyField, optional_foreign_key
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import IntroducedPage, Theme
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.site_sections import get_section_page
+from cms.site.pages.sections.site_sections import get_section_page
 from knowledge import search_kinds
 from knowledge.drugs.models.drug_index import DrugIndexPage
 from knowledge.drugs.models.drugs import Drug

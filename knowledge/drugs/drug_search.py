@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from cms.core.cleaners import fold_text, normalize_text
 from cms.site.pages.audiences import Audience
-from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.layout.navigation import filter_public_pages
 from knowledge.drugs.models.drugs import Drug
 from knowledge.facets import FacetedFilter
 

@@ -7,7 +7,7 @@ from django.utils import timezone
 from wagtail.blocks import StreamValue
 from wagtail.blocks.stream_block import StreamBlockValidationError
 
-from cms.site.pages.forms import PageForm
+from cms.site.pages.editing.forms import PageForm
 from knowledge.drugs import rules
 
 #: The fields that get_publication_errors() reads.

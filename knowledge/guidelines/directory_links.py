@@ -7,7 +7,7 @@ from django.http import HttpRequest
 from wagtail.models import Page
 
 from care.models import BoardsPage, FacilitiesPage
-from cms.site.pages.navigation import MenuItem, filter_public_pages
+from cms.site.pages.layout.navigation import MenuItem, filter_public_pages
 
 
 def get_directory_links(localisation_id: int | None, request: HttpRequest) -> list[MenuItem]:

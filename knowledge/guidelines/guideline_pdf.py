@@ -12,7 +12,7 @@ from django.template.loader import render_to_string
 from cms.core.french import french_date
 from cms.documents import pdf
 from cms.documents.html_parts import html_to_parts
-from cms.site.pages.image_serving import is_public_image
+from cms.site.pages.images.image_serving import is_public_image
 
 if TYPE_CHECKING:
     from knowledge.guidelines.models.guidelines import GuidelinePage

@@ -12,7 +12,7 @@ from django.apps import apps
 from django.utils import timezone
 
 from cms.site.pages.audiences import Audience
-from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.layout.navigation import filter_public_pages
 from knowledge.facets import Facet, FacetChoice
 from knowledge.guidelines.rules import PublicStatus
 

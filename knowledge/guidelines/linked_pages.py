@@ -5,7 +5,7 @@ from collections.abc import Collection
 from django.utils import timezone
 from wagtail.models import Page
 
-from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.layout.navigation import filter_public_pages
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.rules import PublicStatus
 

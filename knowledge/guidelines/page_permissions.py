@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from django.apps import apps
 from django.db.models import Q
 
-from cms.site.pages.page_permissions import BasePagePermissionTester
+from cms.site.pages.editing.page_permissions import BasePagePermissionTester
 from knowledge.guidelines.rules import State
 
 if TYPE_CHECKING:

@@ -9,9 +9,9 @@ from cms.core.cleaners import normalize_line, normalize_multiline
 from cms.core.errors import BusinessRuleError
 from cms.links.views import PersonalLinkMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
-from cms.site.pages.form_fields import HoneypotForm
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.visitor_forms import VisitorFormView
+from cms.site.pages.layout.navigation import filter_public_pages
+from cms.site.pages.public_forms.form_fields import HoneypotForm
+from cms.site.pages.public_forms.visitor_forms import VisitorFormView
 from knowledge.guidelines import public_page
 from knowledge.guidelines.models.follow_up import MAX_FEEDBACK_LENGTH
 from knowledge.guidelines.services import feedback

@@ -11,7 +11,7 @@ from wagtail.images import get_image_model
 from wagtail.rich_text import RichText
 
 from association.groups import public_pages
-from cms.site.pages.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_public_documents
 from knowledge.guidelines import authors_and_reviewers
 from knowledge.guidelines.blocks import CaseClass
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion

@@ -25,7 +25,7 @@ from cms.backoffice.private_files import stored_file_response
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
-from cms.site.pages.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_public_documents
 from knowledge.library.resource_form import ResourceForm
 from knowledge.library.services import restore_version
 from knowledge.models import DocumentVersion, Resource

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from cms.core.rich_text import BLOCK_TAGS, STRUCK_TAGS
 from cms.core.symbol_fonts import translate_private_use
-from cms.site.pages.feed_items import clean_xml_text
+from cms.site.pages.syndication.feed_items import clean_xml_text
 from knowledge.other_networks.items import resolve_http_url
 
 if TYPE_CHECKING:

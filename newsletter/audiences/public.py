@@ -10,7 +10,7 @@ from django.views.generic import TemplateView
 from association.people.services.consents import get_consent_text
 from cms.links.tokens import PersonalLink
 from cms.links.views import PersonalLinkMixin
-from cms.site.pages.visitor_forms import EmailAddressForm, VisitorFormView
+from cms.site.pages.public_forms.visitor_forms import EmailAddressForm, VisitorFormView
 from newsletter.audiences.models import SubscriptionPreference
 from newsletter.audiences.services import links, subscribing
 from newsletter.audiences.services.preferences import record_preference

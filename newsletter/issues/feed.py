@@ -2,7 +2,12 @@
 
 from django.http import HttpRequest
 
-from cms.site.pages.feed_items import FEED_BUILDER_BY_PAGE_TYPE, MAX_FEED_ITEMS, FeedItem, clean_xml_text
+from cms.site.pages.syndication.feed_items import (
+    FEED_BUILDER_BY_PAGE_TYPE,
+    MAX_FEED_ITEMS,
+    FeedItem,
+    clean_xml_text,
+)
 from newsletter.issues.models import NewsletterIndexPage
 
 

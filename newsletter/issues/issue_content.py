@@ -23,9 +23,9 @@ from cms.core.absolute_urls import absolute_url
 from cms.core.french import format_list
 from cms.site.pages import agenda
 from cms.site.pages.agenda.event_entries import event_to_agenda_entry
+from cms.site.pages.layout.navigation import get_public_page_ids
 from cms.site.pages.models import EventPage
-from cms.site.pages.navigation import get_public_page_ids
-from cms.site.pages.public_documents import get_document_if_public
+from cms.site.pages.restrictions.public_documents import get_document_if_public
 from newsletter.issues.blocks import MAX_ITEMS_PER_BLOCK
 from training.catalogue import offer
 from training.catalogue.agenda_source import get_catalogue_url

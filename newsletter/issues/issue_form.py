@@ -1,6 +1,6 @@
 """The form of an issue in the back office."""
 
-from cms.site.pages.forms import PageForm
+from cms.site.pages.editing.forms import PageForm
 
 
 class IssueForm(PageForm):

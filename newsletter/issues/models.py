@@ -21,10 +21,10 @@ from association.groups.models import WorkingGroup
 from cms.backoffice.roles import sync_roles
 from cms.mail.preview import make_preview_response
 from cms.site.pages.fields import BodyField, optional_foreign_key
+from cms.site.pages.indexing.search_kinds import NEWSLETTER_SEARCH_KIND
+from cms.site.pages.layout.navigation import filter_public_pages
+from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import BasePage
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.pagination import paginate
-from cms.site.pages.search_kinds import NEWSLETTER_SEARCH_KIND
 from newsletter.issues.blocks import ISSUE_BLOCKS
 from newsletter.issues.editor_actions import SEND_PERMISSION, EditorActionsPanel
 from newsletter.issues.issue_content import build_issue_sections

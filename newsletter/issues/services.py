@@ -16,9 +16,9 @@ from wagtail.models import Page, Revision
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.modules import is_available
-from cms.site.pages.copying import copy_restrictions
+from cms.site.pages.editing.copying import copy_restrictions
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import EventPage, NewsPage
-from cms.site.pages.navigation import filter_public_pages
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.models import DrugSheetPage, GuidelinePage
 from newsletter.issues.blocks import MAX_ITEMS_PER_BLOCK

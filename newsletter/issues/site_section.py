@@ -1,6 +1,6 @@
 """Registration of the newsletter index page as a section of the site."""
 
-from cms.site.pages import site_sections
+from cms.site.pages.sections import site_sections
 from newsletter.issues.models import NewsletterIndexPage
 
 site_sections.register(

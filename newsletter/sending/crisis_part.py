@@ -20,7 +20,7 @@ from cms.site.editorial import crisis_kit
 from cms.site.editorial.crisis_kit import Audience, CrisisPart
 from cms.site.editorial.models import Crisis, CrisisPage
 from cms.site.pages.models import NetworkSettings
-from cms.site.pages.site_section_creation import create_missing_sections
+from cms.site.pages.sections.site_section_creation import create_missing_sections
 from newsletter.audiences.models import Contact
 from newsletter.audiences.services.recipients import (
     KIND_LABELS,

@@ -4,7 +4,7 @@ from django import forms
 from django.http import Http404
 from django.shortcuts import get_object_or_404
 
-from cms.site.pages.visitor_forms import EmailAddressForm, VisitorFormView
+from cms.site.pages.public_forms.visitor_forms import EmailAddressForm, VisitorFormView
 from observatory.models import Edition, ObservatoryPage
 from observatory.reports.services.deliveries import request_edition
 

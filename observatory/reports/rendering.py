@@ -14,8 +14,8 @@ from association.membership.directory.maps import get_department_rings
 from association.organisations.territory import network_departments
 from cms.documents.blocks import Block, BlockDocument, Cover
 from cms.documents.html_parts import html_to_parts
+from cms.site.pages.images.share_card import get_logo_png
 from cms.site.pages.models import NetworkSettings
-from cms.site.pages.share_card import get_logo_png
 from observatory.indicators.models import Topic
 
 UNKNOWN = "–"

@@ -15,7 +15,7 @@ from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSect
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import format_count, french_date
-from cms.site.pages.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_public_documents
 from knowledge.models import GuidelinePage, GuidelineVersion
 from steering.acknowledgements import services
 from steering.models import Acknowledgement, AcknowledgementRound

@@ -34,7 +34,7 @@ def fill_in(form):
 
 
 def leave_time_to_read(page):
-    """Wait for the minimum fill-in time of the spam check (cms.site.pages.form_fields)."""
+    """Wait for the minimum fill-in time of the spam check (cms.site.pages.public_forms.form_fields)."""
     page.wait_for_timeout(3200)
 
 

@@ -12,7 +12,7 @@ from care.models import DirectorySettings, HelpPage
 from care.sharing import leaflets
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NetworkSettings
-from cms.site.pages.site_sections import get_all_sections
+from cms.site.pages.sections.site_sections import get_all_sections
 from cms.site.search.models import SearchSettings
 from cms.site.search.synonyms import find_synonyms, get_default_table
 from newsletter.issues.issue_content import SECTION_BUILDERS

@@ -4,7 +4,7 @@ import re
 
 from django.conf import settings
 
-from cms.site.pages.accessibility import AUTOMATED_CHECKS, LAST_AUDIT, UNTESTED_ASPECTS
+from cms.site.pages.legal.accessibility import AUTOMATED_CHECKS, LAST_AUDIT, UNTESTED_ASPECTS
 
 DOCUMENT = (settings.BASE_DIR / "docs" / "accessibility.md").read_text()
 

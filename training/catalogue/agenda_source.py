@@ -10,11 +10,12 @@ from django.db.models import QuerySet, prefetch_related_objects
 from django.http import HttpRequest
 from django.utils.timezone import localdate
 
-from cms.site.pages import agenda, scheduled_changes
+from cms.site.pages import agenda
 from cms.site.pages.audiences import Audience
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import Theme
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.site_sections import get_section_page
+from cms.site.pages.sections.site_sections import get_section_page
+from cms.site.pages.serving import scheduled_changes
 from training.catalogue.models import CataloguePage, Course, CourseSession
 from training.catalogue.timetable import get_common_place
 

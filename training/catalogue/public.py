@@ -10,7 +10,7 @@ from django.utils import timezone
 from cms.site.pages.agenda import AgendaQuery
 from cms.site.pages.agenda.ics import MEDIA_TYPE, build_icalendar
 from cms.site.pages.models import NetworkSettings
-from cms.site.pages.page_lookup import get_public_page_or_404
+from cms.site.pages.serving.page_lookup import get_public_page_or_404
 from training.catalogue import agenda_source
 from training.catalogue.models import CataloguePage, CourseSession
 

@@ -3,8 +3,8 @@
 from collections.abc import Collection, Iterator
 
 from cms.site.pages.audiences import Audience
+from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.pages.models import Theme
-from cms.site.pages.search_kinds import SearchKind
 from cms.site.search import registry
 from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.models import CataloguePage, Course

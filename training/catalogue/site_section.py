@@ -1,6 +1,6 @@
 """Registration of the catalogue page as a site section."""
 
-from cms.site.pages import site_sections
+from cms.site.pages.sections import site_sections
 from training.catalogue.models import CataloguePage
 
 site_sections.register(

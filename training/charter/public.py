@@ -20,9 +20,9 @@ from association.people.services.declarations import LINK_FIELDS
 from cms.backoffice.uploaded_documents import document_response
 from cms.core.dated import today
 from cms.documents.exports import escape_formula
-from cms.site.pages.cacheable import cacheable
 from cms.site.pages.models import NetworkSettings
-from cms.site.pages.page_lookup import get_public_page_or_404
+from cms.site.pages.serving.cacheable import cacheable
+from cms.site.pages.serving.page_lookup import get_public_page_or_404
 from training.charter import register
 from training.charter.models import FundingCharter, FundingRegisterPage
 from training.charter.services import interests

@@ -6,8 +6,8 @@ from collections.abc import Collection, Iterator
 from django.utils.http import urlencode
 
 from cms.core.french import euros, format_list
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.search_kinds import SearchKind
+from cms.site.pages.indexing.search_kinds import SearchKind
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.search import registry
 from training.charter import register
 from training.charter.models import Funder, FundingCharter, FundingLine, FundingRegisterPage

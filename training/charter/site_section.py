@@ -1,6 +1,6 @@
 """Registration of the funding register page as a site section."""
 
-from cms.site.pages import site_sections
+from cms.site.pages.sections import site_sections
 from training.charter.models import FundingRegisterPage
 
 site_sections.register(

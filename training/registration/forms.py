@@ -7,7 +7,7 @@ from association.organisations.models import Organisation
 from association.people.models import Person, Profession
 from cms.core.cleaners import INVALID_NAME_MESSAGE, canonical_email, is_invalid_name, normalize_line
 from cms.core.dated import active_on_q
-from cms.site.pages.form_fields import HoneypotForm
+from cms.site.pages.public_forms.form_fields import HoneypotForm
 from training.billing.payer_fields import FIRST_PERSON_PAYER_CHOICES
 from training.billing.services.fees import PAYER_DETAIL_FIELDS
 from training.catalogue.models import CourseSession

@@ -20,10 +20,10 @@ from association.governance.register.public_decisions import (
 from association.membership.directory.models import MembersPage
 from association.membership.models import FoundingText
 from cms.core.dated import today
+from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import BasePage
-from cms.site.pages.pagination import paginate
-from cms.site.pages.public_documents import get_public_documents
-from cms.site.pages.site_sections import get_section_page
+from cms.site.pages.restrictions.public_documents import get_public_documents
+from cms.site.pages.sections.site_sections import get_section_page
 
 
 class GovernancePage(RoutablePageMixin, BasePage):

@@ -12,7 +12,7 @@ from django.db.models import Q, QuerySet
 from association.organisations.models.organisations import Organisation
 from association.organisations.outlines import get_department_outlines
 from association.organisations.territory import network_departments
-from cms.site.pages import map_outlines
+from cms.site.pages.layout import map_outlines
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.rules import get_colour_tokens, make_projection, to_svg_path
 

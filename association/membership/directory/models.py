@@ -12,8 +12,8 @@ from wagtail.fields import RichTextField
 from association.membership.directory import maps, members
 from association.membership.directory.map_routes import MapRoutesMixin
 from association.organisations.territory import network_departments
+from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import BasePage
-from cms.site.pages.pagination import paginate
 
 if TYPE_CHECKING:
     from association.membership.models.memberships import Membership

@@ -22,7 +22,7 @@ from association.people.espace.pages import PersonalAreaMixin
 from association.people.models import Affiliation
 from cms.backoffice.private_files import generated_file_response
 from cms.core.dated import has_ended, today
-from cms.site.pages.pagination import paginate
+from cms.site.pages.layout.pagination import paginate
 
 PEOPLE_PER_PAGE = 50
 MAX_PROPOSALS_SHOWN = 10

@@ -9,7 +9,7 @@ from wagtail.models import Page, Site
 from association.membership.directory.models import MembersPage
 from association.organisations.models import TerritorySettings
 from cms.site.editorial.models import PublishingRules
-from cms.site.pages.legal_pages import create_legal_pages
+from cms.site.pages.legal.legal_pages import create_legal_pages
 from cms.site.pages.models import HomePage, NetworkSettings, NewsIndexPage
 
 

@@ -4,7 +4,7 @@ from django import template
 
 from association.membership.directory.models import MembersPage
 from association.membership.models import College
-from cms.site.pages.site_sections import get_section_page
+from cms.site.pages.sections.site_sections import get_section_page
 
 register = template.Library()
 

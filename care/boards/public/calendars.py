@@ -24,8 +24,8 @@ from cms.core.french import french_date
 from cms.core.primary_keys import parse_pk
 from cms.site.pages.agenda.ics import MEDIA_TYPE, build_icalendar
 from cms.site.pages.agenda.registry import AgendaEntry
-from cms.site.pages.cacheable import cacheable
-from cms.site.pages.site_sections import get_section_page
+from cms.site.pages.sections.site_sections import get_section_page
+from cms.site.pages.serving.cacheable import cacheable
 
 if TYPE_CHECKING:
     from care.boards.querysets import BoardQuerySet

@@ -18,8 +18,8 @@ from care.boards.models import TumorBoard
 from care.boards.public.search import BoardSearch, get_board_availabilities
 from care.entries.models.changes import Change
 from care.entries.professionals import is_professional
+from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import BasePage
-from cms.site.pages.pagination import paginate
 
 PER_PAGE = 20
 MAX_UPCOMING_SESSIONS = 6

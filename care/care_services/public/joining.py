@@ -5,8 +5,8 @@ from django.http import Http404
 from care.care_services.forms import PractitionerApplicationForm
 from care.care_services.services import service_contacts
 from care.models import HelpPage
-from cms.site.pages.site_sections import get_section_page
-from cms.site.pages.visitor_forms import EmailAddressForm, VisitorFormView
+from cms.site.pages.public_forms.visitor_forms import EmailAddressForm, VisitorFormView
+from cms.site.pages.sections.site_sections import get_section_page
 
 
 class JoinDirectoryView(VisitorFormView):

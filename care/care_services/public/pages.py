@@ -21,8 +21,8 @@ from care.sharing import open_data
 from care.sharing.news import changes_since
 from cms.core.dated import today
 from cms.site.pages.fields import BodyField
+from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import BasePage
-from cms.site.pages.pagination import paginate
 
 PER_PAGE = 12
 MAX_ALTERNATIVES = 3

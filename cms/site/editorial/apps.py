@@ -8,7 +8,7 @@ class EditorialConfig(AppConfig):
 
     def ready(self):
         from cms.site.editorial import approvals, banner
-        from cms.site.pages import banners
+        from cms.site.pages.layout import banners
 
         approvals.connect_signals()
         banners.register(banner.get_crisis_banner, order=banner.CRISIS_BANNER_ORDER)

@@ -8,9 +8,9 @@ from wagtail.models import Page
 
 from cms.core.shared_cache import cached
 from cms.site.editorial.models import Crisis
-from cms.site.pages.banners import Banner
+from cms.site.pages.layout.banners import Banner
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import AlertBanner
-from cms.site.pages.navigation import filter_public_pages
 
 #: The crisis banner takes priority over every other banner.
 CRISIS_BANNER_ORDER = 10

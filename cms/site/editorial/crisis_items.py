@@ -10,7 +10,7 @@ from django.utils.formats import date_format
 from django.utils.functional import cached_property
 
 from cms.site.pages.audiences import Audience
-from cms.site.pages.pagination import paginate
+from cms.site.pages.layout.pagination import paginate
 
 PER_PAGE = 20
 #: A list of up to this many items is read at a glance, so no filters are shown.

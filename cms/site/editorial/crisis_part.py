@@ -13,10 +13,10 @@ from cms.site.editorial import crisis_kit
 from cms.site.editorial.banner import build_crisis_banner
 from cms.site.editorial.crisis_kit import Announcement, CrisisPart
 from cms.site.editorial.models import Crisis, CrisisPage
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import NetworkSettings
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.site_section_creation import NO_HOME_PAGE_MESSAGE
-from cms.site.pages.site_sections import get_home_page
+from cms.site.pages.sections.site_section_creation import NO_HOME_PAGE_MESSAGE
+from cms.site.pages.sections.site_sections import get_home_page
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser

@@ -19,7 +19,7 @@ from cms.site.editorial.crisis_items import CrisisItemListing
 from cms.site.pages.audiences import Audience
 from cms.site.pages.fields import BodyField, optional_foreign_key
 from cms.site.pages.models import BasePage, Theme
-from cms.site.pages.public_documents import mark_restricted_documents
+from cms.site.pages.restrictions.public_documents import mark_restricted_documents
 
 # The crisis page: phone numbers, and the information from each authority, latest first.
 

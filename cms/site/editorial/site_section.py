@@ -1,7 +1,7 @@
 """The crisis page as a standard section of every site, so that it can be written before a crisis."""
 
 from cms.site.editorial.models import CrisisPage
-from cms.site.pages import site_sections
+from cms.site.pages.sections import site_sections
 
 site_sections.register(
     site_sections.SiteSection(

@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from cms.ops.jobs.registry import periodic
 from cms.site.page_cache import versions
-from cms.site.pages import scheduled_changes
+from cms.site.pages.serving import scheduled_changes
 
 
 @periodic("turn_pages", label="Renouvellement du cache des pages", cron="* * * * *")

@@ -4,8 +4,8 @@ from collections.abc import Callable
 
 from wagtail import hooks
 
-from cms.site.pages.cacheable import mark_cacheable
 from cms.site.pages.models import BasePage
+from cms.site.pages.serving.cacheable import mark_cacheable
 
 
 @hooks.register("on_serve_page", order=1000)

@@ -10,10 +10,13 @@ class PagesConfig(AppConfig):
     def ready(self):
         from cms.ops.backup import excluded_data
         from cms.patches.access import page_copied
-        from cms.site.pages import agenda, banners, renditions, scheduled_changes
-        from cms.site.pages import identity as identity  # The import registers the sender identity.
-        from cms.site.pages.copying import copy_restrictions
-        from cms.site.pages.image_crops import keep_top_of_portrait
+        from cms.site.pages import agenda
+        from cms.site.pages.editing.copying import copy_restrictions
+        from cms.site.pages.images import renditions
+        from cms.site.pages.images.image_crops import keep_top_of_portrait
+        from cms.site.pages.layout import banners
+        from cms.site.pages.layout import identity as identity  # The import registers the sender identity.
+        from cms.site.pages.serving import scheduled_changes
 
         # Wagtail stores shared passwords in plain text, so backups leave them out. After a restore, the
         # protected pages and collections stay inaccessible until a new password is set.

@@ -25,9 +25,9 @@ from cms.backoffice.fields import NamePanel, SlugPanel
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.errors import BusinessRuleError
 from cms.core.modules import get_hidden_page_types
-from cms.site.pages import site_section_creation, site_sections
-from cms.site.pages.menu_and_footer import get_site_frame
+from cms.site.pages.layout.menu_and_footer import get_site_frame
 from cms.site.pages.models import NetworkSettings, NewsCategory, NewsIndexPage, Theme
+from cms.site.pages.sections import site_section_creation, site_sections
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser

@@ -1,7 +1,7 @@
 """The kinds of e-mail that the site sends."""
 
 from cms.mail import kinds
-from cms.site.pages.form_notification import FORM_CONFIRMATION_KIND, FORM_SUBMISSION_KIND
+from cms.site.pages.public_forms.form_notification import FORM_CONFIRMATION_KIND, FORM_SUBMISSION_KIND
 
 kinds.register(FORM_SUBMISSION_KIND, "Réponse à un formulaire du site")
 kinds.register(FORM_CONFIRMATION_KIND, "Confirmation d’un formulaire du site", has_unverified_recipient=True)

@@ -10,7 +10,7 @@ from wagtail.locks import BasicLock, ScheduledForPublishLock
 from wagtail.models import Page, PageLogEntry, Revision
 
 from cms.core.french import french_date
-from cms.site.pages.page_permissions import BasePagePermissionTester
+from cms.site.pages.editing.page_permissions import BasePagePermissionTester
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser

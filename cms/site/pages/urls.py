@@ -2,9 +2,10 @@
 
 from django.urls import path
 
-from cms.site.pages import feeds, share_card
 from cms.site.pages.agenda import calendars
-from cms.site.pages.stylesheet import accent_stylesheet
+from cms.site.pages.images import share_card
+from cms.site.pages.layout.stylesheet import accent_stylesheet
+from cms.site.pages.syndication import feeds
 
 urlpatterns = [
     path("<path:index>/flux.rss", feeds.rss_feed, name="feed_rss"),

@@ -18,8 +18,8 @@ from wagtail.documents import get_document_model
 from wagtail.models import Collection, CollectionViewRestriction
 
 from cms.site.pages.audiences import Audience
+from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.pages.models import Theme
-from cms.site.pages.search_kinds import SearchKind
 from cms.site.search import registry
 from cms.site.search.index_updates import refresh_on_commit
 

@@ -11,14 +11,14 @@ from django.utils import timezone
 from wagtail.models import Page, PageViewRestriction, Site, get_page_models
 from wagtail.signals import page_slug_changed, post_page_move
 
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import BasePage, Theme
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.page_restrictions import get_subtree_and_alias_ids
+from cms.site.pages.restrictions.page_restrictions import get_subtree_and_alias_ids
 from cms.site.search import registry
 from cms.site.search.index_updates import refresh_on_commit
 
 if TYPE_CHECKING:
-    from cms.site.pages.search_kinds import SearchKind
+    from cms.site.pages.indexing.search_kinds import SearchKind
 
 
 def get_searchable_page_types() -> list[type[BasePage]]:

@@ -22,7 +22,7 @@ from dataclasses import dataclass, field
 from functools import cache
 
 from cms.site.pages.audiences import Audience
-from cms.site.pages.search_kinds import SearchKind
+from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.search import index_updates
 
 

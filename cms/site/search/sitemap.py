@@ -7,7 +7,7 @@ from wagtail.contrib.sitemaps.views import sitemap as wagtail_sitemap
 
 from cms.core.absolute_urls import absolute_url
 from cms.core.modules import is_available
-from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.search import registry
 from cms.site.search.models import SearchEntry
 from cms.site.search.persons import exclude_persons

@@ -17,8 +17,8 @@ from django.views.decorators.http import require_safe
 from cms.core.cleaners import normalize_text
 from cms.core.words import WORD_PATTERN, get_search_terms, normalize_word
 from cms.site.pages.audiences import Audience
-from cms.site.pages.cacheable import cacheable
-from cms.site.pages.pagination import paginate
+from cms.site.pages.layout.pagination import paginate
+from cms.site.pages.serving.cacheable import cacheable
 from cms.site.search import registry
 from cms.site.search.full_text import autocomplete_entries
 from cms.site.search.models import SearchEntry
@@ -26,7 +26,7 @@ from cms.site.search.persons import exclude_persons, is_person_search_limited
 from cms.site.search.ranking import SearchResults, run_search
 
 if TYPE_CHECKING:
-    from cms.site.pages.search_kinds import SearchKind
+    from cms.site.pages.indexing.search_kinds import SearchKind
     from cms.site.search.spelling import QueryInterpretation
 
 

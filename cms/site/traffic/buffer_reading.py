@@ -17,7 +17,7 @@ from django.db import connection, transaction
 from django.utils import timezone
 from wagtail.models import Page
 
-from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.search.failed_searches import add_failed_searches, clean_failed_search
 from cms.site.traffic import buffer
 from cms.site.traffic.downloads import get_download_kinds

@@ -2,7 +2,7 @@
 
 from django.conf import settings
 
-from cms.site.pages.privacy_sections import PrivacySection, register
+from cms.site.pages.legal.privacy_sections import PrivacySection, register
 
 
 def get_section_context() -> dict[str, bool]:

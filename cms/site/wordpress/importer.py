@@ -32,10 +32,10 @@ from wagtail.models import Collection, CollectionViewRestriction, Page
 
 from cms.backoffice.file_types import CORRUPT_ARCHIVE_ERRORS
 from cms.core.cleaners import fold_text
-from cms.site.pages.image_uploads import SafeImageField
+from cms.site.pages.images.image_uploads import SafeImageField
 from cms.site.pages.models import ImageCredit, NewsCategory, NewsIndexPage, NewsPage, StandardPage
-from cms.site.pages.site_section_creation import create_missing_sections
-from cms.site.pages.site_sections import get_home_page
+from cms.site.pages.sections.site_section_creation import create_missing_sections
+from cms.site.pages.sections.site_sections import get_home_page
 from cms.site.wordpress.models import ImportedItem, WordPressImport
 from cms.site.wordpress.plan import File, Plan, format_counts
 from cms.site.wordpress.wxr import Post

@@ -10,8 +10,8 @@ from wagtail.images.models import AbstractImage
 from wagtail.models import Page
 
 from cms.security.middleware import follow_redirect
-from cms.site.pages.image_serving import is_public_image
-from cms.site.pages.public_documents import get_document_if_public
+from cms.site.pages.images.image_serving import is_public_image
+from cms.site.pages.restrictions.public_documents import get_document_if_public
 from cms.site.wordpress.models import ImportedItem
 from cms.site.wordpress.plan import ID_PARAMETERS, get_upload_paths
 

@@ -27,10 +27,10 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count
 from cms.imports.bounded_reading import IMPORT_LIMITS, read_with_limits
 from cms.ops.jobs.recovery import RecoveryOutcome, on_recovery, resumable
+from cms.site.pages.images.renditions import create_renditions
 from cms.site.pages.models import NewsCategory, NewsPage
-from cms.site.pages.renditions import create_renditions
-from cms.site.pages.site_section_creation import NO_HOME_PAGE_MESSAGE
-from cms.site.pages.site_sections import get_home_page
+from cms.site.pages.sections.site_section_creation import NO_HOME_PAGE_MESSAGE
+from cms.site.pages.sections.site_sections import get_home_page
 from cms.site.wordpress.importer import Importer
 from cms.site.wordpress.models import UPLOADS_FOLDER, ImportedItem, WordPressImport
 from cms.site.wordpress.plan import Plan

@@ -1,7 +1,7 @@
 """The page that lists and searches the drug sheets."""
 
+from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import IntroducedPage
-from cms.site.pages.pagination import paginate
 from knowledge.drugs.drug_search import DrugSearch
 from knowledge.drugs.models.drug_sheets import DrugSheetPage
 

@@ -14,9 +14,9 @@ from wagtail.query import PageQuerySet
 from wagtail.search import index
 
 from cms.site.pages.fields import BodyField, optional_foreign_key
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import ThemedPage
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.public_documents import get_public_documents, in_restricted_collection
+from cms.site.pages.restrictions.public_documents import get_public_documents, in_restricted_collection
 from knowledge import api_fields, search_kinds
 from knowledge.blocks import CONTACT_BLOCKS, DRUG_SHEET_BLOCK_COUNTS, DRUG_SHEET_BLOCKS, GUIDELINE_BLOCKS
 from knowledge.drugs.forms import PUBLICATION_CHECK_FIELDS, DrugSheetForm, get_publication_errors

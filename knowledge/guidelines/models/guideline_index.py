@@ -3,8 +3,8 @@
 from django.apps import apps
 from django.http import Http404
 
+from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import IntroducedPage
-from cms.site.pages.pagination import paginate
 from knowledge.guidelines import guideline_search
 from knowledge.guidelines.page_permissions import GuidelineIndexPagePermissions
 

@@ -29,8 +29,8 @@ from association.people.models import Specialty
 from cms.backoffice.private_files import generated_file_response
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 from cms.site.pages.fields import BodyField, optional_foreign_key
+from cms.site.pages.indexing.search_text import DEFAULT_SEARCHED_FIELDS
 from cms.site.pages.models import Theme, ThemedPage
-from cms.site.pages.search_text import DEFAULT_SEARCHED_FIELDS
 from knowledge import api_fields, search_kinds
 from knowledge.drugs.owner_notices import SCHEDULED_PUBLISH_ACTION
 from knowledge.guidelines import blocks, guideline_pdf, public_page

@@ -19,7 +19,7 @@ from association.people.models import Person, Specialty
 from association.people.rules.declarations import get_declaration_status
 from association.people.services.declarations import annotate_latest_declaration
 from cms.core.dated import today
-from cms.site.pages.placeholders import get_placeholder_errors
+from cms.site.pages.editing.placeholders import get_placeholder_errors
 from knowledge.guidelines.models.reviews import Stage
 from knowledge.guidelines.rules import (
     VALID_DECLARATION_STATUSES,

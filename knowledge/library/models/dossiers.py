@@ -8,7 +8,7 @@ from wagtail.search import index
 
 from cms.site.pages.fields import BodyField
 from cms.site.pages.models import ThemedPage
-from cms.site.pages.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_public_documents
 from knowledge import search_kinds
 from knowledge.blocks import CONTACT_BLOCKS, DOSSIER_BLOCKS
 from knowledge.guidelines.linked_pages import get_public_linked_pages

@@ -1,7 +1,7 @@
 """The public page that lists and searches the document library."""
 
+from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import IntroducedPage
-from cms.site.pages.pagination import paginate
 from knowledge.library.library_search import LibrarySearch
 
 PER_PAGE = 15

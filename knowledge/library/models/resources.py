@@ -7,7 +7,7 @@ from wagtail.documents import get_document_model
 
 from cms.site.pages.audiences import Audience
 from cms.site.pages.models import Theme
-from cms.site.pages.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_public_documents
 
 
 class ResourceQuerySet(models.QuerySet):

@@ -15,8 +15,8 @@ from django.utils import timezone
 from django.utils.text import capfirst
 
 from cms.core.french import format_count, french_date
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import NewsPage
-from cms.site.pages.navigation import filter_public_pages
 from cms.site.traffic.yearly_figures import get_yearly_series
 from knowledge.drugs.backoffice.drug_sheets_by_year import count_drug_sheets_by_year as drug_sheets_by_year
 from knowledge.guidelines.rules import State, is_overdue

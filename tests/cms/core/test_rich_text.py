@@ -12,8 +12,8 @@ from wagtail.rich_text import RichText
 
 from cms.core.rich_text import html_to_text
 from cms.mail.plain_text import html_to_plain_text
+from cms.site.pages.indexing.search_text import get_searchable_text
 from cms.site.pages.models import NewsPage
-from cms.site.pages.search_text import get_searchable_text
 from knowledge.other_networks import feeds
 from knowledge.other_networks.html_cleaning import sanitize_imported_html
 from tests.cms.documents.reading import read

@@ -5,9 +5,9 @@ from django.utils import timezone
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from wagtail.fields import RichTextField
 
+from cms.site.pages.layout.navigation import filter_public_pages
+from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import BasePage
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.pagination import paginate
 from training.catalogue import offer
 from training.catalogue.structured_data import describe_course
 

@@ -4,8 +4,8 @@ from django import template
 from django.db.models import Subquery
 from django.utils import timezone
 
+from cms.site.pages.layout.navigation import MenuItem
 from cms.site.pages.models import Theme
-from cms.site.pages.navigation import MenuItem
 from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.offer import get_offered_course

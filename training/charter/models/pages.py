@@ -4,8 +4,8 @@ from django.http import Http404
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from wagtail.fields import RichTextField
 
+from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import BasePage
-from cms.site.pages.pagination import paginate
 from training.charter import register
 from training.charter.models.texts import CharterText
 

@@ -2,7 +2,7 @@
 
 from django import template
 
-from cms.site.pages.site_sections import get_section_page
+from cms.site.pages.sections.site_sections import get_section_page
 from training.charter import documents
 from training.charter import register as funding_register
 from training.charter.companies import find_unreviewed_companies, get_named_companies

@@ -17,7 +17,7 @@ from cms.core.errors import BusinessRuleError
 from cms.links.views import PersonalLinkMixin
 from cms.security import cookies
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
-from cms.site.pages.site_sections import require_section_access
+from cms.site.pages.sections.site_sections import require_section_access
 from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.models import CataloguePage, CourseSession
 from training.catalogue.rules import SessionStatus

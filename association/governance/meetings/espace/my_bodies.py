@@ -16,7 +16,7 @@ from association.meetings.schedule import format_meeting_place, format_meeting_t
 from association.membership.representatives.models import Representative
 from association.people.espace.pages import PersonalAreaMixin
 from cms.core.dated import today
-from cms.site.pages.pagination import paginate
+from cms.site.pages.layout.pagination import paginate
 
 PAST_MEETINGS_PER_PAGE = 20
 

@@ -9,7 +9,7 @@ from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
-from cms.site.pages.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_public_documents
 
 
 class FoundingTextInspectView(RecordInspectView):

@@ -12,7 +12,7 @@ from association.organisations.models import OrganisationType
 from association.organisations.rules.places import clean_postcode
 from cms.core import cleaners
 from cms.core.cleaners import clean_phone
-from cms.site.pages.form_fields import HoneypotForm
+from cms.site.pages.public_forms.form_fields import HoneypotForm
 
 #: This is longer than the numbers themselves, because people type spaces between groups of digits.
 MAX_NUMBER_INPUT_LENGTH = 30

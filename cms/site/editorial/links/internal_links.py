@@ -15,8 +15,8 @@ from wagtail.models import Page, Site
 from wagtail.views import serve
 
 from cms.core.modules import filter_available_pages
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import FormPage
-from cms.site.pages.navigation import filter_public_pages
 
 UNPUBLISHED_PAGE_MESSAGE = "Cette page n’est plus publiée."
 RESTRICTED_FORM = "Ce formulaire est réservé : le bloc ne s’affiche pas."

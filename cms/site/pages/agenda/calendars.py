@@ -11,7 +11,7 @@ from cms.site.pages.agenda.event_entries import event_to_agenda_entry
 from cms.site.pages.agenda.ics import MEDIA_TYPE, build_icalendar
 from cms.site.pages.agenda.listing import AgendaFilters
 from cms.site.pages.models import EventIndexPage, EventPage, NetworkSettings, Theme
-from cms.site.pages.page_lookup import get_public_page_or_404
+from cms.site.pages.serving.page_lookup import get_public_page_or_404
 
 #: How long finished entries stay in the subscribed calendar, so that they do not vanish as soon as they end.
 PAST_ENTRIES_WINDOW = timedelta(days=90)

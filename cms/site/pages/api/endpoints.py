@@ -31,8 +31,8 @@ from cms.site.pages.api.fields import (
     prefetch_theme_names,
 )
 from cms.site.pages.api.rights import prefetch_rights
-from cms.site.pages.cacheable import mark_cacheable
-from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.layout.navigation import filter_public_pages
+from cms.site.pages.serving.cacheable import mark_cacheable
 
 #: Nobody needs a higher offset, and the database has to scan every row that it skips.
 MAX_OFFSET = 10_000

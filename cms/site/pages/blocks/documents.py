@@ -4,11 +4,11 @@ from copy import copy
 
 from wagtail.documents.blocks import DocumentChooserBlock
 
-from cms.site.pages.public_documents import in_restricted_collection
+from cms.site.pages.restrictions.public_documents import in_restricted_collection
 
 
 class OpenDocumentChooserBlock(DocumentChooserBlock):
-    """A document chooser that annotates documents with `is_restricted` (see cms.site.pages.public_documents).
+    """A document chooser that annotates documents with `is_restricted` (see cms.site.pages.restrictions.public_documents).
 
     A restricted document stays in the block's value, so it is shown again if its collection becomes public.
     """

@@ -6,7 +6,7 @@ from cms.site.pages.blocks.documents import OpenDocumentChooserBlock
 from cms.site.pages.blocks.groups import MEDIA_BLOCK_GROUP
 from cms.site.pages.blocks.links import make_block_error
 from cms.site.pages.blocks.pictures import SiteImageBlock
-from cms.site.pages.public_documents import get_document_if_public
+from cms.site.pages.restrictions.public_documents import get_document_if_public
 
 VIDEO_MIME_TYPES = {"mp4": "video/mp4", "webm": "video/webm"}
 

@@ -10,7 +10,7 @@ from django.db.models import F, QuerySet
 from wagtail import blocks
 
 from cms.site.pages.blocks.groups import LINKS_BLOCK_GROUP
-from cms.site.pages.page_restrictions import IsUnrestricted
+from cms.site.pages.restrictions.page_restrictions import IsUnrestricted
 
 if TYPE_CHECKING:
     from cms.site.pages.models import FormPage

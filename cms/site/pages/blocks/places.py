@@ -3,8 +3,9 @@
 from django.core.validators import MaxValueValidator, MinValueValidator
 from wagtail import blocks
 
-from cms.site.pages import map_outlines, rules
+from cms.site.pages import rules
 from cms.site.pages.blocks.groups import LINKS_BLOCK_GROUP
+from cms.site.pages.layout import map_outlines
 
 WIDTH, MARGIN = 640, 26
 

@@ -7,7 +7,7 @@ from wagtail import blocks
 from wagtail.models import Page
 
 from cms.site.pages.blocks.groups import LINKS_BLOCK_GROUP
-from cms.site.pages.navigation import filter_public_pages, get_public_page_ids
+from cms.site.pages.layout.navigation import filter_public_pages, get_public_page_ids
 
 
 class OpenPageChooserBlock(blocks.PageChooserBlock):

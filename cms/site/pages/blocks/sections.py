@@ -18,7 +18,7 @@ from cms.site.pages.blocks.links import LinkBlock, make_block_error
 from cms.site.pages.blocks.people import PersonBlock
 from cms.site.pages.blocks.pictures import SiteImageChooserBlock
 from cms.site.pages.blocks.related import OpenPageChooserBlock, is_page_public
-from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.layout.navigation import filter_public_pages
 
 LAYOUT_GROUP = "Mise en page"
 AUTOMATIC_GROUP = "Mis à jour automatiquement"

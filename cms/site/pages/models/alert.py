@@ -14,8 +14,8 @@ from wagtail.contrib.settings.models import register_setting
 
 from cms.site.pages import rules
 from cms.site.pages.fields import optional_foreign_key
+from cms.site.pages.layout.navigation import get_public_page_ids
 from cms.site.pages.models.menu_and_footer import LayoutSettings
-from cms.site.pages.navigation import get_public_page_ids
 
 if TYPE_CHECKING:
     from wagtail.models import Page
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 @register_setting(icon="warning")
 class AlertBanner(LayoutSettings):
-    """The banner written by editors, shown when no app provides its own (cms.site.pages.banners)."""
+    """The banner written by editors, shown when no app provides its own (cms.site.pages.layout.banners)."""
 
     class Tone(models.TextChoices):
         INFORMATION = "info", "Information"

@@ -16,17 +16,17 @@ from wagtail.blocks import StructValue
 from wagtail.models import Page
 
 from cms.core.modules import is_available
-from cms.site.pages import search_kinds
 from cms.site.pages.audiences import Audience
+from cms.site.pages.editing.forms import PageForm
+from cms.site.pages.editing.page_head import PageHeadPanel
+from cms.site.pages.editing.placeholders import fill_identity_placeholders, get_placeholder_errors
 from cms.site.pages.fields import optional_foreign_key
-from cms.site.pages.forms import PageForm
-from cms.site.pages.languages import Language, PageVersion, get_language_code, get_other_versions
-from cms.site.pages.page_head import PageHeadPanel
-from cms.site.pages.page_lookup import find_child
-from cms.site.pages.page_restrictions import get_page_restrictions
-from cms.site.pages.placeholders import fill_identity_placeholders, get_placeholder_errors
+from cms.site.pages.indexing import search_kinds
+from cms.site.pages.indexing.search_text import DEFAULT_SEARCHED_FIELDS, get_searchable_text
+from cms.site.pages.layout.languages import Language, PageVersion, get_language_code, get_other_versions
+from cms.site.pages.restrictions.page_restrictions import get_page_restrictions
 from cms.site.pages.scheduled_publishing import EditableWhenScheduledMixin
-from cms.site.pages.search_text import DEFAULT_SEARCHED_FIELDS, get_searchable_text
+from cms.site.pages.serving.page_lookup import find_child
 
 if TYPE_CHECKING:
     from wagtail.images.models import Image

@@ -11,16 +11,16 @@ from wagtail.admin.panels import FieldRowPanel, MultiFieldPanel
 from wagtail.models import PageManager
 from wagtail.query import PageQuerySet
 
-from cms.site.pages import search_kinds
 from cms.site.pages.agenda import AgendaQuery, get_entries
 from cms.site.pages.agenda.event_entries import event_to_agenda_entry
 from cms.site.pages.agenda.listing import AgendaFilters, group_entries_by_month
 from cms.site.pages.fields import BodyField
+from cms.site.pages.indexing import search_kinds
+from cms.site.pages.indexing.search_text import DEFAULT_SEARCHED_FIELDS
+from cms.site.pages.layout.navigation import filter_public_pages
+from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models.base import IntroducedPage
 from cms.site.pages.models.theme import Theme, ThemedPage
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.pagination import paginate
-from cms.site.pages.search_text import DEFAULT_SEARCHED_FIELDS
 
 PER_PAGE = 20
 
@@ -29,7 +29,7 @@ class EventIndexPage(IntroducedPage):
     """The agenda: the events under this page, and the entries that apps register in cms.site.pages.agenda.
 
     Under its URL, agenda.ics is its calendar (cms/site/pages/agenda/calendars.py), and flux.rss and flux.json
-    are its feeds (cms/site/pages/feeds.py).
+    are its feeds (cms/site/pages/syndication/feeds.py).
     """
 
     template = "cms/site/pages/event_index_page.html"

@@ -18,7 +18,8 @@ from wagtail.contrib.forms.models import FORM_FIELD_CHOICES, AbstractFormField, 
 
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 from cms.site.pages.fields import BodyField
-from cms.site.pages.form_fields import (
+from cms.site.pages.models.base import IntroducedPage
+from cms.site.pages.public_forms.form_fields import (
     HONEYPOT_FIELD,
     TIMESTAMP_FIELD,
     AccessibleFormBuilder,
@@ -26,8 +27,7 @@ from cms.site.pages.form_fields import (
     SpamGuardForm,
     SpamVerdict,
 )
-from cms.site.pages.form_notification import notify_network, send_confirmation
-from cms.site.pages.models.base import IntroducedPage
+from cms.site.pages.public_forms.form_notification import notify_network, send_confirmation
 
 if TYPE_CHECKING:
     from django.forms import Form
@@ -198,7 +198,9 @@ class FormPage(FormMixin, IntroducedPage):
         return [("submit_time", "Date d’envoi"), *columns.items()]
 
     def get_submissions_list_view_class(self):
-        from cms.site.pages.form_totals import SubmissionsView  # Wagtail's views need all the models loaded.
+        from cms.site.pages.public_forms.form_totals import (
+            SubmissionsView,  # Wagtail's views need all the models loaded.
+        )
 
         return SubmissionsView
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from cms.privacy import table_policies
-from cms.site.pages import privacy_sections
 from cms.site.pages.fields import BodyField
+from cms.site.pages.indexing.sitemaps import get_site_map_tree
+from cms.site.pages.legal import privacy_sections
 from cms.site.pages.models.base import IntroducedPage
-from cms.site.pages.sitemaps import get_site_map_tree
 
 if TYPE_CHECKING:
     from cms.privacy.table_policies import TablePolicy

@@ -9,10 +9,10 @@ from django.db.models import prefetch_related_objects
 from django.utils.text import slugify
 from wagtail.admin.panels import MultiFieldPanel
 
-from cms.site.pages import page_blocks
+from cms.site.pages.blocks import page_blocks
 from cms.site.pages.fields import BodyField
+from cms.site.pages.indexing.search_text import DEFAULT_SEARCHED_FIELDS
 from cms.site.pages.models.base import IntroducedPage
-from cms.site.pages.search_text import DEFAULT_SEARCHED_FIELDS
 
 if TYPE_CHECKING:
     from wagtail.images.models import Image

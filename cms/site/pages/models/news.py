@@ -13,14 +13,14 @@ from wagtail.admin.panels import FieldRowPanel, MultiFieldPanel
 from wagtail.models import PageManager
 from wagtail.query import PageQuerySet
 
-from cms.site.pages import search_kinds
 from cms.site.pages.fields import BodyField, optional_foreign_key
+from cms.site.pages.indexing import search_kinds
+from cms.site.pages.layout.navigation import filter_public_pages
+from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models.base import IntroducedPage
 from cms.site.pages.models.news_category import NewsCategory
 from cms.site.pages.models.theme import ThemedPage
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.news_archive import NewsArchive
-from cms.site.pages.pagination import paginate
+from cms.site.pages.syndication.news_archive import NewsArchive
 
 PER_PAGE = 12
 MAX_RELATED_NEWS = 3
@@ -39,7 +39,7 @@ class NewsQuerySet(PageQuerySet):
 
 
 class NewsIndexPage(IntroducedPage):
-    """The news index. Its feeds are flux.rss and flux.json under its URL (cms/site/pages/feeds.py)."""
+    """The news index. Its feeds are flux.rss and flux.json under its URL (syndication/feeds.py)."""
 
     cacheable_query_params = ("annee", "page")
     template = "cms/site/pages/news_index_page.html"

@@ -6,9 +6,9 @@ from django.http import HttpRequest
 from wagtail.admin.panels import MultiFieldPanel
 
 from cms.site.pages.fields import BodyField
-from cms.site.pages.languages import Language
+from cms.site.pages.layout.languages import Language
+from cms.site.pages.layout.navigation import MenuItem, filter_public_pages, make_menu_item
 from cms.site.pages.models.base import IntroducedPage
-from cms.site.pages.navigation import MenuItem, filter_public_pages, make_menu_item
 
 SECTION_DEPTH = 3  # The root has depth 1, the home page 2 and the sections 3.
 

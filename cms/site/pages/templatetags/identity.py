@@ -3,7 +3,7 @@
 from django import template
 from django.utils.html import conditional_escape
 
-from cms.site.pages import placeholders
+from cms.site.pages.editing import placeholders
 
 register = template.Library()
 

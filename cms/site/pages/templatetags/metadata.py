@@ -9,10 +9,10 @@ from django.utils.safestring import mark_safe
 from wagtail.images.shortcuts import get_rendition_or_not_found
 
 from cms.core.absolute_urls import absolute_url
+from cms.site.pages.images.renditions import SHARE_IMAGE_SPEC
+from cms.site.pages.images.share_card import get_share_card_url
+from cms.site.pages.indexing.structured_data import describe_page
 from cms.site.pages.models import HomePage
-from cms.site.pages.renditions import SHARE_IMAGE_SPEC
-from cms.site.pages.share_card import get_share_card_url
-from cms.site.pages.structured_data import describe_page
 
 register = template.Library()
 

@@ -5,7 +5,7 @@ from django.utils import timezone
 
 from cms.site.pages import agenda
 from cms.site.pages.models import EventIndexPage, NewsPage
-from cms.site.pages.site_sections import get_section_page
+from cms.site.pages.sections.site_sections import get_section_page
 
 register = template.Library()
 

@@ -10,7 +10,7 @@ window.clipboardReader = (() => {
   const { fonts, scripts, baseline } = JSON.parse(document.currentScript.dataset.characters);
 
   const BASELINE_SUPERSCRIPT = new RegExp(`^(?:${baseline})$`);
-  // A page that holds one of these marks cannot be published (cms/site/pages/placeholders.py).
+  // A page that holds one of these marks cannot be published (cms/site/pages/editing/placeholders.py).
   const UNKNOWN_SIGN = "[à vérifier\u00a0: symbole]";
   const MISSING_EQUATION = "[à compléter\u00a0: formule]";
   // A space would make one number of "1" and "500 mg"; a slash or a dash would make a ratio or a range.

@@ -1,4 +1,4 @@
-// Shows how an image will be cropped, and lets the editor choose its focal point (cms/site/pages/image_crops.py).
+// Shows how an image will be cropped, and lets the editor choose its focal point (cms/site/pages/images/image_crops.py).
 // It is a custom element because Wagtail inserts its upload forms after the page has loaded.
 customElements.define("image-crops", class extends HTMLElement {
   connectedCallback() {

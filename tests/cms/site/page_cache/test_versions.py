@@ -15,8 +15,8 @@ from django.utils import timezone
 
 from cms.site.page_cache import tasks, versions
 from cms.site.page_cache.stores import MARKER_KEYS, OVERFLOW_MARKER_KEY, FolderStore, SharedStore
-from cms.site.pages import scheduled_changes
 from cms.site.pages.models import NetworkSettings, StandardPage, Theme
+from cms.site.pages.serving import scheduled_changes
 from tests import scratch
 from tests.cms.site.page_cache.servers import site_environment
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from cms.site.pages.legal_pages import create_legal_pages
+from cms.site.pages.legal.legal_pages import create_legal_pages
 from cms.site.pages.models import NetworkSettings, NewsPage, StandardPage
 from tests.public_site import add_news, picture, publish
 

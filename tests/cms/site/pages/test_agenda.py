@@ -9,11 +9,12 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 from icalendar import Calendar
 
-from cms.site.pages import agenda, scheduled_changes
+from cms.site.pages import agenda
 from cms.site.pages.agenda import registry
 from cms.site.pages.agenda.ics import build_icalendar
 from cms.site.pages.agenda.listing import AgendaFilters, group_entries_by_month
 from cms.site.pages.models import EventIndexPage, EventPage, Theme
+from cms.site.pages.serving import scheduled_changes
 from tests.public_site import PARIS, add, add_event, reserve, soon
 
 

@@ -3,8 +3,8 @@
 import pytest
 from wagtail.models import Page
 
+from cms.site.pages.layout.navigation import get_public_page_ids
 from cms.site.pages.models import NewsPage, StandardPage
-from cms.site.pages.navigation import get_public_page_ids
 from cms.site.search import indexing
 from cms.site.search.page_source import PAGE_SEARCH_SOURCE
 from cms.site.traffic.buffer_reading import count_lines

@@ -2,7 +2,7 @@
 
 from django.contrib.auth.models import Group
 
-from cms.site.pages.page_restrictions import get_page_restrictions
+from cms.site.pages.restrictions.page_restrictions import get_page_restrictions
 
 
 def test_recursive_copy_keeps_restriction_of_child_page(site, client):

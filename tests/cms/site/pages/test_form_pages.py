@@ -15,8 +15,8 @@ from wagtail.contrib.forms.models import FormSubmission
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from cms.security.ip_networks import get_ip_network
-from cms.site.pages.form_fields import DAY_SECONDS, SpamGuardForm, SpamVerdict
 from cms.site.pages.models import FormField, FormPage
+from cms.site.pages.public_forms.form_fields import DAY_SECONDS, SpamGuardForm, SpamVerdict
 from tests.public_site import add
 
 FIELDS = [

@@ -8,7 +8,7 @@ from wagtail.blocks import RichTextBlock, StructBlockValidationError
 
 from cms.site.pages import rules
 from cms.site.pages.blocks.figures import PastedTableBlock
-from cms.site.pages.rich_text_editor import MAX_LIST_DEPTH
+from cms.site.pages.editing.rich_text_editor import MAX_LIST_DEPTH
 
 ITEM = {"type": "unordered-list-item", "text": "Un point", "key": "a"}
 

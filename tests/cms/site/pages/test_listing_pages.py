@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from cms.site.pages.legal_pages import create_legal_pages
+from cms.site.pages.legal.legal_pages import create_legal_pages
 from cms.site.pages.models import (
     FaqPage,
     FormPage,

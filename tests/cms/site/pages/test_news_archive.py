@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from cms.site.pages.models import NewsCategory, NewsPage, Theme
-from cms.site.pages.news_archive import NewsArchive
+from cms.site.pages.syndication.news_archive import NewsArchive
 from tests.public_site import add_news, publish, reserve
 
 

@@ -5,7 +5,7 @@ from django.contrib.messages import get_messages
 from django.urls import reverse
 from wagtail.test.utils.form_data import inline_formset, nested_form_data, streamfield
 
-from cms.site.pages.legal_pages import create_legal_pages
+from cms.site.pages.legal.legal_pages import create_legal_pages
 from cms.site.pages.models import NetworkSettings, NewsIndexPage, StandardPage
 from tests.cms.backoffice.forms import shown
 

@@ -11,16 +11,17 @@ from cms.backoffice.roles import Role
 from cms.core.modules import Module
 from cms.site.editorial.banner import get_crisis_banner
 from cms.site.editorial.models import Crisis, CrisisPage
-from cms.site.pages import feed_items
 from cms.site.pages.agenda.registry import AgendaQuery
 from cms.site.pages.api.endpoints import PublicPagesViewSet
 from cms.site.pages.blocks.documents import OpenDocumentChooserBlock
 from cms.site.pages.blocks.forms import FormBlock
 from cms.site.pages.blocks.related import RelatedPagesBlock
 from cms.site.pages.blocks.sections import FeaturedBlock, PublicLinkBlock, filter_visible_links
-from cms.site.pages.image_serving import is_public_image, serve_rendition
-from cms.site.pages.languages import get_other_versions
-from cms.site.pages.menu_and_footer import SiteFrame
+from cms.site.pages.images.image_serving import is_public_image, serve_rendition
+from cms.site.pages.indexing.sitemaps import get_site_map_tree
+from cms.site.pages.layout.languages import get_other_versions
+from cms.site.pages.layout.menu_and_footer import SiteFrame
+from cms.site.pages.layout.navigation import filter_public_pages, get_public_page_ids
 from cms.site.pages.models import (
     AlertBanner,
     EventIndexPage,
@@ -34,11 +35,10 @@ from cms.site.pages.models import (
     StandardPage,
     Theme,
 )
-from cms.site.pages.navigation import filter_public_pages, get_public_page_ids
-from cms.site.pages.page_lookup import get_public_page_or_404
-from cms.site.pages.public_documents import get_document_if_public, get_public_documents
-from cms.site.pages.site_sections import get_section_page, require_section_access
-from cms.site.pages.sitemaps import get_site_map_tree
+from cms.site.pages.restrictions.public_documents import get_document_if_public, get_public_documents
+from cms.site.pages.sections.site_sections import get_section_page, require_section_access
+from cms.site.pages.serving.page_lookup import get_public_page_or_404
+from cms.site.pages.syndication import feed_items
 from cms.site.pages.templatetags.sections import latest_news
 from cms.site.search.document_source import get_document_entries
 from cms.site.search.models import SearchEntry

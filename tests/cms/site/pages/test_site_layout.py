@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 from wagtail.blocks.struct_block import StructBlockValidationError
 
-from cms.site.pages import banners
+from cms.site.pages.layout import banners
 from cms.site.pages.models import AlertBanner, NetworkSettings, StandardPage
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from tests.public_site import add, reserve

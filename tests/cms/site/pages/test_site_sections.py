@@ -7,9 +7,9 @@ from wagtail.models import Page, PageLogEntry, get_page_models
 
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
-from cms.site.pages import site_sections
 from cms.site.pages.models import BasePage, FaqPage, HomePage, StandardPage
-from cms.site.pages.site_section_creation import create_missing_sections
+from cms.site.pages.sections import site_sections
+from cms.site.pages.sections.site_section_creation import create_missing_sections
 from knowledge.models import DrugIndexPage, DrugSheetPage, GuidelineIndexPage
 from tests.public_site import publish
 

@@ -4,7 +4,7 @@ from urllib.parse import urlencode
 
 from django.http import QueryDict
 
-from cms.site.pages.search_kinds import NEWS_SEARCH_KIND, PAGE_SEARCH_KIND, SearchKind
+from cms.site.pages.indexing.search_kinds import NEWS_SEARCH_KIND, PAGE_SEARCH_KIND, SearchKind
 from cms.site.search import indexing
 from cms.site.search.models import SearchEntry
 from cms.site.search.ranking import run_search

@@ -169,7 +169,7 @@ def test_overlong_document_url_does_not_stop_indexing(site, index):
 
 
 def test_unreadable_page_is_removed_without_blocking_others(site, index, caplog, monkeypatch):
-    monkeypatch.setattr("cms.site.pages.search_text.html_to_text", Mock(side_effect=RecursionError))
+    monkeypatch.setattr("cms.site.pages.indexing.search_text.html_to_text", Mock(side_effect=RecursionError))
     add_news(site, 2)
     index()
     entries = SearchEntry.objects.filter(kind="actualites")

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from cms.site.pages.audiences import Audience
-from cms.site.pages.search_kinds import NEWSLETTER_SEARCH_KIND
+from cms.site.pages.indexing.search_kinds import NEWSLETTER_SEARCH_KIND
 from cms.site.search.models import SearchEntry, SearchSettings
 from cms.site.search.ranking import run_search
 from cms.site.search.views import SearchParameters

@@ -13,7 +13,7 @@ from wagtail.models import Page
 from cms.backoffice.imports.redirect_import import _convert_to_csv
 from cms.core.errors import BusinessRuleError
 from cms.site.pages.models import NewsCategory, NewsPage, StandardPage
-from cms.site.pages.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_public_documents
 from cms.site.wordpress import services
 from cms.site.wordpress.importer import Importer
 from cms.site.wordpress.models import ImportedItem

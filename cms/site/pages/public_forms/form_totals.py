@@ -12,7 +12,7 @@ from statistics import mean
 from django import forms
 from wagtail.contrib.forms.views import SubmissionsListView
 
-from cms.site.pages.form_fields import ScaleField
+from cms.site.pages.public_forms.form_fields import ScaleField
 
 
 @dataclass(frozen=True)

@@ -11,10 +11,10 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.utils.feedgenerator import Rss201rev2Feed
 from django.views.decorators.http import require_safe
 
-from cms.site.pages.cacheable import cacheable
-from cms.site.pages.feed_items import FEED_BUILDER_BY_PAGE_TYPE, FeedItem, clean_xml_text
 from cms.site.pages.models import NetworkSettings
-from cms.site.pages.page_lookup import get_public_page_or_404
+from cms.site.pages.serving.cacheable import cacheable
+from cms.site.pages.serving.page_lookup import get_public_page_or_404
+from cms.site.pages.syndication.feed_items import FEED_BUILDER_BY_PAGE_TYPE, FeedItem, clean_xml_text
 
 if TYPE_CHECKING:
     from cms.site.pages.models.base import BasePage

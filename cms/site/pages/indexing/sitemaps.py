@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from django.http import HttpRequest
 from wagtail.models import Site
 
-from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.layout.navigation import filter_public_pages
 
 #: Limits on the levels below the home page, the children shown per page, and the total number of pages.
 MAX_TREE_DEPTH = 3

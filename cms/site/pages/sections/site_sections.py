@@ -16,9 +16,9 @@ from django.http import Http404, HttpRequest
 from wagtail.models import Page, Site
 
 from cms.core.modules import is_available
+from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import HomePage
-from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.page_restrictions import IsUnrestricted, get_page_restrictions
+from cms.site.pages.restrictions.page_restrictions import IsUnrestricted, get_page_restrictions
 
 #: Sections without an explicit rank are listed last.
 DEFAULT_RANK = 1000

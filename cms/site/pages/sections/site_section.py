@@ -1,6 +1,5 @@
 """The site sections that this app provides: news, agenda, FAQ, team, press, links and site map."""
 
-from cms.site.pages import site_sections
 from cms.site.pages.models import (
     EventIndexPage,
     FaqPage,
@@ -10,7 +9,8 @@ from cms.site.pages.models import (
     SiteMapPage,
     TeamPage,
 )
-from cms.site.pages.site_sections import SiteSection
+from cms.site.pages.sections import site_sections
+from cms.site.pages.sections.site_sections import SiteSection
 
 for section in (
     SiteSection(

@@ -12,9 +12,9 @@ from wagtail.models import Page, Site
 
 from cms.core.shared_cache import cached
 from cms.site.pages.blocks.menu_and_footer import SOCIAL_NETWORKS
+from cms.site.pages.layout.navigation import MenuItem, filter_public_pages, get_aria_current
 from cms.site.pages.models import AlertBanner, NetworkSettings
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
-from cms.site.pages.navigation import MenuItem, filter_public_pages, get_aria_current
 
 
 @dataclass(frozen=True)

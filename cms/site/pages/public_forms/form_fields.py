@@ -12,7 +12,7 @@ from django.core.cache import cache
 from wagtail.contrib.forms.forms import FormBuilder, WagtailAdminFormPageForm
 
 from cms.backoffice.fields import DateTimeField
-from cms.site.pages.forms import PageForm
+from cms.site.pages.editing.forms import PageForm
 
 MAX_MULTILINE_LENGTH = 4000
 #: Maps a field name to the value of its HTML autocomplete attribute.

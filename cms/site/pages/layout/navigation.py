@@ -11,7 +11,7 @@ from django.http import HttpRequest
 from wagtail.models import Page
 
 from cms.core.modules import filter_available_pages
-from cms.site.pages.page_restrictions import IsUnrestricted
+from cms.site.pages.restrictions.page_restrictions import IsUnrestricted
 
 if TYPE_CHECKING:
     from wagtail.query import PageQuerySet

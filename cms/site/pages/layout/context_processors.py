@@ -5,8 +5,8 @@ from django.http import HttpRequest
 from django.utils.functional import SimpleLazyObject
 
 from cms.core.shared_cache import cached
-from cms.site.pages.banners import get_banner
-from cms.site.pages.menu_and_footer import get_site_frame
+from cms.site.pages.layout.banners import get_banner
+from cms.site.pages.layout.menu_and_footer import get_site_frame
 from cms.site.pages.models import AlertBanner, NetworkSettings
 
 

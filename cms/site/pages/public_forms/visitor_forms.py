@@ -8,7 +8,7 @@ from django.views.generic import TemplateView
 
 from cms.core.cleaners import canonical_email
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
-from cms.site.pages.form_fields import HoneypotForm
+from cms.site.pages.public_forms.form_fields import HoneypotForm
 
 
 class EmailAddressForm(HoneypotForm):

@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.utils.html import escape
 
 from cms.core.french import french_date
-from cms.site.pages import accessibility, legal_texts
+from cms.site.pages.legal import accessibility, legal_texts
 from cms.site.pages.models import (
     FormField,
     FormPage,

@@ -17,7 +17,7 @@ from wagtail import hooks
 from wagtail.admin import messages
 from wagtail.models import Page
 
-from cms.site.pages.page_restrictions import get_page_restrictions
+from cms.site.pages.restrictions.page_restrictions import get_page_restrictions
 
 if TYPE_CHECKING:
     from wagtail.admin.views.bulk_action import BulkAction

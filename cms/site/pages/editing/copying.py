@@ -9,7 +9,7 @@ from django.shortcuts import redirect
 from wagtail import hooks
 from wagtail.admin import messages
 
-from cms.site.pages.page_restrictions import get_page_restrictions
+from cms.site.pages.restrictions.page_restrictions import get_page_restrictions
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import Group

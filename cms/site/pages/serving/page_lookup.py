@@ -12,7 +12,7 @@ from django.http import Http404, HttpRequest
 from wagtail.contrib.routable_page.models import RoutablePageMixin
 from wagtail.models import Page
 
-from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.layout.navigation import filter_public_pages
 
 #: Deeper paths fall back to Wagtail's routing, one level at a time.
 MAX_PREFETCHED_LEVELS = 6

@@ -16,7 +16,7 @@ from wagtail.models import Page
 
 from cms.backoffice.search import search_words
 from cms.site.pages.models import EventPage, NewsPage
-from cms.site.pages.site_sections import get_home_page
+from cms.site.pages.sections.site_sections import get_home_page
 
 
 class PageTreeView(PermissionCheckedMixin, View):

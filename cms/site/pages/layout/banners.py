@@ -15,8 +15,8 @@ from typing import TYPE_CHECKING
 from django.http import HttpRequest
 from django.utils import timezone
 
+from cms.site.pages.layout.navigation import get_public_page_ids
 from cms.site.pages.models import AlertBanner, NetworkSettings
-from cms.site.pages.navigation import get_public_page_ids
 
 if TYPE_CHECKING:
     from wagtail.models import Page
@@ -48,7 +48,7 @@ def register(source: Callable[[datetime], Banner | None], *, order: int = 50) ->
 
     Args:
         source: Returns the banner to show at a given time, or None. If its result changes at a time of day,
-            also register that time in cms.site.pages.scheduled_changes.
+            also register that time in cms.site.pages.serving.scheduled_changes.
         order: Sources are tried in ascending order, and the first banner returned is shown.
     """
     _sources[source] = order

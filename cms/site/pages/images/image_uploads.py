@@ -17,7 +17,7 @@ from wagtail.images.forms import BaseImageForm
 
 from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import MEGABYTE, ReaderBusyError, ResourceLimits, read_with_limits
-from cms.site.pages.image_crops import FocalPointField, set_default_focal_point, set_focal_point
+from cms.site.pages.images.image_crops import FocalPointField, set_default_focal_point, set_focal_point
 from cms.site.pages.models import ImageCredit
 from cms.site.pages.rules import FILE_NAME_PATTERN, is_file_name
 

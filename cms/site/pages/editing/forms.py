@@ -9,7 +9,7 @@ from wagtail.blocks import StreamValue
 from wagtail.blocks.stream_block import StreamBlockValidationError
 from wagtail.models import Page
 
-from cms.site.pages.placeholders import get_placeholder_errors
+from cms.site.pages.editing.placeholders import get_placeholder_errors
 
 #: The page fields that publishing updates.
 PUBLICATION_FIELDS = ("live", "expired", "first_published_at", "last_published_at", "live_revision")

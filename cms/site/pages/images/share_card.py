@@ -14,7 +14,7 @@ from django.views.decorators.http import require_safe
 
 from cms.core.absolute_urls import absolute_url
 from cms.core.shared_cache import cached
-from cms.site.pages.image_serving import is_public_image
+from cms.site.pages.images.image_serving import is_public_image
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.rules import get_colour_tokens
 

@@ -9,7 +9,7 @@ from django.db import transaction
 from wagtail.models import Page
 
 from cms.core.errors import BusinessRuleError
-from cms.site.pages import site_sections
+from cms.site.pages.sections import site_sections
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser

@@ -7,7 +7,7 @@ from django.db.models import F, Q
 from django.utils.translation import get_language_info
 from wagtail.models import Page
 
-from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.layout.navigation import filter_public_pages
 
 
 class Language(models.TextChoices):

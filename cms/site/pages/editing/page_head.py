@@ -4,8 +4,8 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.panels import Panel
 
-from cms.site.pages.placeholders import find_identity_placeholders
-from cms.site.pages.search_text import get_searchable_text
+from cms.site.pages.editing.placeholders import find_identity_placeholders
+from cms.site.pages.indexing.search_text import get_searchable_text
 
 
 class PageHeadPanel(Panel):

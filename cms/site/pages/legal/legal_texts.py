@@ -1,4 +1,4 @@
-"""Draft texts required by law, for editors to complete (see cms/site/pages/placeholders.py).
+"""Draft texts required by law, for editors to complete (see cms/site/pages/editing/placeholders.py).
 
 Sources: LCEN (loi 2004-575, art. 1-1) for the legal notice; GDPR art. 13 and loi 78-17 for personal data;
 decree 2019-768 and the RGAA 4.1 model statement for accessibility.

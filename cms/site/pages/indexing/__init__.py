@@ -1,0 +1,1 @@
+"""What describes pages to the site's search and to search engines."""

@@ -1,0 +1,1 @@
+"""The pages that the law requires: legal notice, privacy and accessibility statement."""

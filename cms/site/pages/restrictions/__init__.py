@@ -1,0 +1,1 @@
+"""The view restrictions of pages and documents, and their shared passwords."""
