@@ -99,6 +99,12 @@ def elide(word: str, name: object) -> str:
     return f"{word[:-1]}’{text}" if is_elided else f"{word} {text}"
 
 
+def add_article(name: object) -> str:
+    """Return a name as a sentence needs it: « le Dr Martin », « la Clinique du Parc », but « Mme Petit »."""
+    article = ARTICLES.get(str(name).partition(" ")[0])
+    return elide(article, name) if article else str(name)
+
+
 def format_count(number: int, words: str) -> str:
     """Format a number and a noun phrase: "1 facture émise", "2 factures émises".
 

@@ -7,7 +7,7 @@ import pytest
 from django.conf import settings
 from django.template import Context, Template
 
-from cms.core.french import elide, format_count
+from cms.core.french import add_article, elide, format_count
 
 #: A preposition typed before a variable that holds the name of a person, an organisation or a town.
 UNELIDED_NAME_PATTERN = re.compile(
@@ -52,6 +52,11 @@ UNELIDED_NAME_PATTERN = re.compile(
 def test_word_is_elided_or_contracted_before_a_name(word, name, expected):
     assert elide(word, name) == expected
     assert Template("{{ name|elide:word }}").render(Context({"name": name, "word": word})) == expected
+
+
+def test_title_or_organisation_takes_an_article_and_a_plain_name_does_not():
+    names = ["Dr Anne Martin", "Institut du Sein", "Mme Drouet", "Priscille Roux"]
+    assert list(map(add_article, names)) == ["le Dr Anne Martin", "l’Institut du Sein", *names[2:]]
 
 
 def test_elided_name_is_escaped():

@@ -8,7 +8,6 @@ from datetime import datetime, timedelta
 from association.governance.meetings.convocation_document import format_participant
 from association.governance.meetings.rules.proxies import GivenProxy, RollMember
 from association.governance.meetings.rules.proxy_history import TimedValue, get_proxy_history
-from association.governance.meetings.rules.titles import add_article
 from association.governance.models import (
     EX_OFFICIO,
     Answer,
@@ -20,7 +19,7 @@ from association.governance.models import (
     WrittenVote,
 )
 from association.records.names import normalize_for_search
-from cms.core.french import french_time
+from cms.core.french import add_article, elide, french_time
 from cms.documents.blocks import Block, make_table
 
 #: An arrival this soon after the opening is not reported as late: attendance is often taken then.
@@ -112,7 +111,7 @@ class AttendanceSummary:
             )
         yield from _list_names("Présent", present)
         yield from _list_names(
-            "Pouvoir", [f"{giver} {add_article(holder, 'à')}" for giver, holder in self.proxies()]
+            "Pouvoir", [f"{giver} {elide('à', holder)}" for giver, holder in self.proxies()]
         )
         yield from self._get_other_names()
 

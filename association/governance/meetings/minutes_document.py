@@ -16,7 +16,6 @@ from association.governance.meetings.minutes_wording import (
     format_minutes_subject,
     get_signature_blocks,
 )
-from association.governance.meetings.rules.titles import add_article
 from association.governance.meetings.services.officers import describe_assessors, describe_chairs
 from association.governance.meetings.services.quorum import describe_quorum
 from association.governance.models import (
@@ -29,7 +28,7 @@ from association.governance.models import (
     Resolution,
 )
 from association.governance.votes.resolution_text import get_resolution_blocks
-from cms.core.french import format_list, french_date, french_time
+from cms.core.french import add_article, format_list, french_date, french_time
 from cms.core.models import AuditEntry
 from cms.documents.blocks import Block, BlockDocument, make_table, render_pdf
 from cms.documents.word import render_docx

@@ -6,7 +6,6 @@ from datetime import timedelta
 
 from django.utils.text import capfirst
 
-from association.governance.meetings.rules.titles import add_article
 from association.governance.votes.models import Ballot, Resolution
 from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.result_wording import (
@@ -21,7 +20,7 @@ from association.governance.votes.result_wording import (
     rank_options,
 )
 from association.governance.votes.rules.decisions import BallotOutcome
-from cms.core.french import format_count, format_list, french_date
+from cms.core.french import add_article, elide, format_count, format_list, french_date
 from cms.documents.blocks import Block, make_table
 
 ROUND_NAMES = {1: "Premier tour", 2: "Deuxième tour", 3: "Troisième tour"}
@@ -134,7 +133,7 @@ def describe_ballot_incidents(ballot: Ballot, *, public: bool = False) -> str:
     if not public and (paper_count := describe_paper_ballots(ballot)):
         sentences.append(f"Dépouillement : {paper_count}")
     if not public and (chair := result_sheet.get("chair")):
-        sentences.append(f"La voix prépondérante est celle {add_article(chair, 'de')}.")
+        sentences.append(f"La voix prépondérante est celle {elide('de', chair)}.")
     if dissenters := result_sheet.get("dissenters"):
         sentences.append(
             "Un autre comptage différait de celui qui a été retenu."

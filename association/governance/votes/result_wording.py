@@ -5,7 +5,6 @@ from collections.abc import Iterable
 from django.utils.text import capfirst
 
 from association.governance.bodies.rules.shares import RequiredFraction
-from association.governance.meetings.rules.titles import add_article
 from association.governance.votes.models import Ballot, Resolution
 from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.rules.decisions import (
@@ -15,7 +14,7 @@ from association.governance.votes.rules.decisions import (
 )
 from association.governance.votes.rules.majorities import MajorityRule, is_close
 from association.governance.votes.rules.tallies import AGAINST, FOR
-from cms.core.french import format_count, format_list
+from cms.core.french import add_article, format_count, format_list
 from cms.privacy.mentions import REDACTED_PLACEHOLDER
 
 #: Displayed instead of the figures when they would reveal a secret vote.

@@ -1,26 +1,11 @@
-"""The French of minutes and screens: titles, clear majorities and votes by correspondence."""
+"""The French of minutes and screens: clear majorities and votes by correspondence."""
 
 import pytest
 
 from association.governance.bodies.rules.shares import RequiredFraction
 from association.governance.meetings.rules.proxies import GivenProxy, ProxyRule, RollMember
 from association.governance.meetings.rules.quorum import QuorumRule, compute_quorum, explain_quorum
-from association.governance.meetings.rules.titles import add_article
 from association.governance.votes.result_wording import is_clear_majority
-
-
-@pytest.mark.parametrize(
-    ("name", "preposition", "expected"),
-    [
-        ("Dr Anne Martin", "", "le Dr Anne Martin"),
-        ("Pr Paul Roux", "de", "du Pr Paul Roux"),
-        ("Dr Anne Martin", "à", "au Dr Anne Martin"),
-        ("Mme Drouet", "à", "à Mme Drouet"),
-        ("Priscille Roux", "", "Priscille Roux"),
-    ],
-)
-def test_doctors_and_professors_take_an_article(name, preposition, expected):
-    assert add_article(name, preposition) == expected
 
 
 @pytest.mark.parametrize(

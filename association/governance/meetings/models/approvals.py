@@ -3,10 +3,9 @@
 from django.db import models
 
 from association.governance.meetings.models.meetings import Meeting
-from association.governance.meetings.rules.titles import add_article
 from association.people.models import Person
 from cms.core.account_field import account_field
-from cms.core.french import french_date, french_time
+from cms.core.french import add_article, french_date, french_time
 
 
 class Approval(models.Model):

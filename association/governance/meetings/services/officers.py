@@ -11,12 +11,11 @@ from django.db.models import OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import MeetingAction
-from association.governance.meetings.rules.titles import add_article
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.models import Ballot, Body, Mandate, Meeting, Officer, Presence, Seat
 from association.people.models import Person, User
 from cms.core.errors import BusinessRuleError
-from cms.core.french import french_time
+from cms.core.french import add_article, french_time
 
 Role = Officer.Role
 NO_CHAIR_MESSAGE = "Indiquez d’abord qui préside la séance."
