@@ -86,6 +86,8 @@ class RecordViewSet(ModelViewSet):
     search_order: int | None = 100
     #: The number of list columns, after the first, that describe a record in the global search.
     search_detail_count = 5
+    #: The import that the list's button opens. By default, it is the first whose model is this one.
+    import_format_name = ""
     #: TransitionView classes, in the order of their buttons.
     transitions: Sequence[type[TransitionView]] = ()
     #: Additional views: (URL route, view class, URL name).
@@ -97,6 +99,10 @@ class RecordViewSet(ModelViewSet):
     def get_queryset(self, request: HttpRequest) -> QuerySet:
         """Return the records available to the list, the export, the detail page, the history and actions."""
         return self.model._default_manager.select_related(*self.select_related)
+
+    def can_edit(self, record: Model) -> bool:
+        """Return whether the list and the detail page offer « Modifier » for a record in this state."""
+        return True
 
     def get_export_columns(self, user: AbstractUser) -> list[tuple[str, Accessor]]:
         """Return the (heading, accessor) pairs of the export columns that the user has permission for."""

@@ -42,7 +42,7 @@ def build_person_groups_section(person: Person, user: User) -> TableSection | No
         for row in rows
     ]
     headings = ["Groupe", "Rôle", "Organisation", "Depuis le", "Jusqu’au"]
-    return TableSection("Groupes", headings, cells, "Dans aucun groupe.", tab="Instances et groupes")
+    return TableSection("Groupes", headings, cells, "Dans aucun groupe.", tab="Rôles")
 
 
 @organisation_sections.register_section

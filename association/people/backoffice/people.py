@@ -124,9 +124,6 @@ class PersonInspectView(RecordInspectView):
             part for part in (format_professions(self.object), format_main_affiliation(self.object)) if part
         )
 
-    def get_edit_url(self):
-        return None if self.object.is_erased else super().get_edit_url()
-
     def get_notices(self):
         if self.object.is_erased:
             return [
@@ -400,6 +397,9 @@ class PersonViewSet(CustomColumnsMixin, RecordViewSet):
                 has_account=ExpressionWrapper(Q(user__isnull=False), output_field=BooleanField()),
             )
         )
+
+    def can_edit(self, person: Person) -> bool:
+        return not person.is_erased
 
 
 people = PersonViewSet()

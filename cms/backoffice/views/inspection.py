@@ -263,6 +263,9 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):  # type: ignore[misc
     def inspect_url(self) -> str:
         return reverse(self.viewset.get_url_name("inspect"), args=[quote(self.object.pk)])
 
+    def get_edit_url(self) -> str | None:
+        return super().get_edit_url() if self.viewset.can_edit(self.object) else None
+
     def get_fields(self) -> list[str]:
         return []
 

@@ -156,7 +156,7 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
         """Add the button of the model's usual import, if the user may use it."""
         buttons = list(super().header_buttons)
         for import_format in get_allowed_formats(self.request.user):
-            if import_format.model is self.model:
+            if import_format.model is self.model or import_format.name == self.viewset.import_format_name:
                 url = reverse("imports:upload", args=[import_format.name])
                 return [*buttons, HeaderButton("Importer", url=url, icon_name="upload")]
         return buttons
@@ -177,7 +177,7 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
 
     def get_list_more_buttons(self, instance: Model) -> list[Button]:
         actions = [("inspect", "Voir la fiche", "view")]
-        if self.edit_url_name and self.user_has_permission("change"):
+        if self.edit_url_name and self.user_has_permission("change") and self.viewset.can_edit(instance):
             actions.append(("edit", "Modifier", "edit"))
         actions += [
             (transition.slug, transition.label, transition.icon)

@@ -5,10 +5,8 @@ from wagtail import hooks
 
 from cms.site.pages import backoffice as backoffice
 from cms.site.pages.backoffice import news_categories, site_sections_viewset, themes
-from cms.site.pages.editing import (
-    bulk_publishing as bulk_publishing,  # Importing these registers their hooks.
-)
-from cms.site.pages.editing import copying as copying
+from cms.site.pages.editing import bulk_publishing as bulk_publishing
+from cms.site.pages.editing import copying as copying  # Importing these registers their hooks.
 from cms.site.pages.editing import page_editor as page_editor
 from cms.site.pages.editing.listings import PageTreeView, event_listing, news_listing
 from cms.site.pages.restrictions import inherited_restrictions as inherited_restrictions

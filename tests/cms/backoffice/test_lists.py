@@ -15,6 +15,7 @@ from cms.security.models import SecurityEvent
 from tests import factories
 from tests.association.membership.dues import called, owing, read
 from tests.cms.backoffice.test_traps import read_export_rows
+from training.charter.models import CharterText
 
 pytestmark = pytest.mark.django_db
 
@@ -72,6 +73,19 @@ def test_list_colours_a_status_by_its_meaning_and_aligns_amounts_right(administr
     assert '<span class="w-status w-status--warning">À payer</span>' in page
     assert re.search(r'<td class="[^"]*bo-number">1\u202f250,50', page)
     assert re.search(r'<th class="[^"]*bo-number">', page)
+
+
+def test_list_of_dues_opens_the_workbook_of_members(administrator):
+    assert reverse("imports:upload", args=["memberships"]) in administrator.get(reverse("due:index")).text
+
+
+def test_record_that_cannot_be_edited_offers_it_neither_in_its_list_nor_on_its_page(admin_client):
+    adopted = CharterText.objects.create(version=90, adopted_on=date(2020, 1, 6), decision="Conseil")
+    draft = CharterText.objects.filter(adopted_on=None).first() or CharterText.objects.create(version=91)
+    pages = [reverse("chartertext:inspect", args=[text.pk]) for text in (adopted, draft)]
+    shown = [admin_client.get(url).text for url in (reverse("chartertext:index"), *pages)]
+    assert [reverse("chartertext:edit", args=[adopted.pk]) in page for page in shown] == [False] * 3
+    assert [reverse("chartertext:edit", args=[draft.pk]) in page for page in shown] == [True, False, True]
 
 
 def test_export_of_the_screen_keeps_amounts_and_dates(administrator):

@@ -70,10 +70,6 @@ class TextEditView(RecordEditView):
 
 
 class TextInspectView(RecordInspectView):
-    def get_edit_url(self):
-        """Hide the edit button once the text is adopted."""
-        return None if self.object.adopted_on else super().get_edit_url()
-
     def get_summary(self):
         return adoption_label(self.object)
 
@@ -129,6 +125,9 @@ class CharterTextViewSet(RecordViewSet):
 
     def get_add_view_kwargs(self, **kwargs):
         return {}
+
+    def can_edit(self, text: CharterText) -> bool:
+        return not text.adopted_on
 
 
 class ThresholdsViewSet(RecordViewSet):

@@ -123,9 +123,7 @@ def build_person_section(person: Person, user: User) -> TableSection | None:
         for row in rows
     ]
     headings = ["Siège", "Organisation", "À partir du", "Jusqu’au"]
-    return TableSection(
-        "Mandats dans les instances", headings, cells, "Dans aucune instance.", tab="Instances et groupes"
-    )
+    return TableSection("Mandats dans les instances", headings, cells, "Dans aucune instance.", tab="Rôles")
 
 
 @organisation_sections.register_section

@@ -168,6 +168,7 @@ class DueViewSet(RecordViewSet):
     """The dues viewset. It has no add or edit form: dues change only through the action views."""
 
     model = Due
+    import_format_name = "memberships"
     icon = "tag"
     add_enabled = edit_enabled = False
     index_view_class = DueIndexView

@@ -121,9 +121,6 @@ class CampaignInspectView(RecordInspectView):
     def get_summary(self):
         return f"{self.object.get_state_display()} · à signer avant le {french_date(self.object.deadline)}"
 
-    def get_edit_url(self):
-        return super().get_edit_url() if self.object.state == CampaignState.DRAFT else None
-
     @cached_property
     def lines(self):
         return services.get_campaign_members(self.object)
@@ -216,6 +213,9 @@ class CampaignViewSet(RecordViewSet):
         ("Ouverte le", "opened_at"),
         ("Close le", "closed_at"),
     ]
+
+    def can_edit(self, campaign: SignatureCampaign) -> bool:
+        return campaign.state == CampaignState.DRAFT
 
 
 signature_campaign_viewset = CampaignViewSet()

@@ -116,9 +116,7 @@ def build_representations_section(person: Person, user: User) -> TableSection | 
         for row in rows
     ]
     headings = ["Organisation", "Qualité", "À partir du", "Jusqu’au", "Désigné par"]
-    return TableSection(
-        "Organisations représentées", headings, cells, "Aucune organisation.", tab="Instances et groupes"
-    )
+    return TableSection("Organisations représentées", headings, cells, "Aucune organisation.", tab="Rôles")
 
 
 def _format_dates(row: Representative) -> list[str]:

@@ -64,9 +64,6 @@ class CrisisInspectView(RecordInspectView):
     def get_summary(self):
         return self.object.get_state_display()
 
-    def get_edit_url(self):
-        return super().get_edit_url() if self.object.state != Crisis.State.OVER else None
-
     def get_notices(self):
         if self.object.state == Crisis.State.ON:
             return [Notice("Le bandeau est affiché en haut de toutes les pages du site.")]
@@ -128,6 +125,9 @@ class CrisisViewSet(RecordViewSet):
         ("Page", ["page", "remind_every"]),
         ("Déroulement", ["state", "begun_at", "begun_by", "updated_at", "ended_at", "ended_by"]),
     ]
+
+    def can_edit(self, crisis: Crisis) -> bool:
+        return crisis.state != Crisis.State.OVER
 
 
 crisis_viewset = CrisisViewSet()

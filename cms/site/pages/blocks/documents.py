@@ -8,7 +8,7 @@ from cms.site.pages.restrictions.public_documents import in_restricted_collectio
 
 
 class OpenDocumentChooserBlock(DocumentChooserBlock):
-    """A document chooser that annotates documents with `is_restricted` (see cms.site.pages.restrictions.public_documents).
+    """A document chooser that annotates documents with `is_restricted` (see public_documents.py).
 
     A restricted document stays in the block's value, so it is shown again if its collection becomes public.
     """
