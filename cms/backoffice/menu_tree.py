@@ -63,7 +63,10 @@ SITE = Section(
         Screen("Agenda", "events:index", EDIT_SITE, "événement congrès journée"),
         Screen("Événements avec inscription", "training_events", "catalogue.manage_events", "atelier badges"),
     ),
-    Screen("Images", "wagtailimages:index", "wagtailimages.add_image", "photo médiathèque"),
+    Subject(
+        Screen("Images", "wagtailimages:index", "wagtailimages.add_image", "photo médiathèque"),
+        Screen("Images sans description", "editorial_images", "wagtailimages.add_image", "accessibilité"),
+    ),
     Screen("Documents", "wagtaildocs:index", "wagtaildocs.add_document", "PDF fichier médiathèque"),
     Screen("Formulaires", "wagtailforms:index", EDIT_SITE, "contact réponses enquête sondage"),
     Subject(

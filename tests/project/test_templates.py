@@ -112,7 +112,7 @@ def test_every_styled_class_is_written_somewhere():
     unused = {
         name
         for name in re.findall(r"\.([a-z][\w-]*)", selectors)
-        if not {name, re.sub(r"(--|__)[a-z0-9-]+$", r"\1", name)} & words
+        if not {name, re.sub(r"(--|__)[a-z0-9]+$", r"\1", name)} & words
         and not name.startswith(FOREIGN_CLASS_PREFIXES)
     }
     assert unused == set()

@@ -237,7 +237,7 @@ class Rows:
 
 def named_in(field):
     if isinstance(field, models.JSONField):
-        return [NAMED]
+        return {"payer": NAMED} if field.model._meta.label == "billing.BillingDocument" else [NAMED]
     if isinstance(field, models.EmailField):
         return EMAIL
     if isinstance(field, models.SlugField):
@@ -262,7 +262,7 @@ def mark_every_text(made):
                     custom_field = CustomField.objects.create(label="Remarque", target=policy.model.lower())
                     value = {custom_field.key: mark}
                 elif isinstance(field, models.JSONField):
-                    value = [value, mark]
+                    value = value | {"mark": mark} if isinstance(value, dict) else [value, mark]
                 elif isinstance(field, models.EmailField):
                     value = f"{mark}@hopital.invalid"
                 else:

@@ -15,7 +15,7 @@ from cms.imports import confirmation
 from cms.imports.confirmation import StaleRowsError
 from cms.imports.preview_edits import get_preview_edits
 from cms.imports.undo import undo
-from steering.models import Participant
+from steering.models import Step
 from tests import factories
 from tests.association.people.accounts.doing import reauthenticate
 from tests.cms.backoffice.forms import shown
@@ -78,7 +78,7 @@ def test_personal_data_export_omits_internal_notes_of_undone_import(client, staf
 
 def test_undoing_an_import_does_not_take_somebody_out_of_a_project():
     batch = confirmation.confirm(batch=staged("people", {"Nom": "Durand", "Prénom": "Éva"}), user=None)
-    Participant.objects.create(project=project(), person=Person.objects.get())
+    Step.objects.create(project=project(), title="Relire", responsible=Person.objects.get())
     with suppress(BusinessRuleError):
         undo(batch=batch, user=None)
-    assert Participant.objects.exists()
+    assert Step.objects.get().responsible
