@@ -1,5 +1,7 @@
 """Models for possible duplicates and completed merges."""
 
+from typing import cast
+
 from django.apps import apps
 from django.conf import settings
 from django.contrib.contenttypes.models import ContentType
@@ -8,6 +10,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from cms.core.account_field import account_field
+from cms.core.removed_models import get_field_names
 
 
 class PossibleDuplicate(models.Model):
@@ -81,8 +84,14 @@ class Merge(models.Model):
 
     @property
     def undo_data(self) -> dict:
-        """The journal, which is complete only if has_details is true."""
-        return self.journal or {}
+        """The journal, which is complete only if has_details is true, without the tables removed since."""
+        if not self.has_details:
+            return self.journal or {}
+        journal = cast(dict, self.journal)
+        return journal | {
+            "entries": [entry for entry in journal["entries"] if get_field_names(entry["model"])],
+            "row_hashes": [hashes for hashes in journal["row_hashes"] if get_field_names(hashes[0])],
+        }
 
     @property
     def has_details(self) -> bool:

@@ -130,7 +130,8 @@ MEMBERS = Section(
             "Adhésions",
             "membership:index",
             "membership.view_membership",
-            "adhérents membres représentants titulaire suppléant démission radiation",
+            "adhérents membres représentants titulaire suppléant démission radiation "
+            "étiquettes adresses postales publipostage",
         ),
         Screen(
             "Par collège et territoire",
@@ -166,7 +167,10 @@ MEMBERS = Section(
     ),
     Subject(
         Screen(
-            "Factures", "invoice:index", "finance.view_invoice", "impayés relance avoir appel comptabilité"
+            "Factures",
+            "invoice:index",
+            "finance.view_invoice",
+            "impayés relance avoir appel duplicata comptabilité",
         ),
         Screen("Paiements", "payment:index", "finance.view_payment", "reçu remboursement trop-perçu"),
         Screen(

@@ -126,10 +126,10 @@ class MemberListView(RecordIndexView):
         return [*super().columns, *extra]
 
     def get_table(self, object_list):
-        """Show the missing requirements only if every row has some, or if the user chose the columns."""
+        """Show the missing requirements if a row has some. They then take the place of the e-mail address."""
         table = super().get_table(object_list)
-        if "columns" not in self.request.GET and not all(map(get_missing_requirements, object_list)):
-            del table.columns["lacking"]
+        if "columns" not in self.request.GET:
+            table.columns.pop("email" if any(map(get_missing_requirements, object_list)) else "lacking", None)
         return table
 
     @property

@@ -45,7 +45,9 @@ class PublicProfileView(PersonalAreaMixin, FormView):
             and is_rate_limited(self.request, "give_consent")
         ):
             return too_many_requests(self.request)
-        profile = set_public_profile(person=self.person, user=self.request.user, **form.cleaned_data)
+        # The form leaves out the boxes of a module that is off, which keep their value.
+        values = form.initial | form.cleaned_data
+        profile = set_public_profile(person=self.person, user=self.request.user, **values)
         message = "Votre fiche est publiée." if profile.published else "Votre fiche n’est pas publiée."
         if profile.published and self.person.needs_staff_confirmation:
             message = (

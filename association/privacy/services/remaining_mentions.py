@@ -33,6 +33,7 @@ from wagtail.fields import StreamField
 
 from association.people.models import Person
 from association.privacy.services.former_identifiers import get_former_phone_numbers
+from cms.core.removed_models import get_field_names
 from cms.mail.models import Message
 from cms.ops.backup.excluded_data import excluded_tables
 from cms.privacy.mentions import SEARCH_CHUNK_SIZE, Mentions, fold_characters, parse_embedded_json
@@ -207,8 +208,11 @@ def load_remaining_mentions(results: dict[str, dict]) -> list[RemainingMention]:
     }
     lines = []
     for label, entry in results.items():
+        # An upgrade may have removed the table or the columns, and the mentions with them.
+        if not (names := [name for name in entry["fields"] if name in get_field_names(label)]):
+            continue
         model = apps.get_model(label)
-        fields = [str(model._meta.get_field(name).verbose_name) for name in entry["fields"]]
+        fields = [str(model._meta.get_field(name).verbose_name) for name in names]
         keys = entry["keys"] if _can_report_primary_keys(model) else []
         rows = list(model._base_manager.filter(pk__in=keys).order_by("pk"))
         lines.append(RemainingMention(model, fields, entry["number"], rows, keep_reasons.get(model, "")))

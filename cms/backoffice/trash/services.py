@@ -22,6 +22,7 @@ from cms.backoffice.models import DeletedFile, DeletedRecord
 from cms.backoffice.soft_deletion import connect_file_cleanup
 from cms.backoffice.trash import page_placement, snapshot
 from cms.core.errors import BusinessRuleError
+from cms.core.removed_models import get_field_names
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -104,6 +105,8 @@ def iter_foreign_keys(instance: Model) -> Iterator[tuple[ForeignKey, type[Model]
 def restore_nulled_foreign_keys(nulled_foreign_keys: list[list]) -> None:
     """Restore the foreign keys that the deletion set to NULL, unless they have been set again since."""
     for label, column, pairs in nulled_foreign_keys:
+        if column not in get_field_names(label):  # An upgrade has removed it.
+            continue
         rows = apps.get_model(label)._base_manager.filter(**{column: None})
         if column.startswith("alias_of"):  # A live page must not become an alias of a draft.
             rows = rows.filter(live=False)

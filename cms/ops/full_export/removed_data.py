@@ -24,10 +24,19 @@ def save_rows(model_label: str, title: str, columns: Mapping[str, str]) -> migra
         model_label: "app_label.ModelName".
         title: The French name of the file, without its extension.
         columns: The field lookup of each column, by French heading, such as `{"Nom": "person__last_name"}`.
+            A choice of the model itself is written as its label.
     """
 
     def write_file(apps: Apps, schema_editor: object) -> None:
-        rows = apps.get_model(model_label)._base_manager.order_by("pk").values_list(*columns.values())
+        model = apps.get_model(model_label)
+        labels = {field.name: dict(field.flatchoices) for field in model._meta.fields if field.choices}
+        rows = [
+            [
+                labels[name].get(value, value) if name in labels else value
+                for name, value in zip(columns.values(), row, strict=True)
+            ]
+            for row in model._base_manager.order_by("pk").values_list(*columns.values())
+        ]
         if rows:
             name = f"{REMOVED_DATA_FOLDER}/{title}.csv"
             storages["private"].delete(name)  # An upgrade that failed later may have left the file.

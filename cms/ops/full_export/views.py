@@ -71,6 +71,7 @@ class DownloadView(OwnExportMixin, View):
 class RemovedDataView(OwnExportMixin, View):
     """The download and the deletion of the files that keep what an upgrade removed."""
 
+    @method_decorator(reauthentication_required)
     def get(self, request: HttpRequest) -> HttpResponse:
         name = request.GET.get("file")
         if name not in removed_data.list_files():

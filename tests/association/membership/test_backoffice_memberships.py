@@ -136,12 +136,12 @@ def test_each_action_shows_confirmation_then_applies(staffer, slug, data, status
     assert membership.status == status
 
 
-def test_list_shows_missing_requirements_only_when_every_row_has_some(staffer):
+def test_list_shows_missing_requirements_only_when_a_row_has_some(staffer):
     member()
-    candidate()
     url = reverse("membership:index")
     assert "lacking" not in staffer.get(url).context["table"].columns
-    assert "lacking" in staffer.get(url, {"status": "candidate"}).context["table"].columns
+    candidate()
+    assert "lacking" in staffer.get(url).context["table"].columns
 
 
 def test_a_suspension_is_lifted(staffer):

@@ -208,6 +208,16 @@ def test_rows_added_after_merge_stay_with_surviving_record(twice, merged):
     assert Affiliation.objects.get(pk=later.pk).person == twice[0]
 
 
+def test_merge_is_undone_although_an_upgrade_removed_a_table_of_its_journal(twice):
+    merge_record = absorb(*twice)
+    merge_record.journal["entries"].append({"act": "move", "model": "steering.participant", "pk": 1})
+    merge_record.journal["row_hashes"].append(["steering.participant", 1, {}])
+    merge_record.save()
+    assert preview_undo(merge_record).blockers == []
+    undo(merge=merge_record, user=None)
+    assert Person.objects.count() == 2
+
+
 def test_row_modified_since_merge_blocks_undo(twice):
     survivor, absorbed = twice
     post = factories.affiliation(absorbed, function="Interne")

@@ -66,9 +66,11 @@ def test_forbidden_records_are_neither_found_nor_suggested(search, text):
     assert "corrected_query" not in context
 
 
-@pytest.mark.parametrize("text", ["123456782", "123 456 782 00010", "SIREN 123456782"])
+@pytest.mark.parametrize("text", ["123456782", "123 456 782 00010", "SIREN 123456782", "01 99 00 12 34"])
 def test_number_is_found_however_it_is_typed(search, text):
-    factories.OrganisationFactory(display_name="Clinique des Pins", siret="12345678200010")
+    factories.OrganisationFactory(
+        display_name="Clinique des Pins", siret="12345678200010", phone="01 99 00 12 34"
+    )
     assert get_titles(search(text)) == {"organisation": ["Clinique des Pins"]}
 
 

@@ -5,7 +5,7 @@ from django.utils.functional import cached_property
 from wagtail.admin import messages
 
 from cms.backoffice.transitions import TransitionView
-from cms.core.errors import BusinessRuleError
+from cms.core.errors import BusinessRuleError, get_refusal
 from training.charter.backoffice import forms
 from training.charter.backoffice.content_approval import ContentApprovalView
 from training.charter.backoffice.missing_items import describe_missing_item
@@ -13,7 +13,7 @@ from training.charter.backoffice.points_to_check import get_points_to_check
 from training.charter.backoffice.received_actions import RecordReceivedView, ReviewReceivedView
 from training.charter.models import FundingCharter
 from training.charter.rules.completeness import REVIEW_REQUIREMENTS, filter_for_step
-from training.charter.rules.lifecycle import CharterAction, CharterState, next_state
+from training.charter.rules.lifecycle import CharterAction, CharterState
 from training.charter.services import approval, funding, interests, versions
 from training.charter.services.content import (
     build_content_to_sign,
@@ -21,7 +21,7 @@ from training.charter.services.content import (
     get_previous_signed_version,
     get_unmet_requirements,
 )
-from training.charter.services.transitions import check_unsigned
+from training.charter.services.transitions import check_action_allowed, check_unsigned
 from training.charter.services.turns import get_next_approvers
 from training.charter.version_changes import describe_version_changes
 from training.registration.backoffice.notification_recipients import describe_notified_registrants
@@ -29,7 +29,7 @@ from training.registration.models import Registration
 
 
 class CharterActionView(TransitionView):
-    """The base view for an action that is offered on the versions in some `states`."""
+    """The base view for an action on a course's charter, shown on the page of its versions in `states`."""
 
     states = ()
     service_argument = "charter"
@@ -46,8 +46,8 @@ class CharterTransitionView(TransitionView):
     service_argument = "charter"
 
     @classmethod
-    def is_possible(cls, charter):
-        return next_state(charter.state, cls.transition) is not None
+    def get_refusal(cls, charter: FundingCharter) -> str:
+        return get_refusal(check_action_allowed, charter, cls.transition)
 
 
 class DeclareBudgetView(TransitionView):

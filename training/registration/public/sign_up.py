@@ -102,11 +102,15 @@ class SignUpView(SignUpPage):
         self.session = get_public_session_or_404(request, pk)
         return super().dispatch(request)
 
+    def get_request_to_correct(self) -> SignUpRequest | None:
+        """With `?corriger=1`, return the unconfirmed request that this browser has just sent."""
+        if "corriger" not in self.request.GET:
+            return None
+        pk = self.request.get_signed_cookie(SENT_REQUEST_COOKIE, default=None, max_age=HOLD_DURATION)
+        return SignUpRequest.objects.filter(pk=pk, session=self.session, registration=None).first()
+
     def get(self, request):
-        """With `?corriger=1`, show again the answers that this browser has just sent."""
-        pk = request.get_signed_cookie(SENT_REQUEST_COOKIE, default=None, max_age=HOLD_DURATION)
-        unconfirmed = SignUpRequest.objects.filter(pk=pk, session=self.session, registration=None)
-        sent = unconfirmed.first() if "corriger" in request.GET else None
+        sent = self.get_request_to_correct()
         return self.render_form(
             sent and build_sign_up_form(self.session, None, MultiValueDict(sent.form_data))
         )
@@ -140,7 +144,11 @@ class SignUpView(SignUpPage):
         if not form.is_honeypot_filled:
             form_data = {name: values for name, values in request.POST.lists() if name in form.fields}
             sign_up = guests.request_sign_up(
-                session=self.session, email=email, form_data=form_data, ip_key=get_ip_key(request)
+                session=self.session,
+                email=email,
+                form_data=form_data,
+                ip_key=get_ip_key(request),
+                replaces=self.get_request_to_correct(),
             )
             response.set_signed_cookie(
                 SENT_REQUEST_COOKIE,

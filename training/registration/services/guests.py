@@ -75,7 +75,12 @@ class SignUpLink(PersonalLink):
 
 
 def request_sign_up(
-    *, session: CourseSession, email: str, form_data: dict[str, list[str]], ip_key: str
+    *,
+    session: CourseSession,
+    email: str,
+    form_data: dict[str, list[str]],
+    ip_key: str,
+    replaces: SignUpRequest | None = None,
 ) -> SignUpRequest:
     """Store a guest's form, hold a seat if possible, and e-mail the link that confirms it.
 
@@ -85,6 +90,7 @@ def request_sign_up(
     Args:
         email: A canonical address.
         ip_key: The result of get_ip_key().
+        replaces: The request that this one corrects. If its address differs, its link and its hold end.
 
     Raises:
         BusinessRuleError: The session is not open, or too many requests are unconfirmed.
@@ -98,6 +104,8 @@ def request_sign_up(
     with transaction.atomic():
         session = seats.lock_session(session.pk)
         check_open(session)
+        if replaces and replaces.email != email:
+            SignUpRequest.objects.filter(pk=replaces.pk, registration=None).delete()
         unconfirmed = SignUpRequest.objects.filter(
             same_mailbox_q("email", email), registration=None, created_at__gt=now - CONFIRMATION_DELAY
         )

@@ -28,6 +28,7 @@ def sign_up_form(context, session_id: int, form: SignUpForm | None = None) -> di
         "session": session,
         "form": form or build_sign_up_form(session, person),
         "person": person,
+        "is_correction": form is not None and "corriger" in request.GET,
         "registration": person and session.registrations.not_withdrawn().filter(person=person).first(),
         "represents": person and Organisation.objects.represented_by(request.user).exists(),
         "is_sent": request.GET.get("envoye") == str(session_id),

@@ -9,7 +9,6 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from datetime import date, timedelta
 from itertools import chain
-from typing import TYPE_CHECKING
 
 from django.db import transaction
 from django.db.models import Exists, OuterRef
@@ -18,9 +17,6 @@ from association.governance.models import Mandate, Seat
 from association.records.term_services import get_remaining_terms
 from cms.core.dated import ends_after_q, has_ended, today
 from cms.mail.services import queue_email
-
-if TYPE_CHECKING:
-    pass
 
 #: A mandate that started longer ago than this is history being entered: its holder already knows.
 MAX_START_NOTICE_DELAY = timedelta(days=31)

@@ -6,11 +6,12 @@ import pytest
 from django.test import Client
 from stdnum import luhn
 
-from association.people.models import Consent, InterestDeclaration, Person, Profession
+from association.people.models import Consent, InterestDeclaration, Person, Profession, PublicProfile
 from association.people.services import declarations
 from association.people.services.consents import has_consented
 from association.people.services.declarations import declare_interests
 from cms.backoffice.roles import Role
+from cms.core.modules import Module
 from tests import factories
 from tests.association.people.accounts.doing import reauthenticate
 from tests.association.people.test_declarations import signed_form_data
@@ -183,6 +184,14 @@ def test_records_of_other_people_are_not_found(client, person):
 
 def publish_profile(client, **ticked):
     return client.post("/espace/fiche-publique/", {"published": "on", "presentation": "Bonjour"} | ticked)
+
+
+def test_public_profile_keeps_the_box_of_a_module_that_is_off(client, person, switch_off):
+    publish_profile(client, show_groups="on", show_phone="on")
+    switch_off(Module.GROUPS)
+    publish_profile(client)
+    profile = PublicProfile.objects.get()
+    assert (profile.show_groups, profile.show_phone) == (True, False)
 
 
 def test_public_profile_shows_selected_items_only(client, person):

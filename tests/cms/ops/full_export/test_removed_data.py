@@ -6,6 +6,7 @@ from django.urls import reverse
 
 from cms.backoffice.roles import Role
 from cms.ops.full_export import removed_data
+from tests.association.people.accounts.doing import reauthenticate
 from tests.factories import OrganisationFactory
 
 pytestmark = pytest.mark.django_db
@@ -18,7 +19,7 @@ def no_file_left():
 
 
 def save_organisations():
-    columns = {"Nom": "display_name", "Commune": "city"}
+    columns = {"Nom": "display_name", "Commune": "city", "Personnalité": "kind"}
     removed_data.save_rows("organisations.Organisation", "Organisations retirées", columns).code(apps, None)
 
 
@@ -28,12 +29,12 @@ def test_empty_table_leaves_no_file():
 
 
 def test_second_attempt_of_a_migration_replaces_its_file():
-    OrganisationFactory(display_name="=Clinique A", city="Albi")
+    organisation = OrganisationFactory(display_name="=Clinique A", city="Albi")
     save_organisations()
     save_organisations()
     assert removed_data.list_files() == ["Organisations retirées.csv"]
     lines = removed_data.read_file("Organisations retirées.csv").decode("utf-8-sig").splitlines()
-    assert lines == ["Nom;Commune", "'=Clinique A;Albi"]
+    assert lines == ["Nom;Commune;Personnalité", f"'=Clinique A;Albi;{organisation.get_kind_display()}"]
 
 
 def test_administrator_is_told_then_downloads_and_deletes_the_file(staff_client):
@@ -42,6 +43,7 @@ def test_administrator_is_told_then_downloads_and_deletes_the_file(staff_client)
     save_organisations()
     assert "Organisations retirées.csv" in client.get(reverse("wagtailadmin_home")).text
     assert "Organisations retirées.csv" in client.get(reverse("full_export")).text
+    reauthenticate(client)
     assert "Clinique A" in client.get(url, {"file": "Organisations retirées.csv"}).text
     assert client.get(url, {"file": "../removed/Organisations retirées.csv"}).status_code == 302
     client.post(url)
