@@ -141,6 +141,20 @@ MEMBERS = Section(
         ),
         Screen("Établissements autorisés non adhérents", "members_uncovered", "membership.view_membership"),
         Screen("Collèges", "college:index", "membership.view_college"),
+        Screen(
+            "Ajouter un adhérent",
+            "membership:add",
+            "membership.add_membership",
+            "nouveau membre",
+            is_tab=False,
+        ),
+        Screen(
+            "Écrire aux adhérents",
+            "membership:write",
+            "membership.change_membership",
+            "e-mail message à tous",
+            is_tab=False,
+        ),
         make_import_screen("memberships"),
         make_settings_screen("Règles d’adhésion", "membership.membershiprules"),
     ),
@@ -218,7 +232,7 @@ ASSOCIATION = Section(
         "meeting:index",
         "governance.view_meeting",
         "assemblée générale AG conseil d’administration CA bureau convocation procès-verbal PV "
-        "consultation écrite",
+        "consultation écrite procuration pouvoirs quorum",
     ),
     Subject(
         Screen("Décisions", "resolution:index", "governance.view_resolution", "votes résolutions"),

@@ -12,6 +12,7 @@ from association.groups.backoffice.filters import GroupFilterSet
 from association.groups.backoffice.meetings import get_meeting_tone
 from association.groups.models import GroupRole, StatusPeriod, WorkingGroup
 from association.organisations.models import Organisation
+from association.people.models import User
 from cms.backoffice.display import StatusColumn, link_to_record, status_tag, tone_by
 from cms.backoffice.fields import NamePanel, SlugPanel
 from cms.backoffice.filters import get_as_of_date
@@ -150,7 +151,7 @@ class GroupInspectView(RecordInspectView):
         if user.has_perm("groups.view_grouprole"):
             sections += self.get_people_sections()
         if user.has_perm("groups.view_groupmeeting"):
-            sections.append(build_meetings_section(group))
+            sections.append(build_meetings_section(group, user))
         return [
             *sections,
             build_history_section(group),
@@ -199,7 +200,7 @@ def build_form_button(
     return {"url": url, "label": label, "icon": icon, "is_destructive": False, "is_primary": is_primary}
 
 
-def build_meetings_section(group: WorkingGroup) -> TableSection:
+def build_meetings_section(group: WorkingGroup, user: User) -> TableSection:
     rows = [
         [
             link_to_record(meeting, meeting.title),
@@ -208,7 +209,10 @@ def build_meetings_section(group: WorkingGroup) -> TableSection:
         ]
         for meeting in group.meetings.all()[:MAX_MEETINGS_SHOWN]
     ]
-    return TableSection("Réunions", ["Objet", "Date", "Statut"], rows, "Aucune réunion.")
+    section = TableSection("Réunions", ["Objet", "Date", "Statut"], rows, "Aucune réunion.")
+    if group.status and user.has_perm("groups.add_groupmeeting"):
+        section.add_link = ("Préparer une réunion", reverse("groupmeeting:add", query={"group": group.pk}))
+    return section
 
 
 def get_role_cells(row: GroupRole) -> list[str]:

@@ -52,6 +52,7 @@ class PlanMeetingView(ActionView):
 
     model = GroupMeeting
     label = "Préparer une réunion"
+    button_label = "Enregistrer"
     permission_required = "add"
     form_class = PlanMeetingForm
     success_message = "la réunion est préparée. La convocation n’est pas encore envoyée."
@@ -126,7 +127,8 @@ class ConveneMeetingView(RecipientListView, BaseNotifyInviteesView):
         without_email = sum(1 for addressee in self.addressees if not addressee.email)
         sentences = [
             f"Réunion du groupe {self.object.group} : {format_meeting_time(self.object)}.",
-            f"{self.email_count_display} avec l’invitation pour l’agenda et un lien pour répondre.",
+            f"{self.email_count_display}.",
+            "Chaque e-mail contient l’invitation pour l’agenda et un lien pour répondre.",
         ]
         if without_email:
             is_singular = without_email == 1

@@ -142,7 +142,7 @@ def representatives_without_email_panel(user: User) -> dashboard.DashboardPanel:
 
 
 dashboard.register_quick_link(
-    "Enregistrer une candidature", "membership:add", icon="plus", permission="membership.add_membership"
+    "Ajouter un adhérent", "membership:add", icon="plus", permission="membership.add_membership"
 )
 dashboard.register_quick_link(
     "Adhésions", "membership:index", icon="group", permission="membership.change_membership"

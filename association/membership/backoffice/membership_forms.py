@@ -4,7 +4,9 @@ from collections.abc import Iterable
 
 from django import forms
 from django.db.models import Q
+from django.urls import reverse
 from django.utils import timezone
+from django.utils.html import format_html
 
 from association.membership.dues.services.leaving import UnpaidDuesOutcome
 from association.membership.models import College, Due, FoundingText
@@ -189,6 +191,10 @@ class ApplicationForm(forms.Form):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["organisation"].widget = organisation_chooser.widget_class()
+        self.fields["organisation"].help_text = format_html(
+            'Si elle n’est pas dans la liste, <a href="{}">créez d’abord sa fiche</a>.',
+            reverse("organisation:add"),
+        )
 
 
 class SignatureForm(forms.Form):

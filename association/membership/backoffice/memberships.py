@@ -304,7 +304,7 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
     model = Membership
     icon = "group"
     edit_enabled = False
-    add_label = "Enregistrer une candidature"
+    add_label = "Ajouter un adhérent"
     add_view_class = RecordApplicationView
     index_view_class = MemberListView
     inspect_view_class = MembershipRedirectView

@@ -133,6 +133,8 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         parts = [super().get_summary()]
         if self.memberships:
             parts[:0] = [self.memberships[0].get_status_display(), self.memberships[0].college_name]
+        else:
+            parts.insert(0, "Non adhérent")
         return " · ".join(filter(None, parts))
 
     def get_notices(self):

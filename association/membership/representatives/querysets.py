@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 #: What is wrong with a representative when each annotation of `with_contact()` is false.
-CONTACT_PROBLEMS = {"has_email": "Sans adresse e-mail", "is_affiliated": "N’y exerce plus"}
+CONTACT_PROBLEMS = {"has_email": "Sans adresse e-mail", "is_affiliated": "N’y exerce pas"}
 
 
 class RepresentativeQuerySet(DatedQuerySet):

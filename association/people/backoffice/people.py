@@ -120,9 +120,8 @@ class PersonInspectView(RecordInspectView):
     history_permissions = PersonHistoryView.any_permission_required
 
     def get_summary(self):
-        return " · ".join(
-            part for part in (format_professions(self.object), format_main_affiliation(self.object)) if part
-        )
+        professions, post = format_professions(self.object), format_main_affiliation(self.object)
+        return post if post.startswith(professions) else " · ".join(filter(None, (professions, post)))
 
     def get_notices(self):
         if self.object.is_erased:

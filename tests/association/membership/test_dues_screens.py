@@ -30,6 +30,21 @@ def on(slug, due):
     return reverse(f"due:{slug}", args=[due.pk])
 
 
+def test_list_leads_to_the_year_that_remains_to_be_called(staffer):
+    this_year = factories.today().year
+
+    def get_target():
+        buttons = staffer.get(reverse("due:index")).context["view"].header_buttons
+        return next(button.url for button in buttons if button.label == "Appeler les cotisations")
+
+    assert get_target() == reverse("due:year", args=[this_year])
+    called(year=this_year)
+    assert get_target() == reverse("due:year", args=[this_year + 1])
+    assert "fixez les tarifs" in shown(staffer.get(reverse("due:call_all", args=[this_year + 1])))
+    owing(year=this_year)
+    assert get_target() == reverse("due:year", args=[this_year])
+
+
 def test_yearly_workflow_from_previous_rates_to_calls(staffer):
     set_finance_settings()
     college = factories.CollegeFactory(name="Établissements d’essai")

@@ -163,7 +163,7 @@ def test_dashboard_and_list_find_the_representations_to_verify(staffer, hospital
     assert get_problems() == []
     factories.representative(factories.PersonFactory(), hospital, "deputy")
     assert get_problems() == ["problem=is_affiliated", "problem=has_email"]
-    assert "N’y exerce plus" in detail_page(staffer, hospital)
+    assert "N’y exerce pas" in detail_page(staffer, hospital)
 
 
 def test_read_only_user_sees_no_actions(staff_client, hospital):

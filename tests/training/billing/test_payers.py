@@ -10,6 +10,7 @@ from association.people.models import Person
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
+from cms.core.french import euros
 from tests import factories
 from tests.cms.mail.reading import mailed
 from tests.training import making
@@ -105,7 +106,15 @@ def test_session_list_shows_payer(staff_client, session):
         .get(reverse("registration:index", query={"session": session.pk}))
         .text
     )
-    assert "son employeur" in page
+    assert "à la charge de son employeur" in page
+
+
+def test_seats_sold_leave_out_the_waiting_list(staff_client, session):
+    waiting = register_employees(employer()[0], session, number=3)[-1]
+    Registration.objects.filter(pk=waiting.pk).update(state="waiting", seat=None)
+    sections = staff_client(Role.TRAINING_MANAGER).get(session.get_backoffice_url()).context["sections"]
+    [billing] = [section for section in sections if section.heading == "Facturation"]
+    assert dict(billing.rows)["Places vendues"] == euros(360)
 
 
 def test_employer_pays_for_substitute_colleague(session):

@@ -9,12 +9,13 @@ from django.utils.html import format_html
 
 from association.finance.models import InvoiceLine
 from cms.backoffice.views.inspection import FieldsSection, Notice
-from cms.core.french import ZERO_EUROS, euros, format_count
+from cms.core.french import ZERO_EUROS, elide, euros, format_count
 from cms.core.modules import is_available
 from training.billing.models import Fee
 from training.billing.services.fees import get_outdated_invoice_lines, get_session_invoices
 from training.billing.services.payers import UNKNOWN_PAYER_LABEL, get_session_payers
 from training.catalogue.backoffice.detail_parts import DetailPart
+from training.registration.rules.lifecycle import State
 
 if TYPE_CHECKING:
     from training.catalogue.models import CourseSession
@@ -65,12 +66,23 @@ class SalesPart(DetailPart):
         if not self.payers:
             return []
         invoices = get_session_invoices(self.record)
+        # The payers also count those who wait for a seat, because they may need a quote.
+        fees = [fee for payer in self.payers for fee in payer.fees]
+        sold = [fee for fee in fees if fee.registration.state in (State.CONFIRMED, State.ATTENDED)]
         sums = {
-            "Places vendues": sum((payer.total for payer in self.payers), ZERO_EUROS),
+            "Places vendues": sum((fee.amount_due for fee in sold), ZERO_EUROS),
             "Facturé": sum((invoice.sign(invoice.total) for invoice in invoices), ZERO_EUROS),
             "Reste dû": sum((invoice.outstanding for invoice in invoices), ZERO_EUROS),
         }
         return [FieldsSection("Facturation", [(label, euros(amount)) for label, amount in sums.items()])]
+
+
+def describe_payer(fee: Fee) -> str:
+    """Return who pays, as it reads after an amount: « à la charge de son employeur »."""
+    label = fee.get_payer_display()
+    return (
+        f"à la charge {elide('de', label[0].lower() + label[1:])}" if label else UNKNOWN_PAYER_LABEL.lower()
+    )
 
 
 def get_billing_statuses(session: CourseSession) -> dict[int, str]:
@@ -78,7 +90,7 @@ def get_billing_statuses(session: CourseSession) -> dict[int, str]:
     if not is_available(Fee):
         return {}
     statuses = {
-        fee.registration_id: f"{euros(fee.price)}, {(fee.get_payer_display() or UNKNOWN_PAYER_LABEL).lower()}"
+        fee.registration_id: f"{euros(fee.price)}, {describe_payer(fee)}"
         for fee in Fee.objects.filter(registration__session=session)
     }
     invoices = get_session_invoices(session).in_bulk()

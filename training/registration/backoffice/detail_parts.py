@@ -158,6 +158,9 @@ class RegistrationsPart(DetailPart):
             rows.append(("Émargement", pdf_link))
         if state_counts and self.record.has_on_site_slot:
             rows.append(("Badges", link_to("registration:badges", self.record, "Badges à imprimer (PDF)")))
+        if count := certificates.get_session_certificates(self.record).count():
+            url = reverse("registration:index", query={"session": self.record.pk})
+            rows.append(("Certificats", link(format_count(count, "certificat délivré"), url)))
         if self.record.replay_url:
             rows.append(("Replay", link("Voir le replay", self.record.replay_url)))
         if state_counts and is_attendance_sheet_open(self.record):

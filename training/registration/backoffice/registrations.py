@@ -104,8 +104,8 @@ class RegistrationInspectView(RecordInspectView):
                 facts.append(
                     (
                         name,
-                        "En cas d’erreur, corrigez la fiche de la personne, puis délivrez de nouveau le "
-                        "certificat ici.",
+                        "En cas d’erreur, corrigez la fiche de la personne : un lien pour délivrer de "
+                        "nouveau le certificat apparaîtra ici.",
                     )
                 )
         return [FieldsSection("Présence", facts)]

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from cms.core import audit
@@ -56,9 +57,14 @@ def is_outdated(certificate: Certificate) -> bool:
     return not get_holder_names(certificate.registration).items() <= certificate.content.items()
 
 
+def get_session_certificates(session: CourseSession) -> QuerySet[Certificate]:
+    """Return the session's unrevoked certificates."""
+    return Certificate.objects.filter(registration__session=session, revoked_at=None)
+
+
 def get_outdated_certificates(session: CourseSession) -> list[Certificate]:
     """Return the session's valid certificates that show a name which has since been corrected."""
-    valid = Certificate.objects.filter(registration__session=session, revoked_at=None)
+    valid = get_session_certificates(session)
     certificates = valid.select_related("registration__person", "registration__organisation").order_by("pk")
     return [certificate for certificate in certificates if is_outdated(certificate)]
 

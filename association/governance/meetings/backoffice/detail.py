@@ -163,7 +163,7 @@ class MeetingInspectView(RecordInspectView):
         if differences.vote_changed:
             parts.append("le droit de vote de certains membres a changé")
         message = f"La composition de l’instance a changé depuis la convocation : {', '.join(parts)}."
-        return [Notice(f"{message} Mettez la liste à jour.")]
+        return [Notice(f"{message} Dans les actions, choisissez « Mettre la liste à jour ».")]
 
     def get_sections(self):
         if self.object.is_recorded_afterwards:

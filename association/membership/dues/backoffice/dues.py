@@ -13,6 +13,7 @@ from association.finance.rules import Source
 from association.membership.dues.backoffice import dues_actions, dues_year
 from association.membership.dues.rules import DueState
 from association.membership.dues.services.arrears import get_voting_right
+from association.membership.dues.services.dues import get_dues_to_call
 from association.membership.models import College, Due, DuesRate
 from association.organisations.backoffice.filters import get_used_departments
 from association.organisations.models import Organisation
@@ -24,6 +25,7 @@ from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import Notice, RecordInspectView, build_action_button
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
+from cms.core.dated import today
 from cms.core.french import ZERO_EUROS, euros
 
 
@@ -146,11 +148,22 @@ class DueFilterSet(WagtailFilterSet):
         return queryset.filter(pk__in=Due.objects.owed().order_by().values("pk")) if value else queryset
 
 
+def get_year_to_call() -> int:
+    """Return the current year or, once all its dues are called, the next one."""
+    year = today().year
+    is_called = Due.objects.filter(year=year).exists() and not get_dues_to_call(year).exists()
+    return year + 1 if is_called else year
+
+
 class DueIndexView(RecordIndexView):
     @property
     def header_buttons(self):
         board = HeaderButton("Tableau de l’année", url=reverse("due:board"), icon_name="table")
-        return [*super().header_buttons, board]
+        buttons = [*super().header_buttons, board]
+        if self.user_has_permission("manage"):
+            url = reverse("due:year", args=[get_year_to_call()])
+            buttons.append(HeaderButton("Appeler les cotisations", url=url, icon_name="mail"))
+        return buttons
 
     def export_rows(self, queryset):
         """Yield the rows of the list, followed by a row of totals."""
@@ -182,9 +195,9 @@ class DueViewSet(RecordViewSet):
     form_fields = []
     list_display = [
         "membership",
-        Column("year", label="Année", sort_key="year"),
+        Column("year", label="Année", sort_key="year", classname="bo-wide"),
         Column("college", label="Collège", accessor="college.short_name", classname="bo-wide"),
-        EuroColumn("amount", label="Montant", accessor="net_amount", sort_key="amount"),
+        EuroColumn("amount", label="Montant", accessor="net_amount", sort_key="amount", classname="bo-wide"),
         EuroColumn("paid", label="Reçu", accessor=lambda due: due.paid or None, classname="bo-wide"),
         EuroColumn("outstanding", label="Reste dû", accessor=lambda due: due.outstanding or None),
         AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on", classname="bo-wide"),

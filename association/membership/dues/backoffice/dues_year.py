@@ -161,12 +161,18 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
     def has_rates(self) -> bool:
         return DuesRate.objects.filter(year=self.year).exists()
 
+    def get_next_view(self) -> type[ActionView] | None:
+        """Return the first step left to do. In a coming year, a few imported dues do not end the work."""
+        if dues.get_dues_to_call(self.year).exists():
+            return CallAllView
+        is_coming = self.year > timezone.localdate().year
+        if self.rows and not (is_coming and self.total.number < Membership.objects.active().count()):
+            return None
+        return PrepareDuesView if self.has_rates else CopyRatesView
+
     def get_action_buttons(self) -> list[ActionButton]:
         """Return the bulk actions of a year. The next one, if any is left, is primary."""
-        if self.rows:
-            next_view = CallAllView if dues.get_dues_to_call(self.year).exists() else None
-        else:
-            next_view = PrepareDuesView if self.has_rates else CopyRatesView
+        next_view = self.get_next_view()
         buttons = [
             build_action_button(view, reverse(f"due:{view.name}", args=[self.year]), view is next_view)
             for view in (CopyRatesView, PrepareDuesView, CallAllView)
@@ -352,6 +358,11 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
         ]
 
     def get_consequences(self):
+        if not self.selected_dues:
+            return [
+                "Aucune cotisation n’est à appeler.",
+                "Pour une nouvelle année, fixez les tarifs, puis préparez l’année.",
+            ]
         total = sum((due.outstanding for due in self.selected_dues), ZERO_EUROS)
         return [
             f"{format_count(len(self.selected_dues), 'cotisation appelée')}, {euros(total)} en tout.",

@@ -82,7 +82,8 @@ def _format_period(row: Representative) -> str:
 def _format_status(row: Representative) -> str:
     """Return the capacity of a term loaded by `with_contact()`, and what staff should check about it."""
     if not row.is_active():
-        return status_tag(row.get_kind_display(), Tone.NEUTRAL if has_ended(row) else Tone.INFO)
+        when, tone = ("terminé", Tone.NEUTRAL) if has_ended(row) else ("à venir", Tone.INFO)
+        return status_tag(f"{row.get_kind_display()} · {when}", tone)
     problems = [label for name, label in CONTACT_PROBLEMS.items() if not getattr(row, name)]
     tags = [(row.get_kind_display(), Tone.SUCCESS), *((label, Tone.WARNING) for label in problems)]
     return format_html_join(" ", "{}", ((status_tag(*tag),) for tag in tags))
