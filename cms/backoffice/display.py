@@ -19,7 +19,7 @@ from cms.core.french import euros, french_date
 from cms.documents.cell_text import format_cell, to_site_timezone
 
 #: A count, an amount, a share or « 12 / 20 », as this project writes them. A year or a SIRET does not match.
-NUMBER_PATTERN = re.compile(r"[-−+]?(0|[1-9]\d{0,2})(\u202f\d{3})*(,\d+)?(\s[€%h]|\s/\s\d+)?")
+NUMBER_PATTERN = re.compile(r"[-−+]?(0|[1-9]\d{0,2})([\u00a0\u202f]\d{3})*(,\d+)?(\s[€%h]|\s/\s\d+)?")
 
 
 def find_number_columns(rows: Iterable[Sequence[object]]) -> set[int]:

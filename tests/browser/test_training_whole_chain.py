@@ -47,12 +47,12 @@ def open_charter_detail(page):
 
 def run_charter_action(page, name):
     """Open an action from the detail page and confirm it."""
-    page.get_by_role("navigation", name="Actions", exact=True).get_by_role("link", name=name).click()
+    page.get_by_role("navigation", name="Actions possibles").get_by_role("link", name=name).click()
     page.get_by_role("button", name=name).click()
 
 
 def declare_budget(page):
-    page.get_by_role("navigation", name="Actions", exact=True).get_by_role("link", name=BUDGET).click()
+    page.get_by_role("navigation", name="Actions possibles").get_by_role("link", name=BUDGET).click()
     page.get_by_label("Budget de la formation").fill("8000")
     page.get_by_label("Aucun financement industriel").check()
     page.wait_for_load_state()
@@ -68,7 +68,7 @@ def review_and_sign(reader, officer):
     reader.get_by_label("Tout est exact").check()
     reader.get_by_role("button", name="Relire").click()
     open_charter_detail(officer)
-    officer.get_by_role("navigation", name="Actions", exact=True).get_by_role("link", name="Signer").click()
+    officer.get_by_role("navigation", name="Actions possibles").get_by_role("link", name="Signer").click()
     officer.get_by_label("Dr Anne Martin, présidence du réseau").check()
     officer.get_by_label("Cette personne a décidé de signer").check()
     officer.get_by_role("button", name="Signer").click()

@@ -178,6 +178,11 @@ class LegalFigureViewSet(VocabularyViewSet):
     model = LegalFigure
     own_fields = ("use", "value", "unit", "start_on", "end_on")
 
+    @property
+    def list_display(self) -> list[Column | str]:
+        """The columns without the code, which would make the list wider than a laptop's screen."""
+        return [column for column in super().list_display if getattr(column, "name", "") != "code"]
+
 
 charter_texts = CharterTextViewSet()
 thresholds = ThresholdsViewSet()

@@ -102,7 +102,7 @@ class RegistrationIndexView(RecordIndexView):
 
         columns = [
             super().columns[0],
-            Column("workplace_name", label="Établissement"),
+            Column("workplace_name", label="Établissement", classname="bo-wide"),
             StatusColumn(
                 "state", label="Statut", accessor=format_state, sort_key="state", tone=get_state_tone
             ),
