@@ -109,6 +109,10 @@ class Application(models.Model):
         return f"{self.contact_first_name} {self.contact_last_name}".strip()
 
     @property
+    def holder_name(self) -> str:
+        return f"{self.holder_first_name} {self.holder_last_name}".strip()
+
+    @property
     def deputy_name(self) -> str:
         return f"{self.deputy_first_name} {self.deputy_last_name}".strip()
 
