@@ -46,4 +46,4 @@ def test_forms_return_to_the_facility(staff_client):
     data = {"organisation": hospital.pk, "stage": "prevu", "trained_count": 0, "accounts": 0}
     added = manager.post(reverse("dccdeployment:add"), data)
     edited = manager.post(reverse("dccdeployment:edit", args=[DccDeployment.objects.get().pk]), data)
-    assert added.url == edited.url == f"{hospital.get_backoffice_url()}#onglet-activite"
+    assert added.url == edited.url == f"{hospital.get_backoffice_url()}#onglet-offre-de-soins"

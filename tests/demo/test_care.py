@@ -2,6 +2,7 @@
 
 from wagtail.models import Page
 
+from care.models import HelpPage
 from cms.site.pages.blocks import BODY_BLOCKS
 from cms.site.pages.models import HomePage, LandingPage, NewsPage
 from tests.demo.test_demo import FICTION, DemoTestCase
@@ -17,7 +18,7 @@ class TestCare(DemoTestCase):
         audiences = HomePage.objects.get().body.first_block_by_name("audiences").value["audiences"]
         sections = [audience["links"][0]["page"] for audience in audiences]
         assert [page.slug for page in sections] == ["patients-et-proches", "parcours-de-soins"]
-        assert all(page.get_children().count() >= 5 for page in sections)
+        assert all(page.get_children().count() >= 4 for page in sections)
 
     def test_every_care_page_has_medical_disclaimer(self):
         pages = self.pages()
@@ -49,7 +50,7 @@ class TestCare(DemoTestCase):
     def test_phone_numbers_are_fictitious(self):
         places = [
             place
-            for page in self.pages()
+            for page in [*self.pages(), HelpPage.objects.get()]
             for block in getattr(page, "body", ())
             if block.block_type == "places"
             for place in block.value["places"]

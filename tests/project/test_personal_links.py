@@ -58,6 +58,9 @@ class Anything:
     def __int__(self):
         return 1
 
+    def __ge__(self, other):
+        return False
+
     def __mod__(self, other):
         return 0
 

@@ -242,7 +242,7 @@ def test_confirming_namesake_shows_email_and_record_and_closes_no_account(client
         person.save()
     client.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR))
     page = client.get(f"/admin/person/reconnaitre/{namesake.pk}/").text
-    assert HIS in page and f"{victim.reference} est déjà celle de" in page
+    assert HIS in page and f"{victim.reference} est déjà celle d" in page
     namesake.to_confirm = ""
     obstacles = str(plan_merge(get_mergeable(Person), namesake, victim, {"user": "survivor"}).obstacles)
     assert f"Le compte {HERS} serait fermé" in obstacles and "Écrivez aux deux adresses" in obstacles

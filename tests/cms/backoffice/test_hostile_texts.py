@@ -47,7 +47,8 @@ def test_lists_details_forms_and_histories_escape_names(administrator, membershi
     for name, pk in (("organisation", organisation.pk), ("membership", membership.pk)):
         for view in ("index", "index_results"):
             assert_harmless(administrator.get(reverse(f"{name}:{view}")))
-        for view in ("inspect", "history"):
+        # The history of a membership is part of its organisation's.
+        for view in ("inspect", "history") if name == "organisation" else ("inspect",):
             response = administrator.get(reverse(f"{name}:{view}", args=[pk]), follow=True)
             assert_harmless(response)
             assert "&lt;img src=x" in response.content.decode()

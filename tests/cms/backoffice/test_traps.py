@@ -224,8 +224,9 @@ def test_a_list_is_searched_word_by_word(administrator):
     CollegeFactory(name="Établissements autorisés", short_name="Autorisés")
     CollegeFactory(name="Établissements associés", short_name="Associés")
     page = administrator.get(reverse("college:index") + "?q=associés établissements").content.decode()
-    assert "Établissements associés" in page
-    assert "Établissements autorisés" not in page
+    rows = page.partition("<tbody>")[2]
+    assert "Établissements associés" in rows
+    assert "Établissements autorisés" not in rows
 
 
 def test_a_filtered_list_exports_what_it_shows(administrator):

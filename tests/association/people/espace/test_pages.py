@@ -239,7 +239,7 @@ def test_self_registered_person_is_public_after_staff_verification(client, perso
     assert "Nouveau traitement" not in Client().get(url).text, "that line was not ticked"
     assert Client().get(url).status_code == 200
     assert "est en ligne" in mailed("anne@chu.invalid")[-1].text
-    assert "n’est pas possible" in staffer.post(f"/admin/person/reconnaitre/{person.pk}/", follow=True).text
+    assert "déjà confirmée" in staffer.post(f"/admin/person/reconnaitre/{person.pk}/", follow=True).text
 
 
 def test_withdrawing_consent_unpublishes_profile(client, person):
