@@ -52,10 +52,12 @@ def get_figure_table(chapter: dict, year: int) -> dict:
     """Return the figures of a chapter as a table. The lines of a cell after the first are notes.
 
     Where the totals cover different periods or structures, the two values compared are under the change. What
-    they cover is said once, under the table.
+    they cover is said once, under the table, and so is a source that all the rows share.
     """
     rows, unknown = [], []
     marks: dict[str, str] = {}
+    sources = [figure["source"] for figure in chapter["figures"] if figure["value"]]
+    common_source = sources[0] if len(sources) > 1 and len(set(sources)) == 1 else ""
     for figure in chapter["figures"]:
         if not (figure["value"] or figure["before"]):
             unknown.append(figure["label"])
@@ -70,16 +72,20 @@ def get_figure_table(chapter: dict, year: int) -> dict:
             now, before, basis = figure["like_for_like"]
             mark = marks.setdefault(basis, f"({len(marks) + 1})")
             change = _join(change, f"{now} contre {before} {mark}")
+        source = "" if common_source else figure["source"]
         rows.append(
             [
-                _join(figure["label"], figure["source"] if figure["value"] else "Non disponible"),
+                _join(figure["label"], source if figure["value"] else "Non disponible"),
                 _join(figure["value"], *notes) if figure["value"] else UNKNOWN,
                 _join(figure["before"], figure["limit_before"]) if figure["before"] else UNKNOWN,
                 change,
             ]
         )
     bases = [f"{mark} {capfirst(basis)}." for basis, mark in marks.items()]
-    note = _join(*bases, f"Non disponible : {' ; '.join(unknown)}." if unknown else "", separator=" ")
+    source_note = common_source and f"Source : {common_source}."
+    note = _join(
+        source_note, *bases, f"Non disponible : {' ; '.join(unknown)}." if unknown else "", separator=" "
+    )
     headings = ["Indicateur", str(year), str(year - 1), "Évolution"]
     return {"title": chapter["title"], "headings": headings, "rows": rows, "display": "table", "note": note}
 

@@ -123,7 +123,7 @@ def test_training_day_produces_its_evidence(session, enter, open_page, sound, tm
         sound(manager)
         manager.get_by_role("link", name="Clôturer les présences et délivrer les certificats").click()
         manager.get_by_role("button", name="Clôturer les présences").click()
-        expect(manager.get_by_text("1 certificat délivré")).to_be_visible()
+        expect(manager.get_by_role("link", name="1 certificat délivré")).to_be_visible()
         with manager.expect_download() as zip_download:
             manager.get_by_role("link", name="Dossier complet (ZIP)").click()
         zip_download.value.save_as(tmp_path / "preuves.zip")

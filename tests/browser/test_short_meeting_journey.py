@@ -94,12 +94,9 @@ def test_bureau_is_prepared_held_and_minuted_in_twenty_clicks(signed_in, staff, 
     page.locator("#id_body").select_option(label="Bureau")
     clicks += ["the list of bodies", "Bureau"]
     tomorrow = timezone.localdate() + timedelta(days=1)
-    typed = {"title": "Bureau de rentrée", "on": f"{tomorrow:%d/%m/%Y}", "begins": "12:00", "ends": "12:20"}
+    typed = {"title": "Bureau de rentrée", "on": tomorrow.isoformat(), "begins": "12:00", "ends": "12:20"}
     for name, value in (typed | {"place": "Salle Garonne"}).items():
         page.locator(f"#id_{name}").fill(value)
-        # A date picker opens on a timer, and would cover the button: let it open, then close it.
-        page.evaluate("new Promise((resolve) => setTimeout(resolve, 300))")
-        page.keyboard.press("Tab")
     click("Préparer une séance")
     for title, text in DECISIONS.items():
         page.locator("#id_new-title").fill(title)

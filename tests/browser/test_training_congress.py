@@ -82,7 +82,7 @@ def test_congress_from_sign_up_to_replay(congress, open_page, signed_in, staff, 
     expect(visitor.get_by_role("definition").filter(has_text="Sexualité")).to_be_visible()
 
     desk.goto(session.get_backoffice_url())
-    expect(desk.get_by_role("row", name="Sexualité")).to_contain_text("29 sur 30")
+    expect(desk.get_by_role("row", name="Sexualité")).to_contain_text("1 / 30")
     sound(desk, fits=True)
     with desk.expect_download() as badges:
         desk.get_by_role("link", name="Badges à imprimer").click()

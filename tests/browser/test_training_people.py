@@ -47,9 +47,10 @@ def test_participant_transfers_seat_to_colleague(course, open_page, sound):
     phone.goto(link_in(mailed("pro1@exemple.invalid")[0], "/inscription/"))
     phone.get_by_text("Transférer ma place à un collègue").click()
     phone.locator("#id_last_name").fill("Petit")
+    phone.locator("#id_first_name").fill("Noé")
     phone.get_by_label("Adresse e-mail").fill("noe@exemple.invalid")
     phone.get_by_label("Profession", exact=True).select_option(label="Infirmier")
     sound(phone, fits=True)
     phone.get_by_role("button", name="Transférer ma place").click()
-    expect(phone.get_by_text("Votre place a été transférée à Petit")).to_be_visible()
+    expect(phone.get_by_text("Votre place a été transférée à Noé Petit")).to_be_visible()
     assert "Votre place est réservée" in mailed("noe@exemple.invalid")[0].subject

@@ -93,7 +93,7 @@ def test_out_of_range_id_is_refused_like_any_unknown_id(secretary, meeting, numb
     for action in ("arrive", "part", "annule"):
         assert "n’est pas convoqué à cette séance" in post_and_read("presence", {action: number})
     post_and_read("presence", {"arrive": f"{member}-{number}"})
-    assert "n’est pas à l’ordre du jour" in post_and_read("operation", {"point": number})
+    assert "n’est pas à l’ordre du jour" in post_and_read("action", {"point": number})
     assert "Choisissez le mandataire de" in post_and_read("proxy", {"porteur": number}, membre=member)
     for name, params in (("proxy", "membre"), ("speaking", "point")):
         assert secretary.get(console_url(meeting, name), {params: number}).status_code == 302
@@ -271,7 +271,7 @@ def test_opening_before_convocation_time_shows_warning(secretary):
 
 def test_waiting_page_refreshes_when_check_in_opens(secretary):
     meeting = assembly(per_college=1)
-    for page, live in (("console", "live"), ("projector", "projected")):
+    for page, live in (("console", "live"), ("projector", "projector_refresh")):
         poll_match = re.search(
             r'hx-get="([^"]*)" hx-trigger="every', secretary.get(console_url(meeting, page)).content.decode()
         )
