@@ -47,7 +47,7 @@ class LocalDateTime(CellWidget):
             raise ValueError("Indiquez la date puis l’heure, par exemple 01/02/2027 9:00.")
         day, hour, minute = match.groups()
         parsed_day = DateCellWidget().clean(day)
-        if not parse_plausible_date(parsed_day.isoformat()):
+        if parsed_day is None or not parse_plausible_date(parsed_day.isoformat()):
             raise ValueError(IMPLAUSIBLE_DATE_MESSAGE)
         return datetime.combine(parsed_day, parse_time(hour or "0", minute)).isoformat()
 
