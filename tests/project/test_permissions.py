@@ -74,7 +74,7 @@ NOT_THERE = {
     "/espace/formation/<int:pk>/remplacer/": "wants somebody sent by an organisation one represents",
     "/espace/rcp/<int:pk>/": "wants a board of one’s own",
     "/espace/rcp/<int:pk>/bilan/": "wants a board of one’s own",
-    "/espace/rcp/<int:pk>/dates/<slug:act>/": "wants a board of one’s own",
+    "/espace/rcp/<int:pk>/dates/<slug:action>/": "wants a board of one’s own",
     "/espace/rcp/<int:pk>/modifier/": "wants a board of one’s own",
     "/espace/rcp/<int:pk>/retirer/": "wants a board of one’s own",
     "/espace/rcp/nouvelle/": "wants a facility one keeps the boards of",
