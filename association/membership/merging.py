@@ -49,6 +49,7 @@ MERGE_FIELDS = (
     MergeField("finess", "N° FINESS", ("finess",)),
     MergeField("siret", "N° SIRET", ("siret",)),
     MergeField("rna", "N° RNA", ("rna",)),
+    MergeField("billing_email", "E-mail de facturation", ("billing_email",)),
     MergeField("service_code", "Code service Chorus Pro", ("service_code",)),
     MergeField("order_number", "N° d’engagement", ("order_number",)),
     MergeField("requires_service_code", "Exige un code service", ("requires_service_code",)),

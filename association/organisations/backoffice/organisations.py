@@ -78,7 +78,13 @@ class OrganisationForm(ModuleFieldsMixin, CustomFieldsModelForm):
     """
 
     fields_by_module = {
-        Module.BILLING: ("service_code", "order_number", "requires_service_code", "requires_order_number")
+        Module.BILLING: (
+            "billing_email",
+            "service_code",
+            "order_number",
+            "requires_service_code",
+            "requires_order_number",
+        )
     }
 
     manual_fields = forms.MultipleChoiceField(
@@ -133,6 +139,7 @@ ORGANISATION_FORM_PANELS = [
     ),
     MultiFieldPanel(
         [
+            FieldPanel("billing_email"),
             FieldRowPanel([FieldPanel("service_code"), FieldPanel("order_number")]),
             FieldRowPanel([FieldPanel("requires_service_code"), FieldPanel("requires_order_number")]),
         ],
@@ -233,7 +240,11 @@ class OrganisationInspectView(RecordInspectView):
                     "finess",
                     "siret",
                     "rna",
-                    *(["service_code", "order_number"] if is_enabled(Module.BILLING) else []),
+                    *(
+                        ["billing_email", "service_code", "order_number"]
+                        if is_enabled(Module.BILLING)
+                        else []
+                    ),
                 ],
             ),
             self.build_fields_section(
@@ -376,6 +387,7 @@ class OrganisationViewSet(CustomColumnsMixin, RecordViewSet):
         ("Fermée le", "closed_on"),
         ("Activité suspendue à partir du", "suspended_from"),
         ("Reprise le", "suspended_until"),
+        ("E-mail de facturation", "billing_email"),
         ("Code service Chorus Pro", "service_code"),
         ("N° d’engagement", "order_number"),
         ("Exige un code service", "requires_service_code"),

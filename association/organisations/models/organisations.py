@@ -130,6 +130,11 @@ class Organisation(CustomValuesModel, ClusterableModel):
     )
     is_regional_referral_centre = models.BooleanField("pôle régional de recours", default=False)
 
+    billing_email = models.EmailField(
+        "e-mail de facturation",
+        blank=True,
+        help_text="Reçoit les appels de cotisation, les factures et les relances. À défaut, le représentant.",
+    )
     service_code = models.CharField(
         "code service Chorus Pro", max_length=100, blank=True, help_text="Repris sur chaque nouvelle facture."
     )
