@@ -23,12 +23,16 @@ from cms.core.modules import is_available
 from cms.mail.journal import SenderJournal
 from cms.mail.models import QueuedEmail
 from cms.mail.queues import QUEUES_BY_NAME, Envelope, MailQueue
+from cms.mail.refusals import get_hint
 from cms.mail.transports import (
     ConnectionInterruptedError,
     MessageRefusedError,
     ServerUnreachableError,
     SmtpTransport,
+    is_sending_disabled,
 )
+from cms.ops.jobs.models import Operation
+from cms.ops.jobs.results import record_result
 from cms.ops.logs import describe_error
 
 logger = logging.getLogger(__name__)
@@ -65,10 +69,12 @@ class QueueSender:
         self.connections = queue.open_connections()
         #: The replies of the server that are in the journal but not yet in the database.
         self.accepted: list[tuple[int, int, str]] = []
-        #: The errors that closed a connection during the current round.
+        #: The errors that closed a connection, or refused the site, during the current round.
         self.connection_errors: list[Exception] = []
         #: Whether the database may still show rows as held by this sender.
         self.holds_rows = False
+        #: The last outcome that is not yet recorded: "" for an accepted e-mail, or why the site cannot send.
+        self.last_outcome: str | None = None
 
     def __enter__(self) -> Self:
         self.journal = SenderJournal(self.queue.name, self.owner)
@@ -146,7 +152,8 @@ class QueueSender:
         for start in range(0, len(ready), self.queue.max_unacknowledged):
             self._send_final_dots(ready[start : start + self.queue.max_unacknowledged], deadline)
         if emails and len(self.connection_errors) == len(emails):
-            raise ServerUnreachableError(str(self.connection_errors[-1]))
+            self.last_outcome = str(self.connection_errors[-1])
+            raise ServerUnreachableError(self.last_outcome)
 
     def _prepare_envelope(self, email: OutgoingEmail) -> None:
         email.envelope = self.queue.get_envelope(email.row)
@@ -184,6 +191,7 @@ class QueueSender:
     def _read_last_reply(self, email: OutgoingEmail) -> None:
         self.accepted.append((email.row.pk, *email.smtp.read_final_reply()))
         self.journal.record_accepted(email.row.pk)
+        self.last_outcome = ""
 
     def _run_steps(self, emails: list[OutgoingEmail], *steps: Callable) -> list[OutgoingEmail]:
         """Run each step on all the e-mails before the next step, and return those that pass them all."""
@@ -199,7 +207,11 @@ class QueueSender:
         except ServerUnreachableError as error:
             self.connection_errors.append(error)  # The e-mail is not at fault: it will be released.
         except MessageRefusedError as error:
-            self.queue.fail(self.owner, key, error.code, error.reply_text)
+            if get_hint(str(error)):  # The site is refused, not this recipient: try again later.
+                self.connection_errors.append(error)
+                self.queue.fail(self.owner, key, None, str(error))
+            else:
+                self.queue.fail(self.owner, key, error.code, error.reply_text)
         except ConnectionInterruptedError as error:
             self.connection_errors.append(error)
             if error.after_content:
@@ -223,6 +235,9 @@ class QueueSender:
     def _save_accepted(self) -> None:
         self.queue.accept(self.owner, self.accepted)
         self.accepted = []
+        if self.last_outcome is not None and not is_sending_disabled():
+            record_result(Operation.MAIL, self.last_outcome)
+        self.last_outcome = None
 
     def _settle(self) -> None:
         """Record what the server accepted, and requeue what was not sent."""

@@ -12,7 +12,7 @@ from select import select
 from typing import cast
 
 from django.conf import settings
-from django.utils.encoding import punycode
+from django.utils.encoding import force_bytes, punycode
 
 from cms.mail.rules import LOCAL_DELIVERY_REPLY, clean_header_text, to_envelope_address
 from cms.security.token_urls import redact_tokens
@@ -25,7 +25,10 @@ SMTP_INVALID_MAILBOX = 553
 
 
 class ServerUnreachableError(Exception):
-    """The mail server is unavailable. Nothing was sent, and the message is not at fault."""
+    """The mail server is unavailable. Nothing was sent, and the message is not at fault.
+
+    The text is the server's own reply, if it gave one. No recipient had been named yet.
+    """
 
 
 class MessageRefusedError(Exception):
@@ -94,7 +97,7 @@ class SmtpTransport:
                 self.abandon()
                 raise
             self.drop()
-            raise ServerUnreachableError(f"MAIL: {error.code}") from error
+            raise ServerUnreachableError(str(error)) from error
         except (smtplib.SMTPException, OSError) as error:
             raise self._drop_as_unreachable(error) from error
 
@@ -287,9 +290,10 @@ def _get_hostname() -> str:
 
 
 def _describe_smtp_error(error: Exception) -> str:
-    """Describe an error for the log, without the server's reply text, which may contain personal data."""
-    code = getattr(error, "smtp_code", None)
-    return f"{type(error).__name__} {code}" if code else type(error).__name__
+    """Return the reply that refused the connection or the sign-in, or else the cause of a network error."""
+    if isinstance(error, smtplib.SMTPResponseException):
+        return f"{error.smtp_code} {_get_reply_text((error.smtp_code, force_bytes(error.smtp_error)))}"
+    return clean_header_text(str(error))[:200] or type(error).__name__
 
 
 def _stuff_dots(data: bytes) -> bytes:

@@ -7,8 +7,8 @@ Sessions are excluded, so everybody signs in again after a restore. Other apps c
 
 from dataclasses import dataclass
 
-#: The tables whose rows are excluded.
-excluded_tables = ["django_session", "usersessions_usersession", "django_cache"]
+#: The tables whose rows are excluded. What worked on one server says nothing of the one that restores it.
+excluded_tables = ["django_session", "usersessions_usersession", "django_cache", "jobs_lastresult"]
 
 
 @dataclass(frozen=True)

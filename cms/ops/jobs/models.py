@@ -1,4 +1,4 @@
-"""Models of the background workers and of the periodic jobs."""
+"""Models of the background workers, of the periodic jobs and of the last results."""
 
 import uuid
 from datetime import timedelta
@@ -6,6 +6,9 @@ from typing import Self
 
 from django.db import models
 from django.db.models.functions import Now
+from django.utils import timezone
+
+from cms.core.french import french_date, french_time
 
 # A worker sends a heartbeat every 10 seconds. After this long without one, it is considered dead and its work
 # is taken over.
@@ -85,3 +88,28 @@ class PeriodicJob(models.Model):
 
     def __str__(self):
         return self.name
+
+
+class Operation(models.TextChoices):
+    """The operations that depend on something outside the site: only trying them shows that they work."""
+
+    MAIL = "mail", "Envoi des e-mails"
+    BACKUP = "backup", "Sauvegarde"
+    OFFSITE_COPY = "offsite_copy", "Copie hors site"
+
+
+class LastResult(models.Model):
+    """How the last attempt at an operation ended. An operation that was never tried has no row."""
+
+    operation = models.CharField("opération", max_length=20, choices=Operation, primary_key=True)
+    finished_at = models.DateTimeField("date")
+    error = models.TextField("erreur", blank=True)
+
+    class Meta:
+        verbose_name = "dernier résultat"
+        verbose_name_plural = "derniers résultats"
+        default_permissions = ()
+
+    def __str__(self):
+        moment = f"{french_date(timezone.localdate(self.finished_at))} à {french_time(self.finished_at)}"
+        return f"échec le {moment}" if self.error else f"dernière réussite le {moment}"

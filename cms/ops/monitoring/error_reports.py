@@ -35,9 +35,10 @@ MAX_EMAILS_PER_DAY = 20
 #: A process waits this long before it looks at the same error again, for example to retry a failed e-mail.
 RETRY_SECONDS = 3600
 EMAIL_FOOTER = (
-    "The details are in the log of that machine (maillage logs): search for the reference or the time.\n"
-    "This error will not be e-mailed again today."
+    "Les détails sont dans le journal de cette machine (maillage logs) : cherchez la référence ou l’heure.\n"
+    "Cette erreur ne sera plus signalée aujourd’hui."
 )
+TAG_LABELS = {"reference": "Référence", "route": "Page", "job": "Tâche", "check": "Contrôle"}
 
 
 def is_incident(record: logging.LogRecord) -> bool:
@@ -57,7 +58,7 @@ def get_title(record: logging.LogRecord) -> str:
     if path.is_relative_to(settings.BASE_DIR) and "site-packages" not in path.parts:
         return " ".join(redact_personal_data(record.getMessage()).split())
     error = get_exception(record)
-    return f"{type(error).__name__ if error else 'Error'} in {record.name}"
+    return f"{type(error).__name__ if error else 'Erreur'} dans {record.name}"
 
 
 def get_tags(record: logging.LogRecord) -> dict[str, str]:
@@ -95,7 +96,7 @@ class EmailHandler(logging.Handler):
             marker = settings.DATA_DIR / "reported-errors" / f"{datetime.now(UTC):%F}.{fingerprint}"
             if claim_marker(marker):
                 # The visitor does not wait for the mail server. A command does, before it exits.
-                arguments = (build_email(record), marker)
+                arguments = (build_report(record), marker)
                 threading.Thread(target=_send_or_release, args=arguments, name="report", daemon=False).start()
         except Exception:  # noqa: BLE001 (logging must never raise)
             self.handleError(record)
@@ -119,47 +120,55 @@ def claim_marker(marker: Path) -> bool:
     return True
 
 
-def build_email(record: logging.LogRecord) -> EmailMessage:
-    host, error = urlsplit(settings.SITE_URL).hostname, get_exception(record)
+def build_report(record: logging.LogRecord) -> EmailMessage:
+    error = get_exception(record)
     details = {
-        "time": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="seconds"),
-        "machine": socket.gethostname(),
-        **get_tags(record),
-        "code": describe_error(error) if error else f"{record.name}:{record.lineno}",
+        "Heure": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="seconds"),
+        "Machine": socket.gethostname(),
+        **{TAG_LABELS.get(name, name): value for name, value in get_tags(record).items()},
+        "Code": describe_error(error) if error else f"{record.name}:{record.lineno}",
     }
-    lines = [f"{name.capitalize()}: {value}" for name, value in details.items()]
+    lines = [f"{name} : {value}" for name, value in details.items()]
+    text = "\n".join([f"Le site signale une erreur : {get_title(record)}", "", *lines, "", EMAIL_FOOTER])
+    return build_email(get_title(record)[:150], text, settings.ADMIN_EMAILS)
+
+
+def build_email(subject: str, text: str, recipients: list[str]) -> EmailMessage:
+    host = urlsplit(settings.SITE_URL).hostname
     message = EmailMessage(SMTP.clone(cte_type="7bit"))
-    message["Subject"] = f"[{host}] {get_title(record)[:150]}"
-    message["From"], message["To"] = settings.DEFAULT_FROM_EMAIL, ", ".join(settings.ADMIN_EMAILS)
+    message["Subject"] = f"[{host}] {subject}"
+    message["From"], message["To"] = settings.DEFAULT_FROM_EMAIL, ", ".join(recipients)
     message["Date"], message["Message-ID"] = formatdate(), make_msgid(domain=host)
     message["Auto-Submitted"] = "auto-generated"
-    message.set_content("\n".join([get_title(record), "", *lines, "", EMAIL_FOOTER]))
+    message.set_content(text)
     return message
 
 
-def send_to_administrators(message: EmailMessage) -> list[str]:
-    """Send a message straight to the mail server, and return the addresses for which it was accepted."""
-    transport, accepted = make_transport(), []
-    for email in settings.ADMIN_EMAILS:
-        try:
-            recipient = require_envelope_address(email)
-            transport.send_mail_from(require_envelope_address(parseaddr(settings.DEFAULT_FROM_EMAIL)[1]))
-            transport.read_mail_from_reply()
-            transport.send_rcpt_to(recipient)
-            transport.read_rcpt_to_reply()
-            transport.send_data_command()
-            transport.send(message.as_bytes())
-            transport.send_final_dot()
-            transport.read_final_reply()
-            accepted.append(email)
-        except (ServerUnreachableError, MessageRefusedError, ConnectionInterruptedError) as error:
-            logger.warning("An error report could not be e-mailed: %s", error)
-    transport.close()
-    return accepted
+def send_directly(message: EmailMessage, address: str) -> str:
+    """Send a message straight to the mail server. Return its refusal, or "" if it accepted the message."""
+    transport = make_transport()
+    try:
+        recipient = require_envelope_address(address)
+        transport.send_mail_from(require_envelope_address(parseaddr(settings.DEFAULT_FROM_EMAIL)[1]))
+        transport.read_mail_from_reply()
+        transport.send_rcpt_to(recipient)
+        transport.read_rcpt_to_reply()
+        transport.send_data_command()
+        transport.send(message.as_bytes())
+        transport.send_final_dot()
+        transport.read_final_reply()
+    except (ServerUnreachableError, MessageRefusedError, ConnectionInterruptedError) as error:
+        return str(error)
+    finally:
+        transport.close()
+    return ""
 
 
 def _send_or_release(message: EmailMessage, marker: Path) -> None:
-    if not send_to_administrators(message):
+    refusals = [send_directly(message, address) for address in settings.ADMIN_EMAILS]
+    for refusal in filter(None, refusals):
+        logger.warning("An error report could not be e-mailed: %s", refusal)
+    if all(refusals):
         marker.unlink(missing_ok=True)
 
 

@@ -21,6 +21,7 @@ BACKGROUND_WORKER_TABLES = (
     "full_export_fullexport",
     "jobs_worker",
     "jobs_periodicjob",
+    "jobs_lastresult",
     "django_tasks_database_dbtaskresult",
     "outbox_message",
     "outbox_messageevent",

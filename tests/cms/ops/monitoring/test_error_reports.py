@@ -15,7 +15,8 @@ from django.utils import timezone
 from association.people.declaration_link_views import RequestedDeclarationView
 from benchmarks.serving import free_port
 from cms.ops.jobs import heartbeat
-from cms.ops.jobs.models import Worker
+from cms.ops.jobs.models import Operation, Worker
+from cms.ops.jobs.results import get_last_error, get_last_result
 from cms.ops.monitoring.error_reports import MAX_EMAILS_PER_DAY, EmailHandler, SentryHandler
 from cms.ops.monitoring.tasks import report_failing_checks
 
@@ -44,7 +45,7 @@ def test_broken_page_is_emailed_once_without_personal_data(break_page, inbox, ad
     add_handler(EmailHandler())
     first, _second = break_page(), break_page()
     (message,) = inbox.read()
-    assert message["Subject"] == "[testserver] ValueError in django.request"
+    assert message["Subject"] == "[testserver] ValueError dans django.request"
     for expected in (first["X-Request-Reference"], "/declaration/<str:token>/", "test_error_reports.py:"):
         assert expected in message.get_content()
     assert [value for value in PRIVATE_VALUES if value in message.get_content()] == []
@@ -100,12 +101,26 @@ def test_failing_health_check_is_emailed_once_worker_has_caught_up(db, inbox, ad
     assert [message["Subject"] for message in inbox.read()] == ["[testserver] The health check “disk” fails"]
 
 
-def test_command_sends_test_error_or_explains_why_not(inbox, settings):
-    call_command("send_test_error")
-    assert len(inbox) == 1
+def test_test_email_is_sent_at_once_and_its_result_recorded(db, inbox, settings):
+    call_command("send_test_email")
+    call_command("send_test_email", "eva@chu.invalid")
+    assert [message["To"] for message in inbox] == ["root@reseau.example", "eva@chu.invalid"]
+    assert get_last_result(Operation.MAIL).error == ""
     settings.SMTP_PORT = free_port()
-    with pytest.raises(CommandError, match="check EMAIL_URL"):
-        call_command("send_test_error")
+    with pytest.raises(CommandError, match="Connection refused"):
+        call_command("send_test_email")
+    assert "Connection refused" in get_last_error(Operation.MAIL)
+
+
+@pytest.mark.parametrize(
+    ("name", "value", "expected"),
+    [("ADMIN_EMAILS", [], "Donnez une adresse"), ("OUTBOX_TRANSPORT", "local", "désactivé")],
+)
+def test_test_email_that_cannot_be_tried_records_nothing(db, inbox, settings, name, value, expected):
+    setattr(settings, name, value)
+    with pytest.raises(CommandError, match=expected):
+        call_command("send_test_email")
+    assert get_last_result(Operation.MAIL) is None
 
 
 def test_sentry_gets_stack_trace_without_personal_data(break_page, add_handler):
