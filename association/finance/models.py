@@ -14,6 +14,7 @@ from wagtail.admin.panels import MultiFieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
 from association.finance.bank.models import BankLine as BankLine
+from association.finance.journal.models import JournalEntry as JournalEntry
 from association.finance.querysets import InvoiceLineQuerySet, InvoiceQuerySet, PaymentQuerySet
 from association.finance.rules import InvoiceState, Series, Source, VatRegime
 from association.organisations.identifiers import clean_siret
@@ -230,6 +231,8 @@ class Payment(CustomerRecord):
         CARD = "card", "Carte bancaire"
         OTHER = "other", "Autre"
 
+    #: What it first paid for, or dues if it ever settled any. It decides who sees the payment.
+    source = models.CharField("origine", max_length=10, choices=Source, default=Source.TRAINING)
     amount = euro_field("montant")
     received_on = models.DateField("date")
     means = models.CharField("moyen", max_length=10, choices=Means, default=Means.TRANSFER)
@@ -403,6 +406,8 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
     training_account = account_number_field("formations", "706000")
     vat_account = account_number_field("TVA collectée", "445710")
     write_off_account = account_number_field("pertes sur créances", "654000")
+    bank_fee_account = account_number_field("services bancaires", "627000")
+    deferred_income_account = account_number_field("produits constatés d’avance", "487000")
 
     base_form_class = FinanceSettingsForm
     bank_detail_fields = ("iban", "bic", "payment_link", "how_to_pay")
@@ -413,7 +418,16 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
         ),
         MultiFieldPanel(["siret", "vat", "event_vat", "vat_number"], "SIRET et TVA"),
         MultiFieldPanel(
-            [f"{name}_account" for name in ("customer", "bank", "dues", "training", "vat", "write_off")],
+            [
+                "customer_account",
+                "bank_account",
+                "dues_account",
+                "training_account",
+                "vat_account",
+                "write_off_account",
+                "bank_fee_account",
+                "deferred_income_account",
+            ],
             "Numéros de compte",
         ),
     ]

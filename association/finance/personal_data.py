@@ -4,6 +4,7 @@ from datetime import date
 
 from django.db.models import Q, QuerySet
 
+from association.finance.journal.models import JournalEntry, JournalLine
 from association.finance.models import Allocation, BankLine, Invoice, Payment
 from association.finance.services.deletion import delete_invoices, delete_payments
 from cms.privacy.retention import declare_retention
@@ -58,6 +59,20 @@ declare_table(
     **ACCOUNTING_RECORD_POLICY,
 )
 declare_table(
+    "finance.JournalEntry",
+    "Écritures comptables qui citent la personne",
+    texts=("label",),
+    export_columns={"Date": "booked_on", "Libellé": "label"},
+    **ACCOUNTING_RECORD_POLICY,
+)
+declare_table(
+    "finance.JournalLine",
+    "Lignes du compte client de la personne",
+    texts=("customer_name",),
+    export_columns={"Pièce": "item", "Au nom de": "customer_name", "Montant": "amount"},
+    **ACCOUNTING_RECORD_POLICY,
+)
+declare_table(
     "finance.BankLine",
     "Encaissements dont le libellé bancaire cite la personne",
     texts=("label",),
@@ -91,6 +106,17 @@ def find_expired_invoices(cutoff: date) -> QuerySet[Invoice]:
     return Invoice.objects.filter(corrected_invoice=None).exclude(pk__in=recent).exclude(pk__in=settled)
 
 
+def find_expired_entries(cutoff: date) -> QuerySet[JournalEntry]:
+    """Return the entries of the years before a day's, except those that a later balance still depends on."""
+    expired = JournalEntry.objects.filter(booked_on__year__lt=cutoff.year)
+    while True:
+        kept_items = JournalLine.objects.exclude(entry__in=expired).exclude(item="").values("item")
+        ids = set(expired.values_list("pk", flat=True))
+        if not (needed := set(expired.filter(lines__item__in=kept_items).values_list("pk", flat=True))):
+            return expired
+        expired = JournalEntry.objects.filter(pk__in=ids - needed)
+
+
 TEN_YEARS = {
     "months": 120,
     "minimum": 120,
@@ -112,3 +138,4 @@ declare_retention(
     purge=delete_payments,
     **TEN_YEARS,
 )
+declare_retention("finance.journal", "Écritures comptables", find_expired=find_expired_entries, **TEN_YEARS)

@@ -136,8 +136,7 @@ class PaymentQuerySet(CustomerRecordQuerySet):
         """Leave out the payments of dues and their refunds, unless the user sees the whole ledger."""
         if user.has_perm(WHOLE_LEDGER_PERMISSION):
             return self
-        payments = self.exclude(allocations__invoice__source=Source.DUES)
-        return payments.exclude(refunded_payment__allocations__invoice__source=Source.DUES)
+        return self.exclude(source=Source.DUES).exclude(refunded_payment__source=Source.DUES)
 
     def received(self) -> Self:
         """Return the money received: neither refunds nor cancelled entries."""

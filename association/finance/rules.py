@@ -21,12 +21,16 @@ class Series(TextChoices):
     REFUND = "RB", "Remboursements"
     QUOTE = "D", "Devis"
     AGREEMENT = "C", "Conventions"
+    ENTRY = "E", "Écritures comptables"
     #: What was issued or received before Maillage. Undoing an import leaves gaps in this series only.
     IMPORTED = "H", "Historique importé"
 
 
 class Source(TextChoices):
-    """What an invoice is for, which decides its title, its payment terms and its revenue account."""
+    """What an invoice is for, which decides its title, its payment terms and its revenue account.
+
+    The account is the field `<value>_account` of `FinanceSettings`.
+    """
 
     DUES = "dues", "Cotisation"
     TRAINING = "training", "Formation"

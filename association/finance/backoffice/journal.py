@@ -4,7 +4,8 @@ from django import forms
 from django.http import HttpResponse
 from django.utils.functional import cached_property
 
-from association.finance import journal
+from association.finance.journal import fec
+from association.finance.journal.models import JournalEntry, JournalLine
 from association.finance.models import Invoice
 from cms.backoffice.fields import DateField
 from cms.backoffice.reports import ReportView
@@ -50,13 +51,17 @@ class JournalView(ReportView):
             headers={"Content-Disposition": exports.attachment_header(f"{name}.txt")},
         )
 
+    def get_entries(self):
+        period = self.form.cleaned_data
+        return JournalEntry.objects.exportable().filter(booked_on__range=(period["start"], period["end"]))
+
     def get_export_table(self):
         period = self.form.cleaned_data
-        rows = journal.iter_fec_rows(journal.get_entries(**period))
-        return f"Journal {period['start']} {period['end']}", journal.FEC_COLUMNS, rows
+        rows = fec.iter_fec_rows(self.get_entries())
+        return f"Journal {period['start']} {period['end']}", fec.FEC_COLUMNS, rows
 
     def get_context_data(self, **kwargs):
-        lines = journal.get_journal_lines(**self.form.cleaned_data) if self.form.is_valid() else []
+        lines = JournalLine.objects.filter(entry__in=self.get_entries()) if self.form.is_valid() else []
         by_account = {}
         for line in sorted(lines, key=lambda line: line.account):
             by_account.setdefault(f"{line.account} {line.account_label}", []).append(line)
@@ -65,5 +70,5 @@ class JournalView(ReportView):
         return super().get_context_data(**kwargs) | context
 
 
-def format_totals(lines: list[journal.JournalLine]) -> list[str]:
-    return [euros(sum((getattr(line, side) for line in lines), ZERO_EUROS)) for side in ("debit", "credit")]
+def format_totals(lines: list[JournalLine]) -> list[str]:
+    return [euros(sum((max(0, sign * line.amount) for line in lines), ZERO_EUROS)) for sign in (1, -1)]

@@ -1,1 +1,1 @@
-"""Services that write to the ledger. Each locks payments first, then invoices, then a number series."""
+"""Services that write to the ledger. Each locks payments, then invoices, the journal, then a series."""

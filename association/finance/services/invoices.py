@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from django.db import transaction
 
+from association.finance.journal import posting
 from association.finance.models import FinanceSettings, Invoice, InvoiceLine, WriteOff
 from association.finance.rules import Series, Source, VatRegime, compute_vat, spread
 from association.finance.services.numbering import take_number
@@ -77,6 +78,7 @@ def issue_invoice(
     due_on: date | None = None,
     send: bool = True,
     imported: bool = False,
+    income_year: int | None = None,
     user: User | None = None,
 ) -> Invoice:
     """Issue a numbered invoice, and e-mail it if an address is known.
@@ -88,6 +90,7 @@ def issue_invoice(
         vat_regime: It defaults to the regime of the source.
         due_on: The last day to pay. It defaults to the payment terms of the source.
         imported: The invoice was issued before Maillage. It is numbered apart, and not sent.
+        income_year: The year that the income belongs to. For a later year, it is booked as deferred income.
 
     Raises:
         BusinessRuleError: The due date is before the date of issue.
@@ -107,7 +110,8 @@ def issue_invoice(
         vat_regime=vat_regime or (VatRegime.OUT_OF_SCOPE if source == Source.DUES else settings.vat),
         seller=describe_seller(settings),
     )
-    return _save_numbered(invoice, lines, Series.IMPORTED if imported else Series.INVOICE, send, user)
+    series = Series.IMPORTED if imported else Series.INVOICE
+    return _save_numbered(invoice, lines, series, send, user, income_year)
 
 
 def check_seller() -> None:
@@ -134,8 +138,14 @@ def describe_seller(settings: FinanceSettings) -> dict:
 
 
 def _save_numbered(
-    invoice: Invoice, lines: Sequence[InvoiceLine], series: Series, send: bool, user: User | None
+    invoice: Invoice,
+    lines: Sequence[InvoiceLine],
+    series: Series,
+    send: bool,
+    user: User | None,
+    income_year: int | None = None,
 ) -> Invoice:
+    posting.lock_journal()
     amounts = compute_vat([line.total for line in lines], invoice.vat_regime)
     invoice.net, invoice.vat, invoice.total = amounts.net, amounts.vat, amounts.total
     invoice.number, invoice.issued_by = take_number(series, invoice.issued_on), user
@@ -143,6 +153,7 @@ def _save_numbered(
     for line, net in zip(lines, amounts.line_nets, strict=True):
         line.invoice, line.net = invoice, net
     InvoiceLine.objects.bulk_create(lines)
+    posting.post_invoice(invoice, income_year)
     audit.record(invoice, "finance.issue", user=user, changes={"total": [None, invoice.total]})
     invoice = Invoice.objects.with_balance().get(pk=invoice.pk)
     if send and not invoice.is_imported:
@@ -192,26 +203,28 @@ def issue_credit_note(
             check_amount(share, line.remainder)
             credit_lines.append(InvoiceLine(label=line.label, total=share, credited_line=line))
     check_amount(sum(shares, ZERO_EUROS))
+    on = max(on or today(), invoice.issued_on)
     if (excess := sum(shares) - invoice.outstanding) > 0:
-        _release_payments(invoice, excess)
+        _release_payments(invoice, excess, on)
     credit_note = Invoice(
         **{name: getattr(invoice, name) for name in COPIED_FIELDS},
         corrected_invoice=invoice,
         reason=reason.strip(),
-        issued_on=max(on or today(), invoice.issued_on),
+        issued_on=on,
     )
     credit_note = _save_numbered(credit_note, credit_lines, Series.CREDIT_NOTE, send, user)
     audit.record(invoice, "finance.credit", user=user, changes={"amount": [None, credit_note.total]})
     return credit_note
 
 
-def _release_payments(invoice: Invoice, excess: Decimal) -> None:
+def _release_payments(invoice: Invoice, excess: Decimal, on: date) -> None:
     if invoice.written_off:
         raise BusinessRuleError(f"« {invoice} » : annulez d’abord le passage en perte.")
     allocations = list(invoice.allocations.filter(payment__cancelled_on=None).order_by("-pk"))
     for allocation, share in zip(
         allocations, spread(excess, (row.amount for row in allocations)), strict=True
     ):
+        posting.post_reallocation(allocation.payment, {invoice: -share}, on)
         allocation.amount -= share
         if allocation.amount:
             allocation.save(update_fields=["amount"])
@@ -230,7 +243,9 @@ def write_off(*, invoice: Invoice, reason: str, on: date | None = None, user: Us
     check_unpaid(invoice)
     changes: dict[str, list] = {"amount": [None, invoice.outstanding], "reason": [None, reason]}
     audit.record(invoice, "finance.write_off", user=user, changes=changes)
-    return invoice.write_offs.create(amount=invoice.outstanding, written_off_on=on or today(), reason=reason)
+    loss = invoice.write_offs.create(amount=invoice.outstanding, written_off_on=on or today(), reason=reason)
+    posting.post_write_off(loss)
+    return loss
 
 
 @transaction.atomic
@@ -243,6 +258,7 @@ def reverse_write_off(*, invoice: Invoice, user: User | None = None) -> None:
     [invoice] = lock_invoices([invoice])
     check_written_off(invoice)
     invoice.write_offs.filter(reversed_on=None).update(reversed_on=today())
+    posting.reverse_documents([invoice.number], today(), lines__role="write_off")
     audit.record(
         invoice, "finance.reverse_write_off", user=user, changes={"amount": [invoice.written_off, None]}
     )

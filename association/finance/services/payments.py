@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING
 
 from django.db import transaction
 
+from association.finance.journal import posting
 from association.finance.models import Allocation, Invoice, Payment
-from association.finance.rules import Series, spread
+from association.finance.rules import Series, Source, spread
 from association.finance.services.invoices import check_amount, check_unchanged, lock_invoices
 from association.finance.services.numbering import take_number
 from cms.core import audit
@@ -57,21 +58,27 @@ def record_payment(
     )
     _save_numbered(payment, first, Series.IMPORTED if imported else Series.RECEIPT, user)
     _allocate(payment, amount, locked, user)
+    posting.post_payment(payment, is_history=imported and first.is_imported)
     return payment
 
 
 def _save_numbered(payment: Payment, customer: Invoice | Payment, series: Series, user: User | None) -> None:
-    if payment.received_on > today():
-        raise BusinessRuleError("La date ne peut pas être dans le futur.")
+    check_not_future(payment.received_on)
+    posting.lock_journal()
+    payment.source = customer.source
     payment.organisation_id, payment.person_id = customer.organisation_id, customer.person_id
     payment.customer_name, payment.recorded_by = customer.customer_name, user
-    payment.number = take_number(series, payment.recorded_on)
+    payment.number = take_number(
+        series, payment.received_on if series == Series.IMPORTED else payment.recorded_on
+    )
     payment.save()
     changes: dict[str, list] = {"amount": [None, payment.amount], "received_on": [None, payment.received_on]}
     audit.record(payment, "finance.record", user=user, changes=changes)
 
 
-def _allocate(payment: Payment, amount: Decimal, invoices: Sequence[Invoice], user: User | None) -> None:
+def _allocate(
+    payment: Payment, amount: Decimal, invoices: Sequence[Invoice], user: User | None
+) -> dict[Invoice, Decimal]:
     if any(invoice.customer_key != payment.customer_key for invoice in invoices):
         raise BusinessRuleError("Un paiement ne peut régler que les factures d’un même client.")
     shares = spread(amount, (invoice.outstanding for invoice in invoices))
@@ -82,6 +89,10 @@ def _allocate(payment: Payment, amount: Decimal, invoices: Sequence[Invoice], us
             allocation.amount += share
             allocation.save()
             audit.record(invoice, "finance.allocate", user=user, changes={"amount": [None, share]})
+            if invoice.source == Source.DUES and payment.source != Source.DUES:
+                payment.source = invoice.source
+                payment.save(update_fields=["source"])
+    return dict(zip(invoices, shares, strict=True))
 
 
 @transaction.atomic
@@ -99,10 +110,13 @@ def allocate_payment(*, payment: Payment, invoices: Sequence[Invoice], user: Use
         Invoice.objects.filter(allocations__payment=payment).exclude(pk__in=[row.pk for row in invoices])
     )
     locked = lock_invoices([*invoices, *dropped])
-    payment.allocations.filter(invoice__in=dropped).delete()
+    released = payment.allocations.filter(invoice__in=dropped)
+    changes = {allocation.invoice: -allocation.amount for allocation in released}
+    released.delete()
     audit.record_all(dropped, "finance.deallocate", user=user)
     to_settle = [invoice for invoice in locked if invoice not in dropped]
-    _allocate(payment, _lock_payment(payment).credit, to_settle, user)
+    changes |= _allocate(payment, _lock_payment(payment).credit, to_settle, user)
+    posting.post_reallocation(payment, changes, today())
 
 
 @transaction.atomic
@@ -140,26 +154,41 @@ def refund_payment(
         recorded_on=today(),
     )
     _save_numbered(refund, payment, Series.REFUND, user)
+    posting.post_payment(refund)
     return refund
 
 
 @transaction.atomic
-def cancel_payment(*, payment: Payment, reason: str, user: User | None = None) -> Payment:
+def cancel_payment(
+    *, payment: Payment, reason: str, on: date | None = None, user: User | None = None
+) -> Payment:
     """Cancel a payment or a refund that was entered by mistake or rejected by the bank.
 
     The invoices that it settled are owed again. Its receipt keeps its number, and is marked as cancelled.
 
+    Args:
+        on: The day of the bank's return, which dates the opposite entry. It defaults to today, and is never
+            before the payment.
+
     Raises:
-        BusinessRuleError: It is already cancelled, or a part of it was refunded.
+        BusinessRuleError: It is already cancelled, a part of it was refunded, or the day is in the future.
     """
     payment = _lock_payment(payment)
     if payment.refunds.filter(cancelled_on=None).exists():
         raise BusinessRuleError("Ce paiement a donné lieu à un remboursement : annulez d’abord celui-ci.")
-    payment.cancelled_on, payment.cancellation_reason = today(), reason.strip()
+    on = max(on or today(), payment.received_on)
+    check_not_future(on)
+    posting.reverse_documents([payment.number], on)
+    payment.cancelled_on, payment.cancellation_reason = on, reason.strip()
     payment.save(update_fields=["cancelled_on", "cancellation_reason"])
     audit.record(payment, "finance.cancel", user=user, changes={"reason": [None, reason]})
     audit.record_all(Invoice.objects.filter(allocations__payment=payment), "finance.cancel", user=user)
     return payment
+
+
+def check_not_future(day: date) -> None:
+    if day > today():
+        raise BusinessRuleError("La date ne peut pas être dans le futur.")
 
 
 def check_payable(invoice: Invoice) -> None:

@@ -13,6 +13,7 @@ from django.db.models import F, OuterRef, Subquery
 from django.utils import timezone
 from import_export import resources
 
+from association.finance.journal.posting import reverse_documents
 from association.finance.models import MAX_AMOUNT, Allocation, FinanceSettings, Invoice, Payment
 from association.finance.services.deletion import delete_invoices, delete_payments
 from association.finance.services.payments import record_payment
@@ -216,8 +217,10 @@ class DuesFormat(RecordFormat):
         }
 
     def restore_related(self, back, effects, user):
-        delete_payments(Payment.objects.filter(pk__in=[effect.undo_data["payment"] for effect in effects]))
+        payments = Payment.objects.filter(pk__in=[effect.undo_data["payment"] for effect in effects])
         invoices = Invoice.objects.filter(pk__in=[effect.undo_data["invoice"] for effect in effects])
+        reverse_documents([record.number for record in (*payments, *invoices)], date.min)
+        delete_payments(payments)
         Due.objects.filter(invoice__in=invoices).update(invoice=None)
         delete_invoices(invoices)
 

@@ -1,12 +1,13 @@
 """Tests of the accountant's journal and of its file."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
 from django.urls import reverse
 
-from association.finance.journal import FEC_COLUMNS, get_journal_lines
+from association.finance.journal.fec import FEC_COLUMNS
+from association.finance.journal.models import JournalLine
 from association.finance.services.invoices import Customer, issue_credit_note, reverse_write_off, write_off
 from association.finance.services.payments import cancel_payment, refund_payment
 from cms.backoffice.roles import Role
@@ -16,8 +17,9 @@ from tests.association.finance.factories import make_invoice, pay, set_finance_s
 pytestmark = pytest.mark.django_db
 
 
-def get_amounts(**period):
-    return [(line.account, line.debit - line.credit) for line in get_journal_lines(**period)]
+def get_amounts(start=date.min, end=date.max):
+    lines = JournalLine.objects.filter(entry__booked_on__range=(start, end))
+    return list(lines.values_list("account", "amount"))
 
 
 def test_each_operation_goes_to_its_accounts():
@@ -27,10 +29,10 @@ def test_each_operation_goes_to_its_accounts():
     refund_payment(payment=pay(dues, amount=60), amount=Decimal(10), received_on=today())
     write_off(invoice=invoice, reason="Liquidation")
     assert get_amounts() == [
-        *[("706100", 10), ("445710", 2), ("411000", -12)],
         *[("411000", 120), ("706100", -100), ("445710", -20)],
         *[("411000", 50), ("756000", -50)],
-        *[("512000", 60), ("411000", -60)],
+        *[("706100", 10), ("445710", 2), ("411000", -12)],
+        *[("512000", 60), ("411000", -50), ("411000", -10)],
         *[("411000", 10), ("512000", -10)],
         *[("654000", 90), ("445710", 18), ("411000", -108)],
     ]
@@ -58,7 +60,7 @@ def test_fec_file_has_its_eighteen_columns(staff_client):
     assert headings == list(FEC_COLUMNS)
     assert debit[7] == "OPCO Santé"
     assert credit == [
-        *("VE", "Ventes", "1", day, "706000", "Formations", "", "", number, day),
+        *("VE", "Ventes", f"E{today().year}-0001", day, "706000", "Formations", "", "", number, day),
         *(f"Facture {number} OPCO Santé", "0,00", "1250,50", "", "", day, "", ""),
     ]
     assert "précède son début" in client.get(url, {"export": "fec", "end": "2001-01-01"}).text

@@ -10,7 +10,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
-from association.finance.journal import get_customer_code, get_journal_lines
+from association.finance.journal.models import JournalLine
+from association.finance.journal.posting import get_customer_code
 from association.finance.models import Invoice, NumberSeries, Payment, WriteOff
 from association.finance.rules import VatRegime
 from association.finance.services import invoices, payments
@@ -56,8 +57,8 @@ class TestAnySequence(TestCase):
             entries = list(Payment.objects.for_customer(customer))
             with suppress(BusinessRuleError):
                 ACTIONS[name](rows[choice % 2 :], entries[choice % len(entries)], amount)
-        journal = get_journal_lines()
-        assert sum(line.debit for line in journal) == sum(line.credit for line in journal)
+        journal = JournalLine.objects.all()
+        assert sum(line.amount for line in journal) == 0
         for customer in CUSTOMERS:
             documents = Invoice.objects.for_customer(customer).with_balance()
             entries = Payment.objects.for_customer(customer).filter(cancelled_on=None).with_credit()
@@ -69,8 +70,8 @@ class TestAnySequence(TestCase):
                 - sum(row.amount for row in losses)
                 - sum(row.signed_amount for row in entries)
             )
-            account = [line for line in journal if line.customer == get_customer_code(documents[0])]
-            assert sum(line.debit - line.credit for line in account) == sum(owed) - sum(credits)
+            account = [line for line in journal if line.customer_code == get_customer_code(documents[0])]
+            assert sum(line.amount for line in account) == sum(owed) - sum(credits)
 
 
 @pytest.mark.postgresql

@@ -274,6 +274,7 @@ def issue_call(due: Due, **options: Any) -> Invoice:
         source=Source.DUES,
         subject=f"Cotisation {due.year}",
         lines=[line],
+        income_year=due.year,
         **options,
     )
     return invoice

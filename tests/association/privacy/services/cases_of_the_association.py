@@ -272,6 +272,21 @@ def payments_without_invoice(bounds):
     )
 
 
+@case("finance.journal", years=10)
+def journal_entries(bounds):
+    def make_entry(day, *items):
+        entry = make("finance.JournalEntry", booked_on=day)
+        for item in items:
+            make("finance.JournalLine", entry=entry, item=item, amount=1)
+        return entry
+
+    first_day = bounds.kept_on.replace(month=1, day=1)
+    old = first_day.replace(year=first_day.year - 1, month=12, day=31)
+    kept = [make_entry(first_day, "", "F1"), make_entry(old, "F1", "F2"), make_entry(old, "F2")]
+    expired = make_entry(old, "", "F3")
+    return Case([expired], kept, also_deleted=list(expired.lines.all()))
+
+
 @case("billing.documents", years=10)
 def quotes_and_agreements(bounds):
     expired, kept = (

@@ -1,0 +1,75 @@
+"""Entries in the columns of the « fichier des écritures comptables », which accounting programs import.
+
+The source is the Livre des procédures fiscales, art. A47 A-1. A file depends only on its own entries, which
+never change: a closed year or a past export therefore gives the same bytes for ever.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from datetime import date
+from decimal import Decimal
+from string import ascii_uppercase
+
+from django.db.models import QuerySet
+
+from association.finance.journal.models import JournalEntry, JournalLine
+from cms.core.cleaners import normalize_line
+from cms.core.french import ZERO_EUROS
+
+FEC_COLUMNS = (
+    *("JournalCode", "JournalLib", "EcritureNum", "EcritureDate", "CompteNum", "CompteLib", "CompAuxNum"),
+    *("CompAuxLib", "PieceRef", "PieceDate", "EcritureLib", "Debit", "Credit", "EcritureLet", "DateLet"),
+    *("ValidDate", "Montantdevise", "Idevise"),
+)
+
+
+def format_letters(number: int) -> str:
+    """Return the letters of a positive number, as a spreadsheet names its columns: A, B… Z, AA."""
+    rest, index = divmod(number - 1, len(ascii_uppercase))
+    return (format_letters(rest) if rest else "") + ascii_uppercase[index]
+
+
+def match_lines(lines: Iterable[JournalLine]) -> dict[int, tuple[str, date]]:
+    """Return the letter and its date by primary key, for the lines of an item that cancel each other out.
+
+    A letter always balances within the file, and no other group of lines has it, in any file.
+    """
+    groups: dict[str, list[JournalLine]] = defaultdict(list)
+    letters = {}
+    for line in lines:
+        group = groups[line.item]
+        group.append(line)
+        if line.item and not sum(row.amount for row in group):
+            letter = format_letters(group[0].pk), max(row.entry.validated_on for row in group)
+            letters |= {row.pk: letter for row in groups.pop(line.item)}
+    return letters
+
+
+def iter_fec_rows(entries: QuerySet[JournalEntry]) -> Iterator[list[str | Decimal]]:
+    """Yield the values of FEC_COLUMNS for each line of some entries, in their order of validation."""
+    lines = JournalLine.objects.filter(entry__in=entries).select_related("entry")
+    lines = lines.order_by("entry__booked_on__year", "pk")
+    letters = match_lines(lines)
+    # Within a file, an account must have a single label.
+    labels, names = {}, {"": ""}
+    for line in lines:
+        entry = line.entry
+        letter, matched_on = letters.get(line.pk, ("", None))
+        label = entry.label if line.item in ("", entry.reference) else f"{entry.label} ({line.item})"
+        cells = [
+            *(entry.journal, entry.get_journal_display(), entry.number, entry.booked_on),
+            *(line.account, labels.setdefault(line.account, line.account_label)),
+            *(line.customer_code, names.setdefault(line.customer_code, line.customer_name)),
+            *(entry.reference, entry.dated_on, label),
+            *(max(ZERO_EUROS, line.amount), max(ZERO_EUROS, -line.amount)),
+            *(letter, matched_on or "", entry.validated_on, "", ""),
+        ]
+        yield [_format_cell(cell) for cell in cells]
+
+
+def _format_cell(cell: str | date | Decimal) -> str | Decimal:
+    if isinstance(cell, date):
+        return f"{cell:%Y%m%d}"
+    return normalize_line(cell.replace("|", " ")) if isinstance(cell, str) else cell

@@ -1,0 +1,169 @@
+"""Services that write the entries of the journal, in the transaction of the operation that they record."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from datetime import date
+from decimal import Decimal
+from zlib import crc32
+
+from django.db import transaction
+
+from association.finance.journal.models import FinancialYear, Journal, JournalEntry, JournalLine
+from association.finance.models import FinanceSettings, Invoice, NumberSeries, Payment, WriteOff
+from association.finance.rules import Series, Source, compute_vat
+from association.finance.services.numbering import take_number
+from cms.core.dated import today
+from cms.core.french import ZERO_EUROS
+
+
+def lock_journal() -> None:
+    """Make other postings, exports and closings wait until the transaction ends. The lock is a spare row."""
+    NumberSeries.objects.select_for_update().get_or_create(prefix=Series.ENTRY.value, year=0)
+
+
+def get_booking_date(on: date) -> date:
+    """Return a day or, if its year is closed, the first open day (Plan comptable général, art. 921-4)."""
+    return max(on, date(FinancialYear.get_last_closed() + 1, 1, 1))
+
+
+@transaction.atomic
+def post_entry(
+    *, journal: str, on: date, reference: str, label: str, debits: Mapping[str, Decimal]
+) -> JournalEntry:
+    """Post an entry that concerns no customer, such as a bank fee. `reverse_entry()` cancels it.
+
+    Args:
+        on: The day of the operation. If its year is closed, the entry goes to the open year.
+        reference: The supporting document (`PieceRef`), in at most 40 characters.
+        debits: Euros by `FinanceSettings` field, less "_account". Credits are negative, and the sum is zero:
+            `{"bank_fee": fee, "bank": -fee}`.
+    """
+    return _save(JournalEntry(journal=journal, dated_on=on, reference=reference, label=label), _lines(debits))
+
+
+@transaction.atomic
+def reverse_entry(*, entry: JournalEntry, on: date | None = None) -> JournalEntry:
+    """Post the opposite of an entry, on the same accounts, and return it. A second call posts nothing more.
+
+    Args:
+        on: It defaults to today, and is never before the entry.
+    """
+    lock_journal()
+    reversal = JournalEntry(
+        journal=entry.journal,
+        dated_on=max(on or today(), entry.booked_on),
+        reference=entry.reference,
+        label=f"Annulation {entry.label}",
+        reversed_entry=entry,
+    )
+    existing = JournalEntry.objects.filter(reversed_entry=entry).first()
+    return existing or _save(reversal, [line.copy(-line.amount) for line in entry.lines.all()])
+
+
+def reverse_documents(numbers: Iterable[str], on: date, **filters: object) -> None:
+    """Reverse the entries of some invoices or payments that still stand. `date.min` keeps their days."""
+    standing = JournalEntry.objects.filter(reference__in=numbers, reversed_entry=None, reversal=None)
+    for entry in standing.filter(**filters):
+        reverse_entry(entry=entry, on=on)
+
+
+def post_invoice(invoice: Invoice, income_year: int | None = None) -> None:
+    """Post an invoice or a credit note. Its income goes to the account `<source>_account` of the settings.
+
+    Income of a later year waits on the account of deferred income, which a second entry empties on the first
+    day of that year. A credit note follows its invoice.
+    """
+    if not invoice.total:
+        return
+    if invoice.corrected_invoice:
+        deferred = JournalLine.objects.filter(entry__reference=invoice.corrected_invoice.number)
+        transfer = deferred.filter(role="deferred_income", amount__gt=0).first()
+        income_year = transfer.entry.booked_on.year if transfer else None
+    is_deferred = not invoice.is_imported and (income_year or 0) > get_booking_date(invoice.issued_on).year
+    net, vat = invoice.sign(invoice.total - invoice.vat), invoice.sign(invoice.vat)
+    lines = _lines({"deferred_income" if is_deferred else invoice.source: -net, "vat": -vat})
+    label = f"{invoice} ({invoice.subject})" if invoice.source == Source.DUES else str(invoice)
+    journal = Journal.HISTORY if invoice.is_imported else Journal.SALES
+    lines.append(_customer_line(invoice.corrected_invoice or invoice, net + vat))
+    _post_for(invoice, journal, invoice.issued_on, label, lines)
+    if income_year and is_deferred:
+        lines = _lines({"deferred_income": net, invoice.source: -net})
+        _post_for(invoice, Journal.OTHER, date(income_year, 1, 1), f"Produit de l’exercice {label}", lines)
+
+
+def post_payment(payment: Payment, is_history: bool = False) -> None:
+    """Post a new payment, with one line for each invoice that it settles, or a refund."""
+    shares = {row.invoice: -row.amount for row in payment.allocations.select_related("invoice")}
+    lines = _lines({"bank": payment.signed_amount}) + _spread_lines(payment, shares, -payment.signed_amount)
+    _post_for(
+        payment, Journal.HISTORY if is_history else Journal.BANK, payment.received_on, str(payment), lines
+    )
+
+
+def post_reallocation(payment: Payment, changes: Mapping[Invoice, Decimal], on: date) -> None:
+    """Post a move between a payment's credit and its invoices. `changes` is what each invoice gains."""
+    if lines := _spread_lines(payment, {invoice: -gain for invoice, gain in changes.items()}, ZERO_EUROS):
+        _post_for(payment, Journal.OTHER, max(on, payment.received_on), f"Affectation {payment}", lines)
+
+
+def post_write_off(loss: WriteOff) -> None:
+    """Post a loss. VAT on services is only owed on what is paid, so it is not part of it."""
+    invoice = loss.invoice
+    vat = compute_vat([loss.amount], invoice.vat_regime).vat
+    lines = [*_lines({"write_off": loss.amount - vat, "vat": vat}), _customer_line(invoice, -loss.amount)]
+    _post_for(invoice, Journal.OTHER, loss.written_off_on, f"Perte {invoice.number}", lines)
+
+
+def get_customer_code(record: Invoice | Payment) -> str:
+    """Return the number of a customer's auxiliary account: O12 (organisation), P34 (person) or N… (name)."""
+    kind, key = record.customer_key
+    return f"{kind[0].upper()}{crc32(key.encode()) if isinstance(key, str) else key}"
+
+
+def _lines(debits: Mapping[str, Decimal]) -> list[JournalLine]:
+    settings, lines = FinanceSettings.current(), []
+    for role, amount in debits.items():
+        if amount:
+            label = str(settings._meta.get_field(f"{role}_account").verbose_name)
+            account, label = getattr(settings, f"{role}_account"), label[0].upper() + label[1:]
+            lines.append(JournalLine(role=role, account=account, account_label=label, amount=amount))
+    return lines
+
+
+def _customer_line(item: Invoice | Payment, amount: Decimal) -> JournalLine:
+    """Return a line on the account and code where an item was first posted, whatever was merged since."""
+    if first := JournalLine.objects.filter(item=item.number).first():
+        return first.copy(amount)
+    [line] = _lines({"customer": amount})
+    line.customer_code, line.customer_name = get_customer_code(item), item.customer_name
+    line.item, line.due_on = item.number, getattr(item, "due_on", None)
+    return line
+
+
+def _spread_lines(payment: Payment, shares: Mapping[Invoice, Decimal], total: Decimal) -> list[JournalLine]:
+    """Return the lines of some invoices, and one on the payment's credit for the rest of a total."""
+    rest = (payment.refunded_payment or payment, total - sum(shares.values()))
+    return [_customer_line(item, amount) for item, amount in (*shares.items(), rest) if amount]
+
+
+def _post_for(
+    record: Invoice | Payment, journal: str, on: date, label: str, lines: list[JournalLine]
+) -> None:
+    label = f"{label} {record.customer_name}"
+    _save(JournalEntry(journal=journal, dated_on=on, reference=record.number, label=label), lines)
+
+
+def _save(entry: JournalEntry, lines: list[JournalLine]) -> JournalEntry:
+    if not lines or sum(line.amount for line in lines):
+        raise ValueError(f"The entry of {entry.reference} is empty or does not balance.")
+    lock_journal()
+    entry.booked_on = get_booking_date(entry.dated_on)
+    entry.validated_on = max(today(), entry.booked_on)
+    if entry.journal != Journal.HISTORY:
+        entry.number = take_number(Series.ENTRY, entry.booked_on)
+    entry.save()
+    for line in lines:
+        line.entry = entry
+    JournalLine.objects.bulk_create(sorted(lines, key=lambda line: line.amount < 0))
+    return entry
