@@ -8,12 +8,13 @@ from wagtail.admin.forms.models import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, ObjectList
 from wagtail.admin.ui.tables import Column
 
-from association.custom_fields import services
+from association.custom_fields import services, uses
 from association.custom_fields.models import CustomField
 from association.custom_fields.rules import update_choices
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.cleaners import fold_text
+from cms.core.errors import get_refusal
 from cms.core.french import format_count
 
 PRIVACY_HELP_TEXT = (
@@ -32,6 +33,8 @@ class CustomFieldForm(WagtailAdminModelForm):
         widget=forms.Textarea(attrs={"rows": 6}),
         help_text="Pour une liste de choix : un par ligne. Corriger une ligne renomme ce choix partout.",
     )
+    #: The warnings about removed choices that the user has already read.
+    read_warnings = forms.CharField(required=False, widget=forms.HiddenInput)
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
@@ -47,13 +50,28 @@ class CustomFieldForm(WagtailAdminModelForm):
         if labels and not is_list:
             raise forms.ValidationError("Videz ce champ, ou choisissez le type « Liste de choix ».")
         choices = update_choices(self.instance.choices, labels)
-        for code, label in self.instance.choices:
-            if code not in dict(choices) and code in self.instance.get_used_values():
+        self.check_removals(
+            {code: label for code, label in self.instance.choices if code not in dict(choices)}
+        )
+        return choices
+
+    def check_removals(self, removed: dict[str, str]) -> None:
+        """Refuse to remove choices that are needed, and warn once about the saved views that name them."""
+        warnings = []
+        for code, label in removed.items():
+            if code in self.instance.get_used_values():
                 raise forms.ValidationError(
                     f"Des fiches utilisent le choix « {label} » : modifiez-les avant de le retirer. "
                     "Pour le renommer, corrigez sa ligne sans en ajouter ni en retirer."
                 )
-        return choices
+            choice_uses = uses.get_uses(self.instance, code)
+            if refusal := get_refusal(uses.check_not_needed, label, choice_uses):
+                raise forms.ValidationError(refusal)
+            warnings += uses.describe_broken_views(label, choice_uses)
+        if warnings and self.data.get("read_warnings") != " ".join(warnings):
+            self.data = self.data.copy()
+            self.data["read_warnings"] = " ".join(warnings)
+            raise forms.ValidationError([*warnings, "Enregistrez de nouveau pour confirmer."])
 
 
 class DeleteFieldView(TransitionView):
@@ -63,10 +81,15 @@ class DeleteFieldView(TransitionView):
     service, service_argument = staticmethod(services.delete_field), "field"
 
     def get_consequences(self):
+        label, field_uses = self.object.label, uses.get_uses(self.object)
+        if refusal := get_refusal(uses.check_not_needed, label, field_uses):
+            return [f"La suppression est impossible. {refusal}"]
         count = self.object.get_records().count()
-        if not count:
-            return ["Aucune fiche n’est concernée."]
-        return [f"Sa valeur est effacée définitivement sur {format_count(count, 'fiche')}."]
+        erasure = f"Sa valeur est effacée définitivement sur {format_count(count, 'fiche')}."
+        return [
+            erasure if count else "Aucune fiche n’est concernée.",
+            *uses.describe_broken_views(label, field_uses),
+        ]
 
     def get_detail_url(self, record):
         return super().get_detail_url(record) if record.pk else reverse(self.index_url_name)

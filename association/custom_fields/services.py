@@ -10,6 +10,7 @@ from django.db import transaction
 
 from association.custom_fields.models import CustomField, CustomFieldSet, CustomValuesModel
 from association.custom_fields.rules import YES, update_values
+from association.custom_fields.uses import check_not_needed, get_uses
 from cms.core import audit
 from cms.core.cleaners import fold_text
 from cms.core.errors import BusinessRuleError
@@ -69,8 +70,9 @@ def delete_field(*, field: CustomField, user: AbstractUser) -> None:
     """Delete a field and erase its value from every record.
 
     Raises:
-        BusinessRuleError: A newsletter segment uses the field (raised by a `pre_delete` receiver).
+        BusinessRuleError: Something needs the field, such as a newsletter segment (see uses.py).
     """
+    check_not_needed(field.label, get_uses(field))
     rows = field.get_records().select_for_update(of=("self",)).only("custom_values").order_by("pk")
     records = list(rows)
     for record in records:

@@ -1,6 +1,7 @@
 """Newsletter audiences: contacts, segments, the suppression list and subscription preferences."""
 
 import hmac
+from collections.abc import Iterator
 from typing import Self
 
 from django.conf import settings
@@ -8,15 +9,14 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Exists, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce, Lower
-from django.dispatch import receiver
 from django.urls import reverse
 
+from association.custom_fields import uses
 from association.custom_fields.models import CustomField
 from association.people.models import Consent, ConsentPurpose, Person, PersonEmail
 from association.records.names import normalize_for_search
 from cms.core.cleaners import canonical_email
 from cms.core.dated import today
-from cms.core.errors import BusinessRuleError
 from cms.mail.rules import to_envelope_address
 from cms.security.keys import get_hash_key, get_key_fingerprint
 from newsletter.audiences.rules import build_condition_tree
@@ -151,12 +151,13 @@ class Segment(models.Model):
         return reverse("segment:inspect", args=[self.pk])
 
 
-@receiver(models.signals.pre_delete, sender=CustomField)
-def protect_segment_fields(instance: CustomField, **kwargs: object) -> None:
-    """Refuse to delete a custom field or a tag that a segment uses, which would change its recipients."""
+@uses.register
+def find_segments(field: CustomField) -> Iterator[uses.FieldUse]:
+    """Yield the segments that use a custom field or a tag. Deleting it would change their recipients."""
     for segment in Segment.objects.all():
-        if any(instance.key in (line["is"], *line["of"]) for line in segment.lines):
-            raise BusinessRuleError(f"Retirez d’abord « {instance} » du segment de newsletter « {segment} ».")
+        if lines := [line for line in segment.lines if field.key in (line["is"], *line["of"])]:
+            choices = [value for line in lines for value in line["of"]]
+            yield uses.FieldUse(f"le segment de newsletter « {segment} »", choices)
 
 
 def address_hash(address: str) -> str:

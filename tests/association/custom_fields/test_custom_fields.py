@@ -3,6 +3,7 @@
 from types import SimpleNamespace
 
 import pytest
+from bs4 import BeautifulSoup
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
@@ -20,6 +21,7 @@ from association.people.personal_data import anonymise_person
 from association.privacy.services.erasure import erase_person
 from association.privacy.services.export import as_json
 from association.privacy.services.subjects import build_subject
+from cms.backoffice.models import SavedView
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
@@ -249,3 +251,36 @@ def test_values_are_in_personal_data_and_erased(keys, hospital):
     retained = factories.person(custom_values={"custom_1": "oui"})
     anonymise_person(retained)
     assert Person.objects.get(pk=retained.pk).custom_values == {}
+
+
+def save_view(name, **parameters):
+    SavedView.objects.create(
+        user=factories.UserFactory(), list_name="organisation", name=name, parameters=parameters
+    )
+
+
+def test_deletion_page_names_the_views_and_segments_that_use_the_field(admin_client, keys):
+    save_view("Pilotes", tags=[keys.tag])
+    save_view("Grands", **{f"{keys.number}_min": ["400"]})
+    save_view("Voisins", **{f"{keys.number}0": ["1"]})
+    Segment.objects.create(name="Nordistes", lines=[{"join": "and", "is": keys.choice, "of": ["N"]}])
+    names = {"Pilote": "Pilotes", "Lits": "Grands", "GHT": "Nordistes", "Visite": None}
+    for label, expected in names.items():
+        url = reverse("customfield:supprimer", args=[CustomField.objects.get(label=label).pk])
+        page = admin_client.get(url).text
+        named = [name for name in ("Pilotes", "Grands", "Voisins", "Nordistes") if name in page]
+        assert named == ([expected] if expected else []), label
+
+
+def test_removing_a_choice_is_refused_for_a_segment_and_confirmed_for_a_saved_view(admin_client, keys):
+    field = CustomField.objects.get(label="GHT")
+    url = reverse("customfield:edit", args=[field.pk])
+    Segment.objects.create(name="Nordistes", lines=[{"join": "and", "is": keys.choice, "of": ["N"]}])
+    save_view("Sudistes", **{keys.choice: ["S"]})
+    assert "Nordistes" in admin_client.post(url, {"label": "GHT", "choices": "Sud"}).text
+    warning = admin_client.post(url, {"label": "GHT", "choices": "Nord"})
+    assert "Sudistes" in warning.text
+    assert len(CustomField.objects.get(pk=field.pk).choices) == 2
+    read = BeautifulSoup(warning.text, "html.parser").find("input", {"name": "read_warnings"})["value"]
+    admin_client.post(url, {"label": "GHT", "choices": "Nord", "read_warnings": read})
+    assert CustomField.objects.get(pk=field.pk).choices == [["N", "Nord"]]
