@@ -36,6 +36,7 @@ nav:
   - Operations:
       - docs/installation.md
       - docs/runbook.md
+      - docs/email.md
       - docs/backups.md
       - docs/monitoring.md
       - docs/settings.md

@@ -21,7 +21,8 @@ from django.urls import reverse
 
 from cms.backoffice import launch_checklist
 from cms.core.modules import ModuleSwitch, is_available
-from cms.ops.backup.health_checks import is_daily_backup_configured
+from cms.ops.jobs.models import Operation
+from cms.ops.jobs.results import get_last_result
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -109,7 +110,7 @@ def has_chosen_modules() -> bool:
     "attendant : vos données y seront transférées.",
 )
 def is_site_online() -> bool:
-    return settings.DEMO or launch_checklist.is_public()
+    return settings.DEMO or (launch_checklist.is_public() and get_last_result(Operation.MAIL).is_working)
 
 
 # This step is registered here because cms.ops.backup must not import the back office.
@@ -121,4 +122,4 @@ def is_site_online() -> bool:
     description="En cas de panne ou d’erreur, vous perdrez au plus une journée de travail.",
 )
 def has_daily_backup() -> bool:
-    return settings.DEMO or is_daily_backup_configured()
+    return settings.DEMO or get_last_result(Operation.BACKUP).is_working

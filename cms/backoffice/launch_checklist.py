@@ -8,10 +8,10 @@ from django.conf import settings
 from django.views.generic import TemplateView
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
-from cms.mail.transports import is_sending_disabled
-from cms.ops.backup.health_checks import is_daily_backup_configured
+from cms.mail.refusals import explain_refusal
 from cms.ops.jobs import health
-from cms.ops.jobs.models import PeriodicJob
+from cms.ops.jobs.models import Operation, PeriodicJob
+from cms.ops.jobs.results import get_last_result
 
 
 @dataclass(frozen=True)
@@ -19,12 +19,14 @@ class HostingRequirement:
     """One requirement for running the site in production.
 
     Attributes:
-        instructions: What to ask of the server administrator, with the names of the settings involved.
+        instructions: What to ask of the server administrator, in words that a director understands.
+        status: What was last observed, with its date.
     """
 
     title: str
     instructions: str
     is_met: bool
+    status: str = ""
 
 
 def is_public() -> bool:
@@ -33,32 +35,38 @@ def is_public() -> bool:
 
 
 def get_requirements() -> list[HostingRequirement]:
+    mail_error = get_last_result(Operation.MAIL).error
     return [
         HostingRequirement(
             "Adresse publique",
-            "Installer le site sur un serveur, à l’adresse choisie par le réseau, en https (SITE_URL), et "
-            "y transférer les données déjà saisies (« Move a trial to production »).",
+            "Installer le site sur un serveur, à l’adresse choisie par le réseau, en https, et y transférer "
+            "les données déjà saisies.",
             is_public(),
         ),
-        HostingRequirement(
-            "Envoi des e-mails",
-            "Relier le site à un serveur d’e-mail (EMAIL_URL), avec une adresse du réseau comme expéditeur "
-            "(DEFAULT_FROM_EMAIL).",
-            not is_sending_disabled(),
+        _require_success(
+            Operation.MAIL,
+            f"Rétablir l’envoi des e-mails. {explain_refusal(mail_error)}"
+            if mail_error
+            else "Relier le site à la messagerie du réseau, et envoyer un e-mail d’essai.",
         ),
-        HostingRequirement(
-            "Sauvegarde quotidienne",
-            "Choisir l’emplacement des sauvegardes, de préférence sur un autre disque (BACKUP_DIR).",
-            is_daily_backup_configured(),
+        _require_success(Operation.BACKUP, "Sauvegarder le site chaque nuit, et vérifier le résultat."),
+        _require_success(
+            Operation.OFFSITE_COPY,
+            "Copier chaque sauvegarde hors du serveur, pour qu’elle ne disparaisse pas avec lui.",
         ),
         HostingRequirement(
             "Tâches de fond",
-            "Laisser tourner en permanence le processus « worker » : imports, publications "
+            "Laisser tourner en permanence le service des tâches de fond : e-mails, imports, publications "
             "programmées, sauvegardes.",
             health.check_worker()["ok"],
         ),
         HostingRequirement("Espace disque", "Agrandir le disque du serveur.", health.check_disk()["ok"]),
     ]
+
+
+def _require_success(operation: Operation, instructions: str) -> HostingRequirement:
+    result = get_last_result(operation)
+    return HostingRequirement(operation.label, instructions, result.is_working, str(result))
 
 
 class LaunchChecklistView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
@@ -74,7 +82,7 @@ class LaunchChecklistView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Tem
     def get_context_data(self, **kwargs):
         requirements = get_requirements()
         return super().get_context_data(
-            done=[requirement for requirement in requirements if requirement.is_met],
+            requirements=requirements,
             unmet=[requirement for requirement in requirements if not requirement.is_met],
             is_public=is_public(),
             **kwargs,

@@ -7,10 +7,10 @@ from django.utils.html import format_html_join
 from wagtail import hooks
 from wagtail.admin.search import SearchArea
 
-from cms.backoffice import backup_panel as backup_panel
 from cms.backoffice import bulk_actions as bulk_actions
 from cms.backoffice import collection_logging as collection_logging
 from cms.backoffice import filters as filters
+from cms.backoffice import hosting_panels as hosting_panels
 from cms.backoffice.changes import LoggedEditAction
 from cms.backoffice.collection_logging import log_file_move
 from cms.backoffice.global_search import GlobalSearchView

@@ -3,6 +3,9 @@
 Each e-mail has its own return address, which is signed so that nobody can forge a bounce. The mailbox of
 these addresses (NEWSLETTER_BOUNCE_MAILBOX) is read over IMAP. A relay that keeps the bounces reports them to
 a webhook instead, with the value of a header that we set.
+
+Microsoft 365 and Gmail send only from the address of the mailbox. The return address is therefore in a header
+too, which a bounce quotes.
 """
 
 import email
@@ -17,15 +20,17 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from email.policy import Compat32
 from typing import cast
-from urllib.parse import unquote, urlsplit
+from urllib.parse import SplitResult, parse_qsl, unquote, urlsplit
 
 from django.conf import settings
 from django.db import Error
 from django.dispatch import Signal
 
+from cms.mail import oauth
 from cms.mail.bounce_reports import parse_bounce
 from cms.mail.queues import QUEUES_BY_NAME
 from cms.mail.rules import to_envelope_address
+from cms.mail.transports import uses_oauth
 from cms.security.keys import get_signing_keys, matches_any_signature
 
 logger = logging.getLogger(__name__)
@@ -42,8 +47,13 @@ RELAY_HEADERS = {"brevo": "X-Mailin-custom", "mailjet": "X-MJ-EventPayload", "ma
 dead_address_found = Signal()
 
 
+def get_envelope_sender(queue_name: str, pk: int) -> str:
+    """Return the address of MAIL FROM for an e-mail whose bounce should come back to the site."""
+    return settings.SMTP_USER if uses_oauth() else make_return_address(queue_name, pk)
+
+
 def make_return_address(queue_name: str, pk: int) -> str:
-    """Return the envelope sender of an e-mail, such as "retours+message.12.0123456789ab@reseau.example"."""
+    """Return the return address of an e-mail, such as "retours+message.12.0123456789ab@reseau.example"."""
     local_part, _, domain = cast(str, to_envelope_address(settings.NEWSLETTER_BOUNCE_ADDRESS)).rpartition("@")
     return f"{local_part}+{queue_name}.{pk}.{_get_signatures(queue_name, pk)[0]}@{domain}"
 
@@ -62,10 +72,13 @@ def _get_signatures(queue_name: str, pk: int | str) -> list[str]:
     return [hmac.digest(key.encode(), payload, "sha256").hex()[:12] for key in get_signing_keys()]
 
 
-def get_relay_header(queue_name: str, pk: int) -> dict[str, str]:
-    """Return the header that identifies an e-mail in the notifications of the relay, if there is a relay."""
+def get_bounce_headers(queue_name: str, pk: int) -> dict[str, str]:
+    """Return the headers that identify an e-mail in the notifications of the relay, or in its bounce."""
     name = RELAY_HEADERS.get(settings.NEWSLETTER_RELAY)
-    return {name: json.dumps({queue_name: str(pk)})} if name else {}
+    headers = {name: json.dumps({queue_name: str(pk)})} if name else {}
+    if settings.NEWSLETTER_BOUNCE_MAILBOX:
+        headers["X-Return-Address"] = make_return_address(queue_name, pk)
+    return headers
 
 
 class ShortHeaderPolicy(Compat32):
@@ -129,9 +142,26 @@ def _open_mailbox(url: str) -> Iterator[imaplib.IMAP4]:
     else:
         imap = imaplib.IMAP4(host, parts.port or 143, timeout=timeout)
     try:
-        imap.login(unquote(parts.username or ""), unquote(parts.password or ""))
+        _sign_in(imap, parts)
         imap.select(unquote(parts.path.strip("/")) or "INBOX")
         yield imap
     finally:
         with suppress(OSError, imaplib.IMAP4.error):
             imap.logout()
+
+
+def _sign_in(imap: imaplib.IMAP4, url: SplitResult) -> None:
+    """Sign in with the password or the OAuth application of the URL, or else with that of EMAIL_URL."""
+    user, secret = unquote(url.username or ""), unquote(url.password or "")
+    options = dict(parse_qsl(url.query))
+    if not secret and uses_oauth():
+        secret, options = settings.SMTP_PASSWORD, settings.SMTP_OPTIONS
+    if not oauth.is_oauth(options):
+        imap.login(user, secret)
+        return
+    response = oauth.make_xoauth2_response(user, secret, options).encode()
+    try:
+        imap.authenticate("XOAUTH2", lambda challenge: b"" if challenge else response)
+    except imaplib.IMAP4.error:
+        oauth.forget_tokens()
+        raise

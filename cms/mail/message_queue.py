@@ -55,7 +55,7 @@ class MessageQueue(MailQueue[Message]):
         is_site_sender = sender == to_envelope_address(parseaddr(settings.DEFAULT_FROM_EMAIL)[1])
         # If the site reads no mailbox, bounces keep going to the sender, where a person reads them.
         if is_site_sender and settings.NEWSLETTER_BOUNCE_MAILBOX:
-            sender = bounces.make_return_address(self.name, row.pk)
+            sender = bounces.get_envelope_sender(self.name, row.pk)
         return Envelope(sender, recipient, is_site_sender)
 
     def compose(self, row: Message, recipient: str) -> bytes:
@@ -112,7 +112,7 @@ def compose_message(message: Message) -> bytes:
         "Subject": mime.encode_header("Subject", message.subject),
         "Date": format_datetime(message.created_at),
         "Message-ID": message.message_id,
-        **bounces.get_relay_header(MessageQueue.name, message.pk),
+        **bounces.get_bounce_headers(MessageQueue.name, message.pk),
     }
     return mime.build_message(
         headers,

@@ -5,6 +5,9 @@ The codes are those of Exchange Online, of Microsoft Entra ID (AADSTS…) and of
 
 import re
 
+from cms.ops.jobs.models import Operation
+from cms.ops.jobs.results import get_last_result
+
 #: The first pattern that matches a reply gives its hint.
 HINTS = {
     r"AADSTS7000222": (
@@ -49,3 +52,9 @@ def get_hint(reply: str) -> str:
 def explain_refusal(reply: str) -> str:
     """Quote the reply of a mail server or the error of the connection, with the advice if there is one."""
     return f"Motif : « {reply} ». {get_hint(reply)}".strip()
+
+
+def describe_outage() -> str:
+    """Return why no e-mail leaves, for the pages of the back office, or "" unless the last attempt failed."""
+    result = get_last_result(Operation.MAIL)
+    return f"Les e-mails ne partent pas : {result}. {explain_refusal(result.error)}" if result.error else ""

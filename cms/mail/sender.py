@@ -223,7 +223,9 @@ class QueueSender:
         except Exception as error:
             if isinstance(error, Error) or step not in (self._prepare_envelope, self._compose):
                 raise
-            logger.error("The %s %s cannot be composed: %s", self.queue.name, key, describe_error(error))
+            logger.error(
+                "Un e-mail ne peut pas être préparé (%s %s) : %s", self.queue.name, key, describe_error(error)
+            )
             email.smtp.drop()
             self.queue.handle_composition_error(
                 self.owner, email.row, type(error).__name__, in_envelope=email.envelope is None
@@ -280,7 +282,7 @@ def send_until_stopped(queue: MailQueue, stop: threading.Event) -> None:
             pause = min(2 * pause, MAX_PAUSE_SECONDS)
         except Exception as error:  # noqa: BLE001 (nothing would restart this thread)
             # The next sender reads the journal of this one, and settles what it could not record.
-            logger.error("The %s sender has failed: %s", queue.name, describe_error(error))
+            logger.error("L’envoi des e-mails (%s) a échoué : %s", queue.name, describe_error(error))
             connection.close()
             stop.wait(MIN_PAUSE_SECONDS)
     connection.close()

@@ -9,8 +9,9 @@ from cms.mail.message_queue import expire_secrets, message_queue
 from cms.mail.queues import QUEUES_BY_NAME
 from cms.mail.sender import drain
 from cms.mail.transports import ServerUnreachableError
-from cms.ops.jobs.models import Worker
+from cms.ops.jobs.models import Operation, Worker
 from cms.ops.jobs.registry import periodic
+from cms.ops.jobs.results import recording
 
 logger = logging.getLogger(__name__)
 
@@ -35,7 +36,8 @@ def send_messages() -> None:
 @periodic("read_bounces", label="Lecture des e-mails non distribués", cron="*/5 * * * *")
 def read_bounces() -> None:
     if settings.NEWSLETTER_BOUNCE_MAILBOX:
-        bounces.read_mailbox()
+        with recording(Operation.BOUNCES):
+            bounces.read_mailbox()
 
 
 @periodic("expire_messages", label="Effacement des liens confidentiels expirés", cron="0 * * * *")

@@ -14,6 +14,7 @@ from typing import cast
 from django.conf import settings
 from django.utils.encoding import force_bytes, punycode
 
+from cms.mail import oauth
 from cms.mail.rules import LOCAL_DELIVERY_REPLY, clean_header_text, to_envelope_address
 from cms.security.token_urls import redact_tokens
 
@@ -22,6 +23,8 @@ MAX_MESSAGES_PER_CONNECTION = 100
 #: "Service not available, closing transmission channel" (RFC 5321 §4.2.3).
 SMTP_SERVICE_CLOSING = 421
 SMTP_INVALID_MAILBOX = 553
+#: What fits, once in Base64, in the 512 bytes of the AUTH command (RFC 4954 §4). Microsoft's tokens do not.
+MAX_INITIAL_RESPONSE_LENGTH = 370
 
 
 class ServerUnreachableError(Exception):
@@ -223,10 +226,28 @@ class SmtpTransport:
             if settings.SMTP_USE_TLS:
                 self._session.starttls(context=context)
                 self._session.ehlo()
-            if settings.SMTP_USER:
+            if uses_oauth():
+                self._sign_in_with_token()
+            elif settings.SMTP_USER:
                 self._session.login(settings.SMTP_USER, settings.SMTP_PASSWORD)
         except (smtplib.SMTPException, OSError) as error:
             raise self._drop_as_unreachable(error) from error
+
+    def _sign_in_with_token(self) -> None:
+        response = oauth.make_xoauth2_response(
+            settings.SMTP_USER, settings.SMTP_PASSWORD, settings.SMTP_OPTIONS
+        )
+        # Gmail refuses a token with a challenge, and gives its reply only after an empty line.
+        answers = iter([response])
+        try:
+            self._session.auth(
+                "XOAUTH2",
+                lambda challenge=None: next(answers, ""),
+                initial_response_ok=len(response) <= MAX_INITIAL_RESPONSE_LENGTH,
+            )
+        except smtplib.SMTPAuthenticationError:
+            oauth.forget_tokens()
+            raise
 
     def _expect(self, reply: tuple[int, bytes], *codes: int) -> None:
         if reply[0] == -1:
@@ -263,6 +284,11 @@ class LocalTransport:
 def is_sending_disabled() -> bool:
     """Return whether the site has no mail server, so that its messages stay in the local mailbox."""
     return settings.OUTBOX_TRANSPORT == "local"
+
+
+def uses_oauth() -> bool:
+    """Return whether the site signs in to its mail server with OAuth, as the owner of one mailbox."""
+    return oauth.is_oauth(settings.SMTP_OPTIONS)
 
 
 def make_transport(local: type[LocalTransport] = LocalTransport) -> SmtpTransport | LocalTransport:

@@ -191,7 +191,7 @@ class Mentions:
                 with transaction.atomic():
                     count += rows.model._base_manager.filter(pk=row.pk).update(**values)
             except (DataError, IntegrityError):
-                logger.error("row %s of %s could not be blanked", row.pk, row._meta.label)
+                logger.error("La ligne %s de %s n’a pas pu être anonymisée", row.pk, row._meta.label)
         return count
 
 

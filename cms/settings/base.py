@@ -2,6 +2,7 @@
 
 from email.utils import parseaddr
 from pathlib import Path
+from urllib.parse import parse_qsl, urlsplit
 
 import environ
 
@@ -276,10 +277,13 @@ STORAGES = {
 # Every e-mail goes through the outbox, including those of allauth, Wagtail and Django.
 EMAIL_BACKEND = "cms.mail.backend.EmailBackend"
 # The mail server. Django's own EMAIL_HOST and related settings are deprecated since 6.1.
-_smtp = env.email_url_config(env.str("EMAIL_URL", default="") or "smtp://localhost:25")
+_smtp_url = env.str("EMAIL_URL", default="") or "smtp://localhost:25"
+_smtp = env.email_url_config(_smtp_url)
 SMTP_HOST, SMTP_PORT = _smtp["EMAIL_HOST"], _smtp["EMAIL_PORT"]
 SMTP_USER, SMTP_PASSWORD = _smtp["EMAIL_HOST_USER"], _smtp["EMAIL_HOST_PASSWORD"]
 SMTP_USE_TLS, SMTP_USE_SSL = _smtp.get("EMAIL_USE_TLS", False), _smtp.get("EMAIL_USE_SSL", False)
+# The options of the URL name an OAuth application (cms/mail/oauth.py).
+SMTP_OPTIONS = dict(parse_qsl(urlsplit(_smtp_url).query))
 SMTP_TIMEOUT = 60
 # "smtp" sends to the server of EMAIL_URL. "local" keeps messages on this machine, in the local mailbox.
 OUTBOX_TRANSPORT = "local"
@@ -308,7 +312,10 @@ NEWSLETTER_WEBHOOK_SECRET = env.str("NEWSLETTER_WEBHOOK_SECRET", default="")
 NEWSLETTER_DKIM_SELECTOR = env.str("NEWSLETTER_DKIM_SELECTOR", default="")
 # The number of simultaneous SMTP connections of a newsletter sender, and how many messages may await the
 # server's final reply at once. If the sender is killed, the delivery of that many messages is unknown.
-NEWSLETTER_SMTP_CONNECTIONS = env.int("NEWSLETTER_SMTP_CONNECTIONS", default=8)
+# Microsoft 365 allows a mailbox three connections in all.
+NEWSLETTER_SMTP_CONNECTIONS = env.int(
+    "NEWSLETTER_SMTP_CONNECTIONS", default=1 if "client_id" in SMTP_OPTIONS else 8
+)
 NEWSLETTER_MAX_IN_FLIGHT = env.int("NEWSLETTER_MAX_IN_FLIGHT", default=1)
 
 X_FRAME_OPTIONS = "SAMEORIGIN"  # The back office previews pages in a same-origin frame.

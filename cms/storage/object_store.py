@@ -37,4 +37,4 @@ class ObjectStore(UniqueFileNames, S3Storage):
         try:
             super().delete(name)
         except S3_ERRORS as error:
-            logger.error("A file could not be deleted (%s)", type(error).__name__)
+            logger.error("Un fichier n’a pas pu être supprimé (%s)", type(error).__name__)

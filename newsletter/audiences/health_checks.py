@@ -4,7 +4,7 @@ from cms.ops.jobs import health
 from newsletter.audiences.models import Suppression
 
 
-@health.register("objections")
+@health.register("objections", problem="Il manque une clé pour lire la liste des adresses bloquées")
 def check_suppression_keys() -> dict[str, bool | int]:
     """Count the suppressions hashed with a key that is no longer in use. The check fails if there are any."""
     obsolete_count = Suppression.objects.with_obsolete_key().count()

@@ -15,7 +15,7 @@ from newsletter.sending.rules import is_office_time
 STALL_TIMEOUT = timedelta(minutes=15)
 
 
-@health.register("letters")
+@health.register("letters", problem="L’envoi d’une newsletter n’avance plus")
 def check_campaigns() -> dict[str, bool | int]:
     """Count the campaigns that are stalled ("waiting") and those that have uncertain deliveries.
 

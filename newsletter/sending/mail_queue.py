@@ -65,7 +65,7 @@ class NewsletterQueue(MailQueue[Delivery]):
 
     def get_envelope(self, row):
         return Envelope(
-            bounces.make_return_address(self.name, row.pk), transports.require_envelope_address(row.address)
+            bounces.get_envelope_sender(self.name, row.pk), transports.require_envelope_address(row.address)
         )
 
     def compose(self, row, recipient):

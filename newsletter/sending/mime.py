@@ -81,7 +81,7 @@ class CampaignEmailBuilder:
             "To": address,
             "Message-ID": f"<c{self.campaign.pk}.d{delivery.pk}@{self.host}>",
             "List-Unsubscribe": f"<{values['desabonnement']}>",
-            **bounces.get_relay_header(NEWSLETTER_QUEUE_NAME, delivery.pk),
+            **bounces.get_bounce_headers(NEWSLETTER_QUEUE_NAME, delivery.pk),
         }
         return mime.build_message(
             self.shared_headers | personal_headers,

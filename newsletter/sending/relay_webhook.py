@@ -24,6 +24,8 @@ from django.views.generic import View
 from cms.core.primary_keys import parse_pk
 from cms.mail.bounce_reports import BounceKind, classify_failure
 from cms.mail.queues import QUEUES_BY_NAME
+from cms.ops.jobs.models import Operation
+from cms.ops.jobs.results import record_result
 from cms.security import security_log
 from cms.security.models import SecurityEvent
 from cms.security.rate_limits import get_ip_key, is_rate_limited
@@ -130,6 +132,7 @@ def record_event(event: AnymailTrackingEvent) -> None:
     for name, queue in QUEUES_BY_NAME.items():
         if kind and (pk := parse_pk(str(metadata.get(name, "")))):
             queue.record_bounce(pk, kind)
+            record_result(Operation.BOUNCES)
 
 
 urlpatterns = [path("", RelayWebhookView.as_view(), name="newsletter_relay_webhook")]

@@ -31,6 +31,7 @@ from cms.backoffice.views.inspection import (
 from cms.backoffice.viewsets import RecordViewSet
 from cms.mail import kinds, preview
 from cms.mail.models import Message, State
+from cms.mail.refusals import describe_outage
 
 CHECKBOXES = forms.CheckboxSelectMultiple
 TONES = {"accepted": "good", "delivered": "good", "rejected": "bad", "bounced": "bad", "uncertain": "bad"}
@@ -76,6 +77,8 @@ class MessageInspectView(RecordInspectView):
                 "Une erreur technique empêche l’envoi de cet e-mail. Prévenez la personne qui héberge le "
                 "site. L’e-mail est conservé et partira automatiquement une fois l’erreur corrigée."
             )
+        if message.state == State.QUEUED and (outage := describe_outage()):
+            texts.append(f"{outage} Cet e-mail est conservé, et son envoi sera retenté automatiquement.")
         if message.state == State.UNCERTAIN:
             texts.append(
                 "L’envoi a été interrompu avant la réponse du serveur : l’e-mail n’est peut-être pas "

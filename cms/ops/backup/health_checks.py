@@ -1,41 +1,31 @@
-"""The health check of backups: whether they run daily, and whether the last one succeeded."""
-
-from datetime import timedelta
+"""The health checks of backups: whether they run daily, and whether the last one and its copy succeeded."""
 
 from django.conf import settings
 from django.utils import timezone
 
-from cms.ops.backup.tasks import BACKUP_JOB_NAME
 from cms.ops.jobs import health
-from cms.ops.jobs.models import PeriodicJob
+from cms.ops.jobs.models import Operation
+from cms.ops.jobs.results import get_last_result
 
-#: One missed backup is only a delay. After two, backups are no longer considered daily.
-MAX_BACKUP_AGE = timedelta(days=2)
 NO_BACKUP_ADVICE = (
     "Aucune sauvegarde quotidienne n’est configurée : en cas de panne de disque, toutes les données "
-    "seraient perdues. Consultez « Aide », puis « Mettre le site en ligne »."
+    "seraient perdues. Consultez « Mettre le site en ligne »."
 )
 
 
-def is_daily_backup_configured() -> bool:
-    """Return whether the worker is set to back up daily, or a backup (by cron) ran in the last two days."""
-    recent = PeriodicJob.objects.filter(
-        pk=BACKUP_JOB_NAME, last_finished_at__gt=timezone.now() - MAX_BACKUP_AGE
-    )
-    return bool(settings.BACKUP_DIR) or recent.exists()
-
-
-@health.register("backup")
+@health.register("backup", problem="La dernière sauvegarde a échoué, ou date de plus de deux jours")
 def check_backup() -> dict:
-    """Fail if the worker's last backup failed. "age_h" is the age of the last run in hours, or None.
+    """Fail if the last daily backup failed or is too old. "age_h" is its age in hours, or None.
 
     If no daily backup is configured, the result has an "advice". This is not a failure, because the
     host may back up the whole machine.
     """
-    job = PeriodicJob.objects.filter(pk=BACKUP_JOB_NAME).exclude(last_finished_at=None).first()
-    age = (
-        job and job.last_finished_at and round((timezone.now() - job.last_finished_at).total_seconds() / 3600)
-    )
-    failed = settings.BACKUP_DIR and job and job.last_error
-    result = {"ok": not failed, "age_h": age}
-    return result if is_daily_backup_configured() else result | {"advice": NO_BACKUP_ADVICE}
+    last = get_last_result(Operation.BACKUP)
+    age = last.finished_at and round((timezone.now() - last.finished_at).total_seconds() / 3600)
+    result = {"ok": not (settings.BACKUP_DIR and last.is_failing), "age_h": age}
+    return result if settings.BACKUP_DIR or last.is_working else result | {"advice": NO_BACKUP_ADVICE}
+
+
+@health.register("offsite", problem="La dernière copie hors site a échoué, ou date de plus de deux jours")
+def check_offsite_copy() -> dict:
+    return {"ok": not (settings.BACKUP_OFFSITE_URL and get_last_result(Operation.OFFSITE_COPY).is_failing)}

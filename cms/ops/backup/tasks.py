@@ -9,18 +9,21 @@ from django.utils import timezone
 from cms.ops.backup import offsite, orphan_files
 from cms.ops.backup.archive import ARCHIVE_PREFIX
 from cms.ops.backup.services import back_up, list_archives, prune_archives
-from cms.ops.jobs.models import PeriodicJob
+from cms.ops.jobs.models import Operation
 from cms.ops.jobs.registry import periodic
-
-BACKUP_JOB_NAME = "backup"
+from cms.ops.jobs.results import get_last_result, recording
 
 
 def daily_backup() -> None:
-    archive = _find_archive_to_retry() or back_up(to=settings.BACKUP_DIR).path
-    prune_archives(folder=settings.BACKUP_DIR, number=settings.BACKUP_KEEP)
-    _prune_safety_archives()
+    archive = _find_archive_to_retry()
+    if archive is None:
+        with recording(Operation.BACKUP):
+            archive = back_up(to=settings.BACKUP_DIR).path
+            prune_archives(folder=settings.BACKUP_DIR, number=settings.BACKUP_KEEP)
+            _prune_safety_archives()
     if settings.BACKUP_OFFSITE_URL:
-        offsite.upload_archive(archive)
+        with recording(Operation.OFFSITE_COPY):
+            offsite.upload_archive(archive)
 
 
 def _prune_safety_archives() -> None:
@@ -36,7 +39,7 @@ def _find_archive_to_retry() -> Path | None:
 
     A failed job runs again several times a day. New archives would push out those of the previous days.
     """
-    if settings.BACKUP_OFFSITE_URL and PeriodicJob.objects.filter(pk=BACKUP_JOB_NAME).exclude(last_error=""):
+    if settings.BACKUP_OFFSITE_URL and get_last_result(Operation.OFFSITE_COPY).error:
         prefix = f"{ARCHIVE_PREFIX}{timezone.localdate()}"
         return max(
             (path for path in list_archives(settings.BACKUP_DIR) if path.name.startswith(prefix)),
@@ -50,15 +53,6 @@ def remove_orphan_files() -> None:
     orphan_files.delete_orphan_files()
 
 
-def record_backup_run(error: str = "") -> None:
-    """Record a backup made by the command as a run of the job, so that a daily cron backup counts too."""
-    now = timezone.now()
-    values = {"last_finished_at": now, "last_error": error[:250]}
-    PeriodicJob.objects.update_or_create(
-        name=BACKUP_JOB_NAME, defaults=values, create_defaults=values | {"due_at": now}
-    )
-
-
 # The job is registered only if it has a folder. Otherwise its empty runs would be mistaken for backups.
 if settings.BACKUP_DIR:
-    periodic(BACKUP_JOB_NAME, label="Sauvegarde de la base et des fichiers", cron="30 3 * * *")(daily_backup)
+    periodic("backup", label="Sauvegarde de la base et des fichiers", cron="30 3 * * *")(daily_backup)

@@ -1,8 +1,8 @@
 """Health checks of the installation, which tell whether it needs attention.
 
 A check is read-only and returns a dict with an "ok" key and its measurements. It may add "advice", a French
-sentence for administrators. `manage.py health` prints all the results. /health/ shows them to users who have
-the permission, and only the overall status to anybody else.
+sentence for administrators. /health/ shows the results to users who have the permission, and only the overall
+status to anybody else. `manage.py health` and the alerts name each problem in French.
 """
 
 import logging
@@ -32,10 +32,24 @@ _migrated = False
 
 #: The checks that other apps have registered, by name.
 _registered_checks = {}
+#: What the failure of each check means, by name.
+PROBLEMS = {
+    "database": "La base de données ne répond pas",
+    "disk": "Le disque est presque plein",
+    "migrations": "La base de données n’est pas à jour de ses migrations",
+    "cache": "Le cache ne répond pas",
+    "worker": "Le service des tâches de fond est arrêté",
+    "jobs": "Des tâches de fond sont en retard",
+}
 
 
-def register(name: str) -> Callable[[Callable[[], dict]], Callable[[], dict]]:
-    """Register the decorated function as a health check. It must be read-only and return {"ok": bool, …}."""
+def register(name: str, *, problem: str) -> Callable[[Callable[[], dict]], Callable[[], dict]]:
+    """Register the decorated function as a health check. It must be read-only and return {"ok": bool, …}.
+
+    Args:
+        problem: What its failure means, as a French sentence without the full stop.
+    """
+    PROBLEMS[name] = problem
 
     def add(check):
         _registered_checks[name] = check
@@ -135,5 +149,5 @@ def _run_check(name: str, check: Callable[[], dict]) -> dict:
     try:
         return check() if is_available(check) else {"ok": True}
     except Exception:
-        logger.exception("Health check %s failed", name)
+        logger.exception("Le contrôle %s n’a pas pu être fait", name)
         return {"ok": False}

@@ -8,7 +8,7 @@ from django.db import models
 from django.db.models.functions import Now
 from django.utils import timezone
 
-from cms.core.french import french_date, french_time
+from cms.core.french import french_date
 
 # A worker sends a heartbeat every 10 seconds. After this long without one, it is considered dead and its work
 # is taken over.
@@ -94,8 +94,13 @@ class Operation(models.TextChoices):
     """The operations that depend on something outside the site: only trying them shows that they work."""
 
     MAIL = "mail", "Envoi des e-mails"
+    BOUNCES = "bounces", "Traitement des rebonds"
     BACKUP = "backup", "Sauvegarde"
     OFFSITE_COPY = "offsite_copy", "Copie hors site"
+
+
+#: One missed backup is only a delay. After two, backups are no longer considered daily.
+MAX_RESULT_AGES = {Operation.BACKUP: timedelta(days=2), Operation.OFFSITE_COPY: timedelta(days=2)}
 
 
 class LastResult(models.Model):
@@ -111,5 +116,18 @@ class LastResult(models.Model):
         default_permissions = ()
 
     def __str__(self):
-        moment = f"{french_date(timezone.localdate(self.finished_at))} à {french_time(self.finished_at)}"
+        if not self.finished_at:
+            return "aucun résultat pour l’instant"
+        moment = french_date(self.finished_at, "j F Y à H:i")
         return f"échec le {moment}" if self.error else f"dernière réussite le {moment}"
+
+    @property
+    def is_working(self) -> bool:
+        """Whether the last attempt succeeded, and recently if the operation is a daily one."""
+        max_age = MAX_RESULT_AGES.get(Operation(self.operation), timedelta.max)
+        return bool(self.finished_at) and not self.error and timezone.now() - self.finished_at < max_age
+
+    @property
+    def is_failing(self) -> bool:
+        """Whether the operation was tried and does not work. One that was never tried is not failing."""
+        return bool(self.finished_at) and not self.is_working

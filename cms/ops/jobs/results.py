@@ -1,4 +1,7 @@
-"""The last result of sending e-mails, of backing up and of copying off site. Every status is read from it."""
+"""The last result of each operation, such as sending e-mails or backing up. Every status is read from it."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 from django.utils import timezone
 
@@ -14,12 +17,17 @@ def record_result(operation: Operation, error: str = "") -> None:
     )
 
 
-def get_last_result(operation: Operation) -> LastResult | None:
-    """Return the last result of an operation, or None if it was never tried."""
-    return LastResult.objects.filter(operation=operation).first()
+@contextmanager
+def recording(operation: Operation) -> Iterator[None]:
+    """Record the result of the block, which fails if it raises. Use it outside any transaction."""
+    try:
+        yield
+    except Exception as error:
+        record_result(operation, str(error) or type(error).__name__)
+        raise
+    record_result(operation)
 
 
-def get_last_error(operation: Operation) -> str:
-    """Return why the last attempt at an operation failed, or "" if it succeeded or there was none."""
-    result = get_last_result(operation)
-    return result.error if result else ""
+def get_last_result(operation: Operation) -> LastResult:
+    """Return the last result of an operation. If it was never tried, the result has no `finished_at`."""
+    return LastResult.objects.filter(operation=operation).first() or LastResult(operation=operation)

@@ -70,7 +70,7 @@ def run_until_stopped() -> None:
                 recover_lost_tasks()
                 queue.run_as_worker(worker)
         except Error:
-            logger.exception("The database does not answer; trying again in %s s", RECONNECT_SECONDS)
+            logger.exception("La base de données ne répond pas ; nouvel essai dans %s s", RECONNECT_SECONDS)
             connection.close()
             _sleep_unless_stopped(queue, RECONNECT_SECONDS)
 
@@ -117,7 +117,7 @@ def _run_scheduler_loop(worker, jobs, stop):
             try:
                 run_due_jobs(worker, jobs)
             except Exception:
-                logger.exception("The periodic jobs could not be run; trying again in a minute")
+                logger.exception("Les tâches périodiques n’ont pas démarré ; nouvel essai dans une minute")
                 connection.close()
             if stop.wait(SCHEDULER_INTERVAL.total_seconds()):
                 return

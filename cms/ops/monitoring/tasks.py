@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from django.db.models.functions import Now
 
-from cms.ops.jobs.health import run_health_checks
+from cms.ops.jobs.health import PROBLEMS, run_health_checks
 from cms.ops.jobs.models import Worker
 from cms.ops.jobs.registry import periodic
 
@@ -21,4 +21,4 @@ def report_failing_checks() -> None:
         return
     for name, result in run_health_checks()["checks"].items():
         if not result["ok"]:
-            logger.error("The health check “%s” fails", name, extra={"fields": {"check": name}})
+            logger.error(PROBLEMS[name], extra={"fields": {"check": name}})

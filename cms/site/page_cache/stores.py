@@ -170,7 +170,7 @@ class SharedStore:
         try:
             return operation(caches["shared"], *arguments)
         except Exception:
-            logger.exception("The shared cache does not answer: pages are served without it")
+            logger.exception("Le cache partagé ne répond pas : les pages sont servies sans lui")
             self.reconnection = threading.Thread(target=self._reconnect, name="shared-cache", daemon=True)
             self.reconnection.start()
             return None

@@ -76,7 +76,7 @@ class Importer:
             try:
                 step(source)
             except Exception:
-                logger.exception("WordPress import %s could not import %s.", self.batch.pk, source.key)
+                logger.exception("L’import WordPress %s n’a pas pu reprendre %s", self.batch.pk, source.key)
                 self.plan.warn(source, "Une erreur technique a empêché sa reprise : ajoutez-le à la main.")
                 self.load_items()
         for old_path, link in dict(self.get_archive_redirects()).items():

@@ -29,6 +29,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_count, format_thousands, french_date, french_time
 from cms.documents import exports
 from cms.mail.preview import make_preview_response
+from cms.mail.refusals import describe_outage
 from newsletter.issues.backoffice import get_issue_edit_url
 from newsletter.issues.email import EmailContent, personalize_with_sample
 from newsletter.issues.models import Newsletter
@@ -58,6 +59,8 @@ def get_campaign_notices(campaign: Campaign) -> list[Notice]:
             "avant de le reprendre."
         )
         return [Notice(message)]
+    if campaign.state == Campaign.State.SENDING and (outage := describe_outage()):
+        return [Notice(outage)]
     if campaign.is_in_first_batch:
         remaining_start_at = campaign.remaining_start_at
         when = (

@@ -8,6 +8,9 @@ from django.urls import reverse
 from django.views.generic import TemplateView
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
+from cms.mail.refusals import explain_refusal
+from cms.ops.jobs.models import Operation
+from cms.ops.jobs.results import get_last_result
 from newsletter.sending.models import RateLimit
 from newsletter.sending.rules import DomainCheck
 
@@ -56,12 +59,17 @@ def _check_smtp_server() -> DomainCheck:
         message = "L’envoi d’e-mails est désactivé : les newsletters sont consultables dans la boîte locale."
         return DomainCheck(title, "warning", message)
     secured = settings.SMTP_USE_TLS or settings.SMTP_USE_SSL
-    description = f"{settings.SMTP_HOST}, {'connexion chiffrée' if secured else 'connexion non chiffrée'}."
-    return DomainCheck(
-        title,
-        "good" if secured or settings.SMTP_HOST in ("localhost", "127.0.0.1") else "warning",
-        description,
-    )
+    server = f"{settings.SMTP_HOST}, {'connexion chiffrée' if secured else 'connexion non chiffrée'}"
+    if secured or settings.SMTP_HOST in ("localhost", "127.0.0.1"):
+        return _check_last_result(title, Operation.MAIL, server)
+    return DomainCheck(title, "warning", f"{server}.")
+
+
+def _check_last_result(title: str, operation: Operation, subject: str) -> DomainCheck:
+    result = get_last_result(operation)
+    if result.error:
+        return DomainCheck(title, "bad", f"{subject} : {result}. {explain_refusal(result.error)}")
+    return DomainCheck(title, "good" if result.is_working else "warning", f"{subject} : {result}.")
 
 
 def _check_unsubscribe_links() -> DomainCheck:
@@ -71,7 +79,7 @@ def _check_unsubscribe_links() -> DomainCheck:
             title, "good", "Le lien est en https : Gmail, Yahoo et Outlook affichent leur bouton."
         )
     return DomainCheck(
-        title, "bad", "SITE_URL n’est pas en https : les messageries ignorent le lien (RFC 8058)."
+        title, "bad", "Le site n’est pas en https : les messageries ignorent le lien (RFC 8058)."
     )
 
 
@@ -80,9 +88,9 @@ def _check_bounce_processing() -> DomainCheck:
     if settings.NEWSLETTER_BOUNCE_MAILBOX or (
         settings.NEWSLETTER_RELAY and settings.NEWSLETTER_WEBHOOK_SECRET
     ):
-        return DomainCheck(title, "good", "Les rebonds sont traités et les adresses invalides sont bloquées.")
+        return _check_last_result(title, Operation.BOUNCES, "Réception des rebonds")
     message = (
-        "Les rebonds ne sont pas traités : renseignez NEWSLETTER_BOUNCE_MAILBOX, ou NEWSLETTER_RELAY et "
-        "NEWSLETTER_WEBHOOK_SECRET si votre relais les signale."
+        "Les rebonds ne sont pas traités : demandez à la personne qui héberge le site de le relier à la "
+        "boîte qui les reçoit, ou à votre service d’envoi."
     )
     return DomainCheck(title, "warning", message)

@@ -8,9 +8,9 @@ from contextlib import contextmanager
 class Conversation(socketserver.StreamRequestHandler):
     """The handler of one SMTP session, which follows the server's script.
 
-    The steps are "banner", "mail", "rcpt", "data" and "dot". For each, the script gives a reply ("450
-    later"), None for the default reply, "drop" to disconnect or "hang" to stay silent. For "dot", "take,
-    drop" stores the message and disconnects without replying.
+    The steps are "banner", "ehlo", "auth", "mail", "rcpt", "data" and "dot". For each, the script gives
+    a reply ("450 later"), None for the default reply, "drop" to disconnect or "hang" to stay silent.
+    For "dot", "take, drop" stores the message and disconnects without replying.
     """
 
     def handle(self):
@@ -19,7 +19,7 @@ class Conversation(socketserver.StreamRequestHandler):
             return
         for line in self.rfile:
             verb = line[:4].strip().upper()
-            step = {b"MAIL": "mail", b"RCPT": "rcpt"}.get(verb)
+            step = {b"EHLO": "ehlo", b"AUTH": "auth", b"MAIL": "mail", b"RCPT": "rcpt"}.get(verb)
             self.server.commands.append(line.decode().strip())
             if verb == b"QUIT":
                 self.send_line("221 bye")

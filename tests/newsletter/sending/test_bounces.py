@@ -55,6 +55,14 @@ def back(newsletter):
     return bounces.make_return_address(NEWSLETTER_QUEUE_NAME, newsletter.pk)
 
 
+def test_newsletter_sent_by_oauth_has_its_return_address_in_a_header(sent, settings):
+    settings.SMTP_USER, settings.SMTP_OPTIONS = "site@reseau.invalid", {"client_id": "app"}
+    settings.NEWSLETTER_BOUNCE_MAILBOX = "imaps://site@reseau.invalid@mail.invalid"
+    assert newsletter_queue.get_envelope(sent).sender == "site@reseau.invalid"
+    content = newsletter_queue.compose(sent, sent.address).decode()
+    assert bounces.find_return_address(content) == (NEWSLETTER_QUEUE_NAME, sent.pk)
+
+
 def test_message_has_its_own_return_path(sent, sink):
     assert f"MAIL FROM:<{back(sent)}>".lower() in [line.lower() for line in sink.commands]
 

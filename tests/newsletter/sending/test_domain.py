@@ -4,6 +4,9 @@ import pytest
 from django.urls import reverse
 
 from cms.backoffice.roles import Role
+from cms.ops.jobs.models import Operation
+from cms.ops.jobs.results import record_result
+from newsletter.sending.backoffice.domain import check_mail_settings
 from newsletter.sending.services import dns
 from tests.newsletter.dns_server import resolver
 
@@ -53,5 +56,20 @@ def test_page_reports_missing_settings(client, staff, settings):
     client.force_login(staff(Role.NEWSLETTER_MANAGER))
     page = client.get(reverse("newsletter_domain")).text
     assert "connexion chiffrée" in page
-    assert "NEWSLETTER_BOUNCE_MAILBOX" in page
+    assert "Les rebonds ne sont pas traités" in page
     assert "Interroger le DNS" in page
+
+
+@pytest.mark.django_db
+def test_server_and_bounces_are_ticked_only_once_they_have_worked(settings):
+    settings.OUTBOX_TRANSPORT, settings.SMTP_USE_TLS = "smtp", True
+    settings.NEWSLETTER_BOUNCE_MAILBOX = "imaps://retours:secret@mail.invalid"
+
+    def get_states():
+        server, _, bounces = check_mail_settings()
+        return server.state, bounces.state
+
+    assert get_states() == ("warning", "warning")
+    record_result(Operation.MAIL)
+    record_result(Operation.BOUNCES, "Authentication failed")
+    assert get_states() == ("good", "bad")

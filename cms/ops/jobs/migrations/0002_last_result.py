@@ -13,7 +13,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='LastResult',
             fields=[
-                ('operation', models.CharField(choices=[('mail', 'Envoi des e-mails'), ('backup', 'Sauvegarde'), ('offsite_copy', 'Copie hors site')], max_length=20, primary_key=True, serialize=False, verbose_name='opération')),
+                ('operation', models.CharField(choices=[('mail', 'Envoi des e-mails'), ('bounces', 'Traitement des rebonds'), ('backup', 'Sauvegarde'), ('offsite_copy', 'Copie hors site')], max_length=20, primary_key=True, serialize=False, verbose_name='opération')),
                 ('finished_at', models.DateTimeField(verbose_name='date')),
                 ('error', models.TextField(blank=True, verbose_name='erreur')),
             ],

@@ -18,6 +18,8 @@ from benchmarks.serving import free_port
 from cms.ops.backup import health_checks, offsite, tasks
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.management.commands import backup
+from cms.ops.jobs.models import Operation
+from cms.ops.jobs.results import record_result
 from tests.s3_server import ACCESS_KEY, SECRET_KEY
 from tests.s3_server import s3 as s3
 
@@ -109,16 +111,17 @@ def test_failed_copy_needs_attention_until_a_copy_succeeds(db, s3_folder, archiv
         run_command("backup")
     assert "wrong-secret" not in str(error.value)
     run_command("backup", "--to", "elsewhere")
-    assert not health_checks.check_backup()["ok"]
+    assert health_checks.check_backup()["ok"]
+    assert not health_checks.check_offsite_copy()["ok"]
     settings.BACKUP_OFFSITE_URL = url
     run_command("backup")
-    assert health_checks.check_backup()["ok"]
+    assert health_checks.check_offsite_copy()["ok"]
 
 
 def test_retry_copies_todays_archive_instead_of_making_another(db, s3_folder, settings, tmp_path):
     settings.BACKUP_DIR = str(tmp_path)
     (archive := tmp_path / f"maillage-{timezone.localdate()}-033000-v1.0.0.tar.age").write_text("archive")
-    tasks.record_backup_run(error="BackupError")
+    record_result(Operation.OFFSITE_COPY, "Permission denied")
     tasks.daily_backup()
     assert offsite.list_archives() == [archive.name]
 

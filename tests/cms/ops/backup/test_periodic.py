@@ -5,6 +5,7 @@ import subprocess
 import sys
 from datetime import timedelta
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 from django.core.management import call_command
@@ -15,12 +16,13 @@ from cms.backoffice.roles import Role
 from cms.ops.backup import health_checks, postgresql, services, storages, tasks
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.management.commands import backup
-from cms.ops.jobs.models import PeriodicJob
+from cms.ops.jobs.models import LastResult, Operation
+from cms.ops.jobs.results import get_last_result, record_result
 from tests.cms.backoffice.forms import shown
 
 
 @pytest.fixture
-def backed_up_to(monkeypatch):
+def backed_up_to(db, monkeypatch):
     """Replace the backup with a stub, and return the list of destinations that it is called with."""
     destinations = []
     monkeypatch.setattr(tasks, "back_up", lambda to: destinations.append(to) or SimpleNamespace(path=to))
@@ -76,19 +78,24 @@ def test_backup_command_keeps_only_latest_archives_in_default_folder(settings, t
     for day in range(1, 7):
         (tmp_path / "backups" / f"maillage-2026-11-{day:02}-030000.tar").touch()
     monkeypatch.setattr(backup, "back_up", lambda to: SimpleNamespace(path=to))
+    call_command("backup", "--to", "before-an-upgrade")
+    assert not get_last_result(Operation.BACKUP).is_working
     call_command("backup")
+    assert get_last_result(Operation.BACKUP).is_working
     assert len(services.list_archives(tmp_path / "backups")) == 3
 
 
 @pytest.mark.django_db
-def test_health_check_reports_failed_backup(settings):
+def test_health_check_reports_failed_backup(settings, monkeypatch):
     settings.BACKUP_DIR = "/backups"
     assert health_checks.check_backup() == {"ok": True, "age_h": None}
     finished = timezone.now() - timedelta(hours=5)
-    job = PeriodicJob.objects.create(name="backup", due_at=finished, last_finished_at=finished)
+    LastResult.objects.create(operation=Operation.BACKUP, finished_at=finished)
     assert health_checks.check_backup() == {"ok": True, "age_h": 5}
-    job.last_error = "OSError: No space left on device"
-    job.save()
+    monkeypatch.setattr(tasks, "back_up", Mock(side_effect=OSError("No space left on device")))
+    with pytest.raises(OSError, match="No space"):
+        tasks.daily_backup()
+    assert get_last_result(Operation.BACKUP).error == "No space left on device"
     assert not health_checks.check_backup()["ok"]
 
 
@@ -111,12 +118,13 @@ def test_administrator_is_warned_without_daily_backup(settings, staff_client):
 
     assert warned()
     assert set(Client().get("/health/").json()) == {"ok"}
-    tasks.record_backup_run()  # This simulates a backup run by cron.
+    record_result(Operation.BACKUP)  # This simulates a backup run by cron.
     assert not warned()
-    PeriodicJob.objects.update(last_finished_at=timezone.now() - timedelta(days=3))
+    LastResult.objects.update(finished_at=timezone.now() - timedelta(days=3))
     assert warned()
     settings.BACKUP_DIR = "/backups"
     assert not warned()
+    assert "Sauvegardes à rétablir" in shown(administrator.get("/admin/"))
 
 
 def test_missing_postgresql_tools_error_names_what_to_install(monkeypatch, tmp_path):

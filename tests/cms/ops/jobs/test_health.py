@@ -1,6 +1,5 @@
 """The health check detects each failing component and shows anonymous users only the overall status."""
 
-import json
 import shutil
 from datetime import timedelta
 
@@ -11,7 +10,8 @@ from django.db import DatabaseError, connection
 from django.utils import timezone
 
 from cms.ops.jobs import health, heartbeat, runner
-from cms.ops.jobs.models import PeriodicJob, Worker
+from cms.ops.jobs.models import Operation, PeriodicJob, Worker
+from cms.ops.jobs.results import record_result
 from tests.association.people.accounts.doing import activate_totp, sign_in, signed_in_fully
 from tests.factories import UserFactory
 
@@ -62,12 +62,26 @@ def test_health_check_detects_database_outage(client, worker, monkeypatch, caplo
     assert health.run_health_checks()["checks"]["database"] == {"ok": False}
 
 
-def test_health_command_prints_details(worker, capsys):
+def test_health_command_prints_last_results_and_fails_only_if_somebody_must_act(worker, capsys):
+    record_result(Operation.BACKUP)
     call_command("health")
-    assert json.loads(capsys.readouterr().out)["checks"]["worker"]["ok"]
+    output = capsys.readouterr().out
+    assert "Sauvegarde : dernière réussite le" in output
+    assert "Copie hors site : aucun résultat" in output
+    record_result(Operation.MAIL, "535 5.7.3 Authentication unsuccessful")
     heartbeat.unregister_worker(worker)
     with pytest.raises(SystemExit, match="1"):
         call_command("health")
+    output = capsys.readouterr().out
+    for expected in ("535 5.7.3", "Des e-mails ne partent pas", "tâches de fond est arrêté"):
+        assert expected in output
+
+
+def test_health_command_names_only_the_database_when_it_is_down(monkeypatch, capsys):
+    monkeypatch.setattr(health, "check_database", lambda: {"ok": False})
+    with pytest.raises(SystemExit, match="1"):
+        call_command("health")
+    assert capsys.readouterr().out == "À CORRIGER : La base de données ne répond pas.\n"
 
 
 def test_health_check_detects_pending_migration(client, worker, monkeypatch):

@@ -16,7 +16,7 @@ from association.people.declaration_link_views import RequestedDeclarationView
 from benchmarks.serving import free_port
 from cms.ops.jobs import heartbeat
 from cms.ops.jobs.models import Operation, Worker
-from cms.ops.jobs.results import get_last_error, get_last_result
+from cms.ops.jobs.results import get_last_result
 from cms.ops.monitoring.error_reports import MAX_EMAILS_PER_DAY, EmailHandler, SentryHandler
 from cms.ops.monitoring.tasks import report_failing_checks
 
@@ -98,18 +98,18 @@ def test_failing_health_check_is_emailed_once_worker_has_caught_up(db, inbox, ad
     assert inbox.read() == []
     Worker.objects.update(started_at=timezone.now() - timedelta(hours=1))
     report_failing_checks()
-    assert [message["Subject"] for message in inbox.read()] == ["[testserver] The health check “disk” fails"]
+    assert [message["Subject"] for message in inbox.read()] == ["[testserver] Le disque est presque plein"]
 
 
 def test_test_email_is_sent_at_once_and_its_result_recorded(db, inbox, settings):
     call_command("send_test_email")
     call_command("send_test_email", "eva@chu.invalid")
     assert [message["To"] for message in inbox] == ["root@reseau.example", "eva@chu.invalid"]
-    assert get_last_result(Operation.MAIL).error == ""
+    assert get_last_result(Operation.MAIL).is_working
     settings.SMTP_PORT = free_port()
     with pytest.raises(CommandError, match="Connection refused"):
         call_command("send_test_email")
-    assert "Connection refused" in get_last_error(Operation.MAIL)
+    assert "Connection refused" in get_last_result(Operation.MAIL).error
 
 
 @pytest.mark.parametrize(
@@ -120,7 +120,7 @@ def test_test_email_that_cannot_be_tried_records_nothing(db, inbox, settings, na
     setattr(settings, name, value)
     with pytest.raises(CommandError, match=expected):
         call_command("send_test_email")
-    assert get_last_result(Operation.MAIL) is None
+    assert get_last_result(Operation.MAIL).finished_at is None
 
 
 def test_sentry_gets_stack_trace_without_personal_data(break_page, add_handler):

@@ -179,7 +179,7 @@ def test_unreadable_page_is_removed_without_blocking_others(site, index, caplog,
     pages.filter(pk=other.pk).update(summary="Menée par [effacé]")
     index()
     assert "Menée par [effacé]" in entries.get().text
-    assert "Left out of the search" in caplog.text
+    assert "Absent de la recherche" in caplog.text
 
 
 @pytest.mark.parametrize("summary", ["<" * 60 + "a>" * 60, "<&#" + "9" * 5000 + ";"], ids=["tags", "number"])

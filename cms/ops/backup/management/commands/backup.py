@@ -9,8 +9,9 @@ from django.db import DatabaseError
 
 from cms.ops.backup import offsite
 from cms.ops.backup.errors import BackupError
-from cms.ops.backup.services import back_up, prune_archives
-from cms.ops.backup.tasks import record_backup_run
+from cms.ops.backup.services import BackupSummary, back_up, prune_archives
+from cms.ops.jobs.models import Operation
+from cms.ops.jobs.results import recording
 
 
 class Command(BaseCommand):
@@ -28,12 +29,7 @@ class Command(BaseCommand):
 
     def handle(self, *, to: Path | None, **options: Any) -> None:
         try:
-            folder = to or settings.BACKUP_DIR or settings.DATA_DIR / "backups"
-            outcome = back_up(to=folder)
-            if not to:
-                prune_archives(folder=folder, number=settings.BACKUP_KEEP)
-            if not settings.BACKUP_OFFSITE_URL:
-                record_backup_run()
+            outcome = back_up(to=to) if to else self.back_up_and_prune()
         except BackupError as backup_error:
             raise CommandError(str(backup_error)) from None
         except DatabaseError as error:
@@ -45,12 +41,18 @@ class Command(BaseCommand):
         if settings.BACKUP_OFFSITE_URL and not to:
             self.copy_offsite(outcome.path)
 
+    def back_up_and_prune(self) -> BackupSummary:
+        """Make the regular backup. Its result is recorded, so that a daily backup by cron counts too."""
+        folder = settings.BACKUP_DIR or settings.DATA_DIR / "backups"
+        with recording(Operation.BACKUP):
+            outcome = back_up(to=folder)
+            prune_archives(folder=folder, number=settings.BACKUP_KEEP)
+        return outcome
+
     def copy_offsite(self, archive: Path) -> None:
-        """Copy the archive off site, and record the result for the health check."""
         try:
-            offsite.upload_archive(archive)
+            with recording(Operation.OFFSITE_COPY):
+                offsite.upload_archive(archive)
         except BackupError as error:
-            record_backup_run(error=str(error))
             raise CommandError(str(error)) from None
-        record_backup_run()
         self.stdout.write("Archive copiée hors site.")
