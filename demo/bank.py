@@ -1,6 +1,7 @@
-"""A bank statement that waits to be reconciled, with sure matches, a partial payment and a grant."""
+"""A bank statement that waits to be reconciled, with sure matches, a partial payment, a grant and a fee."""
 
 from association.finance.bank.models import BankLine
+from association.finance.bank.rules import Kind
 from association.finance.models import Invoice
 from cms.core.dated import today
 
@@ -18,4 +19,7 @@ def make():
         )
     BankLine.objects.bulk_create(
         BankLine(booked_on=today(), label=label, amount=amount, file_format="csv") for label, amount in lines
+    )
+    BankLine.objects.create(
+        booked_on=today(), label="FRAIS DE TENUE DE COMPTE", amount=-9, kind=Kind.FEE.value, file_format="csv"
     )

@@ -17,7 +17,7 @@ audit.register(
         "finance.cancel": "Paiement annulé",
         "finance.import_statement": "Import du relevé",
         "finance.reconcile": "Rapprochement",
-        "finance.ignore_line": "Encaissement ignoré",
+        "finance.ignore_line": "Opération ignorée",
         "finance.reopen_line": "Remise à rapprocher",
     },
     fields={"amount": "montant", "reason": "motif"},

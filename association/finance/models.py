@@ -406,6 +406,7 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
     training_account = account_number_field("formations", "706000")
     vat_account = account_number_field("TVA collectée", "445710")
     write_off_account = account_number_field("pertes sur créances", "654000")
+    deposit_account = account_number_field("valeurs à l’encaissement", "511000")
     bank_fee_account = account_number_field("services bancaires", "627000")
     deferred_income_account = account_number_field("produits constatés d’avance", "487000")
 
@@ -425,6 +426,7 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
                 "training_account",
                 "vat_account",
                 "write_off_account",
+                "deposit_account",
                 "bank_fee_account",
                 "deferred_income_account",
             ],

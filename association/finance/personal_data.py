@@ -74,7 +74,7 @@ declare_table(
 )
 declare_table(
     "finance.BankLine",
-    "Encaissements dont le libellé bancaire cite la personne",
+    "Opérations dont le libellé bancaire cite la personne",
     texts=("label",),
     export_columns={"Sujet": str, "Libellé": "label"},
     purpose="Rapprocher les relevés bancaires et les factures",

@@ -191,7 +191,7 @@ MEMBERS = Section(
             "Rapprochement bancaire",
             "bankline:reconciliation",
             "finance.manage_bankline",
-            "banque relevé virements encaissements OFX CAMT",
+            "banque relevé virements encaissements OFX CAMT CFONB chèque impayé rejet frais",
         ),
         Screen("Export comptable", "finance_journal", "finance.audit_invoice", "journal FEC écritures"),
         Screen("Chorus Pro", "invoice:chorus", "finance.manage_invoice", "déposer hôpital public Factur-X"),

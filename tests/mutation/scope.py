@@ -211,6 +211,7 @@ SCOPE = {
         "newsletter/sending/services/preparing.py::exclude_previous_recipients",
     ),
     "money": (
+        "association/finance/bank/returns.py",
         "association/finance/bank/rules.py",
         "association/finance/rules.py",
         "association/membership/dues/rules.py",

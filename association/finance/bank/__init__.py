@@ -1,1 +1,1 @@
-"""Bank reconciliation: the credits of a statement are stored once, matched, and recorded as payments."""
+"""Bank reconciliation: the lines of a statement are stored once, matched, and recorded in the ledger."""

@@ -11,29 +11,43 @@ from wagtail.admin import messages
 
 from association.finance.bank import services
 from association.finance.bank.models import BankLine, BankLineState
-from association.finance.bank.rules import Candidate, Match, Suggestion, get_total
+from association.finance.bank.rules import Candidate, Kind, Match, Suggestion, get_total
+from association.finance.bank.upload import StatementUploadView
 from association.finance.models import Payment
 from association.people.models import User
 from cms.backoffice import dashboard
 from cms.backoffice.action_viewsets import ActionViewSet
 from cms.backoffice.display import display_value
 from cms.backoffice.fields import SearchableCheckboxSelect
-from cms.backoffice.transitions import ActionView, TransitionView
+from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection
 from cms.core.errors import BusinessRuleError, apply_to_each
-from cms.core.french import euros, format_count
+from cms.core.french import ZERO_EUROS, euros, format_count
 
 #: Each row is a form field, and Django accepts a thousand in a request.
 MAX_ROWS = 300
-IGNORE = "ignore"
+GROUPS = ("return_rows", "sure_rows", "named_rows", "other_rows", "fee_rows")
+IGNORE, FEE = "ignore", "fee"
+RETURN_CONSEQUENCES = [
+    "Les paiements cochés sont annulés à la date du débit. Leurs factures sont de nouveau dues."
+]
 
 
 def describe_candidate(candidate: Candidate) -> str:
     if candidate.is_payment:
         state = f"{euros(candidate.amount)} déjà saisis le {candidate.on:%d/%m/%Y}"
+        state += ", puis revenus impayés" if candidate.returned_on else ""
     else:
         state = f"reste {euros(candidate.amount)}" if candidate.amount else "déjà soldée"
     return f"{candidate.names[0]}, {candidate.number}, {state}"
+
+
+def describe_origin(origin: Candidate) -> str:
+    received = f"{euros(origin.amount)} le {origin.on:%d/%m/%Y}"
+    if not origin.is_payment:
+        return f"Annuler l’encaissement non rapproché de {received} : {origin.label[:80]}"
+    details = ", ".join([origin.names[0], received, *sorted(origin.invoice_numbers)])
+    return f"Annuler le paiement {origin.number} : {details}"
 
 
 def get_choice_value(suggestion: Suggestion) -> str:
@@ -53,6 +67,13 @@ class Row:
         return f"line-{self.line.pk}"
 
     @property
+    def group(self) -> str:
+        """The name of the part of the page that lists the line."""
+        if self.line.amount < 0:
+            return "return_rows" if self.line.kind == Kind.RETURN else "fee_rows"
+        return "sure_rows" if self.match.is_sure else "named_rows" if self.match.is_exact else "other_rows"
+
+    @property
     def amount(self) -> str:
         return euros(self.line.remainder)
 
@@ -61,25 +82,18 @@ class Row:
         return [(get_choice_value(group), self._describe(group)) for group in self.match.suggestions]
 
     def _describe(self, suggestion: Suggestion) -> str:
+        if self.line.amount < 0:
+            return describe_origin(suggestion[0])
         excess = self.line.remainder - get_total(suggestion)
         note = f" (trop-perçu de {euros(excess)})" if excess > 0 else " (paiement partiel)" if excess else ""
         return " + ".join(map(describe_candidate, suggestion)) + note
 
 
-class StatementForm(forms.Form):
-    file = forms.FileField(
-        label="Relevé bancaire",
-        help_text="Fichier CSV, OFX ou CAMT.053, téléchargé sur le site de votre banque.",
-        error_messages={"required": "Choisissez un fichier.", "empty": "Ce fichier est vide."},
-    )
-
-
-class ReconciliationView(ActionView):
+class ReconciliationView(StatementUploadView):
     """The upload of a statement and, in a second form, the decisions on the pending lines."""
 
     label, button_label = "Rapprochement bancaire", "Importer le relevé"
     permission_required = "manage"
-    form_class = StatementForm
     template_name = "association/finance/backoffice/reconciliation.html"
 
     @cached_property
@@ -87,20 +101,14 @@ class ReconciliationView(ActionView):
         lines = list(BankLine.objects.pending().order_by("booked_on", "pk"))
         return [Row(*pair) for pair in zip(lines, services.match_lines(lines), strict=True)]
 
-    def perform(self, data):
-        counts = services.import_statement(content=data["file"].read(), user=self.request.user)
-        self.success_message = (
-            f"{format_count(counts.new, 'encaissement importé')}, {counts.known} déjà "
-            f"connu{'s' * (counts.known > 1)}, {format_count(counts.debits, 'débit ignoré')}."
-        )
-
     def post(self, request, *args, **kwargs):
         if "confirm" not in request.POST:
             return super().post(request, *args, **kwargs)
         decided = [row for row in self.rows if request.POST.get(row.field_name)]
+        decided.sort(key=lambda row: row.line.amount > 0)  # A credit that came back must not pay first.
         done, refused = apply_to_each(decided, self.apply_decision)
         if done:
-            messages.success(request, f"{format_count(len(done), 'encaissement traité')}.")
+            messages.success(request, f"{format_count(len(done), 'opération traitée')}.")
         if refused:
             messages.error(request, " ".join(f"{row.line}. {error}" for row, error in refused[:5]))
         return redirect(self.get_back_url())
@@ -110,16 +118,18 @@ class ReconciliationView(ActionView):
         suggestions = {get_choice_value(suggestion): suggestion for suggestion in row.match.suggestions}
         if value == IGNORE:
             services.ignore_line(line=row.line, user=self.request.user)
+        elif value == FEE:
+            services.reconcile(line=row.line, candidates=(), fee=-row.line.remainder, user=self.request.user)
         elif value in suggestions:
             services.reconcile(line=row.line, candidates=suggestions[value], user=self.request.user)
         else:
             raise BusinessRuleError("La facture choisie vient de changer : vérifiez votre choix.")
 
     def get_context_data(self, **kwargs):
-        shown = sorted(self.rows, key=lambda row: not row.match.is_sure)[:MAX_ROWS]
+        shown = sorted(self.rows, key=lambda row: GROUPS.index(row.group))[:MAX_ROWS]
         return super().get_context_data(**kwargs) | {
-            "sure_rows": [row for row in shown if row.match.is_sure],
-            "other_rows": [row for row in shown if not row.match.is_sure],
+            **{group: [row for row in shown if row.group == group] for group in GROUPS},
+            "has_rows": bool(shown),
             "hidden_count": len(self.rows) - len(shown),
             "section": build_processed_lines_section(),
         }
@@ -137,7 +147,7 @@ class BankLineTransition(TransitionView):
 
 class ChooseInvoicesView(BankLineTransition):
     slug, label, button_label = "choose", "Choisir les factures", "Rapprocher"
-    success_message = "encaissement rapproché."
+    success_message = "opération rapprochée."
     consequences = [
         "Un paiement est enregistré pour les factures cochées, en commençant par la plus ancienne échéance.",
         "Un trop-perçu reste au crédit du client. Un paiement déjà saisi n’est pas enregistré de nouveau.",
@@ -145,11 +155,21 @@ class ChooseInvoicesView(BankLineTransition):
     guard = staticmethod(services.check_pending)
 
     def get_form(self, form_class=None):
-        form = super().get_form(form_class)
-        candidates = {get_choice_value((item,)): item for item in services.get_candidates([self.object])}
+        form, line = super().get_form(form_class), self.object
+        if line.amount > 0:
+            items, describe = services.get_candidates([line]), describe_candidate
+            label = "Factures à régler, ou paiements déjà saisis"
+            fee_help = (
+                "Si la banque ou le service de paiement a gardé une part de ce que les clients ont payé."
+            )
+        else:
+            self.label, self.consequences = "Choisir les paiements revenus impayés", RETURN_CONSEQUENCES
+            items, describe = services.get_origins(amount__lte=-line.amount), describe_origin
+            label, fee_help = "Paiements à annuler", "Si ce débit comprend aussi des frais de rejet."
+        candidates = {get_choice_value((item,)): item for item in items}
         form.fields["candidates"] = forms.TypedMultipleChoiceField(
-            label="Factures à régler, ou paiements déjà saisis",
-            choices=[(value, describe_candidate(item)) for value, item in candidates.items()],
+            label=label,
+            choices=[(value, describe(item)) for value, item in candidates.items()],
             coerce=candidates.get,
             widget=SearchableCheckboxSelect,
             error_messages={
@@ -157,18 +177,29 @@ class ChooseInvoicesView(BankLineTransition):
                 "invalid_choice": "Une facture cochée vient de changer : vérifiez votre choix.",
             },
         )
+        form.fields["fee"] = forms.DecimalField(
+            label="Frais bancaires (€)",
+            help_text=fee_help,
+            required=False,
+            localize=True,
+            min_value=0,
+            max_digits=9,
+            decimal_places=2,
+        )
         return form
 
     def perform(self, data):
-        services.reconcile(line=self.object, user=self.request.user, **data)
+        fee = data["fee"] or ZERO_EUROS
+        services.reconcile(line=self.object, candidates=data["candidates"], fee=fee, user=self.request.user)
 
 
 class ReopenLineView(BankLineTransition):
     slug, label, icon = "reopen", "Remettre à rapprocher", "rotate"
     service, service_argument = staticmethod(services.reopen_line), "line"
-    success_message = "encaissement remis à rapprocher."
+    success_message = "opération remise à rapprocher."
     consequences = [
-        "Ses paiements restent enregistrés. Si l’un d’eux est une erreur, annulez-le sur sa fiche."
+        "Ses paiements restent enregistrés. Si l’un d’eux est une erreur, annulez-le sur sa fiche.",
+        "Un paiement annulé pour impayé reste annulé. Les écritures de frais et de remise sont annulées.",
     ]
 
 
@@ -183,6 +214,20 @@ def describe_bank_lines(payment: Payment, user: User) -> list[str]:
     return [format_html("{} ({})", line, link_to_reopening(line)) for line in lines]
 
 
+def describe_outcome(line: BankLine) -> str:
+    if line.payments.all():
+        return display_value(line.payments)
+    if line.state == BankLineState.IGNORED:
+        return line.status_display
+    return (
+        "Frais bancaires"
+        if line.fee == -line.amount
+        else "Annulé par un retour"
+        if line.amount > 0
+        else "Retour"
+    )
+
+
 def build_processed_lines_section() -> CollapsedTableSection:
     lines = BankLine.objects.with_state().exclude(state=BankLineState.PENDING).prefetch_related("payments")
     rows = [
@@ -190,13 +235,13 @@ def build_processed_lines_section() -> CollapsedTableSection:
             f"{line.booked_on:%d/%m/%Y}",
             line.label,
             euros(line.amount),
-            display_value(line.payments) or line.status_display,
+            describe_outcome(line),
             link_to_reopening(line),
         ]
         for line in lines.order_by("-booked_on", "-pk")[:MAX_ROWS]
     ]
     headings = ["Date", "Libellé", "Montant", "Paiements", "Action"]
-    return CollapsedTableSection("Derniers encaissements traités", headings, rows)
+    return CollapsedTableSection("Dernières opérations traitées", headings, rows)
 
 
 class BankLineViewSet(ActionViewSet):
@@ -215,5 +260,13 @@ bank_line_viewset = BankLineViewSet()
 
 @dashboard.register(permission="finance.manage_bankline")
 def pending_bank_lines(user):
-    url = reverse("bankline:reconciliation")
-    return dashboard.DashboardPanel("Encaissements à rapprocher", BankLine.objects.pending().count(), url)
+    count = BankLine.objects.exclude(pk__in=BankLine.objects.returns()).pending().count()
+    return dashboard.DashboardPanel(
+        "Opérations bancaires à rapprocher", count, reverse("bankline:reconciliation")
+    )
+
+
+@dashboard.register(permission="finance.manage_bankline")
+def pending_returns(user):
+    count, url = BankLine.objects.returns().pending().count(), reverse("bankline:reconciliation")
+    return dashboard.DashboardPanel("Impayés et retours bancaires à traiter", count, url, is_urgent=True)

@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
+from enum import StrEnum
 from functools import cached_property
 
 from association.finance.rules import Series
@@ -46,13 +47,28 @@ COMMON_WORDS = {
 }
 
 
+class Kind(StrEnum):
+    """What a transaction is. A return undoes an earlier one: an unpaid cheque, a recalled transfer."""
+
+    ORDINARY, RETURN, FEE = "", "return", "fee"
+
+
 @dataclass(frozen=True)
 class Transaction:
-    """A line of a statement. Its amount is in euros, and negative for a debit."""
+    """A line of a statement. Its amount is in euros, and negative for a debit.
+
+    Attributes:
+        kind: What the bank's own codes say. Most files have none: see `get_kind()`.
+        account: The IBAN or the number of the account, if the file gives it.
+        is_cancelled: Whether the bank lists it as cancelled or declined.
+    """
 
     booked_on: date
     amount: Decimal
     label: str
+    kind: Kind = field(default=Kind.ORDINARY, compare=False)
+    account: str = field(default="", compare=False)
+    is_cancelled: bool = field(default=False, compare=False)
 
 
 def get_new_transactions(
@@ -81,6 +97,15 @@ def get_new_transactions(
     return [line for lines in by_day.values() for line in lines]
 
 
+def is_same_account(account: str, iban: str) -> bool:
+    """Return whether an IBAN, or a number as a bank writes it in a file, is the account of this IBAN."""
+    account, iban = (re.sub("[^0-9A-Z]", "", text.upper()) for text in (account, iban))
+    if not iban or re.match(r"[A-Z]{2}\d\d.{11}", account):
+        return account == iban
+    # In a French IBAN, the account's number follows those of the bank and the branch.
+    return iban[14:25].lstrip("0") in account or (len(account) > 6 and account in iban)
+
+
 def find_invoice_numbers(label: str) -> set[str]:
     """Return the invoice numbers that a label quotes, written as we print them."""
     return {f"{series.upper()}{year}-{rank}" for series, year, rank in NUMBER_PATTERN.findall(label)}
@@ -98,11 +123,15 @@ def get_words(text: str) -> frozenset[str]:
 class Candidate:
     """An invoice that a transaction may pay, or a payment entered by hand that may be that transaction.
 
+    For a debit, it is a payment that the debit may undo, or else a credit that is not reconciled.
+
     Attributes:
         amount: The euros outstanding on the invoice, or the amount of the payment.
         on: The day the invoice was issued, or the payment received.
         names: The names of the customer, the usual one first.
         invoice_numbers: The invoice's number, or those of the invoices that the payment settles.
+        label: For a debit, how the bank worded the money received. It is empty if no statement had it.
+        returned_on: The day the bank took the payment back, if it did.
     """
 
     pk: int
@@ -112,6 +141,8 @@ class Candidate:
     names: tuple[str, ...]
     invoice_numbers: frozenset[str]
     is_payment: bool = False
+    label: str = ""
+    returned_on: date | None = None
 
     @cached_property
     def name_words(self) -> list[frozenset[str]]:
@@ -130,10 +161,23 @@ Suggestion = tuple[Candidate, ...]
 
 @dataclass
 class Match:
-    """The suggestions for one transaction, best first, and whether the first needs no checking."""
+    """The suggestions for one transaction, best first.
+
+    Attributes:
+        is_exact: Whether the first has the exact amount, and nothing contradicts it.
+        has_number: Whether the label quotes an invoice. A name and an amount alone prove nothing: a member
+            also sends grants and refunds, and dues are round sums.
+        is_contested: Whether a return that nobody has handled may undo this credit.
+    """
 
     suggestions: list[Suggestion]
-    is_sure: bool
+    is_exact: bool = False
+    has_number: bool = False
+    is_contested: bool = False
+
+    @property
+    def is_sure(self) -> bool:
+        return self.is_exact and self.has_number
 
 
 def get_total(suggestion: Iterable[Candidate]) -> Decimal:
@@ -141,11 +185,11 @@ def get_total(suggestion: Iterable[Candidate]) -> Decimal:
 
 
 def match_transactions(transactions: Iterable[Transaction], candidates: Sequence[Candidate]) -> list[Match]:
-    """Return the match of each transaction. If two would settle the same invoice, neither is sure."""
+    """Return the match of each transaction. If two would settle the same invoice, neither is exact."""
     matches = [_match(line, candidates) for line in transactions]
-    claims = Counter(candidate for match in matches if match.is_sure for candidate in match.suggestions[0])
+    claims = Counter(candidate for match in matches if match.is_exact for candidate in match.suggestions[0])
     for match in matches:
-        match.is_sure = match.is_sure and all(claims[candidate] == 1 for candidate in match.suggestions[0])
+        match.is_exact = match.is_exact and all(claims[candidate] == 1 for candidate in match.suggestions[0])
     return matches
 
 
@@ -157,6 +201,7 @@ def _match(line: Transaction, candidates: Sequence[Candidate]) -> Match:
         for item in candidates
         if item.is_payment
         and item.amount == line.amount
+        and line.booked_on <= (item.returned_on or date.max)
         and (gap := abs((item.on - line.booked_on).days)) <= MAX_PAYMENT_GAP_DAYS
     }
     invoices = [item for item in candidates if not item.is_payment]
@@ -169,26 +214,28 @@ def _match(line: Transaction, candidates: Sequence[Candidate]) -> Match:
         if item.invoice_numbers & numbers or (not numbers and item.is_named_in(words))
     ]
     if entered:
-        best, is_sure = entered, gaps[entered[0][0]] <= MAX_SURE_PAYMENT_GAP_DAYS
+        best, is_exact = entered, gaps[entered[0][0]] <= MAX_SURE_PAYMENT_GAP_DAYS
         # Without a number, the transfer may as well pay another invoice of the same amount.
-        is_sure = is_sure and bool(numbers or all(item.amount != line.amount for item in named))
+        is_exact = is_exact and bool(numbers or all(item.amount != line.amount for item in named))
     elif quoted:
         # A label that names only another customer probably has a mistyped number.
         best = [quoted]
-        is_sure = len(quoted) == len(numbers) and (not named or any(item in named for item in quoted))
+        is_exact = len(quoted) == len(numbers) and (not named or any(item in named for item in quoted))
     else:
         best = [(item,) for item in named if item.amount == line.amount]
         best = best or ([named] if get_total(named) == line.amount else [])
         # Dues are the same every year: an old transfer must not settle a later call.
-        is_sure = not numbers and len({item.names for item in named}) == 1
-        is_sure = is_sure and all(item.on <= line.booked_on for group in best for item in group)
+        is_exact = not numbers and len({item.names for item in named}) == 1
+        is_exact = is_exact and all(item.on <= line.booked_on for group in best for item in group)
     if not entered and any(
         payment.names == item.names for payment in gaps for group in best for item in group
     ):
-        is_sure = False  # The transfer may have been entered by hand on another invoice of this customer.
-    is_sure = is_sure and len(best) == 1 and get_total(best[0]) == line.amount
-    others = _rank_similar(line, words, [*gaps, *unpaid])
-    return Match(list(dict.fromkeys([*best, *((item,) for item in others)]))[:MAX_SUGGESTIONS], is_sure)
+        is_exact = False  # The transfer may have been entered by hand on another invoice of this customer.
+    is_exact = is_exact and len(best) == 1 and get_total(best[0]) == line.amount
+    returned = [item for item in gaps if item.returned_on and (not numbers or (item,) in entered)]
+    others = returned + _rank_similar(line, words, [*gaps, *unpaid])
+    suggestions = list(dict.fromkeys([*best, *((item,) for item in others)]))[:MAX_SUGGESTIONS]
+    return Match(suggestions, is_exact and not returned and line.kind != Kind.RETURN, bool(numbers))
 
 
 def _rank_similar(line: Transaction, words: frozenset[str], candidates: list[Candidate]) -> list[Candidate]:

@@ -1,87 +1,98 @@
-"""Services that import a bank statement, and turn its lines into payments."""
+"""Services that turn the lines of a bank statement into payments, cancellations and fees."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import F, Q, QuerySet
 
-from association.finance.bank import rules
+from association.finance.bank import returns, rules
 from association.finance.bank.models import BankLine, BankLineState
-from association.finance.bank.rules import Candidate, Transaction
-from association.finance.bank.statements import read_statement
-from association.finance.models import MAX_AMOUNT, FinanceSettings, Invoice, Payment
+from association.finance.bank.rules import Candidate, Match
+from association.finance.journal import posting
+from association.finance.journal.models import Journal
+from association.finance.models import MAX_AMOUNT, Invoice, Payment
 from association.finance.services.invoices import lock_invoices
-from association.finance.services.payments import record_payment
+from association.finance.services.payments import cancel_payment, check_not_future, record_payment
 from cms.core import audit
+from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS, euros
 
 if TYPE_CHECKING:
     from association.people.models import User
 
-
-@dataclass(frozen=True)
-class ImportCounts:
-    """The number of credits that were new, of credits already imported, and of debits, which are left out."""
-
-    new: int
-    known: int
-    debits: int
-
-
-def import_statement(*, content: bytes, user: User | None = None) -> ImportCounts:
-    """Store the credits of a statement, except those that an earlier statement had. No payment is recorded.
-
-    Raises:
-        BusinessRuleError: The file cannot be read in full. Nothing is stored.
-    """
-    file_format, transactions = read_statement(content)
-    credits = [line for line in transactions if line.amount > 0]
-    days = [line.booked_on for line in transactions]
-    with transaction.atomic():
-        # The row of the settings serves as a lock, so that two uploads cannot both find a line new.
-        FinanceSettings.objects.select_for_update().get(pk=FinanceSettings.load().pk)
-        stored = BankLine.objects.filter(booked_on__range=(min(days), max(days)))
-        same_format, other_formats = (
-            [Transaction(*row) for row in lines.values_list("booked_on", "amount", "label")]
-            for lines in (stored.filter(file_format=file_format), stored.exclude(file_format=file_format))
-        )
-        new = BankLine.objects.bulk_create(
-            BankLine(**vars(line), file_format=file_format)
-            for line in rules.get_new_transactions(credits, same_format, other_formats)
-        )
-        audit.record_all(new, "finance.import_statement", user=user)
-    return ImportCounts(len(new), len(credits) - len(new), len(transactions) - len(credits))
+#: A cheque comes back within weeks, but a transfer may be recalled for thirteen months, and imported later.
+MAX_RETURN_DELAY = timedelta(days=2 * 365)
+CHANGED_MESSAGE = "Une facture ou un paiement choisi vient de changer : vérifiez votre choix."
 
 
 def get_candidates(lines: Sequence[BankLine]) -> list[Candidate]:
-    """Return what these lines may match: unpaid or quoted invoices, and payments without a line."""
+    """Return what these credits may match: unpaid or quoted invoices, and payments without a credit."""
     if not lines:
         return []
     numbers = {number for line in lines for number in rules.find_invoice_numbers(line.label)}
     invoices = Invoice.objects.with_balance().filter(Q(outstanding_sum__gt=0) | Q(number__in=numbers))
-    first_day = min(line.booked_on for line in lines)
-    payments = Payment.objects.received().filter(
-        bank_lines=None, received_on__gte=first_day - timedelta(days=rules.MAX_PAYMENT_GAP_DAYS)
-    )
-    candidates = [
+    first_day = min(line.booked_on for line in lines) - timedelta(days=rules.MAX_PAYMENT_GAP_DAYS)
+    return [
         Candidate(
             row.pk, row.number, row.outstanding, row.issued_on, _get_names(row), frozenset([row.number])
         )
         for row in invoices.select_related("organisation").order_by("customer_name", "due_on", "pk")
-    ]
-    for row in payments.select_related("organisation").prefetch_related("allocations__invoice"):
-        settled = frozenset(allocation.invoice.number for allocation in row.allocations.all())
-        candidates.append(
-            Candidate(row.pk, row.number, row.amount, row.received_on, _get_names(row), settled, True)
+    ] + _describe_payments(_get_payments_without_credit().filter(received_on__gte=first_day))
+
+
+def get_origins(**filters: object) -> list[Candidate]:
+    """Return what a debit may undo: payments, and credits that are not reconciled.
+
+    Args:
+        filters: Lookups on `amount`.
+    """
+    payments = Payment.objects.received().filter(received_on__gte=today() - MAX_RETURN_DELAY, **filters)
+    remainders = {key.replace("amount", "remainder_sum"): value for key, value in filters.items()}
+    return _describe_payments(payments) + [
+        Candidate(
+            pk=row.pk,
+            number=_get_reference(row),
+            amount=row.remainder,
+            on=row.booked_on,
+            names=(),
+            invoice_numbers=frozenset(rules.find_invoice_numbers(row.label)),
+            label=row.label,
         )
-    return candidates
+        for row in BankLine.objects.credits().pending().filter(**remainders)
+    ]
+
+
+def _get_payments_without_credit() -> QuerySet[Payment]:
+    """Return the payments that no credit accounts for. One that the bank took back had a credit too."""
+    links = BankLine.payments.through.objects.values("payment")
+    return Payment.objects.filter(
+        Q(cancelled_on=None) | Q(pk__in=links.filter(bankline__amount__lt=0)), refunded_payment=None
+    ).exclude(pk__in=links.filter(bankline__amount__gt=0))
+
+
+def _describe_payments(payments: QuerySet[Payment]) -> list[Candidate]:
+    return [
+        Candidate(
+            pk=row.pk,
+            number=row.number,
+            amount=row.amount,
+            on=row.received_on,
+            names=_get_names(row),
+            invoice_numbers=frozenset(allocation.invoice.number for allocation in row.allocations.all()),
+            is_payment=True,
+            label=" ".join(line.label for line in row.bank_lines.all()),
+            returned_on=row.cancelled_on,
+        )
+        for row in payments.select_related("organisation").prefetch_related(
+            "allocations__invoice", "bank_lines"
+        )
+    ]
 
 
 def _get_names(record: Invoice | Payment) -> tuple[str, ...]:
@@ -89,39 +100,127 @@ def _get_names(record: Invoice | Payment) -> tuple[str, ...]:
     return (record.customer_name, *((str(organisation), organisation.name) if organisation else ()))
 
 
-def match_lines(lines: Sequence[BankLine]) -> list[rules.Match]:
+def _get_reference(line: BankLine) -> str:
+    """Return the name of a line as a supporting document of the journal."""
+    return f"RB{line.pk}"
+
+
+def match_lines(lines: Sequence[BankLine]) -> list[Match]:
     """Return the match of what remains of each line. The lines need `with_state()`."""
-    remainders = [Transaction(line.booked_on, line.remainder, line.label) for line in lines]
-    matches = rules.match_transactions(remainders, get_candidates(lines))
+    credits = [line for line in lines if line.amount > 0]
+    found = rules.match_transactions(
+        [line.as_transaction(line.remainder) for line in credits], get_candidates(credits)
+    )
+    matches = dict(zip(credits, found, strict=True))
+    debits = [line.as_transaction() for line in BankLine.objects.returns().pending()]
+    origins = get_origins(amount__in={-debit.amount for debit in debits})
+    suspects = {item.number for debit in debits for item in returns.find_origins(debit, origins)}
+    quoted = {number for debit in debits for number in rules.find_invoice_numbers(debit.label)}
     # A cancelled payment was a wrong match, or was rejected by the bank.
-    cancelled = Payment.objects.filter(bank_lines__in=lines, cancelled_on__isnull=False)
+    cancelled = Payment.objects.filter(bank_lines__in=credits, cancelled_on__isnull=False)
     doubtful_ids = set(cancelled.values_list("bank_lines", flat=True))
-    for line, match in zip(lines, matches, strict=True):
-        match.is_sure = match.is_sure and line.pk not in doubtful_ids
-    return matches
+    for line, match in matches.items():
+        match.is_contested = _get_reference(line) in suspects or bool(
+            quoted & rules.find_invoice_numbers(line.label)
+        )
+        match.is_exact = match.is_exact and not match.is_contested and line.pk not in doubtful_ids
+    for line in lines:
+        if line.amount < 0 and line.kind == rules.Kind.RETURN:
+            suggested = returns.suggest_origins(line.as_transaction(), origins)
+            matches[line] = Match([(item,) for item in suggested[: rules.MAX_SUGGESTIONS]])
+    return [matches.get(line) or Match([]) for line in lines]
 
 
 @transaction.atomic
-def reconcile(*, line: BankLine, candidates: Sequence[Candidate], user: User | None = None) -> None:
-    """Link a line to payments already entered, and record the rest of it as the payment of invoices.
+def reconcile(
+    *, line: BankLine, candidates: Sequence[Candidate], fee: Decimal = ZERO_EUROS, user: User | None = None
+) -> None:
+    """Account for a line of a statement.
+
+    A credit is linked to the payments already entered, and its rest is recorded as the payment of invoices.
+    A debit cancels payments on its own date, or else undoes a credit that no payment records.
+
+    Args:
+        candidates: From `get_candidates()` for a credit, and from `get_origins()` for a debit.
+        fee: The euros that the bank kept out of a credit, or that it included in a debit. The candidates
+            must then make up the line exactly.
 
     Raises:
-        BusinessRuleError: The line is not pending, a payment or a balance has changed since the candidates
-            were read, the payments exceed the line, or it cannot be divided between several customers.
+        BusinessRuleError: The line is not pending or is in the future, a payment or a balance has changed
+            since the candidates were read, or the amounts do not add up.
     """
     line = _lock_pending(line)
-    chosen = Payment.objects.filter(pk__in=[item.pk for item in candidates if item.is_payment])
-    list(chosen.select_for_update(of=("self",)).order_by("pk").values_list("pk"))
-    payments = list(chosen.received().filter(bank_lines=None))
+    check_not_future(line.booked_on)
+    expected, total = abs(line.remainder + fee), rules.get_total(candidates)
+    if fee < 0 or (line.amount < 0 and fee > -line.amount):
+        raise BusinessRuleError("Ces frais ne sont pas possibles sur cette opération.")
+    if total != expected and (fee or line.amount < 0):
+        raise BusinessRuleError(f"Votre choix totalise {euros(total)}, et il faut {euros(expected)}.")
+    if line.amount > 0:
+        payments = _record_credit(line, expected, candidates, user)
+    else:
+        payments = _record_return(line, candidates, user)
+    line.payments.add(*payments)
+    BankLine.objects.filter(pk=line.pk).update(fee=F("fee") + fee)
+    _post_entries(line, payments, fee)
+    audit.record(line, "finance.reconcile", user=user)
+
+
+def _record_credit(
+    line: BankLine, amount: Decimal, candidates: Sequence[Candidate], user: User | None
+) -> list[Payment]:
+    ids = [item.pk for item in candidates if item.is_payment]
+    _lock_payments(ids)
+    payments = list(_get_payments_without_credit().filter(pk__in=ids))
     invoices = lock_invoices(Invoice(pk=item.pk) for item in candidates if not item.is_payment)
     entered = sum((payment.amount for payment in payments), ZERO_EUROS)
     if entered + _get_outstanding(invoices) != rules.get_total(candidates):
-        raise BusinessRuleError("Une facture ou un paiement choisi vient de changer : vérifiez votre choix.")
-    rest = line.remainder - entered
+        raise BusinessRuleError(CHANGED_MESSAGE)
+    rest = amount - entered
     if rest < 0 or (invoices and not rest):
-        raise BusinessRuleError(f"Votre choix dépasse le montant à rapprocher, {euros(line.remainder)}.")
-    line.payments.add(*payments, *_pay_invoices(line, rest, invoices, user))
-    audit.record(line, "finance.reconcile", user=user)
+        raise BusinessRuleError(f"Votre choix dépasse le montant à rapprocher, {euros(amount)}.")
+    return payments + _pay_invoices(line, rest, invoices, user)
+
+
+def _record_return(line: BankLine, candidates: Sequence[Candidate], user: User | None) -> list[Payment]:
+    if all(item.is_payment for item in candidates):
+        reason = f"Revenu impayé le {line.booked_on:%d/%m/%Y}, selon le relevé bancaire"
+        return [
+            cancel_payment(payment=payment, reason=reason, on=line.booked_on, user=user)
+            for payment in _lock_payments([item.pk for item in candidates])
+        ]
+    if len(candidates) > 1:
+        raise BusinessRuleError("Cochez soit des paiements, soit un seul encaissement non rapproché.")
+    credit = _lock_pending(BankLine(pk=candidates[0].pk))
+    if credit.remainder != candidates[0].amount:
+        raise BusinessRuleError(CHANGED_MESSAGE)
+    BankLine.objects.filter(pk=line.pk).update(returned_line=credit)
+    return []
+
+
+def _lock_payments(ids: Sequence[int]) -> list[Payment]:
+    return list(Payment.objects.filter(pk__in=ids).select_for_update(of=("self",)).order_by("pk"))
+
+
+def _post_entries(line: BankLine, payments: Sequence[Payment], fee: Decimal) -> None:
+    """Post what gives the bank account one entry of the amount and date of the line.
+
+    Each payment has its own entry. If there are several, or a fee, they are first moved together to the
+    account of deposits.
+    """
+    total = sum((payment.amount for payment in payments), ZERO_EUROS).copy_sign(line.amount)
+    entries = {}
+    if len(payments) > 1 or (payments and fee):
+        numbers = ", ".join(payment.number for payment in payments)
+        entries[f"Regroupement {numbers}"] = Journal.OTHER, {"deposit": total, "bank": -total}
+        debits = {"bank": total - fee, "bank_fee": fee, "deposit": -total}
+        entries["Remise en banque" if total > 0 else "Impayé"] = Journal.BANK, debits
+    elif fee:
+        entries["Frais bancaires"] = Journal.BANK, {"bank_fee": fee, "bank": -fee}
+    for label, (journal, debits) in entries.items():
+        posting.post_entry(
+            journal=journal, on=line.booked_on, reference=_get_reference(line), label=label, debits=debits
+        )
 
 
 def _pay_invoices(
@@ -135,7 +234,8 @@ def _pay_invoices(
     if is_shared and amount != _get_outstanding(invoices):
         raise BusinessRuleError(
             f"Ces factures de plusieurs clients totalisent {euros(_get_outstanding(invoices))}, et non "
-            f"{euros(amount)}. Enregistrez le paiement de chacun sur sa facture, puis cochez-les ici."
+            f"{euros(amount)}. Indiquez les frais retenus, ou enregistrez le paiement de chacun sur sa "
+            "facture, puis cochez-les ici."
         )
     if amount > MAX_AMOUNT and invoices:
         raise BusinessRuleError(f"Un paiement ne peut pas dépasser {euros(MAX_AMOUNT)}.")
@@ -161,22 +261,25 @@ def _get_outstanding(invoices: Iterable[Invoice]) -> Decimal:
 
 @transaction.atomic
 def ignore_line(*, line: BankLine, user: User | None = None) -> None:
-    """Mark a pending line as paying no invoice: a grant, or interest."""
+    """Mark a pending line as outside the ledger: a grant, interest, or a debit that undoes no payment."""
     BankLine.objects.filter(pk=_lock_pending(line).pk).update(is_ignored=True)
     audit.record(line, "finance.ignore_line", user=user)
 
 
 @transaction.atomic
 def reopen_line(*, line: BankLine, user: User | None = None) -> None:
-    """Make a line pending again. Its payments stay recorded, and can be linked to any line."""
-    BankLine.objects.filter(pk=line.pk).update(is_ignored=False)
+    """Make a line pending again, and reverse its fees. Its payments stay recorded, or stay cancelled."""
+    BankLine.objects.filter(pk=line.pk).update(is_ignored=False, fee=0, returned_line=None)
     line.payments.clear()
+    posting.reverse_documents([_get_reference(line)], date.min)
     audit.record(line, "finance.reopen_line", user=user)
+    for debit in line.returns.all():
+        reopen_line(line=debit, user=user)
 
 
 def check_pending(line: BankLine) -> None:
     if line.state != BankLineState.PENDING:
-        raise BusinessRuleError(f"Cet encaissement est déjà {line.status_display.lower()}.")
+        raise BusinessRuleError(f"Cette opération est déjà {line.status_display.lower()}e.")
 
 
 def _lock_pending(line: BankLine) -> BankLine:

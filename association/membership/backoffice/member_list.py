@@ -208,7 +208,7 @@ class WriteToMembersView(ActionView):
                 "Pour une relance avec le montant et la facture, utilisez plutôt « Relancer les impayés », "
                 "dans la liste des factures."
             )
-            if count := BankLine.objects.pending().count():
+            if count := BankLine.objects.credits().pending().count():
                 sentences.append(
                     f"Attention : {format_count(count, 'encaissement')} à rapprocher. Certains destinataires "
                     "ont peut-être déjà payé."

@@ -2,7 +2,7 @@
 
 from decimal import Decimal
 
-from association.finance.bank.services import import_statement
+from association.finance.bank.statement_import import import_statement
 from association.finance.models import BankLine, FinanceSettings, Invoice, InvoiceLine
 from association.finance.rules import Source
 from association.finance.services.invoices import Customer, issue_invoice
@@ -43,14 +43,14 @@ def pay(*invoices, amount=None, **options):
     return record_payment(invoices=invoices, amount=amount, **{"received_on": today()} | options)
 
 
-def make_statement(*lines):
-    """Return a bank's CSV file of today's transactions, given as (label, amount)."""
-    rows = [f"{today():%d/%m/%Y};{label};{amount}" for label, amount in lines]
+def make_statement(*lines, on=None):
+    """Return a bank's CSV file of one day's transactions (today's by default), given as (label, amount)."""
+    rows = [f"{on or today():%d/%m/%Y};{label};{amount}" for label, amount in lines]
     return "\r\n".join(["Date;Libellé;Montant", *rows]).encode("cp1252")
 
 
-def make_bank_line(label, amount):
-    import_statement(content=make_statement((label, amount)))
+def make_bank_line(label, amount, on=None):
+    import_statement(content=make_statement((label, amount), on=on))
     return BankLine.objects.with_state().latest("pk")
 
 

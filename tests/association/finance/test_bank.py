@@ -1,18 +1,22 @@
 """Tests of the services that import statements and reconcile their lines."""
 
 from contextlib import nullcontext
+from datetime import timedelta
 from functools import partial
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import TransactionTestCase
 from django.urls import reverse
 
 from association.finance.bank import services
 from association.finance.bank.models import BankLine
+from association.finance.bank.statement_import import ImportCounts, import_statement
 from association.finance.models import Payment
 from association.finance.services.invoices import Customer
 from association.finance.services.payments import cancel_payment
 from cms.backoffice.roles import Role
+from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests.association.finance.factories import (
     make_bank_line,
@@ -35,14 +39,52 @@ def reconcile(line, *records):
 
 def test_statement_stores_new_credits_only():
     make_bank_line("VIR A", 100)
-    content = make_statement(("VIR A", 100), ("VIR A", 100), ("FRAIS", -5))
-    assert services.import_statement(content=content) == services.ImportCounts(new=1, known=1, debits=1)
+    content = make_statement(("VIR A", 100), ("VIR A", 100), ("LOYER", -5))
+    assert import_statement(content=content) == ImportCounts(new=1, known=1, debits=1)
 
 
-def test_statement_with_one_bad_line_stores_nothing():
-    with pytest.raises(BusinessRuleError, match="Ligne 3"):
-        services.import_statement(content=make_statement(("VIR A", 100), ("VIR B", "cent")))
+@pytest.mark.parametrize(
+    ("content", "doubt"),
+    [
+        (lambda: make_statement(("VIR A", 100), ("VIR B", "cent")), "Ligne 3.*cent"),
+        (lambda: make_statement(("VIR A", 100), on=today() - timedelta(600)), "dates sont inattendues"),
+        (lambda: make_statement(("VIR A", 100), on=today() + timedelta(9)), "dates sont inattendues"),
+        (lambda: b"Compte;98765432100\n" + make_statement(("VIR A", 100)), "98765432100.*FR76"),
+        (lambda: f"{today()};VIR A;100".encode(), "colonnes"),
+        (
+            lambda: (
+                f"Date;Label;Amount;AccountNum\n{today()};A;1;12345678901\n{today()};B;2;987654321".encode()
+            ),
+            "autres comptes",
+        ),
+    ],
+)
+def test_doubtful_statement_is_stored_only_once_confirmed(content, doubt):
+    set_finance_settings()
+    with pytest.raises(BusinessRuleError, match=doubt):
+        import_statement(content=content())
     assert not BankLine.objects.exists()
+    assert import_statement(content=content(), is_confirmed=True) == ImportCounts(new=1)
+
+
+def test_statement_without_transactions_is_refused():
+    with pytest.raises(BusinessRuleError, match="aucune opération"):
+        import_statement(content=make_statement())
+
+
+def test_unknown_columns_are_imported_only_as_they_were_previewed(staff_client):
+    client, url = staff_client(Role.ACCOUNTANT), reverse("bankline:reconciliation")
+    file = SimpleUploadedFile(
+        "a.csv", f"Quand;Quoi;Sortie;Entrée\n{today()};A;5,00;\n{today()};B;;7,00".encode()
+    )
+    page = client.post(url, {"file": file}).context
+    data = {"statement": page["statement"], "day": 0, "labels": 1, "debit": 2, "amount": 3}
+    response = client.post(url, data | {"layout": page["layout"]})
+    assert "dont 1 crédit pour 7,00" in response.text
+    assert not BankLine.objects.exists()
+    client.post(url, data | {"layout": response.context["layout"]})
+    assert [(line.label, line.amount) for line in BankLine.objects.all()] == [("B", 7)]
+    assert "a expiré" in client.post(url, data | {"statement": "forged"}).text
 
 
 def test_line_is_recorded_once_and_is_pending_again_if_its_payment_is_cancelled():
@@ -79,7 +121,7 @@ def test_matching_takes_a_constant_number_of_queries(django_assert_num_queries):
     for _ in range(3):
         make_bank_line(pay(make_invoice(), amount=10).number, 10)
     lines = list(BankLine.objects.pending())
-    with django_assert_num_queries(5):
+    with django_assert_num_queries(7):
         services.match_lines(lines)
 
 
@@ -107,7 +149,7 @@ class BankRaces(TransactionTestCase):
     def test_concurrent_uploads_store_a_line_once(self):
         set_finance_settings()
         for label, locks, count in (("A", without_locks, 2), ("B", nullcontext, 1)):
-            upload = partial(services.import_statement, content=make_statement((label, 100)))
+            upload = partial(import_statement, content=make_statement((label, 100)))
             with locks():
                 run_race(upload, upload, before=[(BankLine.objects, "bulk_create")])
             assert BankLine.objects.filter(label=label).count() == count

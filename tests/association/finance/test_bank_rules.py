@@ -14,6 +14,7 @@ from association.finance.bank.rules import (
     Transaction,
     find_invoice_numbers,
     get_new_transactions,
+    is_same_account,
     match_transactions,
 )
 
@@ -52,7 +53,7 @@ def test_transaction_stored_from_another_format_hides_only_the_closest_label():
 
 
 @pytest.mark.parametrize(
-    ("line", "ranks", "is_sure"),
+    ("line", "ranks", "is_exact"),
     [
         (transfer("TRESORERIE HOSP FACT F2025-0001"), [1], True),
         (transfer("f 2025 0003/F20250004", 680), [3, 4], True),
@@ -69,9 +70,9 @@ def test_transaction_stored_from_another_format_hides_only_the_closest_label():
     ],
     ids=lambda value: getattr(value, "label", ""),
 )
-def test_match_is_sure_only_if_the_amount_is_exact_and_nothing_contradicts_it(line, ranks, is_sure):
+def test_match_is_exact_only_if_the_amount_is_exact_and_nothing_contradicts_it(line, ranks, is_exact):
     [match] = match_transactions([line], INVOICES)
-    assert ([item.pk for item in match.suggestions[0]], match.is_sure) == (ranks, is_sure)
+    assert ([item.pk for item in match.suggestions[0]], match.is_exact) == (ranks, is_exact)
 
 
 def test_transfer_is_not_hidden_by_that_of_another_payer():
@@ -84,28 +85,28 @@ def test_number_of_an_imported_call_is_recognised():
 
 
 @pytest.mark.parametrize("label", ["CH DAX", "F2025-0001"])
-def test_match_is_not_sure_if_the_same_amount_was_entered_on_another_invoice(label):
+def test_match_is_not_exact_if_the_same_amount_was_entered_on_another_invoice(label):
     payment = replace(invoice(9, "Centre hospitalier de Dax"), on=DAY, is_payment=True)
     [match] = match_transactions([transfer(label)], [*INVOICES, payment])
-    assert not match.is_sure
+    assert not match.is_exact
 
 
-def test_two_transfers_for_one_invoice_are_not_sure():
+def test_two_transfers_for_one_invoice_are_not_exact():
     matches = match_transactions([transfer("F2025-0001"), transfer("CH DAX")], INVOICES)
-    assert not any(match.is_sure for match in matches)
+    assert not any(match.is_exact for match in matches)
 
 
-@pytest.mark.parametrize(("days", "is_sure"), [(2, True), (30, False)])
-def test_payment_entered_by_hand_comes_before_the_invoice(days, is_sure):
+@pytest.mark.parametrize(("days", "is_exact"), [(2, True), (30, False)])
+def test_payment_entered_by_hand_comes_before_the_invoice(days, is_exact):
     payment = replace(INVOICES[0], number="R2025-0001", on=DAY - timedelta(days), is_payment=True)
     [match] = match_transactions([transfer("F2025-0001")], [*INVOICES, payment])
-    assert (match.suggestions[0], match.is_sure) == ((payment,), is_sure)
+    assert (match.suggestions[0], match.is_exact) == ((payment,), is_exact)
 
 
 def get_match(line, candidates=INVOICES):
-    """Return (the keys of the best suggestion, whether it is sure)."""
+    """Return (the keys of the best suggestion, whether it is exact)."""
     [match] = match_transactions([line], candidates)
-    return [item.pk for item in match.suggestions[0]], match.is_sure
+    return [item.pk for item in match.suggestions[0]], match.is_exact
 
 
 def get_suggested(line, candidates=INVOICES):
@@ -124,12 +125,15 @@ def test_customer_is_recognised_by_any_of_its_names():
     assert get_suggested(transfer("CLINIQUE BORDA", 100), candidates) == [1]
 
 
-def test_only_sure_matches_compete_and_one_shared_invoice_is_enough():
-    def get_sureness(*lines):
-        return [match.is_sure for match in match_transactions(lines, INVOICES)]
+def test_only_exact_matches_compete_and_one_shared_invoice_is_enough():
+    def get_exactness(*lines):
+        return [match.is_exact for match in match_transactions(lines, INVOICES)]
 
-    assert get_sureness(transfer("F2025-0001"), transfer("F2025-0001", 200)) == [True, False]
-    assert get_sureness(transfer("F2025-0003 F2025-0004", 680), transfer("F2025-0004", 180)) == [False, False]
+    assert get_exactness(transfer("F2025-0001"), transfer("F2025-0001", 200)) == [True, False]
+    assert get_exactness(transfer("F2025-0003 F2025-0004", 680), transfer("F2025-0004", 180)) == [
+        False,
+        False,
+    ]
 
 
 @pytest.mark.parametrize(
@@ -141,11 +145,11 @@ def test_only_sure_matches_compete_and_one_shared_invoice_is_enough():
         (transfer("CH DAX", on=INVOICES[0].on), ([1], True)),
     ],
 )
-def test_match_is_sure_if_every_number_is_known_and_one_customer_is_named(line, expected):
+def test_match_is_exact_if_every_number_is_known_and_one_customer_is_named(line, expected):
     assert get_match(line) == expected
 
 
-def test_match_by_name_is_not_sure_if_two_invoices_fit_or_one_was_issued_after_the_transfer():
+def test_match_by_name_is_not_exact_if_two_invoices_fit_or_one_was_issued_after_the_transfer():
     assert get_match(transfer("CH DAX"), [*INVOICES, invoice(6, "Centre hospitalier de Dax")]) == ([1], False)
     candidates = [INVOICES[2], replace(INVOICES[3], on=DAY + timedelta(1))]
     assert get_match(transfer("CLINIQUE ST ETIENNE", 680), candidates) == ([3, 4], False)
@@ -185,3 +189,31 @@ def test_invoices_that_share_only_the_amount_are_suggested_if_they_are_few(count
     assert (
         len(get_suggested(transfer("VIR"), [invoice(rank, "CH Pau") for rank in range(count)])) == suggested
     )
+
+
+@pytest.mark.parametrize(
+    ("label", "is_sure"),
+    [
+        ("CH DAX F2025-0001", True),
+        ("CH DAX SUBVENTION OCTOBRE ROSE", False),
+        ("CH DAX COTISATION 2024", False),
+    ],
+)
+def test_name_and_amount_alone_are_only_a_proposal(label, is_sure):
+    [match] = match_transactions([transfer(label)], INVOICES)
+    assert (match.is_exact, match.is_sure) == (True, is_sure)
+
+
+@pytest.mark.parametrize(
+    ("account", "is_same"),
+    [
+        ("FR7630006000011234567890189", True),
+        ("12345678901", True),
+        ("30006 00001 12345678901 89", True),
+        ("FR7630004000031234567890143", False),
+        ("98765432100", False),
+        ("789", False),
+    ],
+)
+def test_account_is_recognised_by_its_iban_or_its_number(account, is_same):
+    assert is_same_account(account, "FR76 3000 6000 0112 3456 7890 189") == is_same

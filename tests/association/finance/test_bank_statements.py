@@ -5,7 +5,8 @@ from decimal import Decimal
 
 import pytest
 
-from association.finance.bank.statements import read_statement
+from association.finance.bank.rules import Kind
+from association.finance.bank.statements.reading import read_statement
 from cms.core.errors import BusinessRuleError
 
 OFX = """OFXHEADER:100\nDATA:OFXSGML\nVERSION:102\nENCODING:USASCII\nCHARSET:1252\n
@@ -21,7 +22,32 @@ CAMT = """<?xml version="1.0" encoding="windows-1252"?>
 <Ntry><Amt Ccy="EUR">12</Amt><CdtDbtInd>DBIT</CdtDbtInd><Sts>BOOK</Sts><BookgDt><Dt>2025-03-04</Dt></BookgDt>
 </Ntry><Ntry><Amt Ccy="EUR">99</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>PDNG</Sts></Ntry>
 </Stmt></BkToCstmrStmt></Document>"""
+
+
+def make_cfonb_record(code, text="", amount="", day="030325", operation="", qualifier=""):
+    return f"{code}30006    00001EUR2 12345678901{operation:2}{day}     {qualifier:3}{text:42}{amount}".ljust(
+        120
+    )
+
+
+CFONB = [
+    make_cfonb_record("01", amount="0000000000000{"),
+    make_cfonb_record("04", "VIR HÔPITAL", "0000000012505{", operation="05"),
+    make_cfonb_record("05", "COTISATION F2025".rjust(70), qualifier="LCC"),
+    make_cfonb_record("05", "-0001", qualifier="LC2"),
+    make_cfonb_record("04", "CHEQUE 12", "0000000000120}", day="040325", operation="03"),
+    make_cfonb_record("07", amount="0000000012385{"),
+]
 STATEMENTS = {
+    "cfonb": "\r\n".join(record.rstrip() for record in CFONB),
+    "cfonb-without-line-breaks": "".join(CFONB),
+    "camt-052": CAMT.replace("camt.053", "camt.052").replace("Stmt>", "Rpt>"),
+    "camt-054": CAMT.replace("camt.053", "camt.054")
+    .replace("Stmt>", "Ntfctn>")
+    .replace("1250.5", "1250.500"),
+    "qonto": "Status,Settlement date (UTC),Total amount,Counterparty name,Reference\n"
+    "settled,2025-03-03 09:12:45,1250.50,HÔPITAL,F2025-0001\nsettled,2025-03-04,-12,A,\nprocessing,,9,B,\n",
+    "no-headings": "03/03/2025;HÔPITAL F2025-0001;1250,50\n04/03/2025;FRAIS;-12,00\n5/3/25;Solde au 5;9\n",
     "ofx": OFX,
     "camt": CAMT,
     "credit-agricole": "Téléchargement du 05/03/2025;\n\nSolde au 04/03/2025 1 238,50 €\n\n"
@@ -46,9 +72,15 @@ STATEMENTS = {
 }
 
 
+def read(content):
+    return read_statement(content.encode("cp1252"))
+
+
 @pytest.mark.parametrize("bank", STATEMENTS)
 def test_statement_is_read(bank):
-    _, (credit, debit) = read_statement(STATEMENTS[bank].encode("cp1252"))
+    statement = read(STATEMENTS[bank])
+    credit, debit = statement.transactions
+    assert not statement.problems
     assert (credit.booked_on, credit.amount, debit.amount) == (date(2025, 3, 3), Decimal("1250.50"), -12)
     assert credit.label.count("HÔPITAL") == credit.label.count("F2025-0001") == 1
 
@@ -58,25 +90,57 @@ def test_statement_is_read(bank):
     [
         ("%PDF-1.7", "pas un relevé lisible"),
         ("Nom;Prénom\nDurand;Léa", "pas un relevé lisible"),
-        ("Date;Libellé;Montant\n", "aucune opération"),
-        ("Date;Libellé;Montant\n03/03/2025;A;10\n31/02/2025;B;10", "Ligne 3.*date"),
-        ("Date;Libellé;Montant\n;A;10", "Ligne 2.*date"),
-        ("Date;Libellé;Montant\n03/03/2025;A;NaN", "Ligne 2.*montant"),
-        ("Date;Libellé;Montant\n03/03/2025;A;1.000", "Ligne 2.*montant"),
         (OFX[:-80], "endommagé"),
-        (OFX.replace("+1250,50", "?"), "endommagé"),
-        (OFX.replace("EUR", "CHF"), "en euros"),
-        (OFX.replace("</STMTRS>", "</STMTRS><STMTRS></STMTRS>"), "plusieurs comptes"),
         (CAMT[:-20], "endommagé"),
     ],
     ids=lambda value: value[-20:],
 )
 def test_bad_statement_is_refused(content, message):
     with pytest.raises(BusinessRuleError, match=message):
-        read_statement(content.encode("cp1252"))
+        read(content)
 
 
-def test_batch_without_detailed_amounts_is_refused():
-    batch = CAMT.replace("</TxDtls>", "</TxDtls><TxDtls></TxDtls>")
-    with pytest.raises(BusinessRuleError, match="remise groupée"):
-        read_statement(batch.encode("cp1252"))
+CSV = "Date;Libellé;Montant;Statut\n03/03/2025;A;10\n"
+
+
+@pytest.mark.parametrize(
+    ("content", "problem"),
+    [
+        (f"{CSV}31/02/2025;B;10", "Ligne 3. La date"),
+        (f"{CSV};B;10", "Ligne 3. La date manque"),
+        (f"{CSV}03/03/2025;B;NaN", "Ligne 3. Le montant"),
+        (f"{CSV}03/03/2025;B;1.000", "Ligne 3. Le montant"),
+        (f"{CSV}03/03/2025;B;10;Gelé", "Ligne 3. Le statut"),
+        (OFX.replace("+1250,50", "?"), "Opération 1"),
+        (OFX.replace("<FITID>2", "<CURRENCY><CURSYM>CHF</CURRENCY>"), "CHF"),
+        (CAMT.replace("1250.5", "1250.505"), "1250.505"),
+        (CAMT.replace('"EUR">12<', '"CHF">12<'), "CHF"),
+        ("".join(CFONB[:4]), "solde final"),
+    ],
+    ids=lambda value: value[-20:],
+)
+def test_odd_line_is_named_and_the_others_are_read(content, problem):
+    statement = read(content)
+    assert len(statement.transactions) == len(statement.problems) == 1
+    assert problem in statement.problems[0]
+
+
+@pytest.mark.parametrize(
+    ("second", "amounts"), [("250.5", ["1000", "250.5"]), ("", ["1250.5"]), ("9", ["1250.5"])]
+)
+def test_batch_is_split_only_if_its_details_add_up(second, amounts):
+    batch = CAMT.replace("</TxDtls>", f"<Amt>1000</Amt></TxDtls><TxDtls><Amt>{second}</Amt></TxDtls>")
+    assert [line.amount for line in read(batch).transactions[:-1]] == list(map(Decimal, amounts))
+
+
+@pytest.mark.parametrize(
+    "content", [CAMT.replace("DBIT</CdtDbtInd>", "DBIT</CdtDbtInd><RvslInd>true</RvslInd>"), "".join(CFONB)]
+)
+def test_reversal_is_known_by_its_code(content):
+    assert [line.kind for line in read(content).transactions] == [Kind.ORDINARY, Kind.RETURN]
+
+
+def test_xml_entity_cannot_read_a_file(tmp_path):
+    (secret := tmp_path / "secret").write_text("CANARY")
+    doctype = f'<!DOCTYPE Document [<!ENTITY x SYSTEM "{secret.as_uri()}">]><Document'
+    assert "CANARY" not in repr(read(CAMT.replace("<Document", doctype).replace("HÔPITAL", "&x;")))

@@ -1,0 +1,120 @@
+"""Pure rules about debits: which ones take money back or are the bank's fees, and what they undo."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+
+from association.finance.bank.rules import (
+    COMMON_WORDS,
+    MAX_LABEL_LENGTH,
+    MAX_PAYMENT_GAP_DAYS,
+    Candidate,
+    Kind,
+    Transaction,
+    find_invoice_numbers,
+    get_words,
+)
+from cms.core.cleaners import fold_text
+
+#: How many days the bank may move the date of a transaction when it cancels it.
+MAX_CANCELLATION_GAP_DAYS = 10
+RETURN_PATTERN = re.compile(
+    r"\b(impaye|imp\b|rejet|(?<!aller.)retour|annul|extourne|contre.?pass|rappel de fonds|sans provision"
+    r"|recall|return|reversal|chargeback)"
+)
+#: « FRAIS SUR IMPAYE » is a fee and not a return. Travel expenses are neither.
+FEE_START_PATTERN = re.compile(r"\W*(f )?(frais|commissions?|agios?)\b(?!.*\b(deplacement|mission|repas))")
+FEE_PATTERN = re.compile(r"frais (bancaire|(de )?tenue)|cotis\w* (carte|cb|offre|forfait)|interets debiteurs")
+#: Words that banks write on any line, and that tie no debit to a credit.
+BANK_WORDS = COMMON_WORDS | get_words(
+    "debit credit emis inst instantane prlv prelevement cheque cheques chq remise rem fonds ref motif no "
+    "facture paiement operation annulee annulation retour rejet rejete impaye libelle"
+)
+
+
+def get_kind(line: Transaction) -> Kind:
+    """Return what a transaction is, by the bank's codes or else by the words of its label."""
+    text = fold_text(line.label)
+    if line.kind or FEE_START_PATTERN.match(text):
+        return line.kind or Kind.FEE
+    if RETURN_PATTERN.search(text):
+        return Kind.RETURN
+    return Kind.FEE if FEE_PATTERN.search(text) else Kind.ORDINARY
+
+
+def classify_debit(debit: Transaction, origins: Sequence[Candidate], our_numbers: Collection[str]) -> Kind:
+    """Return what a debit is. One that mirrors money received, or quotes one of our invoices, is a return."""
+    if any(_is_mirror(debit, origin) for origin in find_origins(debit, origins)):
+        return Kind.RETURN
+    is_quoting = any(number in our_numbers for number in find_invoice_numbers(debit.label))
+    return get_kind(debit) or (Kind.RETURN if is_quoting else Kind.ORDINARY)
+
+
+def find_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Candidate]:
+    """Return the earlier payments and credits of a debit's amount: those that it mirrors, or else all.
+
+    Those whose words are the closest come first, then payments before credits, then the latest.
+    """
+    words = get_words(debit.label)
+    same = [item for item in origins if item.amount == -debit.amount and item.on <= debit.booked_on]
+    same.sort(key=lambda item: (len(words & _get_origin_words(item)), item.is_payment, item.on), reverse=True)
+    return [item for item in same if _is_mirror(debit, item)] or same
+
+
+def suggest_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Candidate]:
+    """Return `find_origins()`, less the credits that a payment entered by hand may stand for.
+
+    To undo such a credit alone would leave the invoice paid.
+    """
+    found = find_origins(debit, origins)
+    days = [item.on for item in found if item.is_payment and not item.label]
+    return [
+        item
+        for item in found
+        if item.is_payment or all(abs((item.on - day).days) > MAX_PAYMENT_GAP_DAYS for day in days)
+    ]
+
+
+def _is_mirror(debit: Transaction, origin: Candidate) -> bool:
+    """Return whether a debit quotes the origin's invoice or cheque, or says nothing that the origin does not.
+
+    The rent paid to a member names it too, but also says « loyer ».
+    """
+    if (numbers := find_invoice_numbers(debit.label)) and origin.invoice_numbers:
+        return bool(numbers & origin.invoice_numbers)
+    words, known = get_words(debit.label) - BANK_WORDS, _get_origin_words(origin)
+    names = {word for word in words if word.isalpha()}
+    return names <= known if names else any(len(word) > 4 for word in words & known)
+
+
+def _get_origin_words(origin: Candidate) -> frozenset[str]:
+    return get_words(" ".join((*origin.names, origin.label)))
+
+
+def undo_cancelled(lines: Sequence[Transaction], stored: Sequence[Transaction]) -> Iterator[Transaction]:
+    """Yield a return for each cancelled credit of a statement that an earlier statement gave as booked.
+
+    A transfer that failed and was sent again appears twice, and its stored line is then the booked one.
+    """
+    booked = Counter((line.booked_on, line.amount) for line in lines if not line.is_cancelled)
+    unconfirmed = Counter((line.booked_on, line.amount) for line in stored) - booked
+    for line in (line for line in lines if line.is_cancelled and line.amount > 0):
+        for twin in stored:
+            if (
+                twin.amount == line.amount
+                and unconfirmed[twin.booked_on, twin.amount]
+                and abs((twin.booked_on - line.booked_on).days) <= MAX_CANCELLATION_GAP_DAYS
+                and (twin.label == line.label or _name_same_payer(twin.label, line.label))
+            ):
+                unconfirmed[twin.booked_on, twin.amount] -= 1
+                label = f"Opération annulée : {twin.label}"[:MAX_LABEL_LENGTH]
+                yield Transaction(max(line.booked_on, twin.booked_on), -line.amount, label, Kind.RETURN)
+                break
+
+
+def _name_same_payer(first: str, second: str) -> bool:
+    """Return whether two labels quote the same invoice, or one says all that the other does."""
+    shorter, longer = sorted((get_words(first) - BANK_WORDS, get_words(second) - BANK_WORDS), key=len)
+    return bool(find_invoice_numbers(first) & find_invoice_numbers(second) or (shorter and shorter <= longer))

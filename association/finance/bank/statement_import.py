@@ -1,0 +1,149 @@
+"""The service that checks a bank statement and stores its new lines."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from typing import TYPE_CHECKING, Any
+
+from django.db import transaction
+
+from association.finance.bank import returns, rules
+from association.finance.bank.models import BankLine
+from association.finance.bank.rules import Kind, Transaction
+from association.finance.bank.services import get_origins
+from association.finance.bank.statements.base import Statement
+from association.finance.bank.statements.reading import read_statement
+from association.finance.models import FinanceSettings, Invoice
+from cms.core import audit
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+#: The dates that raise no question: last year's in spring, and those that a bank books over a weekend.
+MAX_AGE, MAX_ADVANCE = timedelta(days=550), timedelta(days=4)
+
+
+@dataclass(frozen=True)
+class ImportCounts:
+    """The number of lines of a statement, by what became of them.
+
+    Attributes:
+        new: New credits.
+        known: Lines already imported.
+        debits: Ordinary debits, which are left out.
+        returns: New debits that may undo a payment.
+        fees: New debits that look like the bank's fees.
+        unbooked: Pending and cancelled lines, which are left out.
+    """
+
+    new: int = 0
+    known: int = 0
+    debits: int = 0
+    returns: int = 0
+    fees: int = 0
+    unbooked: int = 0
+
+
+def examine_statement(
+    content: bytes, columns: Mapping[str, Any] | None = None
+) -> tuple[Statement, list[str]]:
+    """Read a statement, and return it with the French sentences that a person must read before its import.
+
+    If it covers the network's account and others, only the lines of the first are kept.
+
+    Raises:
+        BusinessRuleError: The file is not a statement, or has no transaction.
+    """
+    statement, iban = read_statement(content, columns), FinanceSettings.current().iban
+    doubts = statement.problems[:10]
+    if len(statement.problems) > len(doubts):
+        doubts.append(f"En tout, {len(statement.problems)} lignes sont illisibles.")
+    if statement.layout and statement.layout.is_guessed:
+        doubts.append("Les colonnes de ce fichier n’ont pas été reconnues : vérifiez celles proposées.")
+    if not (statement.transactions or statement.pending_count or (statement.layout and (doubts or columns))):
+        raise BusinessRuleError(" ".join(doubts[:3]) or "Ce relevé ne contient aucune opération.")
+    accounts = {line.account for line in statement.transactions if line.account}
+    others = {account for account in accounts if not rules.is_same_account(account, iban)}
+    names = ", ".join(account[:40] for account in sorted(others)[:5])
+    if others and others != accounts:
+        statement.transactions = [line for line in statement.transactions if line.account not in others]
+        doubts.append(f"Les opérations des autres comptes de ce fichier sont laissées de côté : {names}.")
+    elif others and (iban or len(others) > 1):
+        doubts.append(f"Ce relevé concerne {names}, et l’IBAN du réseau est {iban or 'à renseigner'}.")
+    days = [line.booked_on for line in statement.transactions]
+    if days and (min(days) < today() - MAX_AGE or max(days) > today() + MAX_ADVANCE):
+        doubts.append(f"Ses dates sont inattendues : du {min(days):%d/%m/%Y} au {max(days):%d/%m/%Y}.")
+    return statement, doubts
+
+
+def import_statement(
+    *,
+    content: bytes,
+    columns: Mapping[str, Any] | None = None,
+    is_confirmed: bool = False,
+    user: User | None = None,
+) -> ImportCounts:
+    """Store the credits, returns and fees of a statement that no earlier one had. No payment is changed.
+
+    Args:
+        columns: For a CSV file, the fields of `CsvLayout` that a person chose.
+        is_confirmed: Whether a person has read the doubts of `examine_statement()`.
+
+    Raises:
+        BusinessRuleError: The file is not a statement, or its doubts are not confirmed. Nothing is stored.
+    """
+    statement, doubts = examine_statement(content, columns)
+    if doubts and not is_confirmed:
+        raise BusinessRuleError(" ".join(doubts))
+    if not (lines := [line for line in statement.transactions if line.amount]):
+        return ImportCounts(unbooked=statement.pending_count)
+    days, margin = [line.booked_on for line in lines], timedelta(days=returns.MAX_CANCELLATION_GAP_DAYS)
+    with transaction.atomic():
+        # The row of the settings serves as a lock, so that two uploads cannot both find a line new.
+        FinanceSettings.objects.select_for_update().get(pk=FinanceSettings.load().pk)
+        stored = list(BankLine.objects.filter(booked_on__range=(min(days) - margin, max(days) + margin)))
+        booked = [line for line in lines if not line.is_cancelled]
+        booked += returns.undo_cancelled(lines, [row.as_transaction() for row in stored])
+        new = rules.get_new_transactions(
+            booked,
+            [row.as_transaction() for row in stored if row.file_format == statement.file_format],
+            [row.as_transaction() for row in stored if row.file_format != statement.file_format],
+        )
+        credits = [replace(line, kind=returns.get_kind(line)) for line in new if line.amount > 0]
+        _store(credits, statement.file_format, user)  # First, because a debit of this file may mirror one.
+        debits = _classify([line for line in new if line.amount < 0])
+        _store([line for line in debits if line.kind], statement.file_format, user)
+    kinds = [line.kind for line in debits]
+    return ImportCounts(
+        new=len(credits),
+        known=len(booked) - len(new),
+        debits=kinds.count(Kind.ORDINARY),
+        returns=kinds.count(Kind.RETURN),
+        fees=kinds.count(Kind.FEE),
+        unbooked=statement.pending_count + len(lines) - len(booked),
+    )
+
+
+def _classify(debits: Sequence[Transaction]) -> list[Transaction]:
+    quoted = {number for line in debits for number in rules.find_invoice_numbers(line.label)}
+    numbers = set(Invoice.objects.filter(number__in=quoted).values_list("number", flat=True))
+    origins = get_origins(amount__in={-line.amount for line in debits})
+    return [replace(line, kind=returns.classify_debit(line, origins, numbers)) for line in debits]
+
+
+def _store(lines: Sequence[Transaction], file_format: str, user: User | None) -> None:
+    rows = BankLine.objects.bulk_create(
+        BankLine(
+            booked_on=line.booked_on,
+            amount=line.amount,
+            label=line.label,
+            kind=line.kind.value,
+            file_format=file_format,
+        )
+        for line in lines
+    )
+    audit.record_all(rows, "finance.import_statement", user=user)

@@ -1,0 +1,132 @@
+"""The reader of statements in CSV, which each bank lays out in its own way."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import replace
+from itertools import zip_longest
+from typing import Any
+
+from association.finance.bank.rules import Transaction
+from association.finance.bank.statements.base import (
+    NO_LABEL,
+    UNKNOWN_FORMAT_MESSAGE,
+    CsvLayout,
+    Statement,
+    check_currency,
+    join_label,
+    parse_amount,
+    parse_date,
+)
+from cms.core.cleaners import fold_text
+from cms.core.errors import BusinessRuleError, get_refusal
+from cms.imports.csv_files import iter_csv_rows
+
+#: Banks describe the account above the table. The Crédit Agricole takes a dozen lines.
+MAX_TITLE_LINES = 30
+#: The headings of each column, without accents or spaces. The first pattern that matches a heading wins.
+HEADINGS = {
+    "day": ("date(de)?compta.*", "date(de?l?)?op.*", "date", "settlementdate.*", "date.*"),
+    "amount": ("(montant)?credit(?!debit).*", "montant.*", "(total)?amount.*"),
+    "debit": ("(montant)?debit(?!credit).*",),
+    "direction": ("sens.*", "dc|cd|debitcredit|creditdebit"),
+    "status": ("(statut|etat)(del?(operation|atransaction))?", "(transaction)?(status|state)"),
+    "currency": ("devise", "(payment)?currency"),
+    "account": ("ibanducompte|accountiban|accountnum(ber)?|numero(de|du)?compte",),
+}
+LABEL_HEADINGS = re.compile(
+    "libelle|label|detail|reference|information|motif|contrepartie|counterparty|descri"
+)
+PENDING_PATTERN = re.compile("en cours|en attente|a venir|non compta|pending|processing|scheduled")
+CANCELLED_PATTERN = re.compile("annul|rejet|refus|echou|echec|impay|retourn|cancel|declin|rever|fail|reject")
+BOOKED_PATTERN = re.compile("$|execut|effectu|comptabilis|valid|termin|realis|regle|settled|complet|book")
+BALANCE_PATTERN = re.compile(
+    r"(ancien|nouveau) solde|solde (au|initial|final|precedent|crediteur|debiteur)\b"
+)
+#: An IBAN, or an account number of at least eleven characters, in the lines above the headings.
+ACCOUNT_PATTERN = re.compile(r"\bFR\d\d(?: ?[\dA-Z]){23}\b|\b\d{6}[\dA-Z]{5,17}\b")
+
+
+def read_csv(content: bytes, columns: Mapping[str, Any] | None = None) -> Statement:
+    """Read a CSV file by its headings, or else by guessing. The columns that a person chose prevail."""
+    rows = [[cell.strip() for cell in row] for row in iter_csv_rows(content, MAX_TITLE_LINES)]
+    found = _find_layout(rows) or _guess_layout(rows)
+    layout = replace(found, **columns or {})
+    file_format = "csv" if layout.labels == found.labels else f"csv{layout.labels}"[:20]
+    headings = rows[layout.start - 1] if layout.start else []
+    sample = next(filter(any, rows[layout.start :]), [])
+    names = [" : ".join(text[:30] for text in pair if text) for pair in zip_longest(headings, sample)]
+    statement = Statement(file_format, layout=layout, columns=names)
+    account = ACCOUNT_PATTERN.search(" ; ".join(cell for row in rows[: layout.start] for cell in row))
+    for number, row in enumerate(rows[layout.start :], layout.start + 1):
+        with statement.reading(f"Ligne {number}"):
+            _read_row(statement, layout, row, account[0] if account else "")
+    return statement
+
+
+def _read_row(statement: Statement, layout: CsvLayout, row: list[str], account: str) -> None:
+    """Add a row to the statement, unless it is a title, a balance or a total."""
+
+    def get(index: int | None) -> str:
+        return row[index] if index is not None and index < len(row) else ""
+
+    day, status, label = get(layout.day), fold_text(get(layout.status)), join_label(*map(get, layout.labels))
+    if PENDING_PATTERN.match(status):
+        statement.pending_count += 1
+        return
+    if is_cancelled := bool(CANCELLED_PATTERN.match(status)):  # It may have no date of settlement.
+        day = day or next((cell for cell in row if not get_refusal(parse_date, cell)), "")
+    if len(row) < layout.min_cells or BALANCE_PATTERN.match(fold_text(label)):
+        return
+    if not day[:1].isdigit() and (
+        label == NO_LABEL
+        or not re.search(r"\d", get(layout.amount) + get(layout.debit))
+        or re.search("solde|total", fold_text(" ".join(row)))
+    ):
+        return
+    if not (is_cancelled or BOOKED_PATTERN.match(status)):
+        raise BusinessRuleError(f"Le statut « {get(layout.status)[:30]} » est inconnu.")
+    check_currency(get(layout.currency))
+    debit = abs(parse_amount(get(layout.debit) or "0"))
+    amount = parse_amount(get(layout.amount) or ("0" if get(layout.debit) else ""))
+    if amount and debit:
+        raise BusinessRuleError("Elle a à la fois un débit et un crédit.")
+    amount = -abs(amount) if get(layout.direction).upper().startswith(("D", "-")) else amount - debit
+    account = get(layout.account) or account
+    statement.transactions.append(
+        Transaction(parse_date(day), amount, label, account=account, is_cancelled=is_cancelled)
+    )
+
+
+def _find_layout(rows: list[list[str]]) -> CsvLayout | None:
+    for index, row in enumerate(rows[:MAX_TITLE_LINES]):
+        headings = [re.sub("[^a-z]", "", fold_text(cell)) for cell in row]
+        found: dict[str, Any] = {name: _find_column(headings, HEADINGS[name]) for name in HEADINGS}
+        labels = [column for column, heading in enumerate(headings) if LABEL_HEADINGS.search(heading)]
+        if found["day"] is not None and found["amount"] is not None and labels:
+            return CsvLayout(**found, labels=labels, start=index + 1)
+    # The LCL writes no headings: date, amount, kind of transaction, cheque number, then two labels.
+    if any(len(row) > 4 and re.fullmatch(r"\d\d/\d\d/\d{4};-?[\d,]+", ";".join(row[:2])) for row in rows[:2]):
+        is_lcl = not any(re.fullmatch(r"-?[\d ]+,\d\d", cell) for row in rows for cell in row[2:])
+        return CsvLayout(day=0, amount=1, labels=[2, 4, 5], min_cells=5) if is_lcl else None
+    return None
+
+
+def _guess_layout(rows: list[list[str]]) -> CsvLayout:
+    """Propose the columns of the first row that has a date and an amount."""
+    for index, row in enumerate(rows[:MAX_TITLE_LINES]):
+        days = [column for column, cell in enumerate(row) if not get_refusal(parse_date, cell)]
+        amounts = [column for column, cell in enumerate(row) if not get_refusal(parse_amount, cell)]
+        if days and amounts:
+            amount = max(amounts, key=lambda column: not row[column].isdigit())
+            labels = [column for column, cell in enumerate(row) if cell and column not in days + amounts]
+            return CsvLayout(days[0], amount, labels, start=index, is_guessed=True)
+    raise BusinessRuleError(UNKNOWN_FORMAT_MESSAGE)
+
+
+def _find_column(headings: list[str], patterns: tuple[str, ...]) -> int | None:
+    indexes = (
+        index for pattern in patterns for index, text in enumerate(headings) if re.fullmatch(pattern, text)
+    )
+    return next(indexes, None)

@@ -1,0 +1,168 @@
+"""Readers of the standard formats of statements: OFX, ISO 20022 CAMT, and CFONB 120."""
+
+from __future__ import annotations
+
+import html
+import re
+from collections import defaultdict
+from decimal import Decimal
+from typing import TYPE_CHECKING
+
+from association.finance.bank.rules import Kind, Transaction
+from association.finance.bank.statements.base import (
+    DAMAGED_MESSAGE,
+    Statement,
+    check_currency,
+    join_label,
+    parse_date,
+    parse_decimal,
+)
+from cms.core.errors import BusinessRuleError
+
+if TYPE_CHECKING:
+    from lxml.etree import _Element as Element
+
+#: A tag and its value. OFX 1 does not close the tags that have a value, and OFX 2 does.
+OFX_TAG_PATTERN = re.compile(r"<(/?[\w.]+)>\s*(?:<!\[CDATA\[(.*?)\]\]>|([^<]*))")
+#: The codes of ISO 20022's sub-families of transactions, and the types of OFX.
+KINDS_BY_CODE = {
+    **dict.fromkeys(("UPCQ", "UPDD", "UPCT", "RRTN", "RPCR", "CQRV"), Kind.RETURN),
+    **dict.fromkeys(("CHRG", "FEES", "COMM", "FEE", "SRVCHG"), Kind.FEE),
+}
+#: The « codes opérations interbancaires » of the CFONB.
+KINDS_BY_CFONB_CODE = {
+    **dict.fromkeys(("03", "10", "12", "26", "27", "33", "38"), Kind.RETURN),
+    **dict.fromkeys(("61", "62", "64", "65", "66"), Kind.FEE),
+}
+#: The complements that name the payer or give a reference. The others hold account numbers and rates.
+CFONB_TEXT_QUALIFIERS = ("   ", "LIB", "NPY", "NPO", "LCC", "LC2", "LCS", "RCN")
+#: The last character of an amount gives its last digit and its sign: ten credits, then ten debits.
+CFONB_LAST_DIGITS = "{ABCDEFGHI}JKLMNOPQR"
+
+
+def read_ofx(text: str) -> Statement:
+    """Read the transactions of all the accounts of an OFX file, version 1 (SGML) or 2 (XML)."""
+    if "</OFX>" not in text.upper():
+        raise BusinessRuleError(DAMAGED_MESSAGE)
+    statement = Statement("ofx")
+    header: dict[str, str] = defaultdict(str)
+    current, entries = header, []
+    for name, verbatim, escaped in OFX_TAG_PATTERN.findall(text):
+        tag = name.upper()
+        if tag == "STMTTRN":
+            current = defaultdict(str, account=header["ACCTID"], currency=header["CURDEF"])
+            entries.append(current)
+        elif tag in ("/STMTTRN", "/BANKTRANLIST"):
+            current = header
+        else:
+            current[tag] = (verbatim or html.unescape(escaped)).strip()
+        statement.pending_count += tag == "STMTTRNP"
+    for number, entry in enumerate(entries, 1):
+        label = join_label(entry["NAME"], entry["MEMO"], entry["REFNUM"])
+        with statement.reading(f"Opération {number} ({label[:40]})"):
+            # Under ORIGCURRENCY the amount is already converted. Under CURRENCY it is not.
+            check_currency(entry["CURSYM"] if "CURRENCY" in entry else entry["currency"])
+            day, amount = parse_date(entry["DTPOSTED"][:8], ("%Y%m%d",)), parse_decimal(entry["TRNAMT"])
+            kind = KINDS_BY_CODE.get(entry["TRNTYPE"].upper(), Kind.ORDINARY)
+            statement.transactions.append(Transaction(day, amount, label, kind, entry["account"]))
+    return statement
+
+
+def read_camt(content: bytes, message: str) -> Statement:
+    """Read a report (camt.052), a statement (camt.053) or a notification (camt.054), in any version."""
+    from lxml import etree
+
+    try:
+        root = etree.fromstring(content.lstrip(), etree.XMLParser(resolve_entities=False))
+    except etree.XMLSyntaxError:
+        raise BusinessRuleError(DAMAGED_MESSAGE) from None
+    statement = Statement(message)
+    for report in root.iter("{*}Rpt", "{*}Stmt", "{*}Ntfctn"):
+        account = _find_text(report, "Acct/Id/IBAN", "Acct/Id/*/Id")
+        for number, entry in enumerate(_find_all(report, "Ntry"), 1):
+            if _find_text(entry, "Sts/Cd", "Sts") in ("PDNG", "INFO", "FUTR"):
+                statement.pending_count += 1
+                continue
+            with statement.reading(f"Opération {number} du compte {account}"):
+                statement.transactions += _read_camt_entry(entry, account)
+    return statement
+
+
+def _read_camt_entry(entry: Element, account: str) -> list[Transaction]:
+    """Return one transaction per detail of a batch if they add up to the entry, and else the entry whole."""
+    day = parse_date(_find_text(entry, "BookgDt/*", "ValDt/*")[:10])
+    direction, details = _find_text(entry, "CdtDbtInd"), _find_all(entry, ".//TxDtls")
+    if direction not in ("CRDT", "DBIT") or (total := _read_camt_amount(entry, direction)) is None:
+        raise BusinessRuleError("Le montant ou son sens manque.")
+    for amount in _find_all(entry, "Amt"):
+        check_currency(amount.get("Ccy", ""))
+    shares = [(_read_camt_amount(detail, direction) or 0, [detail]) for detail in details]
+    if not all(share for share, _ in shares) or sum(share for share, _ in shares) != total:
+        shares = [(total, details)]
+    kind = KINDS_BY_CODE.get(_find_text(entry, "BkTxCd/Domn/Fmly/SubFmlyCd"), Kind.ORDINARY)
+    if _find_text(entry, "RvslInd") in ("true", "1") or _find_all(entry, ".//RtrInf"):
+        kind = Kind.RETURN
+    # A return keeps the parties of the transfer that it undoes: the payer is still the debtor.
+    party = "Cdtr" if total < 0 and kind != Kind.RETURN else "Dbtr"
+    paths = [f"RltdPties/{party}/Nm", f"RltdPties/{party}/Pty/Nm", "RmtInf/Ustrd", "RmtInf//Ref"]
+    paths += ["RmtInf//Nb", "RmtInf//AddtlRmtInf", "Refs/EndToEndId", "AddtlTxInf"]
+    transactions = []
+    for share, parts in shares:
+        texts = [node.text or "" for part in parts for path in paths for node in _find_all(part, path)]
+        label = join_label(
+            *(text for text in texts if text != "NOTPROVIDED"), _find_text(entry, "AddtlNtryInf")
+        )
+        transactions.append(Transaction(day, Decimal(share), label, kind, account))
+    return transactions
+
+
+def _read_camt_amount(element: Element, direction: str) -> Decimal | None:
+    if not (text := _find_text(element, "Amt", "AmtDtls/TxAmt/Amt")):
+        return None
+    return parse_decimal(text) * (-1 if (_find_text(element, "CdtDbtInd") or direction) == "DBIT" else 1)
+
+
+def _find_all(element: Element, path: str) -> list[Element]:
+    """Return the elements at a path, whatever the namespace, which changes with each version."""
+    return element.findall(re.sub(r"\w+", r"{*}\g<0>", path))
+
+
+def _find_text(element: Element, *paths: str) -> str:
+    """Return the first text found at one of the paths, or ""."""
+    texts = ((node.text or "").strip() for path in paths for node in _find_all(element, path))
+    return next(filter(None, texts), "")
+
+
+def read_cfonb(text: str) -> Statement:
+    """Read the « relevé de compte sur support informatique » of the CFONB: records of 120 characters.
+
+    Each account has an opening balance (01), movements (04) with their complements (05), and a closing
+    balance (07). Some banks end the records with no line break, and others trim their spaces.
+    """
+    records = [record.ljust(120) for record in re.findall(r"[^\r\n\x1a]{1,120}", text) if record.strip()]
+    statement = Statement("cfonb")
+    movements: list[tuple[int, str, list[str]]] = []
+    for number, record in enumerate(records, 1):
+        if record.startswith("04"):
+            movements.append((number, record, [record[48:79], record[104:120]]))
+        elif record.startswith("05") and movements and record[45:48] in CFONB_TEXT_QUALIFIERS:
+            # LC2 is the second half of the payer's text, which may be cut inside an invoice number.
+            texts = movements[-1][2]
+            texts.append((texts.pop() if record[45:48] == "LC2" else "") + record[48:118])
+        elif record[:2] not in ("01", "05", "07"):
+            statement.problems.append(f"Ligne {number}. Ce type d’enregistrement est inconnu.")
+    for number, record, texts in movements:
+        with statement.reading(f"Ligne {number}"):
+            check_currency(record[16:19])
+            day, amount = parse_date(record[34:40], ("%d%m%y",)), _parse_cfonb_amount(record)
+            kind = KINDS_BY_CFONB_CODE.get(record[32:34], Kind.ORDINARY)
+            statement.transactions.append(Transaction(day, amount, join_label(*texts), kind, record[21:32]))
+    if not records[-1].startswith("07"):
+        statement.problems.append("Le solde final manque : la fin du relevé a peut-être été coupée.")
+    return statement
+
+
+def _parse_cfonb_amount(record: str) -> Decimal:
+    if record[19] not in "2 " or (rank := CFONB_LAST_DIGITS.find(record[103])) < 0:
+        raise BusinessRuleError(f"Le montant « {record[90:104]} » est illisible.")
+    return parse_decimal(f"{'-' * (rank >= 10)}{record[90:102]}.{record[102]}{rank % 10}")

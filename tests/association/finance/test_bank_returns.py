@@ -1,0 +1,164 @@
+"""Tests of returns, cancelled lines, fees and grouped deposits, from the statement to the journal."""
+
+from datetime import timedelta
+from decimal import Decimal
+
+import pytest
+from django.db.models import Sum
+
+from association.finance.bank import services
+from association.finance.bank.backoffice import pending_returns
+from association.finance.bank.models import BankLine
+from association.finance.bank.returns import get_kind
+from association.finance.bank.rules import Kind, Transaction
+from association.finance.bank.statement_import import ImportCounts, import_statement
+from association.finance.journal.models import JournalLine
+from association.finance.models import Payment
+from association.finance.services.invoices import Customer
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from tests.association.finance.factories import make_bank_line, make_invoice, make_statement, pay, reload
+
+pytestmark = pytest.mark.django_db
+
+
+def ago(days):
+    return today() - timedelta(days)
+
+
+def bill(name="Clinique du Parc", amount=250):
+    return make_invoice(amount, customer=Customer(name), on=ago(200))
+
+
+def get_match(line):
+    return services.match_lines([BankLine.objects.with_state().get(pk=line.pk)])[0]
+
+
+def accept(line):
+    services.reconcile(line=line, candidates=get_match(line).suggestions[0])
+
+
+def get_balances():
+    sums = JournalLine.objects.values_list("role").annotate(Sum("amount")).order_by()
+    return {role: amount for role, amount in sums if amount and role.startswith(("bank", "deposit"))}
+
+
+def import_with_statuses(*statuses):
+    rows = [f"{today()};CLINIQUE DU PARC;250;{status}" for status in statuses]
+    return import_statement(content="\n".join(["Date;Libellé;Montant;Statut", *rows]).encode())
+
+
+@pytest.mark.parametrize(
+    ("label", "kind"),
+    [
+        ("CHÈQUE IMPAYÉ 1234567", Kind.RETURN),
+        ("REJET VIR SEPA", Kind.RETURN),
+        ("CHQ IMPAYE + FRAIS BANCAIRES", Kind.RETURN),
+        ("*FRAIS SUR IMPAYE", Kind.FEE),
+        ("COTISATION CARTE BUSINESS", Kind.FEE),
+        ("FRAIS DE DEPLACEMENT DURAND", Kind.ORDINARY),
+        ("CB SNCF ALLER-RETOUR", Kind.ORDINARY),
+        ("PRLV COTISATION URSSAF", Kind.ORDINARY),
+        ("IMPRIMERIE DU MIDI", Kind.ORDINARY),
+    ],
+)
+def test_debit_is_known_by_its_words(label, kind):
+    assert get_kind(Transaction(today(), Decimal(-1), label)) == kind
+
+
+@pytest.mark.parametrize("label", ["RETOUR DE FONDS {}", "CHEQUE IMPAYE", "DEBIT {}", "VIR CLINIQUE DU PARC"])
+def test_credit_returned_in_the_same_file_settles_nothing(label):
+    invoice = bill()
+    content = make_statement(
+        (f"VIR CLINIQUE DU PARC {invoice.number}", 250), (label.format(invoice.number), -250)
+    )
+    assert import_statement(content=content) == ImportCounts(new=1, returns=1)
+    credit, debit = BankLine.objects.order_by("pk")
+    assert not get_match(credit).is_exact
+    accept(debit)
+    assert import_statement(content=content) == ImportCounts(known=2)
+    assert (BankLine.objects.pending().count(), reload(invoice).outstanding, get_balances()) == (0, 250, {})
+    services.reopen_line(line=credit)
+    assert BankLine.objects.pending().count() == 2
+
+
+def test_return_months_later_cancels_the_payment_on_its_day():
+    invoice, other = bill(), bill("CH Dax")
+    for paid in (invoice, other):
+        accept(make_bank_line(f"VIR {paid.number}", 250, on=ago(150)))
+    debit = make_bank_line("RETOUR VIR CLINIQUE DU PARC", -250, on=ago(3))
+    assert (pending_returns(None).count, len(get_match(debit).suggestions)) == (1, 1)
+    accept(debit)
+    assert (debit.payments.get().cancelled_on, reload(invoice).outstanding) == (ago(3), 250)
+    assert (BankLine.objects.pending().count(), get_balances()) == (0, {"bank": 250})
+    with pytest.raises(BusinessRuleError, match="déjà rapprochée"):
+        services.reconcile(line=debit, candidates=(), fee=Decimal(250))
+    assert get_match(make_bank_line(f"VIR {invoice.number}", 250)).is_sure
+
+
+def test_return_leaves_the_credits_of_other_invoices_sure():
+    invoice, other = bill(), bill("CH Dax")
+    credits = [make_bank_line(f"VIR {paid.number}", 250) for paid in (invoice, other)]
+    make_bank_line(f"IMPAYE {invoice.number}", -265)
+    assert [get_match(credit).is_sure for credit in credits] == [False, True]
+
+
+def test_cheque_entered_by_hand_is_cancelled_and_its_deposit_does_not_pay_again():
+    invoice = bill()
+    payment = pay(invoice, received_on=ago(9))
+    credit = make_bank_line(f"REMISE CHEQUE {invoice.number}", 250, on=ago(7))
+    debit = make_bank_line(f"CHEQUE IMPAYE {invoice.number}", -250)
+    assert [item.number for (item,) in get_match(debit).suggestions] == [payment.number]
+    accept(debit)
+    accept(credit)
+    assert (BankLine.objects.pending().count(), reload(invoice).outstanding, get_balances()) == (0, 250, {})
+
+
+@pytest.mark.parametrize(
+    "label",
+    ["VIR SEPA SALAIRE DURAND", "VIR LOYER CLINIQUE DU PARC", "PRLV IMPRIMEUR F2020-0999", "CHEQUE 1234567"],
+)
+def test_ordinary_debit_of_the_same_amount_is_not_stored(label):
+    make_bank_line("VIR SEPA CLINIQUE DU PARC", 250)
+    assert import_statement(content=make_statement((label, -250))) == ImportCounts(debits=1)
+    assert BankLine.objects.count() == 1
+
+
+def test_line_is_imported_once_booked_and_becomes_a_task_once_cancelled():
+    invoice = bill()
+    assert import_with_statuses("En cours", "Annulé") == ImportCounts(unbooked=2)
+    assert import_with_statuses("Exécuté", "Annulé") == ImportCounts(new=1, unbooked=1)
+    assert import_with_statuses("Exécuté", "Annulé") == ImportCounts(known=1, unbooked=1)
+    accept(BankLine.objects.get())
+    assert import_with_statuses("Annulé") == ImportCounts(returns=1)
+    assert import_with_statuses("Annulé") == ImportCounts(known=1)
+    accept(BankLine.objects.pending().get())
+    assert reload(invoice).outstanding == 250
+
+
+def test_fee_is_posted_and_reversed_if_its_line_is_reopened():
+    line = make_bank_line("FRAIS DE TENUE DE COMPTE", "-9,10")
+    services.reconcile(line=line, candidates=(), fee=Decimal("9.10"))
+    assert get_balances() == {"bank": Decimal("-9.10"), "bank_fee": Decimal("9.10")}
+    assert not BankLine.objects.pending()
+    services.reopen_line(line=line)
+    assert (get_balances(), BankLine.objects.pending().get()) == ({}, line)
+
+
+def test_deposit_net_of_fees_has_one_entry_and_one_of_its_cheques_comes_back_with_fees():
+    invoices = [bill("Léa", 100), bill("Noé", 200)]
+    pay(invoices[0])
+    line = make_bank_line("REMISE CHEQUES", 297)
+    candidates = services.get_candidates([line])
+    with pytest.raises(BusinessRuleError, match=r"il faut 299,00"):
+        services.reconcile(line=line, candidates=candidates, fee=Decimal(2))
+    services.reconcile(line=line, candidates=candidates, fee=Decimal(3))
+    assert get_balances() == {"bank": 297, "bank_fee": 3}
+
+    debit = make_bank_line("CHEQUE IMPAYE", -115)
+    services.reconcile(line=debit, candidates=services.get_origins(amount__lte=115), fee=Decimal(15))
+    assert [reload(invoice).outstanding for invoice in invoices] == [100, 0]
+    assert (BankLine.objects.pending().count(), get_balances()) == (0, {"bank": 182, "bank_fee": 18})
+    entries = JournalLine.objects.filter(role="bank", entry__journal="BQ", entry__reference__startswith="RB")
+    assert [entry.amount for entry in entries] == [297, -115]
+    assert Payment.objects.received().count() == 1
