@@ -104,8 +104,8 @@ class File:
 
     @property
     def is_private(self) -> bool:
-        """Whether this is a document that only unpublished posts use, which the search must not reveal."""
-        return self.kind == "document" and bool(self.public_uses) and not any(self.public_uses)
+        """Whether this is a document that no published post uses, which the search must not reveal."""
+        return self.kind == "document" and not any(self.public_uses)
 
 
 def get_upload_paths(url_path: str) -> list[str]:
@@ -255,8 +255,6 @@ class Plan:
                 file.member = ""
             elif file.is_private:
                 self.warn(file, "Aucun contenu publié n’utilise ce document : il est réservé à l’équipe.")
-            elif file.kind == "document" and not file.public_uses:
-                self.warn(file, "Aucun contenu ne cite ce document : vérifiez qu’il peut rester public.")
 
     def _record_file_uses(self, post: Post, html: str, members_by_path: dict[str, str]) -> None:
         labels = {url: html_to_text(label) for url, label in reversed(LINK_PATTERN.findall(html))}

@@ -105,3 +105,16 @@ def test_no_word_is_lost_whatever_the_nesting(content):
 def test_other_files_are_refused(content):
     with pytest.raises(BusinessRuleError, match="pas un export WordPress"):
         read_export(content)
+
+
+def test_document_that_no_page_cites_stays_private():
+    items = [
+        make_attachment(1, "cite.pdf"),
+        make_attachment(2, "salaires.pdf"),
+        make_item(3, "Documents", "/documents/", f'<a href="{UPLOADS}/cite.pdf">Guide</a>'),
+    ]
+    plan = Plan(read_export(make_export(items).read()), ["cite.pdf", "salaires.pdf"], {})
+    assert {file.member: file.is_private for file in plan.files.values()} == {
+        "cite.pdf": False,
+        "salaires.pdf": True,
+    }
