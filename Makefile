@@ -16,7 +16,8 @@ VENV := .venv
 BIN := $(VENV)/bin
 BIOME := .ci/biome/node_modules/.bin/biome
 MANAGE := $(BIN)/python manage.py
-PIP_INSTALL := $(BIN)/pip install --quiet --disable-pip-version-check --require-hashes -r
+# The lock files are complete. Without --no-deps, pip would ask for pillow-heif, which they leave out on purpose.
+PIP_INSTALL := $(BIN)/pip install --quiet --disable-pip-version-check --require-hashes --no-deps -r
 
 TEST_DATA := var/tests
 TEST_ENV := DJANGO_SETTINGS_MODULE=cms.settings.test DEMO=0 DATA_DIR=$(TEST_DATA)
@@ -187,8 +188,9 @@ include benchmarks/benchmarks.mk
 
 APPS := association care cms knowledge newsletter observatory steering training
 COVERAGE := $(BIN)/coverage report --format=total --precision=1
+# Wagtail asks for pillow-heif, which bundles an encoder under the GPL, for a format that we refuse (docs/decisions.md).
 COMPILE := $(BIN)/uv pip compile --universal --python-version 3.11 --generate-hashes --quiet \
-	--no-header --no-annotate $(if $(UPGRADE),--upgrade)
+	--no-header --no-annotate --no-emit-package pillow-heif $(if $(UPGRADE),--upgrade)
 LOCK := $(COMPILE) pyproject.toml
 NEXT := var/next
 IN_NEXT := --no-print-directory VENV=$(NEXT)/venv TEST_DATA=$(NEXT)/tests

@@ -104,7 +104,7 @@ build_release() {
     mkdir -p "$release"
     git -C "$REPOSITORY" archive "refs/tags/$1" | tar --extract --no-same-permissions --directory "$release"
     /usr/bin/python3 -m venv "$release/.venv"
-    "$release/.venv/bin/pip" install --quiet --disable-pip-version-check --no-compile --require-hashes \
+    "$release/.venv/bin/pip" install --quiet --disable-pip-version-check --no-compile --require-hashes --no-deps \
         --requirement "$release/requirements.txt"
     # The site cannot write beside its code, so it would compile it again at each start.
     "$release/.venv/bin/python" -m compileall -qq -j 0 -x '/tests?/' "$release" || true

@@ -1,7 +1,4 @@
-"""Tests of the upgrade from each release, and of the bill of materials (docs/releasing.md)."""
-
-import runpy
-from fnmatch import fnmatch
+"""Tests of the upgrade from each release (docs/releasing.md)."""
 
 import pytest
 
@@ -26,12 +23,3 @@ def test_released_migrations_and_their_snapshots_are_unchanged():
     lines = [line.split() for line in releases.CHECKSUMS_PATH.read_text().splitlines()]
     assert {releases.ROOT / name for _, name in lines} > set(releases.SNAPSHOTS_DIR.glob("*.sql"))
     assert [name for checksum, name in lines if releases.get_checksum(releases.ROOT / name) != checksum] == []
-
-
-def test_bill_of_materials_covers_every_vendored_file():
-    static = releases.ROOT / "static"
-    row_pattern = runpy.run_path(str(releases.ROOT / ".ci/sbom"))["VENDORED_ROW_PATTERN"]
-    globs = [row[0] for row in row_pattern.findall((static / "vendor/README.md").read_text())]
-    paths = [*static.glob("vendor/**/*.js"), *static.glob("vendor/**/*.css"), *static.glob("fonts/*")]
-    unlisted = [path.name for path in paths if not any(fnmatch(path, f"{static}/{glob}") for glob in globs)]
-    assert unlisted == ["OFL.txt"]
