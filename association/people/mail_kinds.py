@@ -8,7 +8,6 @@ kinds.register(
     "people.prove_address",
     "Confirmation d’une adresse de la fiche",
     is_secret=True,
-    has_unverified_recipient=True,
 )
 kinds.register(
     "people.declaration_request",

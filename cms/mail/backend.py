@@ -15,8 +15,8 @@ from django.db import transaction
 from cms.mail.services import AttachmentFile, extract_email_address, queue_raw_email
 
 #: These headers pass options to the outbox, and are removed before sending.
-KIND_HEADER, KEY_HEADER, RATE_LIMIT_EXEMPT_HEADER = "X-Outbox-Kind", "X-Outbox-Key", "X-Outbox-Uncounted"
-OUTBOX_HEADERS = (KIND_HEADER, KEY_HEADER, RATE_LIMIT_EXEMPT_HEADER)
+KIND_HEADER, KEY_HEADER = "X-Outbox-Kind", "X-Outbox-Key"
+OUTBOX_HEADERS = (KIND_HEADER, KEY_HEADER)
 
 
 class EmailBackend(BaseEmailBackend):
@@ -53,7 +53,6 @@ def _queue_for_recipient(mail: EmailMessage, recipient: str) -> None:
         reply_to=", ".join(mail.reply_to),
         key=f"{headers[KEY_HEADER]}:{extract_email_address(recipient)}" if KEY_HEADER in headers else None,
         headers={name: value for name, value in headers.items() if name not in OUTBOX_HEADERS},
-        is_rate_limit_exempt=RATE_LIMIT_EXEMPT_HEADER in headers,
         attachments=[
             _convert_attachment(attachment) for attachment in [*other_alternatives, *mail.attachments]
         ],

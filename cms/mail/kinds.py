@@ -27,7 +27,8 @@ class MessageKind:
     #: message with a personal link is confidential too, but is still sent after a long mail server outage.
     is_secret: bool = False
     #: The message goes to an unverified address that anybody may have typed, so it is rate-limited for each
-    #: mailbox (rules.MAX_UNVERIFIED_EMAILS_PER_DAY).
+    #: mailbox (rules.MAX_UNVERIFIED_EMAILS_PER_DAY). Nobody is told of a withheld message, so an e-mail that
+    #: a visitor waits for uses mailbox_limits.check_mailbox_limit() instead.
     has_unverified_recipient: bool = False
     #: The message is a security warning about something that may have been done in the recipient's name or
     #: without their knowledge. Nobody can cancel it.

@@ -86,7 +86,6 @@ def queue_raw_email(
     not_before: datetime | None = None,
     reply_to: str = "",
     has_unverified_recipient: bool = False,
-    is_rate_limit_exempt: bool = False,
 ) -> Message:
     """Queue an e-mail that is already rendered. It is sent only after the caller's transaction commits.
 
@@ -106,7 +105,6 @@ def queue_raw_email(
         not_before: An aware datetime before which the message is not sent.
         has_unverified_recipient: The address is unverified, so the daily limit applies even if the kind does
             not ask for it.
-        is_rate_limit_exempt: The message is exempt from the daily limit.
 
     Raises:
         LookupError: The kind is not registered.
@@ -114,7 +112,6 @@ def queue_raw_email(
     """
     message_kind = get_kind(kind)
     is_unverified = has_unverified_recipient or message_kind.has_unverified_recipient
-    is_rate_limited = is_unverified and not is_rate_limit_exempt
     is_secret = message_kind.is_secret or has_personal_link(text, html, *map(_get_calendar_text, attachments))
     address = extract_email_address(to)
     content = {
@@ -151,7 +148,7 @@ def queue_raw_email(
     )
     if rules.to_envelope_address(address) is None:
         reject_message(message, INVALID_ADDRESS_ERROR)
-    elif is_rate_limited and _count_recent_messages(kind, address) > rules.MAX_UNVERIFIED_EMAILS_PER_DAY:
+    elif is_unverified and _count_recent_messages(kind, address) > rules.MAX_UNVERIFIED_EMAILS_PER_DAY:
         reject_message(message, DAILY_LIMIT_ERROR)
     elif not (is_mail_kind_available(kind) or message_kind.is_security_warning):
         return cancel(message=message, user=None)
@@ -162,9 +159,7 @@ def _count_recent_messages(kind: str, address: str) -> int:
     """Count the messages of a kind queued for an address in the last 24 hours.
 
     An address with a +tag counts the messages of its whole mailbox, and an untagged address only its own.
-    Messages rejected without any attempt are left out, and each kind is counted separately. A stranger's
-    requests thus cannot stop anybody from signing up: every message counted against the untagged address
-    leads to the same account.
+    Messages rejected without any attempt are left out, and each kind is counted separately.
     """
     since = timezone.now() - timedelta(days=1)
     recent = Message.objects.filter(kind=kind, created_at__gt=since).exclude(state=State.REJECTED, attempts=0)

@@ -3,7 +3,7 @@
 allauth's views apply the first group. The others are applied by `cms.security.rate_limits.is_rate_limited`.
 A limit is by account or by personal link wherever there is one. A limit by IP address must let through
 300 people who share a hospital's address and all do the same thing at once (`make bench-crowd`).
-Guest sign-ups are limited only while unconfirmed (training/registration/services/guests.py).
+A limit by something that a stranger can type must leave its owner a way in (docs/security.md).
 """
 
 ALLAUTH_RATE_LIMIT_IPV6_PREFIX = 48  # The same as cms.security.ip_networks.IPV6_SITE_PREFIX_LENGTH.
@@ -12,14 +12,19 @@ MFA_RATE_LIMITS = {"webauthn_login": "1000/m/ip"}
 ACCOUNT_RATE_LIMITS = {
     # allauth's views. Successful sign-ins are not limited by IP address.
     "login": None,
-    # These send an e-mail to any address. A limit by mailbox would let a stranger lock its owner out, and
-    # the outbox already caps what one mailbox receives.
+    # These send an e-mail to any address. allauth's limits by mailbox would let a stranger lock its owner
+    # out, so ours apply instead.
     "signup": "1000/d/ip",
     "reset_password": "1000/d/ip",
     "manage_email": "10/m/user,1000/d/ip",
-    "request_login_code": "3/m/key,1000/d/ip",
+    "request_login_code": "1000/d/ip",
     "confirm_email": None,
     "reset_password_from_key": "1000/h/ip",
+    #
+    # By form and mailbox (cms/mail/mailbox_limits.py).
+    "mailbox": "10/d/key",
+    "mailbox_extra": "1/5m/key",
+    "mailbox_extra_from_ip": "5/d/key",
     #
     # Wrong passwords (association/people/accounts/password_attempts.py).
     "login_failed": "5/5m/key,40/h/key",  # By account and IP address together; second factors by account.
@@ -31,7 +36,7 @@ ACCOUNT_RATE_LIMITS = {
     "reauthentication_in_session": "20/d/key",
     "account_notice": "30/d/key",
     "uncounted_reset_link": "1/d/key",
-    "uncounted_sign_in_code": "1/d/key",
+    "uncounted_sign_in_code": "30/d/key",
     "change_person_email": "10/h/user",
     "give_consent": "20/d/user",
     "own_interest_declaration": "10/d/user",

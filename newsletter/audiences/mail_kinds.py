@@ -6,6 +6,5 @@ kinds.register(
     "letters.ask",
     "Abonnement à une newsletter, à confirmer",
     is_secret=True,
-    has_unverified_recipient=True,
     resend_advice="La personne peut refaire sa demande sur le site.",
 )

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Mapping
 from django.contrib import messages
 from django.http import HttpResponse
 
+from cms.core.errors import BusinessRuleError
 from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
 from newsletter.audiences.services.addresses import get_emails_by_person
 from newsletter.audiences.services.preferences import get_subscriber_preferences, record_preference
@@ -131,8 +132,12 @@ class SubscriptionPreferencesMixin:
 
         Only the owner of the mailbox can lift the suppression, and the visitor may be somebody else.
         """
-        for newsletter in newsletters:
-            request_subscription(newsletter=newsletter, address=self.address)
+        try:
+            for newsletter in newsletters:
+                request_subscription(newsletter=newsletter, address=self.address)
+        except BusinessRuleError as error:
+            messages.error(self.request, str(error))
+            return self.get_success_response()
         messages.success(
             self.request,
             "Vous allez recevoir un e-mail pour chaque newsletter cochée : cliquez sur son lien pour "

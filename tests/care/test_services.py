@@ -343,6 +343,7 @@ def test_contact_with_many_entries_cannot_request_another(client, monkeypatch):
     monkeypatch.setattr(service_contacts, "MAX_SERVICES_PER_EMAIL", 2)
     for index in range(3):
         join(client, title=f"Claire Fabre, cabinet {'ABC'[index]}")
+        CareService.objects.update(awaits_email_verification=False)
     assert CareService.objects.count() == 2
 
 
@@ -355,3 +356,11 @@ def test_withdrawal_removes_own_emails_despite_request_by_stranger():
     assert [sent_message.kind for sent_message in Message.objects.filter(address=service.contact_email)] == [
         "care.join"
     ]
+
+
+def test_requests_of_a_stranger_do_not_keep_out_the_owner_of_the_address(client, monkeypatch):
+    monkeypatch.setattr(service_contacts, "MAX_UNVERIFIED_REQUESTS", 2)
+    for number in (61, 62, 63):
+        join(client, phone=f"04 65 71 00 {number}")
+    join(client)
+    assert set(CareService.objects.values_list("phone", flat=True)) == {"04 65 71 00 63", "04 65 71 00 42"}

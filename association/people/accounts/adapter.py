@@ -20,7 +20,7 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.encoding import iri_to_uri
 
-from association.people.accounts import password_attempts, second_factors
+from association.people.accounts import known_browsers, password_attempts, second_factors
 from association.people.accounts.middleware import (
     CLAIMED_EMAIL_KEY,
     LAST_ACTIVITY_KEY,
@@ -33,7 +33,9 @@ from association.people.models import User
 from association.people.services import account_linking, staff
 from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.cleaners import canonical_email, strip_plus_tag
-from cms.mail.backend import KIND_HEADER, RATE_LIMIT_EXEMPT_HEADER
+from cms.core.errors import BusinessRuleError
+from cms.mail.backend import KIND_HEADER
+from cms.mail.mailbox_limits import check_mailbox_limit
 from cms.mail.rendering import render_email
 from cms.security import security_log
 from cms.security.models import SecurityEvent
@@ -75,7 +77,7 @@ MAX_REDIRECT_URL_LENGTH = 2_000
 def _is_first_valid_reset_link(user: User, email: str) -> bool:
     """Return whether this is today's only valid reset link for a verified or primary address.
 
-    Such an e-mail is exempt from the daily limit. A sign-in, a new password or a change of addresses
+    Such an e-mail is sent even beyond the mailbox's limit. A sign-in, a new password or a change of addresses
     invalidates earlier links, so an attacker could otherwise use up the limit and then invalidate them all.
     """
     addresses = dict(
@@ -86,10 +88,14 @@ def _is_first_valid_reset_link(user: User, email: str) -> bool:
     return is_own_address and not is_rate_limited(None, "uncounted_reset_link", key=state)
 
 
-def _is_first_code_since_sign_in(email: str) -> bool:
-    """Return whether a code is exempt from the daily limit, which only unused codes should reach."""
+def _is_code_for_known_browser(request: HttpRequest, email: str) -> bool:
+    """Return whether a browser that has signed in to the account asks. Strangers cannot spend its limit."""
     user = password_attempts.find_account_by_email(email)
-    return not is_rate_limited(None, "uncounted_sign_in_code", key=f"{email}:{user and user.last_login}")
+    return (
+        user is not None
+        and known_browsers.is_known_browser(request, user)
+        and not is_rate_limited(None, "uncounted_sign_in_code", key=str(user.pk))
+    )
 
 
 def _get_auth_fingerprint(user: User) -> str:
@@ -122,10 +128,6 @@ class AccountAdapter(DefaultAccountAdapter):
             if is_added_address
             else MAIL_KINDS_BY_TEMPLATE.get(name, "people.account_notice")
         )
-        if name == "password_reset_key" and _is_first_valid_reset_link(context["user"], email):
-            mail.extra_headers[RATE_LIMIT_EXEMPT_HEADER] = "yes"
-        if name == "sign_in_code" and _is_first_code_since_sign_in(email):
-            mail.extra_headers[RATE_LIMIT_EXEMPT_HEADER] = "yes"
         return mail
 
     def clean_email(self, email: str) -> str:
@@ -178,6 +180,9 @@ class AccountAdapter(DefaultAccountAdapter):
 
         A reset request is logged for an unknown address too, so that the response time does not reveal which
         addresses have an account.
+
+        Raises:
+            ImmediateHttpResponse: The mailbox is over its limit. The form is shown again and says so.
         """
         if template_prefix in SIGN_IN_TEMPLATES and self.request.path == reverse("account_login"):
             template_prefix = SIGN_IN_TEMPLATES[template_prefix]
@@ -194,7 +199,25 @@ class AccountAdapter(DefaultAccountAdapter):
                 name: self._add_next_parameter(url) for name, url in context.items() if name.endswith("_url")
             }
             context = context | links
-        return super().send_mail(template_prefix, email, context)
+        name = template_prefix.rpartition("/")[2]
+        is_needed = template_prefix == RESET_LINK_TEMPLATE and _is_first_valid_reset_link(
+            context["user"], email
+        )
+        try:
+            self._check_mailbox_limit(name, email)
+        except BusinessRuleError as error:
+            if is_needed:  # The page stays the same, or it would reveal that the address has an account.
+                super().send_mail(template_prefix, email, context)
+            messages.error(self.request, str(error))
+            raise ImmediateHttpResponse(redirect(self._add_next_parameter(self.request.path))) from None
+        super().send_mail(template_prefix, email, context)
+
+    def _check_mailbox_limit(self, template_name: str, email: str) -> None:
+        """Count an e-mail that anybody can ask for, by page: its template depends on who has an account."""
+        if template_name not in MAIL_KINDS_BY_TEMPLATE or template_name == "login_code":
+            return
+        if template_name != "sign_in_code" or not _is_code_for_known_browser(self.request, email):
+            check_mailbox_limit(purpose=self.request.path, address=email)
 
     def _next_url_has_token(self) -> bool:
         next_url = get_next_redirect_url(self.request) or ""

@@ -6,30 +6,24 @@ kinds.register(
     "people.confirm_address",
     "Confirmation d’une adresse",
     is_secret=True,
-    has_unverified_recipient=True,
     resend_advice="La personne en demande un autre en se connectant.",
 )
-# This kind has its own quota. Any account can add any address, and could otherwise use up the confirmation
-# e-mails that the real owner needs for their own account.
 kinds.register(
     "people.confirm_added_address",
     "Confirmation d’une adresse ajoutée à un compte",
     is_secret=True,
-    has_unverified_recipient=True,
     resend_advice="La personne en demande un autre depuis la page de ses adresses.",
 )
 kinds.register(
     "people.reset_password",
     "Mot de passe oublié",
     is_secret=True,
-    has_unverified_recipient=True,
     resend_advice="La personne en demande un autre depuis la page de connexion, « Mot de passe oublié ».",
 )
 kinds.register(
     "people.sign_in_code",
     "Code de connexion",
     is_secret=True,
-    has_unverified_recipient=True,
     resend_advice="La personne en demande un autre depuis la page de connexion.",
 )
 # This is secret like the password reset e-mail, or its text would show staff who has an account.
@@ -37,7 +31,6 @@ kinds.register(
     "people.no_new_account",
     "Demande de mot de passe ou de compte sans suite",
     is_secret=True,
-    has_unverified_recipient=True,
 )
 kinds.register(
     "people.prove_presence",

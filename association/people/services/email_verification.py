@@ -15,6 +15,7 @@ from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.links.tokens import PersonalLink
+from cms.mail.mailbox_limits import check_mailbox_limit
 from cms.mail.models import Message
 from cms.mail.services import queue_email
 from cms.security.keys import make_stable_hash
@@ -58,6 +59,7 @@ def send_verification_link(*, email: PersonEmail) -> None:
     sent = Message.objects.filter(kind=VERIFICATION_EMAIL_KIND, recipient_id=person.pk, created_at__gte=since)
     if sent.count() >= MAX_VERIFICATIONS_PER_DAY:
         raise BusinessRuleError("Trop d’e-mails de confirmation ont été envoyés : réessayez demain.")
+    check_mailbox_limit(purpose=VERIFICATION_EMAIL_KIND, address=email.address)
     queue_email(
         kind=VERIFICATION_EMAIL_KIND,
         to=email.address,

@@ -19,6 +19,7 @@ from care.models import CareService, Change, ContactLink
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.mail.mailbox_limits import check_mailbox_limit
 from cms.mail.models import Message
 from cms.mail.personal_data import erase_message_contents
 from cms.mail.services import queue_email
@@ -30,7 +31,8 @@ if TYPE_CHECKING:
 
 #: A listing request that is not verified through its link is deleted after this delay.
 VERIFICATION_TIMEOUT = timedelta(days=7)
-MAX_UNVERIFIED_REQUESTS = 5
+#: Beyond this number, which one visitor cannot reach in a day, an address's oldest request is deleted.
+MAX_UNVERIFIED_REQUESTS = 20
 #: An e-mail address with this many entries cannot request more, because its page displays them all.
 MAX_SERVICES_PER_EMAIL = 50
 WITHDRAWN_TITLE = "Professionnel de ville retiré"
@@ -63,7 +65,12 @@ def get_contact_services(address: str) -> list[CareService]:
 
 @transaction.atomic
 def send_link(*, address: str) -> None:
-    """E-mail the personal link to an address that a visitor entered, if it is a service's contact."""
+    """E-mail the personal link to an address that a visitor entered, if it is a service's contact.
+
+    Raises:
+        BusinessRuleError: The mailbox is over its limit, whether or not it is a contact.
+    """
+    check_mailbox_limit(purpose="care.link", address=address)
     if get_contact_services(address):
         # Send to the lowercased address that was compared: the Kelvin sign, for example, lowercases to "k".
         _send_link_email(address.lower(), "link")
@@ -92,22 +99,22 @@ def ask_to_join(*, values: dict[str, object]) -> None:
     """Record a private practitioner's listing request, and e-mail them the link that verifies it.
 
     Anyone can enter any address, so a request never replaces another: the owner of the mailbox chooses. A
-    duplicate, or a request over the limits, is not recorded, but the link is still sent.
+    duplicate, or a request for an address with too many entries, is not recorded, but the link is still sent.
+
+    Raises:
+        BusinessRuleError: The mailbox is over its limit.
     """
     email, values = (
         values["contact_email"],
         values | {"organisation": None, "awaits_email_verification": True},
     )
-    waiting = [
-        get_entry_values(candidate)
-        for candidate in _lock_unverified_requests().filter(contact_email__iexact=email)
-    ]
-    is_under_limits = (
-        len(waiting) < MAX_UNVERIFIED_REQUESTS
-        and CareService.objects.filter(contact_email__iexact=email).count() < MAX_SERVICES_PER_EMAIL
-    )
-    if is_under_limits and not any(candidate | values == candidate for candidate in waiting):
+    check_mailbox_limit(purpose="care.join", address=str(email))
+    waiting = list(_lock_unverified_requests().filter(contact_email__iexact=email))
+    verified = CareService.objects.filter(contact_email__iexact=email, awaits_email_verification=False)
+    is_duplicate = any(candidate | values == candidate for candidate in map(get_entry_values, waiting))
+    if verified.count() < MAX_SERVICES_PER_EMAIL and not is_duplicate:
         changes.create_entry(model=CareService, values=values, checked=False)
+        _delete_requests(waiting[: 1 - MAX_UNVERIFIED_REQUESTS])
     _send_link_email(str(email), "join")
 
 

@@ -10,6 +10,7 @@ from django.utils import timezone
 from association.people.models import Person, PersonEmail
 from association.people.services.consents import get_consent_text
 from cms.core.cleaners import canonical_email
+from cms.mail.mailbox_limits import check_mailbox_limit
 from cms.mail.services import queue_email
 from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
 from newsletter.audiences.services.links import make_subscription_token
@@ -24,7 +25,12 @@ SUBSCRIPTION_FORM_SOURCE = "Formulaire d’abonnement du site"
 
 
 def request_subscription(*, newsletter: Newsletter, address: str) -> None:
-    """Send the confirmation link, even to an existing subscriber, so as not to reveal who is subscribed."""
+    """Send the confirmation link, even to an existing subscriber, so as not to reveal who is subscribed.
+
+    Raises:
+        BusinessRuleError: The mailbox is over its limit.
+    """
+    check_mailbox_limit(purpose=f"letters.ask:{newsletter.pk}", address=address)
     queue_email(
         kind="letters.ask",
         to=address,

@@ -56,20 +56,18 @@ def test_email_to_unconfirmed_address_contains_no_user_input(visitor):
             assert user_input not in part, user_input
 
 
-def test_plus_addressed_email_counts_as_same_mailbox(visitor):
+def test_plus_addressed_email_counts_as_same_mailbox(visitor, set_rate_limit):
+    set_rate_limit("mailbox", "2/d/key")
     responses = [
-        visitor.post(FORM, typed(contact_email=f"anne{tag}@essais.invalid")) for tag in ("", "+1", "+2", "+3")
+        visitor.post(FORM, typed(contact_email=f"anne{tag}@essais.invalid"))
+        for tag in ("+0", "+1", "+2", "+3")
     ]
     assert [response.status_code for response in responses] == [302, 302, 302, 200]
-    assert "3 e-mails ont déjà été envoyés à cette adresse" in shown(responses[-1]), (
-        "whoever waits for a link is told"
-    )
-    assert Message.objects.count() == applications.MAX_APPLICATION_LINKS_PER_DAY
+    assert "l’envoi est suspendu" in shown(responses[-1]), "whoever waits for a link is told"
+    assert Message.objects.count() == 3
     visitor.post(FORM, typed(contact_email="anne@ailleurs.invalid"))
     visitor.post(FORM, typed(contact_email="annette+1@essais.invalid"))
-    assert Message.objects.count() == applications.MAX_APPLICATION_LINKS_PER_DAY + 2, (
-        "others have their own count"
-    )
+    assert Message.objects.count() == 5, "others have their own count"
 
 
 def test_ipv6_subscriber_prefix_counts_as_one_client(visitor, set_rate_limit):

@@ -36,10 +36,10 @@ def test_message_from_rolled_back_transaction_is_not_sent(sink):
 @pytest.mark.django_db
 def test_unsolicited_link_emails_are_rate_limited(sink):
     for number in range(25):
-        queue_raw_email(**NOTICE | {"kind": "people.prove_address", "to": f"eva+{number}@chu.invalid"})
-    queue_raw_email(**NOTICE | {"kind": "people.prove_address", "to": "ida@chu.invalid"})
+        queue_raw_email(**NOTICE | {"kind": "pages.form_confirmation", "to": f"eva+{number}@chu.invalid"})
+    queue_raw_email(**NOTICE | {"kind": "pages.form_confirmation", "to": "ida@chu.invalid"})
     queue_raw_email(**NOTICE)
-    queue_raw_email(**NOTICE | {"kind": "people.confirm_address", "to": "eva@chu.invalid"})
+    queue_raw_email(**NOTICE | {"kind": "care.error_answered", "to": "eva@chu.invalid"})
     assert drain(message_queue) == 9, (
         "six to that mailbox, one of another kind, one to another, and what is no link"
     )

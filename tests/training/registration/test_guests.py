@@ -207,17 +207,27 @@ def test_limit_of_guests_applies_to_each_mailbox(session, monkeypatch):
     assert confirm(ask(session, "lou@chu.invalid"), last_name="Roux").holds_seat
 
 
-def test_stranger_gets_a_bounded_number_of_emails(session):
-    ask(session, name="A")
-    ask(session, "anne+1@chu.invalid")
-    with pytest.raises(BusinessRuleError, match="déjà été envoyés"):
-        ask(session, name="B")
-    for _ in range(guests.MAX_UNCONFIRMED - 2):
-        request = ask(making.session(session.course))
-    with pytest.raises(BusinessRuleError, match="déjà été envoyés"):
-        ask(making.session(session.course))
-    confirm(request)
+def test_stranger_gets_a_bounded_number_of_emails_and_a_confirmation_renews_them(session):
+    requests = [ask(session, name=str(number)) for number in range(11)]
+    with pytest.raises(BusinessRuleError, match="dans cinq minutes"):
+        ask(session)
+    confirm(requests[0])
     ask(making.session(session.course))
+
+
+def test_secretary_signs_up_eight_doctors_from_one_mailbox(site, course, monkeypatch):
+    session = making.session(course, capacity=20)
+    names = ["Aubry", "Blanc", "Costes", "Delmas", "Escande", "Fabre", "Gayraud", "Hugon"]
+    requests = [ask(session, name=name) for name in names]
+    after_commit = []
+    monkeypatch.setattr(
+        "django.db.transaction.on_commit", lambda callback, **_: after_commit.append(callback)
+    )
+    registrations = [confirm(request, last_name=name) for request, name in zip(requests, names, strict=True)]
+    for callback in after_commit:
+        callback()
+    assert len({registration.person for registration in registrations if registration.holds_seat}) == 8
+    assert [message.state for message in mailed(EMAIL)] == ["queued"] * 16
 
 
 def test_only_unconfirmed_requests_count_against_an_ip_address(session, monkeypatch):

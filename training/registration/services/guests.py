@@ -16,6 +16,7 @@ from association.people.rules.names import make_person_name_key
 from association.people.services.new_people import create_person
 from cms.core.errors import BusinessRuleError
 from cms.links.tokens import PersonalLink
+from cms.mail.mailbox_limits import check_mailbox_limit, reset_mailbox_limit
 from cms.mail.services import queue_email, same_mailbox_q
 from cms.ops.jobs.recovery import resumable
 from training.registration.models import Registration, SignUpRequest
@@ -31,16 +32,14 @@ if TYPE_CHECKING:
     from association.people.models import Profession
     from training.catalogue.models import CourseSession
 
-#: How long a request can be confirmed. Until then it counts against the limits below.
+#: How long a request can be confirmed. Until then it counts against the limit of its IP address.
 CONFIRMATION_DELAY = timedelta(days=7)
 #: How long the same form counts as a double submission.
 RESEND_DELAY = timedelta(minutes=10)
-#: The unconfirmed requests, and so the unwanted e-mails, that one mailbox can get: in all, and for a session.
-MAX_UNCONFIRMED, MAX_UNCONFIRMED_PER_SESSION = 5, 2
-#: The same for one IP address. Confirmed requests do not count, so a whole hospital can register at once.
+#: The unconfirmed requests of one IP address. Confirmed ones do not count, so a whole hospital can register.
 MAX_UNCONFIRMED_PER_IP_ADDRESS = 1000
-#: A secretary or a relative may register a few people from one mailbox, but cannot take a whole session.
-MAX_GUESTS_PER_MAILBOX = 5
+#: A secretary or a relative may register a team from one mailbox, but cannot take a whole session.
+MAX_GUESTS_PER_MAILBOX = 10
 #: How long the link of a confirmed request works after the session.
 LINK_RETENTION = timedelta(days=365)
 
@@ -106,18 +105,13 @@ def request_sign_up(
         check_open(session)
         if replaces and replaces.email != email:
             SignUpRequest.objects.filter(pk=replaces.pk, registration=None).delete()
-        unconfirmed = SignUpRequest.objects.filter(
+        same_session = session.sign_up_requests.filter(
             same_mailbox_q("email", email), registration=None, created_at__gt=now - CONFIRMATION_DELAY
         )
-        same_session = [other for other in unconfirmed if other.session_id == session.pk]
         recent = (other for other in same_session if other.created_at > now - RESEND_DELAY)
         request = next((other for other in recent if other.form_data == form_data), None)
         if request is None:
-            if len(unconfirmed) >= MAX_UNCONFIRMED or len(same_session) >= MAX_UNCONFIRMED_PER_SESSION:
-                raise BusinessRuleError(
-                    "Plusieurs e-mails de confirmation ont déjà été envoyés à cette adresse. Ouvrez-les "
-                    "d’abord (pensez aux courriers indésirables), ou connectez-vous pour vous inscrire."
-                )
+            check_mailbox_limit(purpose=SignUpLink.purpose, address=email)
             has_hold = not (is_moderated or same_session) and can_hold_seat(
                 session.places_left, seats.count_holds(session)
             )
@@ -204,6 +198,7 @@ def confirm_sign_up(
     SignUpRequest.objects.filter(pk=sign_up_request.pk).update(
         registration=registration, held_until=None, form_data={}, ip_key=""
     )
+    reset_mailbox_limit(purpose=SignUpLink.purpose, address=sign_up_request.email)
     return registration, created
 
 

@@ -138,12 +138,13 @@ def send_registration_email(
     # A guest is answered at the address that they confirmed: the preferred one may be a secretary's.
     confirmed = SignUpRequest.objects.filter(registration=registration).values("email")
     email = PersonEmail.objects.trusted().filter(person=person, address__in=confirmed).first() or email
+    is_unverified = email.is_unverified_third_party and not confirmed.filter(email=email.address).exists()
     if template in CONVOCATION_TEMPLATES:
         Registration.objects.filter(pk=registration.pk, convened_at=None).update(convened_at=timezone.now())
     return queue_email(
         kind=f"registration.{template}",
         to=email.address,
-        has_unverified_recipient=email.is_unverified_third_party,
+        has_unverified_recipient=is_unverified,
         template=f"training/registration/emails/{template}.html",
         context=get_registration_email_context(registration) | extra_context,
         recipient=person,

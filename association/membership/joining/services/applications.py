@@ -28,14 +28,13 @@ from cms.core import audit
 from cms.core.cleaners import canonical_email
 from cms.core.errors import BusinessRuleError
 from cms.links.tokens import PersonalLink
-from cms.mail.services import queue_email, same_mailbox_q
+from cms.mail.mailbox_limits import check_mailbox_limit
+from cms.mail.services import queue_email
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
 
 
-#: The limit applies per mailbox, whoever fills in the form, so that the form cannot be used to flood one.
-MAX_APPLICATION_LINKS_PER_DAY = 3
 #: The `source` of an organisation created from an application.
 APPLICATION_SOURCE = "Candidature en ligne"
 SUBMITTED_FIELDS = (
@@ -70,25 +69,18 @@ def apply_online(
             hourly limit, so that someone who floods the form blocks only themselves.
 
     Raises:
-        BusinessRuleError: The mailbox was sent too many links in the last 24 hours, or the site has received
+        BusinessRuleError: The mailbox is over its limit, or the site has received
             settings.MAX_APPLICATIONS_PER_HOUR applications in the last hour.
     """
     now = timezone.now()
     address = canonical_email(values["contact_email"])
-    if (
-        _get_applications_for_mailbox(address).filter(created_at__gte=now - timedelta(days=1)).count()
-        >= MAX_APPLICATION_LINKS_PER_DAY
-    ):
-        raise BusinessRuleError(
-            f"{MAX_APPLICATION_LINKS_PER_DAY} e-mails ont déjà été envoyés à cette adresse aujourd’hui : "
-            "ouvrez le lien de l’un d’eux, ou écrivez au réseau."
-        )
     last_hour = Application.objects.filter(created_at__gte=now - timedelta(hours=1))
     if not is_visitors_first and last_hour.count() >= settings.MAX_APPLICATIONS_PER_HOUR:
         raise BusinessRuleError(
             "Le réseau reçoit trop de demandes en ce moment : la vôtre n’est pas enregistrée. "
             "Renvoyez-la dans une heure, ou écrivez au réseau."
         )
+    check_mailbox_limit(purpose="membership.application_link", address=address)
     submitted = {name: values.get(name) for name in SUBMITTED_FIELDS if values.get(name) not in (None, "")}
     application = Application.objects.create(
         organisation=organisation, **submitted | {"contact_email": address}
@@ -101,11 +93,6 @@ def apply_online(
         "association/membership/joining/emails/application_received.html",
     )
     return application
-
-
-def _get_applications_for_mailbox(address: str) -> QuerySet[Application]:
-    """Return the applications whose contact has the same mailbox as an address, ignoring any +tag."""
-    return Application.objects.filter(same_mailbox_q("contact_email", address))
 
 
 class ApplicationLink(PersonalLink):

@@ -7,6 +7,7 @@ from django.utils.cache import add_never_cache_headers
 from django.views.generic import TemplateView
 
 from cms.core.cleaners import canonical_email
+from cms.core.errors import BusinessRuleError
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 from cms.site.pages.public_forms.form_fields import HoneypotForm
 
@@ -59,5 +60,9 @@ class VisitorFormView(TemplateView):
             return too_many_requests(request)
         if not form.is_valid():
             return self.render_to_response(self.get_context_data(form=form))
-        self.process_data(form.cleaned_data)
+        try:
+            self.process_data(form.cleaned_data)
+        except BusinessRuleError as error:
+            form.add_error(None, str(error))
+            return self.render_to_response(self.get_context_data(form=form))
         return redirect(self.success_url_name, **kwargs)

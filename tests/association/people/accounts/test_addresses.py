@@ -174,13 +174,13 @@ def test_password_reset_via_unconfirmed_email_removes_other_emails(user, rf):
     assert not user.emailaddress_set.exists()
 
 
-def test_adding_another_persons_email_does_not_use_their_rate_limit(anne, monkeypatch):
-    monkeypatch.setattr("cms.mail.rules.MAX_UNVERIFIED_EMAILS_PER_DAY", 1)
+def test_adding_another_persons_email_does_not_use_their_rate_limit(anne, set_rate_limit):
+    set_rate_limit("mailbox", "1/d/key")
     add(anne)
-    cache.clear()  # Reset the rate limits, as if minutes had passed.
+    add(anne)
     data = {"email": NEW, "password1": PASSWORD, "first_name": "Odile", "last_name": "Escande"}
     Client().post("/compte/signup/", data)
-    assert [message.state for message in mailed(NEW)] == ["queued", "queued"]
+    assert (mailed(NEW)[-1].kind, mailed(NEW)[-1].state) == ("people.confirm_address", "queued")
 
 
 @pytest.mark.postgresql

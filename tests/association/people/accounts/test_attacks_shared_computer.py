@@ -92,12 +92,13 @@ def test_attacker_cannot_make_link_too_long_to_open(site):
     assert "?" not in link_in(ask_reset(user, next="/" + "é" * 900), "/compte/")
 
 
-def test_reset_link_voided_by_sign_in_does_not_count_towards_daily_limit(site, monkeypatch):
-    monkeypatch.setattr("cms.mail.rules.MAX_UNVERIFIED_EMAILS_PER_DAY", 1)
+def test_reset_link_voided_by_sign_in_is_replaced_even_beyond_the_limit(site, set_rate_limit):
+    set_rate_limit("mailbox", "1/d/key")
     user = UserFactory()
-    ask_reset(user)
+    links = [ask_reset(user) for _ in range(3)]
     sign_in(Client(), user)
-    assert [ask_reset(user).state for _ in range(2)] == ["queued", "rejected"]
+    links += [ask_reset(user) for _ in range(2)]
+    assert links[0] != links[1] == links[2] != links[3] == links[4]
 
 
 @pytest.mark.parametrize("then", ["/espace/" + " " * 17_000, "//[", "/" + "😀" * 2_000], ids=len)

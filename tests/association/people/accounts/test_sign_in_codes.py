@@ -76,12 +76,14 @@ def test_code_does_not_skip_second_factor(client):
     assert not is_signed_in(client)
 
 
-def test_only_unused_codes_count_towards_the_daily_limit(client, monkeypatch):
-    monkeypatch.setattr("cms.mail.rules.MAX_UNVERIFIED_EMAILS_PER_DAY", 0)
+def test_strangers_cannot_spend_the_codes_of_a_known_browser(client, set_rate_limit):
+    set_rate_limit("mailbox", "1/d/key")
     factories.UserFactory(email=EMAIL)
     request_code(client)
     enter_code(client)
+    client.post("/compte/logout/")
     request_code(Client())
-    request_code(Client())
-    first, second, third = (message.state for message in mailed(EMAIL))
-    assert first == second != third
+    assert "l’envoi est suspendu" in request_code(Client()).text
+    request_code(client)
+    enter_code(client)
+    assert is_signed_in(client)

@@ -5,7 +5,6 @@ from allauth.account.models import EmailAddress
 from django.test import Client
 
 from association.people.models import Person, User
-from cms.mail.rules import MAX_UNVERIFIED_EMAILS_PER_DAY
 from tests import factories
 from tests.association.people.accounts.doing import CHOSEN, PASSWORD, confirm, sign_up
 from tests.cms.mail.reading import link_in, mailed
@@ -154,8 +153,9 @@ def test_a_weak_password_is_refused_in_french(client, site, password, reason):
     assert not User.objects.exists()
 
 
-def test_requests_by_strangers_do_not_lock_out_email_owner(site):
-    for number in range(MAX_UNVERIFIED_EMAILS_PER_DAY):
+def test_requests_by_strangers_do_not_lock_out_email_owner(site, set_rate_limit):
+    set_rate_limit("mailbox", "1/d/key")
+    for number in range(3):
         sign_up(Client(), f"anne.martin+{number}@chu.invalid")
     sign_up(Client(), ADDRESS)
     assert mailed(ADDRESS)[0].state == "queued"
