@@ -15,6 +15,7 @@ unexport PYTHONDONTWRITEBYTECODE
 VENV := .venv
 BIN := $(VENV)/bin
 BIOME := .ci/biome/node_modules/.bin/biome
+OIDC_PROVIDER := .ci/oidc/node_modules/oidc-provider/package.json
 MANAGE := $(BIN)/python manage.py
 # The lock files are complete. Without --no-deps, pip would ask for pillow-heif, which they leave out on purpose.
 PIP_INSTALL := $(BIN)/pip install --quiet --disable-pip-version-check --require-hashes --no-deps -r
@@ -59,7 +60,7 @@ test-screens: $(VENV)/.dev $(TEST_SCHEMA)/sqlite.sql ## Run the slow tests that 
 	DATABASE_URL= $(SLOW_ENV) $(PYTEST) -m "slow and not production_database" $(UNLESS_EMPTY)
 
 .PHONY: test-system
-test-system: $(VENV)/.dev $(TEST_SCHEMA)/sqlite.sql $(TEST_SCHEMA)/postgresql.sql ## Run the tests of the browser, the races and the servers; needs PostgreSQL, Chromium and nginx
+test-system: $(VENV)/.dev $(OIDC_PROVIDER) $(TEST_SCHEMA)/sqlite.sql $(TEST_SCHEMA)/postgresql.sql ## Run the tests of the browser, the races and the servers; needs PostgreSQL, Chromium, nginx and npm
 	.ci/with-postgres env $(SLOW_ENV) $(PYTEST) -m "production_database or both_databases" $(UNLESS_EMPTY)
 
 .PHONY: test-slow
@@ -253,3 +254,7 @@ $(BIOME): .ci/biome/package-lock.json
 		{ echo "Biome, the linter of JavaScript and CSS, is installed with npm: apt-get install npm"; exit 1; }
 	npm ci --prefix .ci/biome --ignore-scripts --no-audit --no-fund
 	@touch $@
+
+# Without npm, the one test that needs this provider is skipped, and says so.
+$(OIDC_PROVIDER): .ci/oidc/package-lock.json
+	! command -v npm >/dev/null || { npm ci --prefix .ci/oidc --ignore-scripts --no-audit --no-fund && touch $@; }

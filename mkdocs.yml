@@ -40,6 +40,7 @@ nav:
       - docs/backups.md
       - docs/monitoring.md
       - docs/settings.md
+      - docs/work-accounts.md
       - docs/hosting.md
   - Security and compliance:
       - docs/security.md

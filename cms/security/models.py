@@ -27,7 +27,7 @@ class SecurityEvent(models.Model):
         PASSWORD_RESET_DONE = "reset_done", "Mot de passe réinitialisé"
         PASSWORD_CHANGED = "password_changed", "Mot de passe changé"
         EMAIL_CHANGED = "address_changed", "Adresse de connexion changée"
-        PROVIDER_CHANGED = "provider_changed", "Pro Santé Connect relié ou retiré"
+        PROVIDER_CHANGED = "provider_changed", "Compte externe relié ou retiré"
         SESSIONS_ENDED = "sessions_ended", "Sessions fermées"
         INVITED = "invited", "Invitation envoyée"
         INVITATION_ACCEPTED = "joined", "Invitation acceptée"

@@ -9,7 +9,7 @@ import environ
 from cms.settings.accounts import *
 from cms.settings.csp import CONTENT_SECURITY_POLICY
 from cms.settings.databases import get_database_config, get_shared_cache_config
-from cms.settings.identity import get_psc_providers, get_sign_in_hosts
+from cms.settings.identity import add_work_provider, get_psc_providers, get_sign_in_hosts
 from cms.settings.logs import get_logging_config
 from cms.settings.rate_limits import *
 
@@ -235,7 +235,15 @@ _psc = {
     "sandbox": env.bool("PSC_SANDBOX", default=False),
     "discovery": env.str("PSC_DISCOVERY_URL", default=""),
 }
-SOCIALACCOUNT_PROVIDERS = get_psc_providers(secret=env.str("PSC_CLIENT_SECRET", default=""), **_psc)
+# Staff sign in with their work account at this provider (docs/work-accounts.md).
+OIDC_ISSUER = env.str("OIDC_ISSUER", default="")
+OIDC_CLIENT_ID = env.str("OIDC_CLIENT_ID", default="")
+SOCIALACCOUNT_PROVIDERS = add_work_provider(
+    get_psc_providers(secret=env.str("PSC_CLIENT_SECRET", default=""), **_psc),
+    issuer=OIDC_ISSUER,
+    client_id=OIDC_CLIENT_ID,
+    secret=env.str("OIDC_CLIENT_SECRET", default=""),
+)
 CONTENT_SECURITY_POLICY["DIRECTIVES"]["form-action"] += get_sign_in_hosts(**_psc)
 # The maximum lifetime of a session. association.people.accounts.middleware ends most of them sooner.
 SESSION_COOKIE_AGE = 30 * 24 * 3600

@@ -1,10 +1,17 @@
-"""Sign-in with Pro Santé Connect, as a preset of allauth's generic OpenID Connect provider.
+"""Sign-in with Pro Santé Connect and with work accounts, as presets of allauth's OpenID Connect provider.
 
-The URLs come from the service's discovery documents (Agence du numérique en santé). Its sandbox has the same
-paths on other hosts.
+The URLs of Pro Santé Connect come from its discovery documents (Agence du numérique en santé). Its sandbox
+has the same paths on other hosts.
 """
 
 from urllib.parse import urlsplit
+
+from django.core.exceptions import ImproperlyConfigured
+
+#: The names of the providers, in their URLs and in `SocialAccount.provider`.
+PSC_PROVIDER_ID, WORK_PROVIDER_ID = "psc", "equipe"
+#: The Entra ID tenants that stand for any organisation, or for personal Microsoft accounts.
+SHARED_TENANTS = {"common", "organizations", "consumers", "9188040d-6c67-4c5b-b112-36a304b66dad"}
 
 #: {is sandbox: (host of the discovery document, host of the sign-in page)}.
 HOSTS = {
@@ -23,7 +30,7 @@ def get_psc_providers(*, client_id: str, secret: str, sandbox: bool, discovery: 
     if not client_id:
         return {}
     app = {
-        "provider_id": "psc",
+        "provider_id": PSC_PROVIDER_ID,
         "name": "Pro Santé Connect",
         "client_id": client_id,
         "secret": secret,
@@ -37,6 +44,31 @@ def get_psc_providers(*, client_id: str, secret: str, sandbox: bool, discovery: 
         },
     }
     return {"openid_connect": {"APPS": [app]}}
+
+
+def add_work_provider(providers: dict, *, issuer: str, client_id: str, secret: str) -> dict:
+    """Return SOCIALACCOUNT_PROVIDERS with the staff's provider added, or unchanged if there is no issuer.
+
+    Raises:
+        ImproperlyConfigured: A setting is missing, or the issuer is not encrypted or not the network's own.
+    """
+    if not issuer:
+        return providers
+    url = urlsplit(issuer)
+    if not (client_id and secret) or (url.scheme != "https" and url.hostname != "127.0.0.1"):
+        raise ImproperlyConfigured(
+            "OIDC_ISSUER needs an https:// URL, OIDC_CLIENT_ID and OIDC_CLIENT_SECRET."
+        )
+    if url.path.lower().strip("/").partition("/")[0] in SHARED_TENANTS:
+        raise ImproperlyConfigured("OIDC_ISSUER must name the network's own tenant, by its ID.")
+    app = {
+        "provider_id": WORK_PROVIDER_ID,
+        "name": "Compte professionnel",
+        "client_id": client_id,
+        "secret": secret,
+        "settings": {"server_url": issuer.rstrip("/"), "oauth_pkce_enabled": True},
+    }
+    return {"openid_connect": {"APPS": [*providers.get("openid_connect", {}).get("APPS", []), app]}}
 
 
 def get_sign_in_hosts(*, client_id: str, sandbox: bool, discovery: str) -> list[str]:

@@ -1,4 +1,4 @@
-"""Authentication: allauth customisation, second factors, Pro Santé Connect, and staff roles.
+"""Authentication: allauth customisation, second factors, OpenID Connect, and staff roles.
 
 Staff hold each role between two dates (`RoleAssignment`), and the groups of their account are synchronised
 with those roles. Every back office request requires a current role and, in production, a second factor

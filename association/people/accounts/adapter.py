@@ -20,7 +20,7 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.encoding import iri_to_uri
 
-from association.people.accounts import known_browsers, password_attempts, second_factors
+from association.people.accounts import known_browsers, password_attempts, second_factors, work_accounts
 from association.people.accounts.middleware import (
     CLAIMED_EMAIL_KEY,
     LAST_ACTIVITY_KEY,
@@ -41,6 +41,7 @@ from cms.security import security_log
 from cms.security.models import SecurityEvent
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 from cms.security.token_urls import redact_tokens
+from cms.settings.identity import WORK_PROVIDER_ID
 
 Kind = SecurityEvent.Kind
 #: How long after a confirmation link is opened signing in still confirms that address.
@@ -318,6 +319,14 @@ class AccountAdapter(DefaultAccountAdapter):
         return reverse("espace_security")
 
     def pre_login(self, request: HttpRequest, user: User, **kwargs: Any) -> HttpResponseBase | None:
+        sociallogin = (kwargs.get("signal_kwargs") or {}).get("sociallogin")
+        is_work_sign_in = sociallogin and sociallogin.account.provider == WORK_PROVIDER_ID
+        if not is_work_sign_in and work_accounts.must_use_work_account(user):
+            security_log.record(Kind.ACCESS_REFUSED, user=user)
+            messages.error(
+                request, "Connectez-vous avec le bouton « Équipe du réseau : compte professionnel »."
+            )
+            return redirect(self._add_next_parameter(reverse("account_login")))
         # The key includes the password hash, so changing the password clears a daily quota that an attacker
         # has used up.
         rate_limit_key = f"{user.pk}:{user.password}:{get_ip_key(request)}"

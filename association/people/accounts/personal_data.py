@@ -75,7 +75,7 @@ declare_table(
 )
 declare_table(
     "socialaccount.SocialAccount",
-    "Liens avec Pro Santé Connect",
+    "Liens avec Pro Santé Connect ou un compte professionnel",
     **SIGN_IN_POLICY,
     account=("user",),
     export_columns={

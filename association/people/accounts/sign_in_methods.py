@@ -10,6 +10,7 @@ from allauth.socialaccount.models import SocialAccount
 
 from association.people.accounts import second_factors
 from cms.core.french import format_list
+from cms.settings.identity import PSC_PROVIDER_ID
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -22,8 +23,10 @@ def describe_other_sign_in_methods(user: User) -> str:
     """
     others = EmailAddress.objects.filter(user=user, verified=True).exclude(email=user.email)
     methods = [f"l’adresse {address.email}" for address in others]
-    if SocialAccount.objects.filter(user=user).exists():
+    if SocialAccount.objects.filter(user=user, provider=PSC_PROVIDER_ID).exists():
         methods.append("une carte Pro Santé Connect")
+    if SocialAccount.objects.filter(user=user).exclude(provider=PSC_PROVIDER_ID).exists():
+        methods.append("un compte professionnel")
     if second_factors.get_second_factors(user).filter(type=Authenticator.Type.WEBAUTHN).exists():
         methods.append("une clé d’accès")
     return format_list(methods) if methods else ""

@@ -6,6 +6,7 @@ from association.people.accounts.middleware import ReauthenticationRequiredMixin
 from association.people.backoffice.actions import PersonActionView
 from association.people.services import account_detaching
 from cms.core.french import elide
+from cms.settings.identity import PSC_PROVIDER_ID
 
 
 class DetachAccountForm(forms.Form):
@@ -59,7 +60,7 @@ class DetachAccountView(ReauthenticationRequiredMixin, PersonActionView):
                 "(convocation, inscription…) ne sont plus valables : renvoyez ceux dont elle a besoin."
             ),
         ]
-        if account.socialaccount_set.exists():
+        if account.socialaccount_set.filter(provider=PSC_PROVIDER_ID).exists():
             sentences.append(
                 "La carte Pro Santé Connect ne donne plus accès à ce compte. Son titulaire pourra la relier "
                 "au sien."

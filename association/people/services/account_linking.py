@@ -24,11 +24,9 @@ from association.people.services.email_verification import get_allauth_verified_
 from association.people.services.emails import notify_former_address, send_account_notice
 from cms.core import audit, merged_records
 from cms.core.models import AuditEntry
+from cms.settings.identity import PSC_PROVIDER_ID
 
 logger = logging.getLogger(__name__)
-
-#: The allauth provider id of Pro Santé Connect (see cms.settings.identity).
-PSC_PROVIDER_ID = "psc"
 
 
 @transaction.atomic

@@ -258,7 +258,7 @@ def end_sessions(*, user: User, but: str | None = None) -> int:
 
 
 def revoke_access(*, user: User) -> None:
-    """Remove an intruder's ways back in: sessions, the Pro Santé Connect link and sent invitations."""
+    """Remove an intruder's ways back in: sessions, links with identity providers and sent invitations."""
     user.socialaccount_set.all().delete()
     revoke_sent_invitations(user=user)
     end_sessions(user=user)

@@ -213,8 +213,8 @@ class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
                 "intrus a accédé à son compte."
             ),
             (
-                "Son second facteur et Pro Santé Connect sont retirés. Ses invitations à rejoindre l’équipe "
-                "encore en attente sont annulées."
+                "Son second facteur est retiré, comme ses liens avec Pro Santé Connect et avec son compte "
+                "professionnel. Ses invitations à rejoindre l’équipe encore en attente sont annulées."
             ),
             "Ses sessions sont fermées et la personne est prévenue par e-mail.",
             "Son mot de passe est désactivé : elle en choisira un autre avec « Mot de passe oublié ».",

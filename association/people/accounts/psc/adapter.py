@@ -1,7 +1,8 @@
-"""The allauth adapter that decides which account a Pro Santé Connect identity signs in to."""
+"""The allauth adapter that decides which account a Pro Santé Connect card or a work account opens."""
 
 from __future__ import annotations
 
+import logging
 import time
 from typing import TYPE_CHECKING, Any, cast
 
@@ -10,24 +11,29 @@ from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
 from allauth.socialaccount.models import SocialAccount
 from allauth.socialaccount.providers.base.constants import AuthProcess
 from django.contrib import messages
+from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.forms import BaseForm
 from django.http import HttpRequest
 from django.shortcuts import redirect
 from requests import Session
 
+from association.people.accounts import work_accounts
+from association.people.accounts.openid_connect import check_nonce, log_rejected_login
 from association.people.accounts.psc.claims import parse_psc_identity
-from association.people.accounts.psc.provider import ProSanteConnect, check_nonce, log_rejected_psc_login
+from association.people.accounts.psc.provider import ProSanteConnect
 from association.people.models import Person, User
 from association.people.rules.names import make_person_name_key
 from association.people.services import account_linking
 from cms.security import security_log
 from cms.security.models import SecurityEvent
+from cms.settings.identity import PSC_PROVIDER_ID, WORK_PROVIDER_ID
 
 if TYPE_CHECKING:
     from allauth.socialaccount.models import SocialLogin
     from allauth.socialaccount.providers.base import Provider
 
+logger = logging.getLogger(__name__)
 
 EXISTING_ACCOUNT_MESSAGE = (
     "Un compte à votre nom porte déjà ce numéro RPPS. S’il est à vous, connectez-vous plutôt avec votre mot "
@@ -39,10 +45,10 @@ SIGNUP_TIMEOUT_SECONDS = 10 * 60
 
 class SocialAccountAdapter(DefaultSocialAccountAdapter):
     def get_provider(self, request: HttpRequest, provider: str, client_id: str | None = None) -> Provider:
-        return _as_psc_provider(super().get_provider(request, provider, client_id))
+        return _as_our_provider(super().get_provider(request, provider, client_id))
 
     def list_providers(self, request: HttpRequest) -> list[Provider]:
-        return [_as_psc_provider(provider) for provider in super().list_providers(request)]
+        return [_as_our_provider(provider) for provider in super().list_providers(request)]
 
     def get_requests_session(self) -> Session:
         """Return a session that follows no redirects, which could send our secrets to another host."""
@@ -53,6 +59,9 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
     def pre_social_login(self, request: HttpRequest, sociallogin: SocialLogin) -> None:
         """Reject an identity that conflicts with the account, or would give a person a second account."""
         check_nonce(sociallogin)
+        if sociallogin.account.provider == WORK_PROVIDER_ID:
+            work_accounts.check_and_link(request, sociallogin)
+            return
         number, _, _ = get_login_identity(sociallogin)
         if sociallogin.state.get("process") == AuthProcess.CONNECT:
             self._check_same_user(request, sociallogin)
@@ -79,12 +88,20 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         extra_context: dict | None = None,
     ) -> None:
         """Log rejected callbacks, but not cancellations or failures to redirect to the provider."""
+        if exception and isinstance(provider, work_accounts.WorkProvider):
+            # The provider's reply tells the administrator what to mend, such as an expired secret.
+            logger.warning("Work account sign-in failed", extra={"fields": {"error": str(exception)[:400]}})
         if (
             exception
             and request.resolver_match
             and request.resolver_match.url_name == "openid_connect_callback"
         ):
-            log_rejected_psc_login(request)
+            log_rejected_login(request)
+
+    def validate_disconnect(self, account: SocialAccount, accounts: Any) -> None:
+        """Keep the link with a work account, or a leaver could remove it and go on with their password."""
+        if account.provider == WORK_PROVIDER_ID:
+            raise ValidationError("Seule l’administration du réseau peut retirer votre compte professionnel.")
 
     def _check_same_user(self, request: HttpRequest, sociallogin: SocialLogin) -> None:
         if request.user.pk is None or sociallogin.state.get("begun_by") != request.user.pk:
@@ -92,7 +109,8 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             raise ImmediateHttpResponse(redirect("socialaccount_connections"))
 
     def _check_no_other_identity(self, request: HttpRequest, sociallogin: SocialLogin) -> None:
-        if cast(User, request.user).socialaccount_set.exclude(uid=sociallogin.account.uid).exists():
+        cards = cast(User, request.user).socialaccount_set.filter(provider=PSC_PROVIDER_ID)
+        if cards.exclude(uid=sociallogin.account.uid).exists():
             messages.error(request, "Une autre carte est reliée à votre compte : retirez-la d’abord.")
             raise ImmediateHttpResponse(redirect("socialaccount_connections"))
 
@@ -124,7 +142,8 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
 
     def populate_user(self, request: HttpRequest, sociallogin: SocialLogin, data: dict[str, Any]) -> User:
         user = super().populate_user(request, sociallogin, data)
-        _, user.first_name, user.last_name = get_login_identity(sociallogin)
+        if sociallogin.account.provider == PSC_PROVIDER_ID:
+            _, user.first_name, user.last_name = get_login_identity(sociallogin)
         # An e-mail claim is not trusted: the user types their address and verifies it.
         user.email, sociallogin.email_addresses = "", []
         return user
@@ -158,8 +177,11 @@ def _has_same_name(user: User, sociallogin: SocialLogin) -> bool:
     )
 
 
-def _as_psc_provider(provider: Provider) -> Provider:
-    """Replace allauth's generic OpenID Connect provider with ProSanteConnect, the only one used here."""
+def _as_our_provider(provider: Provider) -> Provider:
+    """Replace allauth's generic OpenID Connect provider with ours."""
     if provider.id != ProSanteConnect.id:
         return provider
-    return ProSanteConnect(provider.request, app=provider.app)
+    is_work_provider = provider.app.provider_id == WORK_PROVIDER_ID
+    return (work_accounts.WorkProvider if is_work_provider else ProSanteConnect)(
+        provider.request, app=provider.app
+    )

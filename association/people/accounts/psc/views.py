@@ -1,4 +1,4 @@
-"""The login and callback views of Pro Santé Connect."""
+"""The login and callback views of Pro Santé Connect, which work accounts use too."""
 
 from allauth.socialaccount.adapter import get_adapter
 from allauth.socialaccount.helpers import render_authentication_error
