@@ -12,6 +12,7 @@ from association.organisations.identifiers import clean_finess, clean_siret
 from association.organisations.models.reference import Department, OrganisationType
 from association.organisations.querysets import OrganisationQuerySet
 from association.organisations.rules.places import clean_postcode
+from association.organisations.rules.sectors import deduce_sector
 from association.organisations.rules.suspensions import Suspension
 from association.organisations.towns import find_town, get_official_town_name
 from association.records.names import normalize_for_search, slug_for
@@ -244,6 +245,8 @@ class Organisation(CustomValuesModel, ClusterableModel):
         """Fill in the derived fields. Bulk writes, which bypass save(), must call this too."""
         if not self.display_name:
             self.display_name = self.name
+        if self.sector == self.Sector.UNKNOWN:
+            self.sector = deduce_sector(self.siret, self.type.code if self.type else "")
         self.search_text = normalize_for_search(
             " ".join([self.display_name, self.name, self.short_name, self.city, self.finess or ""])
         )
