@@ -6,11 +6,12 @@ from django.http import HttpRequest
 from django.utils.functional import cached_property
 from wagtail.admin import messages
 
-from association.meetings.emails import NotificationResult, describe_email_count
+from association.meetings.emails import NotificationResult
 from association.meetings.forms import CancelMeetingForm
 from association.meetings.models import BaseMeeting
 from association.meetings.services import get_reminder_error
 from cms.backoffice.transitions import TransitionView
+from cms.mail.counts import describe_email_count
 
 
 @dataclass(frozen=True)

@@ -10,12 +10,12 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from association.meetings.emails import describe_email_count
 from association.meetings.models import DatePoll, DatePollInvitee, DatePollOwner
 from association.meetings.schedule import Slot, format_meeting_time
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.links.tokens import PersonalLink
+from cms.mail.counts import describe_email_count
 from cms.mail.services import queue_email
 
 if TYPE_CHECKING:

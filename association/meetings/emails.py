@@ -9,8 +9,8 @@ from association.meetings.models import BaseMeeting
 from association.meetings.schedule import format_meeting_place, format_meeting_time
 from cms.core.french import french_date
 from cms.mail.calendar import make_calendar_attachment
+from cms.mail.counts import describe_email_count
 from cms.mail.services import AttachmentFile
-from cms.mail.transports import is_sending_disabled
 
 
 def get_email_context(meeting: BaseMeeting) -> dict:
@@ -67,19 +67,3 @@ class NotificationResult:
             names = ", ".join(str(person) for person in self.without_email)
             text += f" ; sans adresse e-mail, à prévenir autrement : {names}"
         return text
-
-
-def describe_email_count(number: int) -> str:
-    """Return a French phrase for the number of e-mails to send, such as « Envoi de 3 e-mails ».
-
-    If sending is disabled, the phrase says that the e-mails are not sent.
-    """
-    if number == 0:
-        return "Aucun e-mail à envoyer"
-    if is_sending_disabled():
-        return (
-            "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)"
-            if number == 1
-            else f"{number} e-mails non envoyés (l’envoi d’e-mails est désactivé)"
-        )
-    return "Envoi d’un e-mail" if number == 1 else f"Envoi de {number} e-mails"

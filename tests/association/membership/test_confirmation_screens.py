@@ -93,7 +93,7 @@ def test_non_respondents_are_reminded_and_campaign_is_closed(staffer):
     Confirmation.objects.update(asked_on=timezone.localdate() - timedelta(days=20))
     assert "a@essai.invalid" in shown(staffer.get(remind_url))
     Message.objects.all().delete()
-    assert "les rappels sont envoyés" in shown(staffer.post(remind_url, follow=True))
+    assert "les rappels sont enregistrés" in shown(staffer.post(remind_url, follow=True))
     assert Message.objects.count() == 1
     close_url = reverse("confirmationcampaign:clore", args=[campaign.pk])
     assert "la confirmation est close" in shown(staffer.post(close_url, follow=True))

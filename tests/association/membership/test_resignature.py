@@ -79,7 +79,7 @@ def test_staff_create_preview_and_open_campaign(staffer, new_text):
         assert expected in detail, expected
     assert not Message.objects.exists(), "a preview sends nothing"
     page = shown(staffer.get(reverse("signaturecampaign:ouvrir", args=[campaign.pk])))
-    assert "1 e-mail envoyé" in page
+    assert "Un e-mail non envoyé" in page
     assert "à prévenir par courrier" in page
     staffer.post(reverse("signaturecampaign:ouvrir", args=[campaign.pk]))
     message = Message.objects.get(kind="membership.resignature")

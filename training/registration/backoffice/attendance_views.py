@@ -13,9 +13,9 @@ from django.utils.cache import add_never_cache_headers
 from django.views.generic import View
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
-from association.meetings.emails import describe_email_count
 from cms.core.french import format_count
 from cms.core.modules import is_available
+from cms.mail.counts import describe_email_count
 from training.billing.services.fees import fees_to_invoice
 from training.catalogue.event_access import filter_allowed
 from training.registration.backoffice.session_views import CourseSessionActionView, CourseSessionMixin

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from django.db.models import QuerySet
 
-from association.meetings.emails import describe_email_count
+from cms.mail.counts import describe_email_count
 from training.registration.rules.lifecycle import State
 from training.registration.services.notifications import needs_phone_call
 

@@ -3,10 +3,10 @@
 from django.shortcuts import get_object_or_404
 from django.utils.functional import cached_property
 
-from association.meetings.emails import describe_email_count
 from association.people.backoffice.fields import PersonField
 from cms.backoffice.transitions import ActionView
 from cms.core.errors import BusinessRuleError
+from cms.mail.counts import describe_email_count
 from training.catalogue.event_access import filter_allowed
 from training.catalogue.models import CourseSession
 from training.registration.question_fields import QuestionAndPayerFields

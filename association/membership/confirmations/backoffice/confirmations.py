@@ -101,7 +101,7 @@ class SendConfirmationRemindersView(RecipientPreviewMixin, TransitionView):
     guard = staticmethod(services.check_accepts_answers)
     service_argument = "campaign"
     permission_required = "manage"
-    success_message = "les rappels sont envoyés."
+    success_message = "les rappels sont enregistrés."
     is_primary = True
 
     def get_organisations_to_email(self):

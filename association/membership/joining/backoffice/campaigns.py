@@ -15,6 +15,7 @@ from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectVi
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import french_date
+from cms.mail.counts import describe_email_count
 
 
 class CampaignForm(WagtailAdminModelForm):
@@ -39,10 +40,6 @@ class SignatureCampaignTransitionView(TransitionView):
         services.check_state(campaign, cls.required_state)
 
 
-def format_sent_count(count: int) -> str:
-    return f"{count} e-mail envoyé" if count < 2 else f"{count} e-mails envoyés"
-
-
 class CampaignMailingView(SignatureCampaignTransitionView):
     """The base view for an action that sends e-mails and reports how many."""
 
@@ -51,7 +48,7 @@ class CampaignMailingView(SignatureCampaignTransitionView):
 
     def perform(self, data):
         sent = self.service(campaign=self.object, user=self.request.user)
-        self.success_message = f"{self.success_prefix}{format_sent_count(sent)}."
+        self.success_message = f"{self.success_prefix}{describe_email_count(sent).lower()}."
         return self.object
 
 
@@ -79,7 +76,7 @@ class OpenCampaignView(CampaignMailingView):
         sent = sum(line.recipient is not None for line in rows)
         sentences = [
             (
-                f"{format_sent_count(sent)} aujourd’hui, avec un lien de signature personnel. La liste des "
+                f"{describe_email_count(sent)}, avec un lien de signature personnel. La liste des "
                 "destinataires est sur la fiche."
             ),
             "Tous restent membres : leur signature précédente reste valable.",
