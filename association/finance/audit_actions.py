@@ -20,5 +20,5 @@ audit.register(
         "finance.ignore_line": "Opération ignorée",
         "finance.reopen_line": "Remise à rapprocher",
     },
-    fields={"amount": "montant", "reason": "motif"},
+    fields={"amount": "montant", "reason": "motif", "seller_siret": "SIRET du réseau"},
 )

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 
 from association.finance.factur_x import embed_invoice_data
-from association.finance.models import FinanceSettings, Invoice
+from association.finance.models import Invoice
 from association.finance.rules import VAT_LEGAL_NOTICES, VAT_RATES, Source, compute_vat
 from cms.core.french import euros, french_date
 from cms.documents import pdf
@@ -14,19 +14,17 @@ PAYMENT_TERMS = {
     "PMD": "Pénalités de retard : trois fois le taux d’intérêt légal (Code de commerce, L441-10).",
     "PMT": "Indemnité pour frais de recouvrement : 40 € (Code de commerce, D441-5).",
 }
+#: The French rules (BR-FR-05) want the three notes on every invoice: to a consumer or for dues too.
+NON_COMMERCIAL_TERMS = PAYMENT_TERMS | {
+    "PMD": "Pénalités de retard entre professionnels : sans objet.",
+    "PMT": "Indemnité pour frais de recouvrement : sans objet.",
+}
 
 
 def render_invoice(invoice: Invoice) -> bytes:
-    """Render an invoice as a Factur-X PDF, from what was stored on the day of issue.
-
-    Only the ways to pay are today's, so that a copy never names a closed bank account.
-    """
-    settings, original, lines = (
-        FinanceSettings.current(),
-        invoice.corrected_invoice,
-        list(invoice.lines.all()),
-    )
-    terms = PAYMENT_TERMS if invoice.source == Source.TRAINING and not invoice.person_id else {}
+    """Render an invoice as a Factur-X PDF. To hand it to somebody, call `get_invoice_pdf()` instead."""
+    original, lines = invoice.corrected_invoice, list(invoice.lines.all())
+    terms = NON_COMMERCIAL_TERMS if invoice.source == Source.DUES or invoice.person_id else PAYMENT_TERMS
     fields = (
         "number",
         "issued_on",
@@ -43,15 +41,16 @@ def render_invoice(invoice: Invoice) -> bytes:
         "customer": invoice.customer_lines,
         "corrects": original
         and f"Corrige : {original}, du {french_date(original.issued_on)}. Motif : {invoice.reason}",
-        "how_to_pay": settings.payment_instructions,
+        "how_to_pay": invoice.seller["how_to_pay"],
+        "vat_notice": invoice.vat_notice,
         "terms": list(terms.values()),
     }
     document = pdf.compile(
         "association/finance/documents/invoice.typ",
-        data | get_amounts_data(lines, invoice.vat_regime),
+        get_amounts_data(lines, invoice.vat_regime) | data,
         standards=["a-3a"],
     )
-    return embed_invoice_data(document, invoice, lines, settings, terms)
+    return embed_invoice_data(document, invoice, lines, terms)
 
 
 def get_amounts_data(lines: Collection, vat_regime: str) -> dict:

@@ -4,9 +4,9 @@ from django.shortcuts import get_object_or_404
 from django.urls import path
 from django.views.generic import TemplateView, View
 
-from association.finance.documents import render_invoice
 from association.finance.models import FinanceSettings, Invoice, Payment
 from association.finance.receipts import get_receipt_response
+from association.finance.services.files import get_invoice_pdf
 from association.people.espace.pages import PersonalAreaMixin
 from cms.backoffice.private_files import generated_file_response
 from cms.core.french import euros
@@ -33,7 +33,7 @@ class InvoiceDownloadView(PersonalAreaMixin, View):
 
     def get(self, request, pk):
         invoice = get_object_or_404(Invoice.objects.visible_to(request.user).with_balance(), pk=pk)
-        return generated_file_response(render_invoice(invoice), f"{invoice.number}.pdf")
+        return generated_file_response(get_invoice_pdf(invoice), f"{invoice.number}.pdf")
 
 
 class ReceiptDownloadView(PersonalAreaMixin, View):

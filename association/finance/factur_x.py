@@ -1,6 +1,7 @@
 """The data of an invoice as the Factur-X standard embeds them in its PDF, in the EN 16931 profile.
 
 The keys "BT-…" and "BG-…" are the standard's business terms and groups, which the factur-x library takes.
+"BR-FR-…" are the French rules of the standard AFNOR XP Z12-012.
 """
 
 import re
@@ -8,8 +9,10 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from association.finance.models import FinanceSettings, Invoice, InvoiceLine
-from association.finance.rules import VAT_LEGAL_NOTICES, VAT_RATES, VatRegime
+from association.finance.models import Invoice, InvoiceLine
+from association.finance.recipients import get_invoice_recipient
+from association.finance.rules import VAT_RATES, VatRegime
+from association.organisations.models import Organisation
 from cms.documents.pdf import to_template_value
 
 #: The VAT category (UNTDID 5305) and the exemption code of each regime.
@@ -20,8 +23,12 @@ VAT_CODES: dict[str, tuple[str, str | None]] = {
     VatRegime.SMALL: ("E", "VATEX-FR-FRANCHISE"),
     VatRegime.OUT_OF_SCOPE: ("O", "VATEX-EU-O"),
 }
-INVOICE_TYPE, CREDIT_NOTE_TYPE, CREDIT_TRANSFER, ONE_UNIT = "380", "381", "30", "C62"
-SIREN_SCHEME, SIRET_SCHEME = "0002", "0009"
+INVOICE_TYPE, CREDIT_NOTE_TYPE, ONE_UNIT = "380", "381", "C62"
+#: The means of payment (UNTDID 4461). Chorus Pro rejects an invoice that has none.
+CREDIT_TRANSFER, OTHER_MEANS = "30", "1"
+#: The billing mode of services that are still to pay (BR-FR-08).
+SERVICES_MODE = "S1"
+SIREN_SCHEME, SIRET_SCHEME, DIRECTORY_SCHEME, EMAIL_SCHEME = "0002", "0009", "0225", "EM"
 TOWN_PATTERN = re.compile(r"(?P<postcode>\d{5})\s+(?P<city>.+)")
 
 
@@ -29,7 +36,6 @@ def embed_invoice_data(
     document: bytes,
     invoice: Invoice,
     lines: Sequence[InvoiceLine],
-    settings: FinanceSettings,
     terms: Mapping[str, str],
 ) -> bytes:
     """Return a PDF/A-3 document with the invoice attached as XML.
@@ -39,8 +45,8 @@ def embed_invoice_data(
     """
     import facturx  # The library is slow to import, and most processes never render an invoice.
 
-    data = _describe_invoice(invoice, settings, terms) | _describe_amounts(invoice, lines)
-    # The tests check the schema. Checking the Schematron rules would send the invoice to a server.
+    data = _describe_invoice(invoice, terms) | _describe_amounts(invoice, lines)
+    # The tests check the schema and the Schematron rules. The library would send the invoice to a server.
     xml = facturx.generate_cii_xml(
         to_template_value(data), "en16931", check_xsd=False, check_schematron=False
     )
@@ -55,11 +61,11 @@ def embed_invoice_data(
         return path.read_bytes()
 
 
-def _describe_invoice(invoice: Invoice, settings: FinanceSettings, terms: Mapping[str, str]) -> dict:
+def _describe_invoice(invoice: Invoice, terms: Mapping[str, str]) -> dict:
     seller, original = invoice.seller, invoice.corrected_invoice
     seller_party = _describe_party(
-        [seller["name"], *seller["address"]], seller["siret"] or settings.siret, seller["siren"]
-    )
+        [seller["name"], *seller["address"]], seller["siret"], seller["siren"]
+    ) | _describe_electronic_address(seller["siren"], DIRECTORY_SCHEME)
     if invoice.vat_regime != VatRegime.OUT_OF_SCOPE:  # Rule BR-O-02 forbids a VAT number outside the scope.
         seller_party["vat_identifier"] = seller["vat_number"].replace(" ", "")
         seller_party["tax_identifier"] = "" if seller["vat_number"] else seller["siren"]
@@ -72,16 +78,36 @@ def _describe_invoice(invoice: Invoice, settings: FinanceSettings, terms: Mappin
         "BT-9": invoice.due_on or invoice.issued_on,
         "BT-10": invoice.service_code,
         "BT-13": invoice.order_number,
+        "BT-23": SERVICES_MODE,
+        "BT-81": OTHER_MEANS,
+        "BT-82": seller["how_to_pay"],
         "BT-83": invoice.number,
         "BG-1": [{"BT-21": code, "BT-22": text} for code, text in notes if text],
         "BG-3": [{"BT-25": original.number, "BT-26": original.issued_on}] if original else [],
         "BG-4": seller_party,
-        "BG-7": _describe_party(invoice.customer_lines, invoice.siret, invoice.siret[:9]),
+        "BG-7": _describe_party(invoice.customer_lines, invoice.siret, invoice.siret[:9])
+        | _describe_electronic_address(*_get_buyer_address(invoice)),
         "BG-13": {"name": invoice.customer_name, "country_code": "FR"},  # The schema requires a delivery.
     }
-    if settings.iban:
-        data |= {"BT-81": CREDIT_TRANSFER, "BT-84": settings.iban.replace(" ", ""), "BT-86": settings.bic}
+    if seller["iban"]:
+        data |= {"BT-81": CREDIT_TRANSFER, "BT-84": seller["iban"].replace(" ", ""), "BT-86": seller["bic"]}
     return data
+
+
+def _get_buyer_address(invoice: Invoice) -> tuple[str, str]:
+    """Return the electronic address of the buyer and its scheme (BR-FR-12), or "" if none is known.
+
+    The national directory lists a company under its SIREN, and a public body under each of its SIRET.
+    """
+    if not invoice.siret:
+        recipient = get_invoice_recipient(invoice)
+        return recipient.address if recipient else "", EMAIL_SCHEME
+    is_public = invoice.organisation and invoice.organisation.sector == Organisation.Sector.PUBLIC
+    return f"{invoice.siret[:9]}_{invoice.siret}" if is_public else invoice.siret[:9], DIRECTORY_SCHEME
+
+
+def _describe_electronic_address(address: str, scheme: str) -> dict:
+    return {"einvoicing_addr": address, "einvoicing_addr_schemeid": scheme}
 
 
 def _describe_party(lines: Sequence[str], siret: str, siren: str) -> dict:
@@ -116,7 +142,7 @@ def _describe_amounts(invoice: Invoice, lines: Sequence[InvoiceLine]) -> dict:
                 "BT-117": invoice.vat,
                 "BT-118": category,
                 "BT-119": rate,
-                "BT-120": VAT_LEGAL_NOTICES[invoice.vat_regime],
+                "BT-120": invoice.vat_notice,
                 "BT-121": exemption,
             }
         ],

@@ -14,9 +14,10 @@ from wagtail.admin.panels import MultiFieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
 from association.finance.bank.models import BankLine as BankLine
+from association.finance.invoice_files import InvoiceFile as InvoiceFile
 from association.finance.journal.models import JournalEntry as JournalEntry
 from association.finance.querysets import InvoiceLineQuerySet, InvoiceQuerySet, PaymentQuerySet
-from association.finance.rules import InvoiceState, Series, Source, VatRegime
+from association.finance.rules import VAT_LEGAL_NOTICES, InvoiceState, Series, Source, VatRegime
 from association.organisations.identifiers import clean_siret
 from association.organisations.models import Organisation
 from association.people.models import Person
@@ -100,7 +101,8 @@ class Invoice(CustomerRecord):
     #: The address that the customer gave for this invoice. If it is empty, e-mails go to the one on file.
     email = models.EmailField("adresse e-mail", blank=True)
     reply_to = models.EmailField("adresse de réponse", blank=True)
-    #: The network's `name`, `legal` line, `address` lines, `siren`, `siret` and `vat_number`.
+    #: The network's `name`, `legal` line, `address` lines, `siren`, `siret`, `vat_number`, `iban`, `bic`
+    #: and `how_to_pay`.
     seller = models.JSONField("émetteur")
     vat_regime = models.CharField("régime de TVA", max_length=8, choices=VatRegime)
     net = euro_field("hors taxes")
@@ -157,6 +159,12 @@ class Invoice(CustomerRecord):
     @property
     def customer_lines(self) -> list[str]:
         return [self.customer_name, *self.customer_address.splitlines()]
+
+    @property
+    def vat_notice(self) -> str:
+        if self.vat_regime == VatRegime.OUT_OF_SCOPE and self.source != Source.DUES:
+            return "Opération hors du champ d’application de la TVA."
+        return VAT_LEGAL_NOTICES[self.vat_regime]
 
     @property
     def rounding(self) -> Decimal:
@@ -404,6 +412,7 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
     bank_account = account_number_field("banque", "512000")
     dues_account = account_number_field("cotisations", "756000")
     training_account = account_number_field("formations", "706000")
+    other_account = account_number_field("autres produits", "708000")
     vat_account = account_number_field("TVA collectée", "445710")
     write_off_account = account_number_field("pertes sur créances", "654000")
     deposit_account = account_number_field("valeurs à l’encaissement", "511000")
@@ -424,6 +433,7 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
                 "bank_account",
                 "dues_account",
                 "training_account",
+                "other_account",
                 "vat_account",
                 "write_off_account",
                 "deposit_account",

@@ -5,8 +5,9 @@ from datetime import date
 from django.db.models import Q, QuerySet
 
 from association.finance.journal.models import JournalEntry, JournalLine
-from association.finance.models import Allocation, BankLine, Invoice, Payment
+from association.finance.models import Allocation, BankLine, Invoice, InvoiceFile, Payment
 from association.finance.services.deletion import delete_invoices, delete_payments
+from cms.backoffice.soft_deletion import connect_file_cleanup
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
 
@@ -37,6 +38,14 @@ declare_table(
     related=("invoice",),
     **ACCOUNTING_RECORD_POLICY,
 )
+declare_table(
+    "finance.InvoiceFile",
+    "Fichiers des factures, tels qu’ils ont été émis",
+    person=("invoice__person",),
+    export_columns={"Document": str},
+    **ACCOUNTING_RECORD_POLICY,
+)
+connect_file_cleanup(InvoiceFile)
 declare_table(
     "finance.Payment",
     "Paiements et remboursements",

@@ -53,8 +53,8 @@ class CustomerRecordQuerySet(QuerySet):
 
 class InvoiceQuerySet(CustomerRecordQuerySet):
     def for_staff(self, user: User) -> Self:
-        """Leave out the calls for dues, unless the user sees the whole ledger."""
-        return self if user.has_perm(WHOLE_LEDGER_PERMISSION) else self.exclude(source=Source.DUES)
+        """Keep only the invoices of training, unless the user sees the whole ledger."""
+        return self if user.has_perm(WHOLE_LEDGER_PERMISSION) else self.filter(source=Source.TRAINING)
 
     def with_balance(self, on: date | None = None) -> Self:
         """Annotate `paid_sum`, `credited_sum`, `written_off_sum`, `outstanding_sum` and `state`.
@@ -133,10 +133,11 @@ class InvoiceLineQuerySet(QuerySet):
 
 class PaymentQuerySet(CustomerRecordQuerySet):
     def for_staff(self, user: User) -> Self:
-        """Leave out the payments of dues and their refunds, unless the user sees the whole ledger."""
+        """Leave out what pays dues or a free invoice, and its refunds, unless the user sees them all."""
         if user.has_perm(WHOLE_LEDGER_PERMISSION):
             return self
-        return self.exclude(source=Source.DUES).exclude(refunded_payment__source=Source.DUES)
+        hidden = (Source.DUES, Source.OTHER)
+        return self.exclude(source__in=hidden).exclude(refunded_payment__source__in=hidden)
 
     def received(self) -> Self:
         """Return the money received: neither refunds nor cancelled entries."""

@@ -34,6 +34,7 @@ class Source(TextChoices):
 
     DUES = "dues", "Cotisation"
     TRAINING = "training", "Formation"
+    OTHER = "other", "Facture libre"
 
 
 class InvoiceState(TextChoices):

@@ -5,6 +5,7 @@ from django.utils.html import format_html
 from wagtail import hooks
 
 from association.finance.backoffice import dashboard as dashboard
+from association.finance.backoffice.free_invoice import customer_chooser
 from association.finance.backoffice.invoices import invoice_viewset
 from association.finance.backoffice.journal import JournalView
 from association.finance.backoffice.payments import payment_viewset
@@ -16,7 +17,7 @@ reports.register(JournalView, "journal")
 
 @hooks.register("register_admin_viewset")
 def register_viewsets():
-    return [invoice_viewset, payment_viewset, bank_line_viewset]
+    return [invoice_viewset, customer_chooser, payment_viewset, bank_line_viewset]
 
 
 @hooks.register("insert_global_admin_css")

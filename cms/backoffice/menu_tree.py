@@ -184,7 +184,7 @@ MEMBERS = Section(
             "Factures",
             "invoice:index",
             "finance.view_invoice",
-            "impayés relance avoir appel duplicata comptabilité",
+            "impayés relance avoir appel duplicata comptabilité facture libre stand sponsor",
         ),
         Screen("Paiements", "payment:index", "finance.view_payment", "reçu remboursement trop-perçu"),
         Screen(

@@ -44,7 +44,7 @@ def test_year_of_dues_from_the_call_to_the_write_off(enter, clinic, anne, sound)
     sound(page)
     page.get_by_label("IBAN du réseau").fill(IBAN)
     page.get_by_role("button", name="Appeler les cotisations").click()
-    expect(main).to_contain_text("2 cotisations appelées, 2 e-mails envoyés")
+    expect(main).to_contain_text("2 cotisations appelées. 2 e-mails non envoyés")
 
     # The clinic has paid a part, and the board waives 250 euros.
     due = Due.objects.get(membership__organisation=clinic)

@@ -30,6 +30,8 @@ def get_payment_pk():
 URL_PARAMETERS = {
     ("/admin/bankline/reopen/", "pk"): lambda: BankLine.objects.get(is_ignored=True).pk,
     ("/admin/invoice/", "pk"): get_late_invoice_pk,
+    ("/admin/invoice/client/", "pk"): lambda: Organisation.objects.members().first().pk,
+    ("/admin/customer_chooser/", "pk"): lambda: Organisation.objects.members().first().pk,
     ("/admin/invoice/retablir/", "pk"): lambda: Invoice.objects.get(subject="Perdue").pk,
     ("/admin/payment/", "pk"): get_payment_pk,
     ("/espace/factures/", "pk"): get_late_invoice_pk,

@@ -17,7 +17,7 @@ from django.utils import timezone
 from django.utils.formats import localize
 from django.utils.text import capfirst
 
-from association.finance.documents import render_invoice
+from association.finance.services.files import get_invoice_pdf
 from cms.core.dated import today
 from cms.core.french import agree, euros, french_date
 from cms.documents import pdf
@@ -96,7 +96,7 @@ def _iter_files(session: CourseSession) -> Iterator[tuple[str, bytes]]:
             yield _read_stored_file(f"Conventions et factures/{name}, signée", attachment.signed)
     for invoice in get_session_invoices(session):
         name = _sanitize_file_name(f"{invoice}, {invoice.customer_name}")
-        yield f"Conventions et factures/{name}.pdf", render_invoice(invoice)
+        yield f"Conventions et factures/{name}.pdf", get_invoice_pdf(invoice)
     for attachment in session.signed_documents.all():
         yield _read_stored_file(
             f"Documents signés/{_sanitize_file_name(attachment.get_kind_display())}", attachment.file

@@ -4,8 +4,8 @@ from django import forms
 from django.db.models import QuerySet
 
 from association.finance.models import Invoice, Payment
+from association.finance.recipients import get_invoice_recipient
 from association.finance.services import invoices, payments, sending
-from association.people.recipients import get_billing_recipient
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import TransitionView
 from cms.core.dated import today
@@ -69,7 +69,7 @@ class InvoiceTransition(TransitionView):
         return f"{self.object} · {self.object.customer_name}"
 
     def describe_delivery(self) -> str:
-        recipient = get_billing_recipient(self.object.organisation, self.object.person, self.object.email)
+        recipient = get_invoice_recipient(self.object)
         return f"Le document sera envoyé à {recipient.address}." if recipient else sending.NO_ADDRESS
 
 

@@ -1,16 +1,33 @@
 """The list of invoices to deposit on Chorus Pro, and the form for the buyer's references."""
 
+import io
+import zipfile
+
 from django import forms
+from django.http import HttpResponse
+from django.shortcuts import redirect
 from django.urls import reverse
+from django.utils.functional import cached_property
+from wagtail.admin import messages
 
 from association.finance.backoffice.actions import InvoiceTransition
 from association.finance.models import FinanceSettings, Invoice
 from association.finance.services import chorus_pro
+from association.finance.services.files import get_invoice_pdf
 from association.organisations.identifiers import clean_siret
 from cms.backoffice.fields import DatePickerField
+from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.transitions import ActionView
 from cms.core.dated import today
 from cms.core.french import euros
+
+
+class SiretField(forms.CharField):
+    def clean(self, value: str | None) -> str:
+        try:
+            return clean_siret(super().clean(value)) or ""
+        except ValueError as error:
+            raise forms.ValidationError(str(error)) from None
 
 
 class DepositForm(forms.Form):
@@ -28,9 +45,36 @@ class DepositListView(ActionView):
     form_class = DepositForm
     success_message = "le dépôt est enregistré."
 
-    def get_context_data(self, **kwargs):
+    @cached_property
+    def invoices(self) -> list[Invoice]:
         invoices = Invoice.objects.for_staff(self.request.user).to_deposit()
-        invoices = invoices.select_related("organisation").order_by("issued_on", "pk")
+        return list(invoices.select_related("organisation").order_by("issued_on", "pk"))
+
+    @cached_property
+    def ready_invoices(self) -> list[Invoice]:
+        return [invoice for invoice in self.invoices if not chorus_pro.get_missing_references(invoice)]
+
+    def get(self, request, *args, **kwargs):
+        return (
+            self.download_ready_invoices() if "zip" in request.GET else super().get(request, *args, **kwargs)
+        )
+
+    def download_ready_invoices(self) -> HttpResponse:
+        content = io.BytesIO()
+        with zipfile.ZipFile(content, "w") as archive:
+            for invoice in self.ready_invoices:
+                archive.writestr(f"{invoice.number}.pdf", get_invoice_pdf(invoice))
+        return generated_file_response(content.getvalue(), f"Chorus Pro {today()}.zip", "application/zip")
+
+    def post(self, request, *args, **kwargs):
+        if "complete" not in request.POST:
+            return super().post(request, *args, **kwargs)
+        chorus_pro.complete_references(invoices=self.invoices, user=request.user)
+        messages.success(request, "Les documents sont complétés : téléchargez-les de nouveau.")
+        return redirect(self.get_back_url())
+
+    def get_context_data(self, **kwargs):
+        has_siret = bool(FinanceSettings.current().siret)
         ticked = self.request.POST.getlist("invoices")
         return super().get_context_data(**kwargs) | {
             "rows": [
@@ -40,9 +84,15 @@ class DepositListView(ActionView):
                     "missing": ", ".join(chorus_pro.get_missing_references(invoice)),
                     "ticked": str(invoice.pk) in ticked,
                 }
-                for invoice in invoices
+                for invoice in self.invoices
             ],
-            "lacks_siret": not FinanceSettings.current().siret,
+            "lacks_siret": not has_siret,
+            "ready_count": len(self.ready_invoices),
+            "unknown_count": chorus_pro.get_customers_of_unknown_sector().count(),
+            "can_complete": any(
+                chorus_pro.get_known_references(invoice) or (has_siret and not invoice.seller["siret"])
+                for invoice in self.invoices
+            ),
         }
 
     def get_form(self, form_class=None):
@@ -58,7 +108,7 @@ class DepositListView(ActionView):
 
 
 class ReferencesForm(forms.Form):
-    siret = forms.CharField(label="N° SIRET du client", required=False)
+    siret = SiretField(label="N° SIRET du client", required=False)
     service_code = forms.CharField(label="Code service", max_length=100, required=False)
     order_number = forms.CharField(label="N° d’engagement ou de commande", max_length=60, required=False)
     deposited_on = DatePickerField(
@@ -66,12 +116,6 @@ class ReferencesForm(forms.Form):
         required=False,
         help_text="Après un rejet, effacez-la pour déposer de nouveau.",
     )
-
-    def clean_siret(self):
-        try:
-            return clean_siret(self.cleaned_data["siret"]) or ""
-        except ValueError as error:
-            raise forms.ValidationError(str(error)) from None
 
 
 class CorrectReferencesView(InvoiceTransition):
@@ -81,8 +125,10 @@ class CorrectReferencesView(InvoiceTransition):
     guard = staticmethod(chorus_pro.check_not_for_person)
     form_class = ReferencesForm
     consequences = [
-        "Ces références figureront sur ce document. Son numéro et ses montants ne changent pas.",
-        "Pour les prochaines factures, saisissez-les aussi sur la fiche de l’organisation.",
+        "Un nouveau PDF portera ces références, avec le même numéro et les mêmes montants. Le "
+        "précédent est conservé.",
+        "Pour facturer une autre entité (un autre SIREN), il faut un avoir, puis une nouvelle facture.",
+        "Pour les prochaines factures, corrigez aussi les coordonnées de facturation du client.",
     ]
 
     def get_initial(self):

@@ -8,6 +8,7 @@ from django.urls import reverse
 
 from association.finance.models import Invoice, Payment
 from association.finance.rules import InvoiceState
+from association.finance.services.chorus_pro import get_customers_of_unknown_sector
 from cms.backoffice import dashboard
 from cms.core.french import euros
 
@@ -30,6 +31,14 @@ def overdue_invoices(user: User) -> dashboard.DashboardPanel:
 def invoices_to_deposit(user: User) -> dashboard.DashboardPanel:
     invoices = Invoice.objects.for_staff(user).to_deposit()
     return dashboard.build_panel("Factures à déposer sur Chorus Pro", invoices, reverse("invoice:chorus"))
+
+
+@dashboard.register(permission="finance.audit_invoice")
+def unknown_sectors(user: User) -> dashboard.DashboardPanel:
+    count = get_customers_of_unknown_sector().filter(invoices__isnull=False).distinct().count()
+    return dashboard.DashboardPanel(
+        "Clients dont le secteur est à préciser", count, reverse("invoice:sectors")
+    )
 
 
 @dashboard.register(permission="finance.manage_payment")

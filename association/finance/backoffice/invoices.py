@@ -1,6 +1,7 @@
 """The list and the detail page of invoices, calls for dues and credit notes."""
 
 from collections.abc import Callable
+from functools import partial
 
 import django_filters
 from django.db.models import Model
@@ -16,10 +17,12 @@ from wagtail.admin.widgets.button import HeaderButton
 from association.finance.backoffice import actions
 from association.finance.backoffice.accounts import AccountView, link_to_customer
 from association.finance.backoffice.chorus_pro import CorrectReferencesView, DepositListView
-from association.finance.documents import render_invoice
-from association.finance.models import Invoice, Payment
+from association.finance.backoffice.customers import BillingDetailsView, SectorsView, link_to_billing_details
+from association.finance.backoffice.free_invoice import FreeInvoiceView
+from association.finance.models import Invoice, InvoiceFile, Payment
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.finance.rules import InvoiceState, Source
+from association.finance.services.files import get_invoice_pdf
 from association.finance.services.sending import get_invoices_to_remind
 from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link, link_to_record, tone_by
 from cms.backoffice.filters import CHECKBOXES, checkbox_filter
@@ -37,7 +40,7 @@ LEDGER_NUMBER = Number(r"(?P<number__startswith>[A-Z]{1,2}\d{4})(?P<number__ends
 #: The button that reminds all customers lists this many at a time, which keeps its URL short enough.
 MAX_REMINDERS = 200
 #: By source, the function that finds the record which an invoice charges. The higher apps add theirs.
-origin_finders: dict[str, Callable[[Invoice], Model | None]] = {}
+origin_finders: dict[str, Callable[[Invoice], Model | None]] = {Source.OTHER: lambda invoice: None}
 
 
 class InvoicePdfView(PermissionCheckedMixin, View):
@@ -46,7 +49,14 @@ class InvoicePdfView(PermissionCheckedMixin, View):
 
     def get(self, request, pk):
         invoice = get_object_or_404(Invoice.objects.for_staff(request.user).with_balance(), pk=pk)
-        return generated_file_response(render_invoice(invoice), f"{invoice.number}.pdf")
+        for former in invoice.files.exclude(replaced_on=None):
+            if request.GET.get("version") == str(former.pk):
+                return generated_file_response(former.read(), f"{invoice.number} remplacé.pdf")
+        return generated_file_response(get_invoice_pdf(invoice), f"{invoice.number}.pdf")
+
+
+def link_to_former_file(former: InvoiceFile, invoice: Invoice) -> str:
+    return link("Ancien PDF", reverse("invoice:pdf", args=[invoice.pk], query={"version": former.pk}))
 
 
 class InvoiceInspectView(RecordInspectView):
@@ -79,6 +89,10 @@ class InvoiceInspectView(RecordInspectView):
         origin = origin_finders[invoice.source](invoice.corrected_invoice or invoice)
         document = [
             ("Document", lambda _: link("Télécharger (PDF)", pdf_url)),
+            *(
+                (f"Remplacé le {former.replaced_on:%d/%m/%Y}", partial(link_to_former_file, former))
+                for former in invoice.files.exclude(replaced_on=None)
+            ),
             ("Objet", lambda _: link_to_record(origin, invoice.subject) if origin else invoice.subject),
             *("issued_on", "due_on"),
             ("Reste dû", lambda _: euros(invoice.outstanding) if invoice.outstanding else ""),
@@ -91,6 +105,11 @@ class InvoiceInspectView(RecordInspectView):
             "email",
             ("Compte", lambda _: link("Voir le compte du client", account_url)),
         ]
+        if invoice.organisation and self.request.user.has_perm(WHOLE_LEDGER_PERMISSION):
+            details = link_to_billing_details(
+                invoice.organisation, "Modifier les coordonnées", self.request.path
+            )
+            customer.append(("Facturation", lambda _: details))
         lines = [[line.label, euros(line.total)] for line in invoice.lines.all()]
         return [
             self.build_fields_section("Informations", document),
@@ -122,7 +141,10 @@ class InvoiceIndexView(RecordIndexView):
     def header_buttons(self):
         sources = Source if self.request.user.has_perm(WHOLE_LEDGER_PERMISSION) else [Source.TRAINING]
         url = self.user_has_permission("manage") and get_reminder_url(*sources)
-        return [HeaderButton("Relancer les impayés", url=url, icon_name="mail")] if url else []
+        buttons = [HeaderButton("Relancer les impayés", url=url, icon_name="mail")] if url else []
+        if self.user_has_permission(FreeInvoiceView.permission_required):
+            buttons.append(HeaderButton(FreeInvoiceView.label, url=reverse("invoice:free"), icon_name="plus"))
+        return buttons
 
 
 def get_reminder_url(*sources: str) -> str:
@@ -141,7 +163,7 @@ class InvoiceFilterSet(WagtailFilterSet):
 
 
 class InvoiceViewSet(RecordViewSet):
-    """The viewset of invoices, which are issued from dues or from a training session and never edited."""
+    """The viewset of invoices, which are issued for dues, a training session or freely, and never edited."""
 
     model = Invoice
     icon = "tag"
@@ -171,6 +193,9 @@ class InvoiceViewSet(RecordViewSet):
         ("pdf/<int:pk>/", InvoicePdfView, "pdf"),
         ("compte/<int:pk>/", AccountView, "account"),
         ("chorus-pro/", DepositListView, "chorus"),
+        ("client/<int:pk>/", BillingDetailsView, "customer"),
+        ("secteurs/", SectorsView, "sectors"),
+        ("nouvelle/", FreeInvoiceView, "free"),
     )
     list_display = [
         "number",

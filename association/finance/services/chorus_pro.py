@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db import transaction
+from django.db.models import Q, QuerySet
 
-from association.finance.models import Invoice
-from association.finance.services.invoices import lock_invoices
+from association.finance.models import FinanceSettings, Invoice
+from association.finance.services.files import store_invoice_pdf
+from association.finance.services.invoices import Customer, lock_invoices
+from association.organisations.models import Organisation
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -18,15 +21,68 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-def get_missing_references(invoice: Invoice) -> list[str]:
+#: The fields of an invoice that route it to its buyer. The organisation has fields of the same names.
+REFERENCES = ("siret", "service_code", "order_number")
+
+
+def get_missing_references(invoice: Invoice | Customer) -> list[str]:
     """Return the French names of the references without which the buyer would reject an invoice."""
     buyer = invoice.organisation
     is_missing = {
+        "SIRET du réseau": isinstance(invoice, Invoice) and not invoice.seller["siret"],
         "n° SIRET": not invoice.siret,
         "code service": buyer and buyer.requires_service_code and not invoice.service_code,
         "n° d’engagement": buyer and buyer.requires_order_number and not invoice.order_number,
     }
     return [name for name, missing in is_missing.items() if missing]
+
+
+def get_missing_details(organisation: Organisation) -> list[str]:
+    """Return the French names of what to complete for an organisation's next invoice to be accepted."""
+    if organisation.sector == Organisation.Sector.UNKNOWN:
+        return ["secteur", *get_missing_references(Customer.from_organisation(organisation))]
+    if organisation.sector == Organisation.Sector.PUBLIC:
+        return get_missing_references(Customer.from_organisation(organisation))
+    return []
+
+
+def get_customers_of_unknown_sector() -> QuerySet[Organisation]:
+    """Return the members and debtors that may await their invoices on Chorus Pro without our knowing."""
+    debtors = Invoice.objects.unpaid().order_by().values("organisation")
+    members = Organisation.objects.members().order_by().values("pk")
+    return Organisation.objects.filter(
+        Q(pk__in=debtors) | Q(pk__in=members), sector=Organisation.Sector.UNKNOWN
+    )
+
+
+@transaction.atomic
+def update_customer(
+    *, organisation: Organisation, values: Mapping[str, object], user: User | None = None
+) -> None:
+    """Save billing details of an organisation, and give its invoices to deposit the references they lack."""
+    organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
+    if changes := _get_changes(organisation, values):
+        for name in changes:
+            setattr(organisation, name, values[name])
+        # The next import of FINESS must not undo a correction.
+        protected = changes.keys() & {"sector", "siret"}
+        organisation.manual_fields = sorted({*organisation.manual_fields, *protected})
+        organisation.save()
+        audit.record(organisation, "wagtail.edit", user=user, changes=changes)
+    complete_references(invoices=organisation.invoices.to_deposit(), user=user)
+
+
+def get_known_references(invoice: Invoice) -> dict[str, str]:
+    """Return the references that an invoice lacks and that its organisation now has."""
+    known = {name: getattr(invoice.organisation, name, "") for name in REFERENCES}
+    return {name: value for name, value in known.items() if value and not getattr(invoice, name)}
+
+
+@transaction.atomic
+def complete_references(*, invoices: Collection[Invoice], user: User | None = None) -> None:
+    """Give invoices the references that they lack and that are now known, the network's SIRET included."""
+    for invoice in lock_invoices(invoices):
+        _replace_references(invoice, get_known_references(invoice), user)
 
 
 @transaction.atomic
@@ -53,20 +109,27 @@ def correct_references(
 ) -> None:
     """Correct the references that route an invoice, which a buyer often gives only once it has seen it.
 
-    Names and amounts never change. Its credit notes that await deposit take the same references.
+    Names and amounts never change, and the former PDF is kept. Its credit notes that await deposit take
+    the same references.
 
     Args:
         deposited_on: None puts the invoice back among those to deposit, after Chorus Pro has rejected it.
 
     Raises:
-        BusinessRuleError: The date is in the future, or before the date of the invoice.
+        BusinessRuleError: The SIRET is that of another legal entity, or the date is in the future or before
+            the date of the invoice.
     """
     [invoice] = lock_invoices([invoice])
     check_not_for_person(invoice)
+    if not siret.startswith(invoice.siret[:9]):
+        raise BusinessRuleError(
+            f"Le SIRET doit commencer par le SIREN du client, {invoice.siret[:9]}. Pour facturer une autre "
+            "entité, annulez ce document par un avoir, puis établissez une nouvelle facture."
+        )
+    _update(invoice, {"deposited_on": deposited_on}, user)
     references = {"siret": siret, "service_code": service_code, "order_number": order_number}
-    _update(invoice, references | {"deposited_on": deposited_on}, user)
-    for credit_note in invoice.credit_notes.filter(deposited_on=None):
-        _update(credit_note, references, user)
+    for document in lock_invoices([invoice, *invoice.credit_notes.filter(deposited_on=None)]):
+        _replace_references(document, references, user)
 
 
 def check_not_for_person(invoice: Invoice) -> None:
@@ -80,11 +143,26 @@ def _update(invoice: Invoice, values: dict, user: User | None) -> None:
             f"« {invoice} » : la date de dépôt doit être comprise entre le "
             f"{invoice.issued_on:%d/%m/%Y} et aujourd’hui."
         )
-    changes = {
-        name: [getattr(invoice, name), value]
-        for name, value in values.items()
-        if getattr(invoice, name) != value
-    }
-    if changes:
+    if changes := _get_changes(invoice, values):
         Invoice.objects.filter(pk=invoice.pk).update(**values)
         audit.record(invoice, "finance.chorus_pro", user=user, changes=changes)
+
+
+def _replace_references(invoice: Invoice, references: Mapping[str, str], user: User | None) -> None:
+    """Change the references of a locked invoice and store its new PDF. The former one is kept."""
+    seller = invoice.seller | {"siret": invoice.seller["siret"] or FinanceSettings.current().siret}
+    changes = _get_changes(invoice, references)
+    if seller != invoice.seller:
+        changes["seller_siret"] = ["", seller["siret"]]
+    if changes:
+        store_invoice_pdf(invoice=invoice)
+        invoice.files.filter(replaced_on=None).update(replaced_on=today())
+        Invoice.objects.filter(pk=invoice.pk).update(seller=seller, **references)
+        store_invoice_pdf(invoice=invoice)
+        audit.record(invoice, "finance.chorus_pro", user=user, changes=changes)
+
+
+def _get_changes(record: object, values: Mapping[str, object]) -> dict[str, list]:
+    """Return {field name: [old value, new value]} for the values that differ."""
+    pairs = {name: [getattr(record, name), value] for name, value in values.items()}
+    return {name: pair for name, pair in pairs.items() if pair[0] != pair[1]}

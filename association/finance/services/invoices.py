@@ -13,8 +13,9 @@ from django.db import transaction
 from association.finance.journal import posting
 from association.finance.models import FinanceSettings, Invoice, InvoiceLine, WriteOff
 from association.finance.rules import Series, Source, VatRegime, compute_vat, spread
+from association.finance.services.files import store_invoice_pdf
 from association.finance.services.numbering import take_number
-from association.finance.services.sending import send_invoice
+from association.finance.services.sending import check_payment_instructions, send_invoice
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -108,7 +109,8 @@ def issue_invoice(
         issued_on=on,
         due_on=due_on,
         vat_regime=vat_regime or (VatRegime.OUT_OF_SCOPE if source == Source.DUES else settings.vat),
-        seller=describe_seller(settings),
+        seller=describe_seller(settings)
+        | {"iban": settings.iban, "bic": settings.bic, "how_to_pay": settings.payment_instructions},
     )
     series = Series.IMPORTED if imported else Series.INVOICE
     return _save_numbered(invoice, lines, series, send, user, income_year)
@@ -122,6 +124,12 @@ def check_seller() -> None:
             "Le SIREN et l’adresse du réseau doivent figurer sur les devis et factures. Renseignez-les dans "
             "Paramètres › Identité du réseau."
         )
+
+
+def check_can_invoice() -> None:
+    """Raise BusinessRuleError unless an invoice issued now would say who sells and how to pay."""
+    check_payment_instructions()
+    check_seller()
 
 
 def describe_seller(settings: FinanceSettings) -> dict:
@@ -156,6 +164,8 @@ def _save_numbered(
     posting.post_invoice(invoice, income_year)
     audit.record(invoice, "finance.issue", user=user, changes={"total": [None, invoice.total]})
     invoice = Invoice.objects.with_balance().get(pk=invoice.pk)
+    if user and not invoice.is_imported:  # They may download it at once. The worker stores the others.
+        store_invoice_pdf(invoice=invoice)
     if send and not invoice.is_imported:
         send_invoice(invoice)
     return invoice

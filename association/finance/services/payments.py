@@ -89,7 +89,7 @@ def _allocate(
             allocation.amount += share
             allocation.save()
             audit.record(invoice, "finance.allocate", user=user, changes={"amount": [None, share]})
-            if invoice.source == Source.DUES and payment.source != Source.DUES:
+            if invoice.source != Source.TRAINING and payment.source == Source.TRAINING:
                 payment.source = invoice.source
                 payment.save(update_fields=["source"])
     return dict(zip(invoices, shares, strict=True))

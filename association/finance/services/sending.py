@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from django.db import transaction
 
-from association.finance.documents import render_invoice
 from association.finance.models import FinanceSettings, Invoice, Payment
+from association.finance.recipients import get_invoice_recipient
 from association.finance.rules import InvoiceState
-from association.people.recipients import get_billing_recipient
+from association.finance.services.files import store_invoice_pdf
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -28,9 +28,11 @@ NO_ADDRESS = "Aucune adresse e-mail n’est connue : imprimez le document et en
 
 def send_invoice(invoice: Invoice, template: str = "invoice") -> Message | None:
     """Queue an e-mail with an invoice loaded by `with_balance()`. Return None if no address is known."""
-    recipient = get_billing_recipient(invoice.organisation, invoice.person, invoice.email)
+    recipient = get_invoice_recipient(invoice)
     if recipient is None:
         return None
+    document = store_invoice_pdf(invoice=invoice)
+    is_billing_contact = invoice.organisation and recipient.address == invoice.organisation.billing_email
     return queue_email(
         kind=f"finance.{template}",
         to=recipient.address,
@@ -38,13 +40,14 @@ def send_invoice(invoice: Invoice, template: str = "invoice") -> Message | None:
         context={
             "invoice": invoice,
             "name": recipient.name,
+            "has_espace": (invoice.organisation_id or invoice.person_id) and not is_billing_contact,
             "total": euros(invoice.total),
             "outstanding": euros(invoice.outstanding),
             "how_to_pay": FinanceSettings.current().payment_instructions,
         },
         recipient=recipient.record,
         related_record=invoice,
-        attachments=[AttachmentFile(f"{invoice.number}.pdf", "application/pdf", render_invoice(invoice))],
+        attachments=[AttachmentFile(f"{invoice.number}.pdf", "application/pdf", document)],
         reply_to=invoice.reply_to,
     )
 

@@ -39,6 +39,11 @@ class ProposalForm(forms.Form):
     postcode = _build_char_field("postcode", "Code postal")
     city = _build_char_field("city", "Commune")
     locals().update({detail.name: _build_char_field(detail.name, detail.label) for detail in CONTACT_DETAILS})
+    billing_email = _build_char_field(
+        "billing_email",
+        "E-mail de facturation",
+        help_text="Pour que votre comptabilité reçoive les factures.",
+    )
     comment = forms.CharField(
         label="Message au réseau",
         max_length=1000,

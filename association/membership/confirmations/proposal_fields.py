@@ -18,10 +18,13 @@ PROPOSABLE_FIELDS = (
     "postcode",
     "city",
     *(detail.name for detail in CONTACT_DETAILS),
+    "billing_email",
 )
 CONTACTS_FIELD_NAME = "contacts"
 CONTACT_FIELDS = ("label", "phone", "email", "public")
-CLEANER_BY_FIELD = {"postcode": clean_postcode} | {detail.name: detail.clean for detail in CONTACT_DETAILS}
+CLEANER_BY_FIELD = {"postcode": clean_postcode, "billing_email": clean_email} | {
+    detail.name: detail.clean for detail in CONTACT_DETAILS
+}
 
 
 #: A text, or the list of contacts. None stands for an empty value.

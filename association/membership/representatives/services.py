@@ -265,6 +265,13 @@ def get_organisation_recipient(organisation: Organisation, on: date | None = Non
 organisation_recipient_finders.append(get_organisation_recipient)
 
 
+def get_billing_addresses(organisations: Iterable[Organisation]) -> dict[int, str]:
+    """Return, by primary key, the address that `get_invoice_recipient()` gives each organisation, if any."""
+    contacts = {organisation.pk: organisation.billing_email for organisation in organisations}
+    addresses = {key: recipient.address for key, recipient in get_organisation_recipients(contacts).items()}
+    return addresses | {key: address for key, address in contacts.items() if address}
+
+
 def get_link_recipients(organisation: Organisation) -> Iterator[Person | str]:
     """Yield the people who represent an organisation today, then its shared mailbox if e-mail goes there."""
     rows = Representative.objects.authorised().filter(organisation=organisation).select_related("person")

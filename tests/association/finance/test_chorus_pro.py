@@ -1,18 +1,24 @@
 """Tests of the list of invoices to deposit on Chorus Pro."""
 
+import io
+import zipfile
 from datetime import timedelta
 from decimal import Decimal
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 from django.urls import reverse
 
 from association.finance.models import Invoice
 from association.finance.services.chorus_pro import record_deposit
+from association.finance.services.files import get_invoice_pdf
 from association.finance.services.invoices import issue_credit_note
+from association.organisations.models import Organisation, OrganisationType
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from tests.association.finance.factories import make_invoice, pay, reload
+from tests.association.finance.factories import make_invoice, pay, reload, set_finance_settings
 from tests.factories import OrganisationFactory
 
 pytestmark = pytest.mark.django_db
@@ -43,6 +49,7 @@ def test_deposit_cannot_be_in_the_future(hospital):
 
 
 def test_invoice_is_completed_deposited_and_listed_again_after_a_rejection(hospital, staff_client):
+    set_finance_settings(siret="35600000000048")
     invoice, client = make_invoice(organisation=hospital), staff_client(Role.ACCOUNTANT)
     list_url, form_url = reverse("invoice:chorus"), reverse("invoice:references", args=[invoice.pk])
     assert "À compléter" in client.get(list_url).text
@@ -54,3 +61,43 @@ def test_invoice_is_completed_deposited_and_listed_again_after_a_rejection(hospi
     assert "Aucun document à déposer" in page and reload(invoice).deposited_on == today()
     client.post(form_url, references)
     assert invoice in Invoice.objects.to_deposit()
+
+
+@pytest.mark.parametrize(
+    ("siret", "type_code", "sector"),
+    [
+        ("26810001300013", "clinique", "public"),
+        (None, "ch", "public"),
+        (None, "clcc", "non_profit"),
+        ("73282932000074", "ch", "unknown"),
+        ("73282932000074", "had", "unknown"),
+    ],
+)
+def test_sector_is_deduced_only_where_it_is_settled(siret, type_code, sector):
+    organisation = OrganisationFactory(siret=siret, type=OrganisationType.objects.get(code=type_code))
+    assert organisation.sector == sector
+    Organisation.objects.update(sector="unknown")
+    import_module("association.organisations.migrations.0004_deduce_sectors").deduce_sectors(apps, None)
+    assert Organisation.objects.get(pk=organisation.pk).sector == sector
+
+
+def test_accountant_answers_for_an_unknown_sector_completes_and_downloads_together(staff_client):
+    set_finance_settings()
+    organisation, client = OrganisationFactory(type=None), staff_client(Role.ACCOUNTANT)
+    invoices, url = [make_invoice(organisation=organisation) for _ in range(2)], reverse("invoice:chorus")
+    assert "Le secteur de 1 client est inconnu" in client.get(url).text
+    page = client.post(reverse("invoice:sectors"), {f"sector_{organisation.pk}": "public"}, follow=True).text
+    assert "est inconnu" not in page and "SIRET du réseau, n° SIRET" in page.replace("\u00a0", " ")
+    details = {"sector": "public", "siret": "26810001300013", "billing_email": "compta@ch.invalid"}
+    client.post(reverse("invoice:customer", args=[organisation.pk]), details)
+    assert reload(invoices[0]).siret == details["siret"]
+    assert not zipfile.ZipFile(io.BytesIO(client.get(f"{url}?zip").content)).namelist()
+    set_finance_settings(siret="73282932000074")
+    assert "Compléter les documents" in client.get(url).text
+    assert "ompléter" not in client.post(url, {"complete": ""}, follow=True).text
+    archive = zipfile.ZipFile(io.BytesIO(client.get(f"{url}?zip").content))
+    assert [archive.read(f"{row.number}.pdf") for row in invoices] == list(map(get_invoice_pdf, invoices))
+    former = invoices[0].files.first()
+    response = client.get(reverse("invoice:pdf", args=[invoices[0].pk]), {"version": former.pk})
+    assert response.content == former.read()
+    assert "Ancien PDF" in client.get(invoices[0].get_backoffice_url()).text

@@ -2,20 +2,105 @@
 
 import io
 from decimal import Decimal
+from pathlib import Path
 
 import facturx
 import pytest
 from lxml import etree
 from pypdf import PdfReader
+from saxonche import PySaxonProcessor
 
 from association.finance.documents import render_invoice
 from association.finance.rules import Source, VatRegime
-from association.finance.services.invoices import issue_credit_note
+from association.finance.services.invoices import Customer, issue_credit_note
 from tests.association.finance.factories import make_invoice, set_finance_settings
 from tests.cms.documents.reading import read
-from tests.factories import OrganisationFactory
+from tests.factories import OrganisationFactory, PersonFactory
 
 pytestmark = pytest.mark.django_db
+
+RULES_FOLDER = Path(facturx.__file__).parent / "xsd_and_schematron"
+RULE_FILES = (
+    "facturx-en16931/FACTUR-X_EN16931.xslt",
+    "cii-schematron-fr-ctc/BR-FR-Flux2-Schematron-CII.xslt",
+)
+SVRL = "{http://purl.oclc.org/dsdl/svrl}"
+
+
+@pytest.fixture(scope="module")
+def find_broken_rules():
+    """Compile the official EN 16931 and French rules, and return a function that lists what an XML breaks."""
+    saxon = PySaxonProcessor(license=False)
+    compiler = saxon.new_xslt30_processor()
+    rule_sets = [compiler.compile_stylesheet(stylesheet_file=str(RULES_FOLDER / name)) for name in RULE_FILES]
+
+    def find(xml):
+        node = saxon.parse_xml(xml_text=xml.decode())
+        reports = [etree.fromstring(rules.transform_to_string(xdm_node=node).encode()) for rules in rule_sets]
+        assert all(report.find(f"{SVRL}fired-rule") is not None for report in reports)
+        return [
+            " ".join(failure.findtext(f"{SVRL}text").split())
+            for report in reports
+            for failure in report.iter(f"{SVRL}failed-assert", f"{SVRL}successful-report")
+        ]
+
+    return find
+
+
+def extract_xml(invoice):
+    return facturx.get_xml_from_pdf(render_invoice(invoice), check_xsd=False, check_schematron=False)[1]
+
+
+def make_customer(kind):
+    address = {"street": "1 rue Haute", "postcode": "81000", "city": "Albi"}
+    match kind:
+        case "company":
+            return Customer.from_organisation(OrganisationFactory(siret="35600000000048", **address))
+        case "public body":
+            references = {"service_code": "DAF 2", "order_number": "EJ-12", "siret": "26810001300013"}
+            return Customer.from_organisation(OrganisationFactory(**references, **address))
+        case "association without SIRET":
+            return Customer.from_organisation(OrganisationFactory(billing_email="compta@asso.invalid"))
+        case "person":
+            return Customer("Mme Éva Durand", person=PersonFactory(), email="eva@exemple.invalid")
+        case "funder":
+            return Customer("OPCO Santé", "31 rue Basse\n92300 Levallois", email="factures@opco.invalid")
+
+
+@pytest.mark.parametrize(
+    ("source", "regime", "kind"),
+    [
+        (Source.DUES, VatRegime.OUT_OF_SCOPE, "public body"),
+        (Source.DUES, VatRegime.OUT_OF_SCOPE, "association without SIRET"),
+        (Source.TRAINING, VatRegime.EXEMPT, "public body"),
+        (Source.TRAINING, VatRegime.EXEMPT, "funder"),
+        (Source.TRAINING, VatRegime.NON_PROFIT, "company"),
+        (Source.TRAINING, VatRegime.SMALL, "person"),
+        (Source.TRAINING, VatRegime.FULL, "company"),
+        (Source.OTHER, VatRegime.FULL, "funder"),
+        (Source.OTHER, VatRegime.OUT_OF_SCOPE, "company"),
+    ],
+)
+def test_invoice_and_credit_note_pass_the_european_and_french_rules(find_broken_rules, source, regime, kind):
+    vat_number = "FR44732829320" if regime == VatRegime.FULL else ""
+    means = {"iban": "", "how_to_pay": "Par chèque."} if kind == "person" else {}
+    set_finance_settings(siret="73282932000074", vat_number=vat_number, **means)
+    invoice = make_invoice(100, "100.05", customer=make_customer(kind), source=source, vat_regime=regime)
+    for document in (
+        invoice,
+        issue_credit_note(invoice=invoice, amount=Decimal(30), reason="Remise", send=False),
+    ):
+        xml = extract_xml(document)
+        assert facturx.xml_check_xsd(xml, "factur-x", "en16931")
+        assert find_broken_rules(xml) == []
+        assert b"SpecifiedTradeSettlementPaymentMeans" in xml
+
+
+def test_rules_reject_an_unreachable_buyer_and_a_wrong_total(find_broken_rules):
+    set_finance_settings()
+    xml = extract_xml(make_invoice(100)).replace(b"DuePayableAmount>100", b"DuePayableAmount>101")
+    broken = " ".join(find_broken_rules(xml))
+    assert "BR-FR-12" in broken and "BR-CO-16" in broken
 
 
 def read_xml(document):

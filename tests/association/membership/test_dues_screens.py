@@ -63,8 +63,9 @@ def test_yearly_workflow_from_previous_rates_to_calls(staffer):
     preview = shown(staffer.get(year("call_all")))
     assert "a@essai.invalid" in preview
     assert "sans adresse" in preview
+    assert "2 adhérents à compléter" in preview and "exige le SIRET du réseau" in preview
     response = staffer.post(year("call_all"), {"due_on": "2100-01-01"}, follow=True)
-    assert "2 cotisations appelées, 1 e-mail envoyé" in shown(response)
+    assert "2 cotisations appelées. Un e-mail non envoyé" in shown(response)
     assert Message.objects.count() == 1
     second_response = staffer.post(year("call_all"), {"due_on": "2100-01-01"})
     assert f"Les cotisations de {YEAR} sont toutes appelées" in shown(second_response)

@@ -173,12 +173,13 @@ def test_membership_ending_on_1_january_owes_nothing_for_that_year():
     assert [due.membership for due in dues.get_dues_to_call(next_year)] == [staying]
 
 
-def test_emailed_call_requires_payment_instructions():
+def test_call_requires_payment_instructions():
     due = owing(organisation=factories.OrganisationFactory(email="contact@essai.invalid"))
     set_finance_settings(iban="")
     with pytest.raises(BusinessRuleError, match="comment payer"):
         dues.call_all(year=2026)
-    assert dues.call_due(due=due, send=False).invoice
+    with pytest.raises(BusinessRuleError, match="comment payer"):
+        dues.call_due(due=due, send=False)
     assert not Message.objects.exists()
 
 

@@ -190,15 +190,15 @@ def test_quote_is_refused_when_network_has_no_siren(session):
         make(session, "quote")
 
 
-def test_invoice_without_payment_instructions_is_issued_after_a_warning(staff_client, session):
+def test_invoice_without_payment_instructions_is_refused_after_a_warning(staff_client, session):
     mark_attended(*register_employees(employer()[0], session))
     client, url = staff_client(Role.TRAINING_MANAGER), reverse("billingdocument:session", args=[session.pk])
-    warning = "Les factures n’indiqueront pas les modalités de paiement"
+    warning = "Une facture doit dire comment payer"
     assert warning not in client.get(url).text
     set_finance_settings(iban="")
     assert warning in client.get(url).text
-    assert render_invoice(make(session, "invoice")).startswith(b"%PDF")
-    assert warning not in client.get(url).text
+    with pytest.raises(BusinessRuleError, match="comment payer"):
+        make(session, "invoice")
 
 
 def test_only_employer_can_view_and_accept_its_documents(client, session):

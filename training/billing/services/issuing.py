@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from django.db import transaction
 
 from association.finance.models import FinanceSettings, Invoice, InvoiceLine
+from association.finance.recipients import get_invoice_recipient
 from association.finance.rules import Series, Source
-from association.finance.services.invoices import Customer, check_seller, issue_invoice
+from association.finance.services.invoices import Customer, check_can_invoice, check_seller, issue_invoice
 from association.finance.services.numbering import take_number
-from association.people.recipients import get_billing_recipient
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, apply_to_each
@@ -22,7 +22,7 @@ from training.billing.content import build_document_content, describe_attended_d
 from training.billing.models import BillingDocument, BillingDocumentLine, Fee, InvoicedSeat
 from training.billing.rules import ELIGIBLE_STATES_BY_KIND, BillingDocumentKind, get_document_label
 from training.billing.services.payers import Payer, get_session_payers
-from training.billing.services.sending import notify_agreement_recorded, send_document
+from training.billing.services.sending import notify_agreement_recorded, recipient_for, send_document
 from training.registration.services.seats import lock_session
 
 if TYPE_CHECKING:
@@ -71,9 +71,10 @@ def issue(
     fees = billed_party.get_fees_to_list(kind)
     if not fees:
         raise BusinessRuleError(f"{billed_party} : {_explain_empty_document(billed_party, kind)}.")
-    check_seller()
     if kind == BillingDocumentKind.INVOICE:
+        check_can_invoice()
         return _issue_invoice(session, billed_party, fees, on, send, user)
+    check_seller()
     document = _create_document(session, billed_party, fees, kind, on or today(), user)
     if send:
         send_document(document=document)
@@ -202,11 +203,8 @@ def issue_all(*, session: CourseSession, payers: Iterable[str], kind: str, user:
     reasons = " ".join(dict.fromkeys(reason for _, reason in refused))
     if not issued:
         raise BusinessRuleError(reasons)
-    unsent = ", ".join(
-        document.number
-        for document in issued
-        if not get_billing_recipient(document.organisation, document.person, document.email)
-    )
+    get_recipient: Callable = get_invoice_recipient if kind == BillingDocumentKind.INVOICE else recipient_for
+    unsent = ", ".join(document.number for document in issued if not get_recipient(document))
     to_post = f"À envoyer par courrier, faute d’adresse e-mail : {unsent}." if unsent else ""
     counts = count_documents(kind, [payer for payer in known_payers if payer.key in keys])
     return " ".join(filter(None, [f"{counts}.", to_post, reasons]))

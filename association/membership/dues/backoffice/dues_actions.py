@@ -6,9 +6,10 @@ from django import forms
 from django.utils import timezone
 
 from association.finance.backoffice.actions import ReasonForm, amount_field
+from association.finance.backoffice.customers import get_billing_warnings
 from association.finance.models import FinanceSettings, clean_iban
 from association.membership.dues.services import dues
-from association.membership.representatives.services import get_organisation_recipient
+from association.membership.representatives.services import get_billing_addresses
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import TransitionView
 from cms.core.french import euros
@@ -83,8 +84,9 @@ class DueTransitionView(TransitionView):
     def describe_delivery(self, document: str) -> str:
         """Return a sentence that says where a document will be e-mailed, or that it must be printed."""
         due = self.object
-        if recipient := get_organisation_recipient(due.transferred_to or due.membership.organisation):
-            return f"Un e-mail sera envoyé à {recipient.address}, avec {document} en PDF."
+        organisation = due.transferred_to or due.membership.organisation
+        if address := get_billing_addresses([organisation]).get(organisation.pk):
+            return f"Un e-mail sera envoyé à {address}, avec {document} en PDF."
         return f"Aucune adresse e-mail n’est connue : imprimez {document} pour l’envoyer par courrier."
 
     def describe_reduction(self) -> str:
@@ -104,7 +106,11 @@ class CallDueView(PaymentInstructionsMixin, DueTransitionView):
     success_message = "l’appel de cotisation est enregistré."
 
     def get_consequences(self):
-        return [f"Montant demandé : {euros(self.object.outstanding)}.", self.describe_delivery("l’appel")]
+        return [
+            f"Montant demandé : {euros(self.object.outstanding)}.",
+            self.describe_delivery("l’appel"),
+            *get_billing_warnings(self.object.membership.organisation),
+        ]
 
 
 class ReduceDueView(DueTransitionView):

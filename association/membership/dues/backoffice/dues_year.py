@@ -15,19 +15,25 @@ from wagtail.admin import messages
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
 from association.finance.backoffice.actions import RemindView
+from association.finance.backoffice.customers import describe_missing_details, link_to_billing_details
 from association.finance.backoffice.invoices import get_reminder_url
+from association.finance.models import FinanceSettings
 from association.finance.rules import Source
+from association.finance.services.invoices import check_can_invoice
 from association.membership.dues.backoffice import dues_actions as forms
 from association.membership.dues.models import FIRST_YEAR, LAST_YEAR
 from association.membership.dues.rules import DueState, prorate
 from association.membership.dues.services import dues
 from association.membership.models import College, Due, DuesRate, Membership
-from association.membership.representatives.services import get_organisation_recipients
+from association.membership.representatives.services import get_billing_addresses
+from association.organisations.models import Organisation
+from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.inspection import ActionButton, arrange_actions, build_action_button
-from cms.core.errors import BusinessRuleError
+from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.french import ZERO_EUROS, euros, format_count
 from cms.documents import exports
+from cms.mail.counts import describe_email_count
 
 
 @dataclass
@@ -205,12 +211,14 @@ class DuesYearActionView(DuesYearMixin, ActionView):
         return reverse("due:year", args=[self.year])
 
     def form_valid(self, form):
+        started_at = timezone.now()
         try:
             message = self.perform(form.cleaned_data)
         except BusinessRuleError as error:
             form.add_error(None, str(error))
             return self.form_invalid(form)
         messages.success(self.request, message)
+        warn_if_emails_not_sent(self.request, since=started_at)
         return redirect(self.get_back_url())
 
     def rows(self) -> list[list[str]]:
@@ -323,11 +331,11 @@ class PrepareDuesView(DuesYearActionView):
 class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
     name, label, icon = "call_all", "Appeler les cotisations", "mail"
     form_class = forms.DeadlineForm
-    headings = ("Adhérent", "Montant", "Destinataire")
+    headings = ("Adhérent", "Montant", "Destinataire", "À compléter")
 
     @cached_property
     def recipients_by_id(self):
-        return get_organisation_recipients(due.membership.organisation_id for due in self.selected_dues)
+        return get_billing_addresses(due.membership.organisation for due in self.selected_dues)
 
     def get_missing_email_warnings(self) -> list[str]:
         """Return a sentence about the members that have no e-mail address, if there are any."""
@@ -343,8 +351,28 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
         ]
 
     def get_email_label(self, due: Due) -> str:
-        recipient = self.recipients_by_id.get(due.membership.organisation_id)
-        return recipient.address if recipient else "sans adresse : à imprimer"
+        return self.recipients_by_id.get(due.membership.organisation_id, "sans adresse : à imprimer")
+
+    def link_to_missing_details(self, organisation: Organisation) -> str:
+        missing = describe_missing_details(organisation)
+        return missing and link_to_billing_details(organisation, missing, self.request.path)
+
+    def get_rejection_warnings(self) -> list[str]:
+        """Return the sentences about what would stop the calls, or get them rejected by a public body."""
+        organisations = [due.membership.organisation for due in self.selected_dues]
+        warnings = [get_refusal(check_can_invoice)]
+        if count := sum(bool(describe_missing_details(organisation)) for organisation in organisations):
+            warnings.append(
+                f"{format_count(count, 'adhérent')} à compléter, en tête de liste : un établissement public "
+                "ne paie qu’un appel déposé sur Chorus Pro avec ses références."
+            )
+        sectors = {organisation.sector for organisation in organisations}
+        may_be_public = sectors & {Organisation.Sector.PUBLIC, Organisation.Sector.UNKNOWN}
+        if may_be_public and not FinanceSettings.current().siret:
+            warnings.append(
+                "Chorus Pro exige le SIRET du réseau : saisissez-le dans les réglages des factures."
+            )
+        return list(filter(None, warnings))
 
     @cached_property
     def selected_dues(self) -> list[Due]:
@@ -352,10 +380,16 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
         return list(uncalled.order_by("membership__organisation__search_text", "pk"))
 
     def rows(self):
-        return [
-            [str(due.membership), euros(due.outstanding), self.get_email_label(due)]
+        rows = [
+            [
+                str(due.membership),
+                euros(due.outstanding),
+                self.get_email_label(due),
+                self.link_to_missing_details(due.membership.organisation),
+            ]
             for due in self.selected_dues
         ]
+        return sorted(rows, key=lambda row: not row[-1])
 
     def get_consequences(self):
         if not self.selected_dues:
@@ -372,12 +406,10 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
                 "PDF."
             ),
             *self.get_missing_email_warnings(),
+            *self.get_rejection_warnings(),
             "Les adhérents exonérés, ou qui n’ont rien à payer, ne reçoivent rien.",
         ]
 
     def perform(self, data):
         called, emailed, errors = dues.call_all(year=self.year, user=self.request.user, **data)
-        return (
-            f"{format_count(called, 'cotisation appelée')}, "
-            f"{format_count(emailed, 'e-mail envoyé')}. {errors}"
-        )
+        return f"{format_count(called, 'cotisation appelée')}. {describe_email_count(emailed)}. {errors}"

@@ -17,16 +17,15 @@ from association.finance.models import FinanceSettings, Invoice, InvoiceLine
 from association.finance.rules import Source
 from association.finance.services.invoices import (
     Customer,
-    check_seller,
+    check_can_invoice,
     issue_credit_note,
     issue_invoice,
     lock_invoices,
 )
-from association.finance.services.sending import check_payment_instructions
 from association.membership.dues.rules import DueState, prorate
 from association.membership.models import College, Due, DuesRate, Membership
 from association.membership.representatives.services import (
-    get_organisation_recipients,
+    get_billing_addresses,
 )
 from cms.core import audit
 from cms.core.errors import BusinessRuleError, apply_to_each
@@ -247,9 +246,7 @@ def call_due(
     """
     due = lock_due(due)
     check_to_call(due)
-    if send:
-        check_payment_instructions()
-    check_seller()
+    check_can_invoice()
     invoice = issue_call(due, on=on, due_on=due_on, send=send, user=user)
     due.save(update_fields=["invoice", "updated_at"])
     changes = {"called_on": [None, invoice.issued_on], "due_on": [None, invoice.due_on]}
@@ -286,12 +283,12 @@ def call_all(*, year: int, due_on: date | None = None, user: User | None = None)
     Each due has its own transaction, so one that was called in the meantime does not block the others.
 
     Returns:
-        The number of dues called, the number of e-mails sent, and the error messages of the other dues.
+        The number of dues called, the number of e-mails queued, and the error messages of the other dues.
 
     Raises:
         BusinessRuleError: No due was called. The message gives the reasons.
     """
-    waiting = list(get_dues_to_call(year).select_related("membership"))
+    waiting = list(get_dues_to_call(year).select_related("membership__organisation"))
     if not waiting:
         prepared = Due.objects.filter(year=year).exists()
         raise BusinessRuleError(
@@ -299,7 +296,7 @@ def call_all(*, year: int, due_on: date | None = None, user: User | None = None)
             if prepared
             else f"Aucune cotisation n’est prête pour {year} : préparez d’abord l’année."
         )
-    reachable = get_organisation_recipients(due.membership.organisation_id for due in waiting)
+    reachable = get_billing_addresses(due.membership.organisation for due in waiting)
     called, errors = _apply_to_each(waiting, lambda due: call_due(due=due, due_on=due_on, user=user))
     return len(called), sum(due.membership.organisation_id in reachable for due in called), errors
 

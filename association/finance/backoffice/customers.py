@@ -1,0 +1,107 @@
+"""The billing details of organisations, which the accountant edits without access to the address book."""
+
+from django import forms
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
+from django.utils.functional import cached_property
+from wagtail.admin.utils import get_valid_next_url_from_request
+
+from association.finance.services import chorus_pro
+from association.organisations.models import Organisation
+from cms.backoffice.link_permissions import link_if_allowed
+from cms.backoffice.transitions import ActionView
+
+
+def link_to_billing_details(organisation: Organisation, label: str, back_url: str) -> str:
+    """Return a link to an organisation's billing details, or its label if the user may not edit them."""
+    return link_if_allowed(
+        reverse("invoice:customer", args=[organisation.pk], query={"next": back_url}), label
+    )
+
+
+def describe_missing_details(organisation: Organisation) -> str:
+    """Return what to complete before invoicing an organisation, such as « secteur, n° SIRET », or ""."""
+    return ", ".join(chorus_pro.get_missing_details(organisation))
+
+
+def get_billing_warnings(organisation: Organisation) -> list[str]:
+    """Return the sentence that a preview shows if Chorus Pro could reject an organisation's invoice."""
+    missing = describe_missing_details(organisation)
+    return (
+        [f"À compléter pour Chorus Pro, où les clients publics exigent le dépôt : {missing}."]
+        if missing
+        else []
+    )
+
+
+class BillingDetailsForm(forms.ModelForm):
+    class Meta:
+        model = Organisation
+        fields = (
+            *("billing_email", "sector", "siret"),
+            *("service_code", "requires_service_code", "order_number", "requires_order_number"),
+        )
+
+
+class CustomerActionView(ActionView):
+    permission_required = "audit"
+    button_label = "Enregistrer"
+
+    def get_back_url(self):
+        return get_valid_next_url_from_request(self.request) or reverse("invoice:chorus")
+
+
+class BillingDetailsView(CustomerActionView):
+    label, icon = "Coordonnées de facturation", "edit"
+    form_class = BillingDetailsForm
+    success_message = "les coordonnées de facturation sont enregistrées."
+    consequences = [
+        "Elles valent pour les prochaines factures et les relances.",
+        "Les documents à déposer sur Chorus Pro reçoivent les références qui leur manquent.",
+    ]
+
+    @cached_property
+    def organisation(self) -> Organisation:
+        return get_object_or_404(Organisation, pk=self.kwargs["pk"])
+
+    def get_page_subtitle(self):
+        return str(self.organisation)
+
+    def get_form_kwargs(self):
+        return super().get_form_kwargs() | {"instance": self.organisation}
+
+    def perform(self, data):
+        chorus_pro.update_customer(organisation=self.organisation, values=data, user=self.request.user)
+
+
+class SectorsView(CustomerActionView):
+    label, icon = "Préciser les secteurs", "edit"
+    success_message = "les secteurs sont enregistrés."
+    consequences = [
+        "Les factures impayées des clients publics rejoindront la liste à déposer sur Chorus Pro."
+    ]
+
+    @cached_property
+    def organisations(self) -> dict[str, Organisation]:
+        return {f"sector_{row.pk}": row for row in chorus_pro.get_customers_of_unknown_sector()}
+
+    def get_page_subtitle(self):
+        return "" if self.organisations else "Le secteur de tous les clients est connu."
+
+    def get_form(self, form_class=None):
+        form = super().get_form(form_class)
+        for name, organisation in self.organisations.items():
+            form.fields[name] = forms.ChoiceField(
+                label=", ".join(filter(None, (str(organisation), organisation.town))),
+                choices=Organisation.Sector,
+                initial=organisation.sector,
+                required=False,
+            )
+        return form
+
+    def perform(self, data):
+        for name, sector in data.items():
+            if sector and sector != Organisation.Sector.UNKNOWN:
+                chorus_pro.update_customer(
+                    organisation=self.organisations[name], values={"sector": sector}, user=self.request.user
+                )

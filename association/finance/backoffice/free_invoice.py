@@ -1,0 +1,167 @@
+"""The screen that issues an invoice for something other than dues or a seat: a stand, a sponsor, a loan."""
+
+import secrets
+from datetime import timedelta
+from hashlib import sha256
+
+from django import forms
+from django.core.cache import cache
+from django.shortcuts import redirect
+from wagtail.admin import messages
+
+from association.finance.backoffice.actions import amount_field
+from association.finance.backoffice.chorus_pro import SiretField
+from association.finance.backoffice.customers import get_billing_warnings
+from association.finance.documents import get_amounts_data
+from association.finance.models import MAX_AMOUNT, FinanceSettings, InvoiceLine
+from association.finance.recipients import get_invoice_recipient
+from association.finance.rules import Source, VatRegime
+from association.finance.services.invoices import Customer, check_can_invoice, issue_invoice
+from association.finance.services.sending import NO_ADDRESS
+from association.organisations.backoffice.organisations import OrganisationChooserViewSet
+from association.organisations.models import Organisation
+from cms.backoffice.fields import DatePickerField
+from cms.backoffice.transitions import ActionView
+from cms.backoffice.views.bulk import SUBMISSION_SECONDS
+from cms.core.dated import today
+from cms.core.errors import get_refusal
+from cms.core.french import ONE_CENT
+
+LINE_COUNT = 4
+#: The fields that describe a customer who has no record.
+PLAIN_CUSTOMER_FIELDS = ("customer_name", "customer_address", "siret", "email")
+
+
+class CustomerChooserViewSet(OrganisationChooserViewSet):
+    """The chooser of organisations for those who invoice, who may not open the address book."""
+
+    choose_permission = "finance.audit_invoice"
+    register_widget = False
+
+
+customer_chooser = CustomerChooserViewSet("customer_chooser")
+
+
+class FreeInvoiceForm(forms.Form):
+    """The form of a free invoice. Once valid, it has a `customer` and unsaved `lines`."""
+
+    #: It tells a second submission of this form from a second, identical invoice.
+    token = forms.CharField(widget=forms.HiddenInput, initial=secrets.token_urlsafe)
+    organisation = forms.ModelChoiceField(
+        Organisation.objects.all(), label="Client", required=False, widget=customer_chooser.widget_class
+    )
+    customer_name = forms.CharField(label="Nom", max_length=200, required=False)
+    customer_address = forms.CharField(
+        label="Adresse postale", max_length=400, required=False, widget=forms.Textarea(attrs={"rows": 3})
+    )
+    siret = SiretField(label="N° SIRET", required=False)
+    email = forms.EmailField(label="Adresse e-mail", max_length=254, required=False)
+    subject = forms.CharField(label="Objet", max_length=300, help_text="Par exemple, « Journée régionale ».")
+    vat_regime = forms.ChoiceField(
+        label="Régime de TVA",
+        choices=[choice for choice in VatRegime.choices if choice[0] != VatRegime.EXEMPT],
+    )
+    order_number = forms.CharField(label="N° d’engagement ou de commande", max_length=60, required=False)
+    due_on = DatePickerField("À payer au plus tard le")
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.line_fields = []
+        for rank in range(1, LINE_COUNT + 1):
+            label, total = f"label_{rank}", f"total_{rank}"
+            self.fields[label] = forms.CharField(
+                label=f"Désignation {rank}", max_length=300, required=rank == 1
+            )
+            self.fields[total] = amount_field(f"Montant TTC {rank}", min_value=ONE_CENT, required=rank == 1)
+            self.line_fields.append((self[label], self[total]))
+
+    def clean_vat_regime(self) -> str:
+        regime = self.cleaned_data["vat_regime"]
+        if regime == VatRegime.FULL and not FinanceSettings.current().vat_number.strip():
+            raise forms.ValidationError("Saisissez d’abord le n° de TVA du réseau dans les réglages.")
+        return regime
+
+    def clean(self):
+        if not self.errors:
+            self.customer, self.lines = self.build_customer(), self.build_lines()
+
+    def build_customer(self) -> Customer:
+        data = self.cleaned_data
+        plain = {name: data[name] for name in PLAIN_CUSTOMER_FIELDS if data[name]}
+        if data["organisation"] and plain:
+            raise forms.ValidationError(
+                "Choisissez une organisation ou saisissez un client sans fiche, pas les deux."
+            )
+        if not (data["organisation"] or (data["customer_name"] and data["customer_address"])):
+            raise forms.ValidationError(
+                "Choisissez une organisation, ou saisissez le nom et l’adresse du client."
+            )
+        values = plain or vars(Customer.from_organisation(data["organisation"]))
+        return Customer(**values | {"order_number": data["order_number"] or values.get("order_number", "")})
+
+    def build_lines(self) -> list[InvoiceLine]:
+        rows = [[self.cleaned_data[field.name] for field in fields] for fields in self.line_fields]
+        if any(any(row) and not all(row) for row in rows):
+            raise forms.ValidationError("Chaque ligne doit avoir une désignation et un montant.")
+        if sum(total or 0 for _, total in rows) > MAX_AMOUNT:
+            raise forms.ValidationError("Le total est trop élevé : vérifiez les montants.")
+        return [InvoiceLine(label=label, total=total) for label, total in rows if label]
+
+
+class FreeInvoiceView(ActionView):
+    """The form of a free invoice. It issues only what it has just shown as a preview, and only once."""
+
+    label, icon = "Créer une facture", "plus"
+    button_label = "Voir l’aperçu"
+    permission_required = "audit"
+    template_name = "association/finance/backoffice/free_invoice.html"
+    form_class = FreeInvoiceForm
+    success_message = "la facture est établie."
+
+    def get_initial(self):
+        settings = FinanceSettings.current()
+        return {
+            "vat_regime": settings.get_vat_regime(is_training=False),
+            "due_on": today() + timedelta(days=settings.get_payment_days(Source.OTHER)),
+        }
+
+    def get_context_data(self, **kwargs):
+        return super().get_context_data(**kwargs) | {"refusal": get_refusal(check_can_invoice), "digest": ""}
+
+    def form_valid(self, form):
+        digest = sha256(repr([form.cleaned_data, form.customer]).encode()).hexdigest()
+        if self.request.POST.get("previewed") != digest:
+            return self.render_to_response(
+                self.get_context_data(form=form) | self.build_preview(form, digest)
+            )
+        key = f"free-invoice-{digest}"
+        if not cache.add(key, True, timeout=SUBMISSION_SECONDS):
+            messages.info(self.request, "Cette facture est déjà établie : la voici en tête de liste.")
+            return redirect(self.get_back_url())
+        response = super().form_valid(form)
+        if form.errors:
+            cache.delete(key)
+        return response
+
+    def build_preview(self, form: FreeInvoiceForm, digest: str) -> dict:
+        customer, recipient = form.customer, get_invoice_recipient(form.customer)
+        return {
+            "digest": digest,
+            "amounts": get_amounts_data(form.lines, form.cleaned_data["vat_regime"]),
+            "button_label": "Établir la facture",
+            "consequences": [
+                "La facture sera numérotée. Ensuite, seul un avoir pourra la corriger.",
+                f"Elle sera envoyée à {recipient.address}." if recipient else NO_ADDRESS,
+                *(get_billing_warnings(customer.organisation) if customer.organisation else []),
+            ],
+        }
+
+    def perform(self, data):
+        check_can_invoice()
+        return issue_invoice(
+            customer=self.form.customer,
+            lines=self.form.lines,
+            source=Source.OTHER,
+            user=self.request.user,
+            **{name: data[name] for name in ("subject", "vat_regime", "due_on")},
+        )

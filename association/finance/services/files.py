@@ -1,0 +1,28 @@
+"""Services that keep the PDF of each invoice, so that everybody gets the file that was issued."""
+
+from django.core.files.base import ContentFile
+from django.db import transaction
+
+from association.finance.documents import render_invoice
+from association.finance.models import Invoice
+
+
+@transaction.atomic
+def store_invoice_pdf(*, invoice: Invoice) -> bytes:
+    """Return the stored PDF of an invoice. The first call renders it, once even if two calls race."""
+    invoice = Invoice.objects.select_for_update(of=("self",)).get(pk=invoice.pk)
+    if stored := invoice.files.filter(replaced_on=None).first():
+        return stored.read()
+    content = render_invoice(invoice)
+    invoice.files.create(file=ContentFile(content, f"{invoice.number}.pdf"))
+    return content
+
+
+def get_invoice_pdf(invoice: Invoice) -> bytes:
+    """Return the PDF of an invoice for a download, without writing anything.
+
+    An invoice that was imported, or issued by version 1.0, has no file until the worker has stored it. It
+    is meanwhile rendered from the same data.
+    """
+    stored = invoice.files.filter(replaced_on=None).first()
+    return stored.read() if stored else render_invoice(invoice)

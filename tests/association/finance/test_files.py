@@ -1,0 +1,114 @@
+"""Tests that an invoice is kept as the file that was issued."""
+
+from contextlib import nullcontext
+from functools import partial
+from importlib import import_module
+
+import pytest
+from django.apps import apps
+from django.test import TransactionTestCase
+
+from association.finance.models import Invoice, InvoiceFile
+from association.finance.services import files
+from association.finance.services.chorus_pro import correct_references
+from association.finance.services.deletion import delete_invoices
+from association.finance.services.files import get_invoice_pdf, store_invoice_pdf
+from association.finance.services.sending import resend_invoice
+from association.finance.tasks import store_missing_files
+from cms.backoffice.roles import Role
+from cms.core.errors import BusinessRuleError
+from cms.mail.models import Attachment, Message
+from tests.association.finance.factories import IBAN, make_invoice, reload, set_finance_settings
+from tests.cms.documents.reading import read
+from tests.factories import OrganisationFactory
+from tests.racing import run_race, without_locks
+
+pytestmark = pytest.mark.django_db
+
+NEW_IBAN = "FR14 2004 1010 0505 0001 3M02 606"
+SIRET = "73282932000074"
+
+
+@pytest.fixture
+def hospital():
+    set_finance_settings()
+    return OrganisationFactory(siret=SIRET, email="accueil@ch.invalid", billing_email="compta@ch.invalid")
+
+
+def correct(invoice, **references):
+    defaults = {"siret": SIRET, "service_code": "", "order_number": "", "deposited_on": None}
+    correct_references(invoice=invoice, **defaults | references)
+
+
+def test_download_and_later_email_are_the_file_that_was_sent(hospital):
+    invoice = make_invoice(organisation=hospital, send=True)
+    set_finance_settings(iban=NEW_IBAN)
+    resend_invoice(invoice=invoice)
+    assert [bytes(row.content) for row in Attachment.objects.all()] == [get_invoice_pdf(invoice)] * 2
+    first, second = Message.objects.order_by("pk")
+    assert "remplacent" not in first.text and "remplacent" in second.text
+
+
+def test_billing_contact_comes_after_the_address_of_the_invoice_and_before_the_usual_one(hospital):
+    invoice = make_invoice(organisation=hospital, send=True)
+    resend_invoice(invoice=invoice, email="daf@ch.invalid")
+    hospital.billing_email = ""
+    hospital.save()
+    resend_invoice(invoice=invoice)
+    addresses = Message.objects.order_by("pk").values_list("address", flat=True)
+    assert list(addresses) == ["compta@ch.invalid", "daf@ch.invalid", "accueil@ch.invalid"]
+
+
+def test_invoice_issued_by_staff_is_stored_even_if_it_is_not_sent(staff):
+    assert make_invoice(user=staff(Role.ACCOUNTANT)).files.count() == 1
+
+
+def test_worker_stores_once_with_the_ways_to_pay_of_the_day_of_issue(hospital):
+    invoice = make_invoice(organisation=hospital)
+    set_finance_settings(iban=NEW_IBAN)
+    store_missing_files()
+    assert store_invoice_pdf(invoice=invoice) == invoice.files.get().read()
+    assert IBAN in read(get_invoice_pdf(invoice)).words
+
+
+def test_upgrade_fixes_the_ways_to_pay_and_the_siret_that_version_1_0_read_at_each_download(hospital):
+    invoice = make_invoice(organisation=hospital)
+    former_keys = ("name", "legal", "address", "siren", "siret", "vat_number")
+    Invoice.objects.update(seller={key: invoice.seller[key] for key in former_keys})
+    set_finance_settings(siret=SIRET)
+    import_module("association.finance.migrations.0007_freeze_invoices").freeze_invoices(apps, None)
+    assert reload(invoice).seller == invoice.seller | {"siret": SIRET}
+
+
+def test_corrected_references_make_a_new_file_and_keep_the_former(hospital):
+    invoice = make_invoice(organisation=hospital, send=True)
+    sent = get_invoice_pdf(invoice)
+    for _ in range(2):
+        correct(invoice, siret="73282932000082", order_number="EJ-42")
+    former, current = invoice.files.all()
+    assert former.read() == sent and former.replaced_on
+    assert current.read() == get_invoice_pdf(invoice) and "EJ-42" in read(current.read()).words
+
+
+@pytest.mark.parametrize("siret", ["35600000000048", ""])
+def test_siren_of_the_buyer_cannot_change_or_be_erased(hospital, siret):
+    with pytest.raises(BusinessRuleError, match="par un avoir"):
+        correct(make_invoice(organisation=hospital), siret=siret)
+
+
+def test_purge_deletes_the_file(hospital, django_capture_on_commit_callbacks):
+    file = make_invoice(organisation=hospital, send=True).files.get().file
+    with django_capture_on_commit_callbacks(execute=True):
+        delete_invoices(Invoice.objects.all())
+    assert not InvoiceFile.objects.exists() and not file.storage.exists(file.name)
+
+
+@pytest.mark.postgresql
+class FileRaces(TransactionTestCase):
+    def test_worker_and_sender_store_one_file(self):
+        for locks, first_outcome in ((without_locks, "IntegrityError"), (nullcontext, "done")):
+            invoice = make_invoice()
+            store = partial(store_invoice_pdf, invoice=invoice)
+            with locks():
+                outcomes = run_race(store, store, before=[(files, "render_invoice")])
+            assert (outcomes, invoice.files.count()) == ([first_outcome, "done"], 1)
