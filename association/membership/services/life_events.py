@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 DIRECTOR_TITLES = {"directeur", "directrice", "direction"}
+MAX_FUNCTION_LENGTH = Affiliation._meta.get_field("function").max_length
 
 
 def get_posts(organisation: Organisation, on: date) -> QuerySet[Affiliation]:
@@ -39,14 +40,18 @@ def get_holder(organisation: Organisation, on: date | None = None) -> Person | N
     return term.person if term else None
 
 
+def is_director(post: Affiliation) -> bool:
+    """Return whether a post is that of the head, such as « directeur » or « directrice générale »."""
+    words = set(normalize_for_search(post.function).split())
+    return bool(words & DIRECTOR_TITLES) and words <= DIRECTOR_TITLES | {"general", "generale"}
+
+
 def guess_director(organisation: Organisation) -> Person | None:
-    """Return the only person whose function is « directeur » or « directrice générale », or else None."""
-    directors = set()
-    for post in get_posts(organisation, today()).filter(organisation=organisation).select_related("person"):
-        words = set(normalize_for_search(post.function).split())
-        if words & DIRECTOR_TITLES and words <= DIRECTOR_TITLES | {"general", "generale"}:
-            directors.add(post.person)
-    return directors.pop() if len(directors) == 1 else None
+    """Return the director. Of several, it is the main representative, or else the longest in post."""
+    posts = organisation.affiliations.filter(ends_after_q(today())).select_related("person")
+    directors = [post.person for post in posts.order_by("start_on", "pk") if is_director(post)]
+    holder = get_holder(organisation)
+    return holder if holder in directors else next(iter(directors), None)
 
 
 @transaction.atomic
@@ -158,22 +163,26 @@ def record_merger(
 
 
 def _move_post(post: Affiliation, into: Organisation, on: date, user: User | None) -> None:
-    """Continue a post at another organisation from a date, unless the person already has it there."""
-    start_on, person = max(on, post.start_on), post.person
+    """Continue a post at another organisation from a date, unless the person already has it there.
+
+    The director of the absorbed organisation does not become that of the other: the function says so.
+    """
+    start_on, person, function = max(on, post.start_on), post.person, post.function
+    posts_there = person.affiliations.filter(ends_after_q(start_on), organisation=into)
+    if is_director(post):
+        former = f"Ancienne direction – {post.organisation}"[:MAX_FUNCTION_LENGTH]
+        function = next((other.function for other in posts_there if is_director(other)), former)
     if post.start_on < on:
         affiliations.end_affiliation(affiliation=post, on=on, user=user)
     else:
         post.delete()
-    existing = person.affiliations.filter(
-        ends_after_q(start_on), organisation=into, function=post.function
-    ).first()
+    existing = posts_there.filter(function=function).first()
     if existing is None:
         details = {
-            name: getattr(post, name)
-            for name in ("function", "service", "practice_mode", "main", "end_on", "source")
+            name: getattr(post, name) for name in ("service", "practice_mode", "main", "end_on", "source")
         }
         affiliations.begin_affiliation(
-            person=person, organisation=into, start_on=start_on, user=user, **details
+            person=person, organisation=into, function=function, start_on=start_on, user=user, **details
         )
     elif post.main and post.end_on is None and existing.end_on is None:
         affiliations.set_main_affiliation(affiliation=existing, user=user)

@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 
 from association.finance.models import Invoice
+from association.membership.backoffice.membership_forms import DirectorForm
 from association.membership.dues.services.arrears import get_voting_right
 from association.membership.dues.services.dues import exempt_due, lift_exemption
 from association.membership.models import Due
@@ -88,6 +89,22 @@ def test_merger_moves_people_and_sites(staffer, member, director):
     assert not Person.objects.working_at(absorbed).exists()
     assert at_both.affiliations.open().get().main
     assert (into.sites.get(), absorbed.closed_on) == (site, DAY)
+
+
+@pytest.mark.parametrize("heads_both", [False, True])
+def test_merger_leaves_one_director(member, director, heads_both):
+    into = factories.OrganisationFactory()
+    head = factories.affiliation(director if heads_both else None, into, function="Directeur").person
+    life_events.record_merger(membership=member, into=into, on=DAY)
+    former = {} if heads_both else {director: f"Ancienne direction – {member.organisation}"}
+    posts = [(post.person, post.function) for post in into.affiliations.order_by("pk")]
+    assert posts == [(head, "Directeur"), *former.items()]
+
+
+def test_of_two_directors_the_representative_is_the_one_to_replace(member, director):
+    factories.affiliation(organisation=member.organisation, function="Directeur", start_on=date(2019, 1, 1))
+    form = DirectorForm(organisation=member.organisation)
+    assert (form["predecessor"].value(), form["becomes_holder"].value()) == (director.pk, True)
 
 
 def test_merger_into_its_own_site_changes_nothing(member):
