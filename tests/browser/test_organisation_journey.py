@@ -74,5 +74,5 @@ def test_representative_screens_are_accessible(enter, clinic, anne, sound):
     expect(page.locator("main")).to_contain_text("Anne Martin")
     sound(page)
     page.get_by_role("link", name="Terminer").first.click()
-    expect(page.locator("main")).to_contain_text("n’a plus de titulaire")
+    expect(page.locator("main")).to_contain_text("n’a plus de représentant")
     sound(page)

@@ -219,11 +219,11 @@ class ChangeDirectorView(MembershipTransition):
     service = staticmethod(life_events.change_director)
     success_message = "le changement de direction est enregistré."
     consequences = [
-        "La personne choisie prend son poste à la date indiquée. Si elle devient titulaire, elle reçoit les "
-        "convocations et les appels de cotisation, et voit l’organisation dans son espace.",
+        "La personne choisie prend son poste à la date indiquée. Si elle représente l’adhérent, elle reçoit "
+        "les convocations et les appels de cotisation, et voit l’organisation dans son espace.",
         "Les postes et le mandat de représentant de son prédécesseur prennent fin la veille. S’il siège dans "
         "une instance pour cette organisation, son siège est signalé « À revoir ».",
-        "Si les représentants changent, le titulaire actuel est prévenu par e-mail.",
+        "Si les représentants changent, le représentant actuel est prévenu par e-mail.",
     ]
 
     def get_form_kwargs(self):

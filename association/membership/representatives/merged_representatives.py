@@ -157,7 +157,7 @@ def _describe_collisions(
                 and _is_holder_on(pieces[other.key], since)
             )
             yield ConflictNotice(
-                f"{rows[holder.key].person} reste titulaire ; {rows[term.key].person} devient suppléant à "
+                f"{rows[holder.key].person} reste représentant ; {rows[term.key].person} devient suppléant à "
                 f"partir du {since:%d/%m/%Y}."
             )
 

@@ -327,7 +327,7 @@ class RepresentativeService(TermService[Representative, Organisation]):
             "Cette personne représente déjà cette organisation comme {role} : {row.person}, {since}."
         ),
         TermConflict.TAKEN: (
-            "Cette organisation a déjà un titulaire : {row.person}, "
+            "Cette organisation a déjà un représentant : {row.person}, "
             "{since}. Remplacez-le ou terminez son "
             "mandat."
         ),
@@ -338,13 +338,14 @@ class RepresentativeService(TermService[Representative, Organisation]):
             "être postérieure."
         ),
         "not_replaced": (
-            "Seul un titulaire peut être remplacé. Pour un suppléant, "
+            "Seul le représentant peut être remplacé. Pour un suppléant, "
             "terminez son mandat et désignez-en un "
             "autre."
         ),
-        "same": "{person} est déjà titulaire.",
+        "same": "{person} est déjà représentant.",
         "replaced_early": (
-            "{row.person} est titulaire depuis le {row.start_on:%d/%m/%Y} : choisissez une date ultérieure."
+            "{row.person} est représentant depuis le {row.start_on:%d/%m/%Y} : "
+            "choisissez une date ultérieure."
         ),
     }
 

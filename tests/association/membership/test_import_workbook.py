@@ -176,7 +176,7 @@ def test_new_holder_ends_the_term_and_the_signing_link_of_the_current_one():
     )
     successor = HOSPITAL | {"Représentant": "Luc PETIT"}
     backdated = staged("memberships", successor | {"Représentant : désigné le": "01/01/2024"})
-    assert "déjà un titulaire" in join_row_messages(backdated.rows.get())
+    assert "déjà un représentant" in join_row_messages(backdated.rows.get())
     batch = imported("memberships", successor | {"Représentant : désigné le": "01/05/2025"})
     terms = Representative.objects.order_by("start_on").values_list("person__last_name", "end_on")
     assert list(terms) == [("Durand", date(2025, 5, 1)), ("Petit", None)]

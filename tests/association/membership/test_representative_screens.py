@@ -77,7 +77,7 @@ def test_holder_is_replaced_from_organisation_page(staffer, hospital):
     page = staffer.get(hospital.get_backoffice_url())
     url = reverse("representative:remplacer", args=[Representative.objects.get().pk])
     assert url in page.text
-    assert "Anne Martin cesse d’être titulaire" in shown(staffer.get(url))
+    assert "Anne Martin cesse d’être représentant" in shown(staffer.get(url))
     response = staffer.post(url, {"person": other.pk, "on": "01/05/2025", "decision": ""}, follow=True)
     assert "le nouveau représentant est enregistré" in shown(response)
     rows = list(Representative.objects.order_by("start_on").values_list("person", "start_on", "end_on"))
@@ -116,7 +116,7 @@ def test_holder_is_notified_of_representatives_added_by_merge(hospital):
 def test_a_representation_is_ended_once(staffer, hospital):
     row = factories.representative(known(hospital=hospital), hospital)
     url = reverse("representative:terminer", args=[row.pk])
-    assert "n’a plus de titulaire" in shown(staffer.get(url))
+    assert "n’a plus de représentant" in shown(staffer.get(url))
     staffer.post(url, {"on": "30/04/2025"})
     second_response = staffer.post(url, {"on": "01/05/2025"}, follow=True)
     assert "n’est pas possible" in shown(second_response)

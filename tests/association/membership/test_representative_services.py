@@ -51,7 +51,7 @@ def test_holder_and_deputies_are_designated_and_logged(hospital):
 def test_a_second_holder_is_refused_naming_the_first(hospital):
     person = factories.PersonFactory(first_name="Anne", last_name="Martin")
     designate(hospital, person)
-    with pytest.raises(BusinessRuleError, match="déjà un titulaire.*Anne Martin, depuis le 01/01/2025"):
+    with pytest.raises(BusinessRuleError, match="déjà un représentant.*Anne Martin, depuis le 01/01/2025"):
         designate(hospital, start_on=MAY)
 
 
@@ -97,16 +97,16 @@ def test_a_holder_is_replaced_during_the_term_only(hospital, on, error):
 
 def test_replace_rejects_same_person_and_deputy_term(hospital):
     holder, deputy = designate(hospital), designate(hospital, kind=DEPUTY)
-    with pytest.raises(BusinessRuleError, match="est déjà titulaire"):
+    with pytest.raises(BusinessRuleError, match="est déjà représentant"):
         representatives.replace(row=holder, person=holder.person, on=MAY)
-    with pytest.raises(BusinessRuleError, match="Seul un titulaire"):
+    with pytest.raises(BusinessRuleError, match="Seul le représentant"):
         representatives.replace(row=deputy, person=factories.PersonFactory(), on=MAY)
 
 
 def test_later_holder_term_is_never_silently_shortened(hospital):
     holder = designate(hospital, end_on=JULY)
     designate(hospital, start_on=JULY)
-    with pytest.raises(BusinessRuleError, match="déjà un titulaire"):
+    with pytest.raises(BusinessRuleError, match="déjà un représentant"):
         representatives.replace(row=holder, person=factories.PersonFactory(), on=MAY)
     holder.refresh_from_db()
     assert holder.end_on == JULY
@@ -131,7 +131,7 @@ def test_representation_is_corrected_under_same_rules(hospital):
     assert (row.start_on, row.decision) == (MAY, "Lettre")
     with pytest.raises(BusinessRuleError, match="Rien ne change"):
         representatives.correct(row=row, **values)
-    with pytest.raises(BusinessRuleError, match="déjà un titulaire"):
+    with pytest.raises(BusinessRuleError, match="déjà un représentant"):
         representatives.correct(row=deputy, **values)
     with pytest.raises(BusinessRuleError, match="doit être postérieure"):
         representatives.correct(row=row, **values | {"end_on": JANUARY})

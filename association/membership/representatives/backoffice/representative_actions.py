@@ -58,7 +58,7 @@ class CorrectRepresentativeForm(forms.Form):
 
 
 ESPACE_ACCESS_MESSAGE = "voit cette organisation dans son espace et peut proposer des modifications."
-HOLDER_NOTIFIED_MESSAGE = "Le titulaire actuel, s’il y en a un, est prévenu par e-mail."
+HOLDER_NOTIFIED_MESSAGE = "Le représentant actuel, s’il y en a un, est prévenu par e-mail."
 
 
 class ReturnToMemberMixin:
@@ -77,7 +77,7 @@ class DesignateRepresentativeView(ReturnToMemberMixin, term_actions.BaseStartTer
     def get_consequences(self):
         return [
             f"À partir de ce jour, la personne {ESPACE_ACCESS_MESSAGE}",
-            "Une organisation a un seul titulaire et peut avoir plusieurs suppléants.",
+            "Une organisation a un seul représentant et peut avoir plusieurs suppléants.",
             HOLDER_NOTIFIED_MESSAGE,
             "La personne désignée ne reçoit aucun e-mail : prévenez-la.",
         ]
@@ -92,11 +92,11 @@ class ReplaceRepresentativeView(ReturnToMemberMixin, term_actions.BaseReplaceTer
     def get_consequences(self):
         return [
             (
-                f"{self.object.person} cesse d’être titulaire le jour choisi, et le nouveau titulaire lui "
+                f"{self.object.person} cesse d’être représentant le jour choisi, et la personne choisie lui "
                 "succède le même jour."
             ),
-            "Un suppléant qui devient titulaire cesse d’être suppléant.",
-            f"Le nouveau titulaire {ESPACE_ACCESS_MESSAGE}",
+            "Un suppléant qui devient représentant cesse d’être suppléant.",
+            f"Le nouveau représentant {ESPACE_ACCESS_MESSAGE}",
             HOLDER_NOTIFIED_MESSAGE,
         ]
 
@@ -112,17 +112,17 @@ class EndRepresentativeView(ReturnToMemberMixin, term_actions.BaseEndTermView):
             "Le mandat reste dans l’historique de l’organisation.",
         ]
         if self.object.kind == Representative.Kind.HOLDER:
-            sentences.append("L’organisation n’a plus de titulaire, tant qu’un autre n’est pas désigné.")
+            sentences.append("L’organisation n’a plus de représentant, tant qu’un autre n’est pas désigné.")
         return [*sentences, HOLDER_NOTIFIED_MESSAGE]
 
 
 class CorrectRepresentativeView(ReturnToMemberMixin, term_actions.BaseCorrectTermView):
     terms = representatives
     form_class = CorrectRepresentativeForm
-    instead = "remplacez le titulaire ou terminez le mandat."
+    instead = "remplacez le représentant ou terminez le mandat."
 
     def get_consequences(self):
-        changes = "Si les représentants de l’organisation changent, son titulaire est prévenu par e-mail."
+        changes = "Si la représentation de l’organisation change, son représentant est prévenu par e-mail."
         return [*super().get_consequences(), changes]
 
 
