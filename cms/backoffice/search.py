@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable
+from contextlib import suppress
 from functools import reduce
 from operator import or_
 
 from django.db.models import Q, QuerySet
 
-from cms.core.cleaners import compact_number, fold_text, normalize_line
+from cms.core.cleaners import clean_phone, compact_number, fold_text, normalize_line
 from cms.core.words import WORD_PATTERN
 
 #: Add this to the search fields to match words containing "@" against e-mail addresses. Do so only for users
@@ -73,11 +74,19 @@ class Number:
         """Return the format of a number that a text field holds in full."""
         return cls(rf"(?=.*\d)(?P<{field}__iexact>.{{4,}})")
 
+    @classmethod
+    def phone(cls, field: str) -> Number:
+        """Return the format of a telephone number, however it is typed: « 05.61.02.24.00 », « +33 5 61… »."""
+        return cls(rf"(?P<{field}>0\d(?: \d\d){{4}}|\+[\d ]+)")
+
 
 def search_numbers(queryset: QuerySet, numbers: Iterable[Number], text: str) -> QuerySet:
     """Filter a queryset to the rows that a number identifies. Words may precede it: « Reçu n° 2026-0001 »."""
     text = normalize_line(text)
     spellings = {text, compact_number(text), compact_number(text.rpartition(" ")[2])}
+    if text.startswith(("0", "+")):  # A FINESS number would pass for a telephone number without its zero.
+        with suppress(ValueError):
+            spellings.add(clean_phone(text))
     keys = set()
     for number in numbers:
         for match in filter(None, map(number.pattern.fullmatch, spellings)):

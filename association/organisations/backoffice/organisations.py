@@ -350,7 +350,8 @@ class OrganisationViewSet(CustomColumnsMixin, RecordViewSet):
         Number.stored_in("finess"),
         Number(r"(?P<siret__startswith>\d{9}|\d{14})"),
         Number.stored_in("rna"),
-        Number(r"(?P<phone>0\d(?: \d\d){4})"),
+        Number.phone("phone"),
+        Number.phone("contacts__phone"),
         Number.stored_in("licences__number"),
     )
     search_order = 10

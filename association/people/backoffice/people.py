@@ -350,7 +350,7 @@ class PersonViewSet(CustomColumnsMixin, RecordViewSet):
     history_view_class = PersonHistoryView
     filterset_class = PersonFilterSet
     search_fields = ("search_text", EMAIL_SEARCH_FIELD)
-    search_numbers = (Number.reference("P"), Number.stored_in("rpps"))
+    search_numbers = (Number.reference("P"), Number.stored_in("rpps"), Number.phone("phone"))
     search_order = 20
     ordering = ("search_text", "pk")
     transitions = PERSON_ACTION_VIEWS
