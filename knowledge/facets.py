@@ -6,6 +6,8 @@ from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 
+from cms.core.query_filters import get_chosen
+
 
 @dataclass(frozen=True)
 class FacetChoice:
@@ -49,7 +51,7 @@ class FacetedFilter:
 
     Args:
         values: For each facet name, a function that returns the values of a row.
-        selected: The selected value of each facet. A value that no row has is ignored.
+        selected: The selected value of each facet. A value that no row has matches nothing.
     """
 
     def __init__(
@@ -59,8 +61,7 @@ class FacetedFilter:
         selected: Mapping[str, str | None],
     ) -> None:
         self.rows, self.values = rows, values
-        known = {name: {value for row in rows for value in read(row)} for name, read in values.items()}
-        self.selected = {name: value for name, value in selected.items() if value in known[name]}
+        self.selected = {name: value for name, value in selected.items() if value}
 
     def filter_rows(self, leaving: str | None = None) -> list:
         """Return the rows that match every active filter, except the one named by `leaving`."""
@@ -68,12 +69,17 @@ class FacetedFilter:
         return [row for row in self.rows if all(value in read(row) for read, value in wanted)]
 
     def facet(self, name: str, label: str, empty_label: str, labels: Mapping[str, str]) -> Facet:
-        """Build a facet with the values present in the rows, in the order of `labels` ({value: label})."""
+        """Build a facet with the values present in the rows, in the order of `labels` ({value: label}).
+
+        Raises:
+            UnknownChoiceError: The selected value has no label.
+        """
+        chosen = get_chosen(label, self.selected.get(name), labels)
         counts = Counter(value for row in self.filter_rows(leaving=name) for value in self.values[name](row))
         present = {value for row in self.rows for value in self.values[name](row)}
         choices = [
-            FacetChoice(value, text, counts[value], self.selected.get(name) == value)
+            FacetChoice(value, text, counts[value], chosen == value)
             for value, text in labels.items()
-            if value in present
+            if value in present or value == chosen
         ]
         return Facet(name, label, empty_label, choices)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from operator import attrgetter
 
 from django.db.models import Q, QuerySet
 
@@ -16,6 +17,7 @@ from care.care_services.models import CareService
 from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE, Need, find_needs
 from care.facilities.rules import distance_km
 from cms.core.dated import today
+from cms.core.query_filters import get_chosen
 from cms.core.words import get_search_terms, tokenize_text
 from cms.site.search.spelling import find_site_synonyms
 
@@ -104,10 +106,7 @@ def rank_services(services: Iterable[CareService], town: Town | None = None) -> 
 
 
 class ServiceSearch(TownSearch):
-    """A visitor's filters: need (typed or chosen), town, kind, department, tumour site, price, home visits.
-
-    Invalid values are ignored.
-    """
+    """A visitor's filters: need, town, kind, department, tumour site, price, home visits."""
 
     kinds = tuple(kind for kind in SERVICE_KINDS_BY_CODE.values() if kind.is_for_patients)
     professional_kinds = tuple(kind for kind in SERVICE_KINDS_BY_CODE.values() if not kind.is_for_patients)
@@ -116,14 +115,15 @@ class ServiceSearch(TownSearch):
     def __init__(self, query: Mapping[str, str], *, professional: bool = False) -> None:
         self.professional, self.is_asked = professional, bool(query)
         self.text = query.get("besoin", "").strip()[:120]
-        self.need = None if self.text else NEEDS_BY_CODE.get(query.get("pour"))
+        code = attrgetter("code")
+        self.need = (
+            None if self.text else get_chosen("Besoin", query.get("pour"), NEEDS_BY_CODE.values(), code)
+        )
         synonyms = find_site_synonyms(get_search_terms(self.text))
         self.needs = [self.need] if self.need else find_needs(self.text, synonyms)
-        self.kind = SERVICE_KINDS_BY_CODE.get(query.get("type"))
+        self.kind = get_chosen("Type", query.get("type"), SERVICE_KINDS_BY_CODE.values(), code)
         super().__init__(query, network_departments())
-        self.department = next(
-            (choice for choice in self.departments if choice.code == query.get("departement")), None
-        )
+        self.department = get_chosen("Département", query.get("departement"), self.departments, code)
         if not self.town and (
             matching_departments := [
                 choice
@@ -133,8 +133,12 @@ class ServiceSearch(TownSearch):
         ):
             self.department, self.town_query = matching_departments[0], ""
         self.sites = list(TumourSite.objects.filter(in_use=True)) if self._is_by_site else []
-        self.site = next((choice for choice in self.sites if choice.code == query.get("localisation")), None)
-        self.free, self.at_home = query.get("gratuit") == "oui", query.get("domicile") == "oui"
+        # The form keeps its tumour site when the visitor moves to a kind that has none.
+        self.site = (
+            get_chosen("Localisation", query.get("localisation"), self.sites, code) if self.sites else None
+        )
+        self.free = bool(get_chosen("Gratuit", query.get("gratuit"), ["oui"]))
+        self.at_home = bool(get_chosen("À domicile", query.get("domicile"), ["oui"]))
 
     @property
     def _is_by_site(self):

@@ -19,6 +19,7 @@ from care.entries.models.contacts import CentreAttachment
 from care.facilities import rules
 from care.facilities.models import AssociatedSite
 from care.facilities.rules import AgeGroup, Organ, Treatment, distance_km
+from cms.core.query_filters import get_chosen
 
 
 def get_organisations_with_page() -> QuerySet[Organisation]:
@@ -75,15 +76,15 @@ class FacilityRow:
 class FacilitySearch(TownSearch):
     """A search for facilities by treatment, organ, age group and nearby town.
 
-    Invalid filter values are ignored. An unknown town is reported to the visitor.
+    An unknown town is reported to the visitor.
     """
 
     treatments, organs, ages = tuple(Treatment), tuple(Organ), tuple(AgeGroup)
 
     def __init__(self, query: Mapping[str, str]) -> None:
-        self.treatment = next((choice for choice in Treatment if choice == query.get("traitement")), None)
-        self.organ = next((choice for choice in Organ if choice == query.get("organe")), None)
-        self.age = next((choice for choice in AgeGroup if choice == query.get("age")), None)
+        self.treatment = get_chosen("Traitement", query.get("traitement"), Treatment)
+        self.organ = get_chosen("Organe", query.get("organe"), Organ)
+        self.age = get_chosen("Âge", query.get("age"), AgeGroup)
         super().__init__(query, network_departments())
 
     def facilities(self) -> list[FacilityRow]:

@@ -9,16 +9,18 @@ class BackofficeConfig(AppConfig):
 
     def ready(self):
         from django.db import models
+        from django.db.backends.signals import connection_created
         from wagtail.admin.forms.models import register_form_field_override
         from wagtail.admin.widgets import AdminDateTimeInput
 
-        from cms.backoffice import collection_logging, fields, notifications
+        from cms.backoffice import alphabetical_order, collection_logging, fields, notifications
         from cms.core import discovery
 
         # This comes first, because it applies only to the forms that are defined afterwards.
         register_form_field_override(
             models.DateTimeField, override={"form_class": fields.DateTimeField, "widget": AdminDateTimeInput}
         )
+        connection_created.connect(alphabetical_order.add_fold_function)
         discovery.autodiscover()
         collection_logging.connect_signals()
         notifications.connect_notifiers()

@@ -1,12 +1,12 @@
 """Filters of back-office lists."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from datetime import date
 
 import django_filters
 from django import forms
 from django.core.exceptions import ValidationError
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse, HttpResponseRedirect, QueryDict
 from wagtail.admin.active_filters import (
     ActiveFilter,
     BaseFilterAdapter,
@@ -15,8 +15,9 @@ from wagtail.admin.active_filters import (
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.widgets import AdminDateInput
 
-from cms.backoffice.fields import DateField
+from cms.backoffice.fields import IMPLAUSIBLE_DATE_MESSAGE, MAX_PLAUSIBLE_DATE, MIN_PLAUSIBLE_DATE, DateField
 from cms.core.french import french_date
+from cms.core.query_filters import format_unknown_choice
 
 
 class FrenchDateFilterAdapter(BaseFilterAdapter):
@@ -33,6 +34,8 @@ register_filter_adapter_class(django_filters.DateFilter, FrenchDateFilterAdapter
 # The query parameter of the "as of" filter (« À la date du »). See AsOfDateFilterSet.
 
 AS_OF_DATE_PARAM = "on"
+#: The parameters that other sites add to a link, besides those that start with "utm_".
+TRACKING_PARAMS = ("fbclid", "gclid", "msclkid", "mc_cid", "mc_eid")
 
 
 def get_as_of_date(request: HttpRequest) -> date | None:
@@ -110,3 +113,55 @@ def checkbox_filter(label: str, method: str | Callable) -> django_filters.Multip
     return django_filters.MultipleChoiceFilter(
         label=label, method=method, choices=[("yes", "Oui")], widget=ToggleWidget
     )
+
+
+def get_filter_errors(filters: django_filters.FilterSet | None) -> list[str]:
+    """Return a French sentence for each filter whose value cannot be applied, and mark it invalid."""
+    if not filters:
+        return []
+    form = filters.form
+    try:
+        form.is_valid()
+    except OverflowError:  # SQLite cannot compare an ID of 20 digits.
+        form.add_error(None, "Un filtre demande une valeur qui n’existe pas.")
+    for name, value in list(form.cleaned_data.items()):
+        bounds = filter(None, (value.start, value.stop)) if isinstance(value, slice) else [value]
+        years = [bound.year for bound in bounds if isinstance(bound, date)]
+        if not all(MIN_PLAUSIBLE_DATE.year <= year <= MAX_PLAUSIBLE_DATE.year for year in years):
+            form.add_error(name, IMPLAUSIBLE_DATE_MESSAGE)
+        elif value is None and form.data.get(name, "").strip():  # A yes/no filter reads any word as None.
+            form.add_error(name, ValidationError("Choisissez une valeur.", code="invalid_choice"))
+    return [
+        *form.non_field_errors(),
+        *(
+            format_unknown_choice(field.label)
+            if error.code in ("invalid_choice", "invalid_pk_value")
+            else f"Filtre « {field.label} » : {error.messages[0]}"
+            for field in form
+            for error in field.errors.as_data()
+        ),
+    ]
+
+
+def get_unknown_filter_errors(
+    query: QueryDict, form: forms.Form | None, others: Collection[str]
+) -> list[str]:
+    """Return a French sentence for each parameter that is neither a field of the form nor one of `others`.
+
+    Empty and tracking parameters do not count.
+    """
+    known = {*others, *TRACKING_PARAMS}
+    for name, field in form.fields.items() if form else ():
+        known |= {f"{name}_{suffix}" for suffix in getattr(field.widget, "suffixes", ())} or {name}
+    return [
+        f"Le filtre « {name[:40]} » n’existe plus : son champ est supprimé, ou son module désactivé."
+        for name, values in query.lists()
+        if any(values) and name not in known and not name.startswith("utm_")
+    ]
+
+
+def redirect_to_list(request: HttpRequest) -> HttpResponse:
+    """Answer an export whose filter fails with the list, which says why. An empty file would not."""
+    query = request.GET.copy()
+    query.pop("export", None)
+    return HttpResponseRedirect(f"{request.path}?{query.urlencode()}")

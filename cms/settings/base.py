@@ -134,6 +134,7 @@ MIDDLEWARE = [
     "association.people.accounts.group_restrictions.GroupRestrictionMiddleware",
     "cms.backoffice.middleware.ExportLogMiddleware",
     "cms.security.middleware.HeavyDocumentMiddleware",
+    "cms.core.query_filters.UnknownChoiceMiddleware",
     "cms.site.wordpress.middleware.WordPressRedirectMiddleware",
     "cms.security.middleware.RedirectMiddleware",
 ]
@@ -363,7 +364,7 @@ WAGTAILADMIN_NOTIFICATION_USE_HTML = True
 CHECK_EXTERNAL_LINKS = env.bool("CHECK_EXTERNAL_LINKS", default=False)
 WAGTAILEMBEDS_FINDERS = []  # An embed would contact another host.
 WAGTAILSEARCH_BACKENDS = {
-    "default": {"BACKEND": "wagtail.search.backends.database", "SEARCH_CONFIG": "french_unaccent"}
+    "default": {"BACKEND": "cms.site.pages.search_backend.build_backend", "SEARCH_CONFIG": "french_unaccent"}
 }
 # The size matches the nginx limit. Photographs are downscaled first (cms/site/pages/images/image_uploads.py),
 # so the pixel limit only concerns other images.

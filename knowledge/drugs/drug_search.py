@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from string import ascii_uppercase
 from typing import TYPE_CHECKING
 
 from cms.core.cleaners import fold_text, normalize_text
@@ -38,7 +39,7 @@ class DrugSearchRow:
 
 
 class DrugSearch:
-    """The drug search described by a query string. Invalid parameters are ignored."""
+    """The drug search described by a query string."""
 
     def __init__(self, sheets: DrugSheetQuerySet, query: Mapping[str, str]) -> None:
         self.text = normalize_text(query.get("q", ""))[:100]
@@ -67,7 +68,8 @@ class DrugSearch:
 
     @property
     def initials(self):
-        known = sorted({row.search_text[:1].upper() for row in self._facets.filter_rows(leaving=INITIAL)})
+        rows, chosen = self._facets.filter_rows(leaving=INITIAL), self._facets.selected.get(INITIAL, "")
+        known = sorted({row.search_text[:1].upper() for row in rows} | ({chosen} & set(ascii_uppercase)))
         return self._facets.facet(INITIAL, "Lettre", "Toutes", {initial: initial for initial in known})
 
     @property

@@ -30,7 +30,7 @@ class SearchRow:
 
 
 class LibrarySearch:
-    """A library search built from query parameters. Invalid filter values are ignored.
+    """A library search built from query parameters.
 
     Attributes:
         matching_ids: The IDs of the matching resources, latest first.

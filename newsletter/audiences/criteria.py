@@ -28,10 +28,11 @@ from association.people.models import (
     Specialty,
 )
 from cms.core.dated import active_on_q
+from cms.core.errors import BusinessRuleError
 from cms.core.modules import Module
 from cms.core.primary_keys import parse_pk
 from cms.site.pages.audiences import Audience
-from newsletter.audiences.models import SubscriptionPreference, select_owner
+from newsletter.audiences.models import Segment, SubscriptionPreference, select_owner
 from newsletter.audiences.rules import evaluate_tree
 from newsletter.issues.models import Newsletter
 from training.catalogue.models import Course
@@ -237,7 +238,9 @@ def _build_field_criterion(field: CustomField, suffix: str, sources: Callable) -
         ]
 
     def get_choices(chosen=()):
-        labels = dict(field.options) or {value: field.format(value) for value in field.get_used_values()}
+        if field.options:
+            return field.options
+        labels = {value: field.format(value) for value in field.get_used_values()}
         return list((labels | {value: value for value in chosen if value not in labels}).items())
 
     return Criterion(field.key, f"{field.label}{suffix}", get_rows, get_choices)
@@ -330,3 +333,19 @@ def get_criteria_labels(lines: Iterable[dict]) -> dict[str, dict[str, str]]:
         chosen[line["is"]].update(line["of"])
     criteria = get_criteria(chosen)
     return {code: dict(criteria[code].choices(values)) for code, values in chosen.items()}
+
+
+def check_segments(segments: Iterable[Segment]) -> None:
+    """Raise BusinessRuleError if a segment names something that was deleted, such as a group or a choice.
+
+    Such a segment selects nobody: without the value, a « sauf » would let in the people it was to exclude.
+    """
+    for segment in segments:
+        labels = get_criteria_labels(segment.lines)
+        for line in segment.lines:
+            if set(line["of"]) - labels[line["is"]].keys():
+                criterion = get_criteria([line["is"]])[line["is"]]
+                raise BusinessRuleError(
+                    f"Le segment « {segment} » ne sélectionne personne : sa condition « {criterion.label} » "
+                    "cite une valeur qui a été supprimée ou fusionnée. Modifiez ce segment."
+                )

@@ -72,7 +72,7 @@ def test_results_are_sorted_by_open_to_all_then_free_nearby_then_distance(client
     assert search_titles(client, "besoin=suspendu") == ["Suspendu ici"], (
         "words that name no need are looked for"
     )
-    assert len(search_titles(client, "pour=x&type=x&departement=x&page=x&commune=x")) == 6
+    assert len(search_titles(client, "page=x&commune=x")) == 6
 
 
 def test_help_page_shows_emergency_numbers_and_no_advice_whatever_is_typed(client):

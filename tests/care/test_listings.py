@@ -21,6 +21,7 @@ from care.sharing import leaflets, open_data
 from care.sharing.links import get_directory_urls, get_news_with_urls
 from care.sharing.news import changes_since
 from care.sharing.views import embedded_list
+from cms.core.query_filters import UnknownChoiceError
 from tests import factories
 from tests.care import making
 from tests.care.making import MENDE, centre, day, entry, facility, unlisted_entries
@@ -65,7 +66,6 @@ class TestBoards:
         everything = {ordinary, remote, elderly, young, rare}
         for query, boards in [
             ({}, everything),
-            ({"type": "\0", "localisation": "x"}, everything),
             ({"localisation": "digestif"}, {ordinary}),
             ({"visio": "oui"}, {remote}),
             ({"type": "recours"}, {remote}),
@@ -79,6 +79,9 @@ class TestBoards:
             assert set(BoardSearch(query).boards()) == boards, query
         assert set(BoardSearch({"departement": "48"}).boards(anywhere=True)) == everything
         assert "senologie" not in {site.code for site in BoardSearch({}).sites}
+        for name in ("type", "localisation", "situation", "departement", "visio"):
+            with pytest.raises(UnknownChoiceError, match="n’existe pas"):
+                BoardSearch({name: "x"})
 
     def test_closed_board_keeps_its_page_and_draft_has_none(self):
         page, board, (draft, closed) = BoardsPage.objects.get(), entry(), unlisted_entries()

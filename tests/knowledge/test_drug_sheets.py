@@ -84,9 +84,11 @@ def test_drug_list_shows_the_sheets_of_the_chosen_audience_and_counts_the_facets
     assert "Thorax (0)" in page
 
 
-def test_drug_list_tolerates_invalid_query_string(client, index):
+def test_drug_list_refuses_unknown_filters_and_tolerates_the_rest(client, index):
     sheet(index, drug())
-    for query in ["voie=nulle", "lettre=%00", "q=%00", "q=" + "é" * 5000, "page=999", "public=x"]:
+    for query in ["voie=nulle", "lettre=%00", "public=x"]:
+        assert client.get(f"{index.url}?{query}").status_code == 404, query
+    for query in ["q=%00", "q=" + "é" * 5000, "page=999", "lettre=W"]:
         assert client.get(f"{index.url}?{query}").status_code == 200, query
 
 

@@ -36,7 +36,7 @@ def test_document_is_listed_with_its_metadata(client, library):
         assert text in page
 
 
-def test_facets_show_counts_and_tolerate_invalid_values(client, library):
+def test_facets_show_counts_and_refuse_invalid_values(client, library):
     resource("Guide régional", kind="guide", publisher="Réseau", themes=["rcp"], audience="professionals")
     resource(
         "Dépliant douleur", kind="leaflet", publisher="Ligue", co_publishers="Réseau", audience="patients"
@@ -46,7 +46,8 @@ def test_facets_show_counts_and_tolerate_invalid_values(client, library):
     assert "Réseau (2)" in page
     assert "Patients et proches (2)" in page
     assert "Aucun document trouvé" in client.get(f"{library.url}?q=zzz").text
-    assert client.get(f"{library.url}?nature=%00&theme=x&page=zero&editeur={'a' * 9000}").status_code == 200
+    assert client.get(f"{library.url}?nature=%00&theme=x&page=zero&editeur={'a' * 9000}").status_code == 404
+    assert "Aucun document trouvé" in client.get(library.url, {"q": "douleur", "nature": "form"}).text
 
 
 NOTICE = {

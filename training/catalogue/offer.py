@@ -224,7 +224,7 @@ def get_offered_course(slug: str | Subquery, now: datetime) -> OfferedCourse | N
 
 
 class CourseSearch:
-    """A faceted search of the catalogue, built from a query string. Invalid filter values are ignored."""
+    """A faceted search of the catalogue, built from a query string."""
 
     def __init__(self, query: Mapping[str, str], now: datetime) -> None:
         self.text = normalize_text(query.get("q", ""))[:100]
@@ -281,15 +281,15 @@ class CourseSearch:
 
     @property
     def facets(self):
-        rows = [row for row in self._facets.rows if row.date]
+        dates = [date for offered in self.all.values() for date in offered.scheduled_sessions]
         professions = {
             code: label for offered in self.all.values() for code, label in offered.signed.professions.items()
         }
-        departments = {code: name for row in rows for code, name in row.date.departments.items()}
+        departments = {code: name for date in dates for code, name in date.departments.items()}
         providers = {
             str(offered.course.provider_id): str(offered.course.provider) for offered in self.all.values()
         }
-        months = {row.date.month: format_month(row.date.first_day) for row in rows}
+        months = {date.month: format_month(date.first_day) for date in dates}
         return [
             self._facets.facet(THEME, "Thème", "Tous", _sort_by_label(self._themes)),
             self._facets.facet(PROFESSION, "Profession", "Toutes", _sort_by_label(professions)),

@@ -19,6 +19,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from cms.core.cleaners import fold_text
+from cms.core.query_filters import get_chosen
 from cms.site.pages.templatetags.charts import ChartBar
 from training.charter.companies import get_unreviewed_companies
 from training.charter.models.charters import FundingCharter
@@ -274,15 +275,17 @@ def get_corrected_references(versions: Iterable[PublishedCharter]) -> set[str]:
 
 
 class RegisterSearch:
-    """The register, filtered by the year and funder in a query string. Invalid values are ignored."""
+    """The register, filtered by the year and funder in a query string."""
 
     def __init__(self, query: Mapping[str, str]) -> None:
         versions = get_dossiers()
         self.all, self.corrected = latest_versions(versions), get_corrected_references(versions)
         years = {str(dossier.year) for dossier in self.all}
         payers = {fold_text(line.payer): line.payer for dossier in self.all for line in dossier.lines}
-        self.year = query.get(YEAR, "") if query.get(YEAR, "") in years else ""
-        self.payer = payers.get(fold_text(query.get(PAYER, "")), "")
+        self.year = get_chosen("Année", query.get(YEAR), years) or ""
+        self.payer = (
+            get_chosen("Financeur", fold_text(query.get(PAYER, "")), payers.values(), fold_text) or ""
+        )
         self.years = sorted(years, reverse=True)
         self.payers = [payers[key] for key in sorted(payers)]
         self.dossiers = [

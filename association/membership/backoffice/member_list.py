@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from django import forms
 from django.db.models import Prefetch
+from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
@@ -171,12 +172,21 @@ class WriteToMembersView(ActionView):
     template_name = "association/membership/backoffice/write.html"
     reject_stale_preview = True
 
+    def dispatch(self, request, *args, **kwargs):
+        if self.user_has_permission(self.permission_required) and self.index.filter_errors:
+            return redirect(self.get_back_url())  # The list says why it has no rows.
+        return super().dispatch(request, *args, **kwargs)
+
+    @cached_property
+    def index(self) -> MemberListView:
+        index = MemberListView(**self.viewset.index_view.view_initkwargs)
+        index.setup(self.request)
+        return index
+
     @cached_property
     def memberships(self) -> list[Membership]:
         """One membership for each listed organisation: its latest."""
-        index = MemberListView(**self.viewset.index_view.view_initkwargs)
-        index.setup(self.request)
-        rows = index.get_queryset().prefetch_related(None)
+        rows = self.index.get_queryset().prefetch_related(None)
         if SELECTION_PARAM in self.request.GET:
             rows = filter_selected(rows, self.request.GET)
         return list({membership.organisation_id: membership for membership in rows}.values())

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from operator import attrgetter
 from typing import TYPE_CHECKING
 
 from django.db.models import Count, Exists, F, FilteredRelation, OuterRef, Q, QuerySet
@@ -20,6 +21,7 @@ from association.organisations import registers
 from association.organisations.models.organisations import Organisation
 from association.organisations.models.partnerships import Partnership
 from association.organisations.territory import network_departments
+from cms.core.query_filters import get_chosen
 
 if TYPE_CHECKING:
     from association.organisations.models import Department
@@ -71,7 +73,7 @@ class FilterChoice:
 
 
 class MemberSearch:
-    """A visitor's search by text, college, department and type. Unknown filter values are ignored."""
+    """A visitor's search by text, college, department and type."""
 
     def __init__(self, query: Mapping[str, str]) -> None:
         self.text = query.get("q", "").strip()[:100]
@@ -117,15 +119,15 @@ class MemberSearch:
 
     @cached_property
     def chosen_college(self) -> FilterChoice | None:
-        return next((choice for choice, _ in self.colleges if choice.code == self.college), None)
+        return get_chosen("Collège", self.college, dict(self.colleges), attrgetter("code"))
 
     @cached_property
     def chosen_type(self) -> FilterChoice | None:
-        return next((choice for choice, _ in self.types if choice.code == self.type), None)
+        return get_chosen("Type", self.type, dict(self.types), attrgetter("code"))
 
     @cached_property
     def chosen_department(self) -> Department | None:
-        return next((option for option in self.departments if option.code == self.department), None)
+        return get_chosen("Département", self.department, self.departments, attrgetter("code"))
 
     @property
     def is_filtered(self) -> bool:

@@ -40,6 +40,7 @@ from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 from cms.core.cleaners import normalize_text
 from cms.core.dated import active_on_q, get_last_day, today
 from cms.core.errors import BusinessRuleError
+from cms.core.query_filters import get_chosen
 from cms.documents import exports
 
 PER_PAGE = 50
@@ -108,8 +109,7 @@ class DeclarationListView(DeclarationViewMixin, TemplateView):
 
     @property
     def status_filter(self) -> str:
-        wanted = self.request.GET.get("etat", "")
-        return wanted if wanted in STATUS_FILTER_LABELS else ""
+        return get_chosen("Statut", self.request.GET.get("etat"), STATUS_FILTER_LABELS) or ""
 
     def get(self, request, *args, **kwargs):
         return self.export() if request.GET.get("export") == "csv" else super().get(request, *args, **kwargs)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
+from operator import attrgetter
 from typing import TYPE_CHECKING
 
 from django.db.models import Count, Exists, F, OuterRef, Q, Subquery
@@ -19,6 +20,7 @@ from care.boards.models import BoardSession, TumorBoard
 from care.facilities.rules import distance_km
 from cms.core import shared_cache
 from cms.core.french import french_date, french_time
+from cms.core.query_filters import get_chosen
 
 if TYPE_CHECKING:
     from care.boards.querysets import BoardQuerySet
@@ -83,25 +85,19 @@ def _load_filter_choices() -> tuple[list[TumourSite], list[Department]]:
 
 
 class BoardSearch(TownSearch):
-    """A visitor's filters: tumour site, situation, kind, town, department and videoconference.
-
-    Invalid values are ignored.
-    """
+    """A visitor's filters: tumour site, situation, kind, town, department and videoconference."""
 
     kinds, situations = tuple(TumorBoard.Kind), SITUATIONS
 
     def __init__(self, query: Mapping[str, str]) -> None:
         self.sites, departments = shared_cache.cached("care.choices", _load_filter_choices)
         super().__init__(query, departments)
-        self.situation = next(
-            (choice for choice in SITUATIONS if choice.code == query.get("situation")), None
-        )
-        self.site = next((choice for choice in self.sites if choice.code == query.get("localisation")), None)
-        self.department = next(
-            (choice for choice in self.departments if choice.code == query.get("departement")), None
-        )
-        self.kind = next((choice for choice in self.kinds if choice == query.get("type")), None)
-        self.video = query.get("visio") == "oui"
+        code = attrgetter("code")
+        self.situation = get_chosen("Situation", query.get("situation"), SITUATIONS, code)
+        self.site = get_chosen("Localisation", query.get("localisation"), self.sites, code)
+        self.department = get_chosen("Département", query.get("departement"), self.departments, code)
+        self.kind = get_chosen("Type", query.get("type"), self.kinds)
+        self.video = bool(get_chosen("Visioconférence", query.get("visio"), ["oui"]))
 
     def boards(self, *, anywhere: bool = False) -> BoardQuerySet:
         """Return the public boards that match the filters. `anywhere` ignores the department filter."""

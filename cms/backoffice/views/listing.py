@@ -21,7 +21,13 @@ from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import Button, HeaderButton
 from wagtail.coreutils import multigetattr
 
-from cms.backoffice.filters import AS_OF_DATE_PARAM
+from cms.backoffice.alphabetical_order import order_alphabetically
+from cms.backoffice.filters import (
+    AS_OF_DATE_PARAM,
+    get_filter_errors,
+    get_unknown_filter_errors,
+    redirect_to_list,
+)
 from cms.backoffice.models import SavedView
 from cms.backoffice.views.base import ViewSetMixin
 from cms.backoffice.views.bulk import SELECTION_PARAM, filter_selected
@@ -33,6 +39,8 @@ from cms.security.export_counts import count_people_in_source
 #: The number of filter buttons that fit on one line of a laptop screen, beside the search field.
 MAX_FILTER_BUTTONS = 6
 PK_PLACEHOLDER = "999999999"
+#: The parameters of a list that are not filters, besides the page number.
+DISPLAY_PARAMS = ("ordering", "columns", "export", "shown", SELECTION_PARAM, "_w_filter_fragment")
 
 
 class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
@@ -46,6 +54,9 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
     def get_base_queryset(self) -> QuerySet:
         return self.viewset.get_queryset(self.request)
 
+    def order_queryset(self, queryset: QuerySet) -> QuerySet:
+        return order_alphabetically(super().order_queryset(queryset))
+
     def search_queryset(self, queryset: QuerySet) -> QuerySet:
         return self.viewset.search(queryset, self.search_query) if self.is_searching else queryset
 
@@ -53,11 +64,17 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
         """Pass a queryset, so that the filter set does not need a Meta class to know its model."""
         return super().get_filterset_kwargs() | {"queryset": self.model._default_manager.all()}
 
-    def filter_queryset(self, queryset: QuerySet) -> QuerySet:
-        """Return no rows, rather than all of them, if a filter is invalid (a mistyped date, for example)."""
-        if self.filters and not self.filters.is_valid():
-            return queryset.none()
-        return super().filter_queryset(queryset)
+    @cached_property
+    def filter_errors(self) -> list[str]:
+        """Why the filters cannot be applied, in French. The list is then empty (see cms/patches/admin.py).
+
+        Unlike Wagtail's lists, ours know all their parameters, so any other one is a filter that is gone.
+        """
+        others = [*DISPLAY_PARAMS, self.page_kwarg]
+        if self.search_form and not self.search_form.errors:
+            others.append(self.search_kwarg)
+        form = self.filters.form if self.filters else None
+        return get_filter_errors(self.filters) + get_unknown_filter_errors(self.request.GET, form, others)
 
     @cached_property
     def parameters(self) -> QueryDict:
@@ -195,6 +212,8 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
         """Export every column, or those of the screen if the URL has `shown` or a selection."""
         if not self.viewset.export:
             raise Http404
+        if self.filter_errors:
+            return redirect_to_list(self.request)
         is_selection = SELECTION_PARAM in self.request.GET
         if is_selection:
             queryset = filter_selected(queryset, self.request.GET)

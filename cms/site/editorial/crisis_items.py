@@ -9,6 +9,7 @@ from itertools import groupby
 from django.utils.formats import date_format
 from django.utils.functional import cached_property
 
+from cms.core.query_filters import get_chosen
 from cms.site.pages.audiences import Audience
 from cms.site.pages.layout.pagination import paginate
 
@@ -43,7 +44,7 @@ class CrisisItemFilter:
 
 
 class CrisisItemListing:
-    """The items of a crisis page, filtered and paginated by GET parameters. Invalid values are ignored."""
+    """The items of a crisis page, filtered and paginated by GET parameters."""
 
     def __init__(self, items: Iterable, params: Mapping[str, str]) -> None:
         self.all_items = sorted(items, key=lambda item: (item.day, item.pk or 0), reverse=True)
@@ -66,10 +67,8 @@ class CrisisItemListing:
     def _build_filter(
         self, name: str, label: str, all_label: str, options: list[tuple[str, str]]
     ) -> CrisisItemFilter:
-        selected = self.params.get(name, "")
-        return CrisisItemFilter(
-            name, label, all_label, options, selected if selected in dict(options) else ""
-        )
+        selected = get_chosen(label, self.params.get(name), dict(options))
+        return CrisisItemFilter(name, label, all_label, options, selected or "")
 
     @cached_property
     def is_filtered(self) -> bool:

@@ -15,6 +15,7 @@ from django.utils.safestring import mark_safe
 from django.views.decorators.http import require_safe
 
 from cms.core.cleaners import normalize_text
+from cms.core.query_filters import get_chosen
 from cms.core.words import WORD_PATTERN, get_search_terms, normalize_word
 from cms.site.pages.audiences import Audience
 from cms.site.pages.layout.pagination import paginate
@@ -197,12 +198,13 @@ class SearchParameters:
         """Build the parameters from the q, type, theme and public keys of a query string."""
         typed = clean_query_text(query.get("q", ""))
         known_kinds = registry.get_kinds()
-        audience = query.get("public", "")
+        kinds = [get_chosen("Type", kind, known_kinds) for kind in query.getlist("type")]
+        audience = get_chosen("Public", query.get("public"), [Audience.PATIENTS, Audience.PROFESSIONALS])
         return cls(
             text=typed[:MAX_QUERY_LENGTH].strip(),
-            kinds=tuple(dict.fromkeys(kind for kind in query.getlist("type") if kind in known_kinds)),
+            kinds=tuple(dict.fromkeys(filter(None, kinds))),
             themes=tuple(dict.fromkeys(theme for theme in query.getlist("theme") if theme)),
-            audience=audience if audience in (Audience.PATIENTS, Audience.PROFESSIONALS) else "",
+            audience=audience.value if audience else "",
             is_truncated=len(typed) > MAX_QUERY_LENGTH,
         )
 

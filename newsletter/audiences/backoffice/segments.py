@@ -3,11 +3,12 @@
 from django.urls import path
 
 from cms.backoffice.display import AbsoluteDateColumn
-from cms.backoffice.views.inspection import RecordInspectView, TableSection
+from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
+from cms.core.errors import get_refusal
 from cms.core.french import format_large_count
 from newsletter.audiences.backoffice.segment_views import RecipientCountView, SegmentFormView, preview_segment
-from newsletter.audiences.criteria import get_criteria, get_criteria_labels
+from newsletter.audiences.criteria import check_segments, get_criteria, get_criteria_labels
 from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.rules import EXCEPT, OR
 
@@ -22,13 +23,17 @@ def get_condition_rows(segment: Segment) -> list[list[str]]:
         [
             JOIN_LABELS.get(line["join"], "et") if rank or line["join"] == EXCEPT else "",
             criteria[line["is"]].label,
-            ", ".join(value_labels[line["is"]].get(value, value) for value in line["of"]),
+            ", ".join(value_labels[line["is"]].get(value, "(valeur supprimée)") for value in line["of"]),
         ]
         for rank, line in enumerate(segment.lines)
     ]
 
 
 class SegmentInspectView(RecordInspectView):
+    def get_notices(self):
+        refusal = get_refusal(check_segments, [self.object])
+        return [Notice(refusal)] if refusal else []
+
     def get_summary(self):
         preview = preview_segment(self.object.lines, self.object.contacts, None)
         count_label = format_large_count(preview["included_count"], "destinataire", "destinataires")

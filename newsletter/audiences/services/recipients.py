@@ -13,12 +13,14 @@ from django.db.models.expressions import Combinable
 
 from association.people.models import Affiliation, Consent, Person
 from cms.core.dated import active_on_q
+from cms.core.errors import get_refusal
 from cms.core.french import format_thousands
 from cms.mail.rules import to_envelope_address
 from newsletter.audiences.criteria import (
     CRITERIA_BY_CODE,
     STAFF_CONTROLLED_CRITERIA,
     build_segment_filter,
+    check_segments,
     get_criteria,
     get_criteria_labels,
     get_criteria_values,
@@ -102,6 +104,8 @@ def get_recipients(newsletter: Newsletter | None, *segments: Segment) -> list[Re
 
 def get_candidates(newsletter: Newsletter | None, *segments: Segment) -> list[Recipient]:
     """Return the same list as get_recipients(), for counting: people lack their name and segment reason."""
+    if get_refusal(check_segments, segments):
+        return []
     preferences = (
         get_newsletter_preferences(newsletter)
         if newsletter

@@ -24,6 +24,7 @@ from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_large_count, format_thousands, french_date
 from cms.mail.transports import is_sending_disabled
+from newsletter.audiences.criteria import check_segments
 from newsletter.audiences.models import Segment
 from newsletter.audiences.services.recipients import describe_kinds, get_candidates
 from newsletter.issues.backoffice import IssueActionView, get_issue_edit_url
@@ -168,6 +169,7 @@ class SendIssueView(IssueActionView):
         draft = self.issue.get_latest_revision_as_object()
         segments, scheduled_at = list(form.cleaned_data["segments"]), form.cleaned_data["scheduled_at"]
         try:
+            check_segments(segments)
             candidates = exclude_previous_recipients(draft, get_candidates(draft.newsletter, *segments))
         except BusinessRuleError as error:
             return [str(error)]

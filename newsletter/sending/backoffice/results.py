@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.views.generic import TemplateView
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
-from cms.core.primary_keys import parse_pk
+from cms.core.query_filters import get_chosen
 from cms.documents import exports
 from newsletter.issues.models import Newsletter
 from newsletter.sending.models import Campaign
@@ -46,9 +46,8 @@ class ResultsReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
         self.newsletters = list(
             Newsletter.objects.filter(issues__campaigns__in=Campaign.objects.started()).distinct()
         )
-        newsletter_id = parse_pk(request.GET.get("lettre", ""))
-        self.newsletter = next(
-            (newsletter for newsletter in self.newsletters if newsletter.pk == newsletter_id), None
+        self.newsletter = get_chosen(
+            "Newsletter", request.GET.get("lettre"), self.newsletters, lambda row: str(row.pk)
         )
 
     def rows(self, limit: int | None = None) -> list[tuple[Campaign, CampaignResults]]:

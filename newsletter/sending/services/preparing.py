@@ -15,6 +15,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import spell_out_greeting
 from cms.mail.bounce_reports import BounceKind
 from cms.privacy.erasure_lock import wait_for_erasures
+from newsletter.audiences.criteria import check_segments
 from newsletter.audiences.models import Segment, address_hash
 from newsletter.audiences.services.recipients import KIND_LABELS, Recipient, get_recipients
 from newsletter.audiences.services.suppression_list import check_suppression_key
@@ -59,7 +60,7 @@ def prepare_campaign(
 
     Raises:
         BusinessRuleError: The issue fails a preflight check or has an unfinished campaign;
-            the suppression key is missing; or nobody would receive it.
+            the suppression key is missing; a segment names a deleted value; or nobody would receive it.
     """
     wait_for_erasures()
     # The lock keeps anybody from stopping or starting a campaign of this issue in the meantime.
@@ -67,6 +68,7 @@ def prepare_campaign(
     now = timezone.now()
     content = render_checked_email(issue, now)
     check_suppression_key()
+    check_segments(segments)
     selected = [
         recipient for recipient in get_recipients(issue.newsletter, *segments) if recipient.kind in kinds
     ]

@@ -6,6 +6,7 @@ from association.membership.directory import maps, members
 from association.membership.models import Membership
 from association.membership.search import get_search_entries
 from association.organisations.models import OrganisationType, Partnership
+from cms.core.query_filters import UnknownChoiceError
 from tests import factories
 from tests.association.scoping import day, for_each_period, member, membership, site_of
 from tests.public_site import make_territory
@@ -51,7 +52,7 @@ def test_closed_site_is_neither_listed_mapped_nor_searched(site):
     assert entry.text == "Hôpitaux · 31000 Toulouse · Site ouvert, 31000 Toulouse"
 
 
-def test_filters_match_a_member_or_one_of_its_open_sites_and_ignore_unknown_values():
+def test_filters_match_a_member_or_one_of_its_open_sites_and_refuse_unknown_values():
     haute_garonne, gard = make_territory()
     public, users = factories.CollegeFactory(order=1), factories.CollegeFactory(order=2)
     alpha = member(public, display_name="Alpha", department=haute_garonne)
@@ -67,7 +68,9 @@ def test_filters_match_a_member_or_one_of_its_open_sites_and_ignore_unknown_valu
     assert search(college=public.slug) == [alpha, bravo]
     assert search(departement=gard.code) == [bravo, charlie]
     assert search(departement=gard.code, college=public.slug) == [bravo]
-    assert search(college="inconnu", departement="99", type="x") == [alpha, bravo, charlie]
+    for name, label in {"college": "Collège", "departement": "Département", "type": "Type"}.items():
+        with pytest.raises(UnknownChoiceError, match=label):
+            search(**{name: "99"})
 
 
 def test_partner_is_listed_from_the_first_to_the_last_day():

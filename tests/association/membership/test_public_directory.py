@@ -159,12 +159,15 @@ def test_filters_apply_to_both_list_and_map(client, site, colleges):
         "college=publics&departement=30": {"Charlie"},
         "type=chu": {"Charlie"},
         "q=bravo&college=usagers": {"Bravo"},
-        "college=inconnu&departement=99&type=x": {"Alpha", "Bravo", "Charlie"},
     }.items():
         listed = client.get(f"/adherents/?{query}").text
         points = client.get(f"/adherents/carte/lieux/?{query}").json()["points"]
         assert {name for name in ("Alpha", "Bravo", "Charlie") if f">{name}</a>" in listed} == expected, query
         assert {place["name"] for place in points} == expected, query
+    for path in ("/adherents/", "/adherents/carte/lieux/"):
+        response = client.get(path, {"college": "supprime"})
+        assert (response.status_code, "Alpha" in response.text) == (404, False)
+        assert "Le filtre « Collège » demande une valeur qui n’existe pas" in response.text
 
 
 def test_a_member_is_found_by_the_department_or_the_name_of_a_site(client, site):

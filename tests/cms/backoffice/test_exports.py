@@ -92,10 +92,10 @@ def test_a_negative_number_stays_a_number():
 
 
 def test_wagtail_export_escapes_headers_and_uses_paris_time():
-    view, output = SpreadsheetExportMixin(), io.BytesIO()
+    view = SpreadsheetExportMixin()
     view.list_export, view.export_headings = ["sent"], {"sent": "=1+1"}
-    view.write_xlsx([SimpleNamespace(sent=datetime(2026, 7, 1, 8, tzinfo=UTC))], output)
-    (heading,), (cell,) = read_xlsx(output.getvalue())
+    response = view.as_spreadsheet([SimpleNamespace(sent=datetime(2026, 7, 1, 8, tzinfo=UTC))], "xlsx")
+    (heading,), (cell,) = read_xlsx(response.content)
     assert (heading.value, heading.data_type, cell.value.hour) == ("=1+1", "s", 10)
 
 

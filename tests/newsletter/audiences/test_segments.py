@@ -8,13 +8,21 @@ from hypothesis import strategies as st
 
 from association.organisations.models import Department
 from association.people.models import Person, Profession, Specialty
-from newsletter.audiences.criteria import CRITERIA_BY_CODE, build_segment_filter, get_criteria_values
+from cms.core.errors import BusinessRuleError
+from newsletter.audiences.criteria import (
+    CRITERIA_BY_CODE,
+    build_segment_filter,
+    check_segments,
+    get_criteria_values,
+)
+from newsletter.audiences.models import Segment
 from newsletter.audiences.rules import (
     build_condition_tree,
     evaluate_tree,
     get_matching_conditions,
     matches_tree,
 )
+from newsletter.audiences.services.recipients import get_candidates
 from tests import factories
 from tests.examples import few_examples
 
@@ -136,3 +144,18 @@ def test_segment_with_many_conditions_runs_one_query(world, django_assert_num_qu
     tree = build_condition_tree([line("and", code, *values) for code, values in world.items() if values])
     with django_assert_num_queries(1):
         list(Person.objects.filter(build_segment_filter(tree)))
+
+
+def test_segment_that_excludes_a_deleted_group_selects_nobody_and_says_why():
+    group, nurse = factories.working_group(), Profession.objects.first()
+    factories.person(email="eva@chu.invalid").professions.add(nurse)
+    lines = [
+        {"join": "and", "is": "profession", "of": [str(nurse.pk)]},
+        {"join": "except", "is": "group", "of": [str(group.pk)]},
+    ]
+    segment = Segment(name="Hors groupe", lines=lines)
+    assert len(get_candidates(None, segment)) == 1
+    group.delete()
+    assert get_candidates(None, segment) == []
+    with pytest.raises(BusinessRuleError, match=r"Hors groupe.*Groupe de travail.*supprimée"):
+        check_segments([segment])

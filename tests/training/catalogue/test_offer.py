@@ -50,7 +50,7 @@ def test_catalogue_lists_published_professional_courses_that_match_by_next_sessi
     bare_session(courses["Secrète"])
     for query, expected in (
         ({}, [DRUGS, NURSING]),
-        ({"theme": "x", "mois": "13", "organisme": "-1"}, [DRUGS, NURSING]),
+        ({"theme": "x", "mois": "13", "organisme": "-1"}, []),
         ({"theme": "medicaments"}, [DRUGS]),
         ({"profession": "60"}, [NURSING]),
         ({"modalite": "remote"}, [DRUGS]),

@@ -2,6 +2,7 @@
 
 import pytest
 
+from cms.core.query_filters import UnknownChoiceError
 from tests.shared_data import built_once
 from tests.training import making
 from training.charter import register
@@ -47,11 +48,14 @@ def test_register_has_the_charters_that_are_or_were_published(courses):
     assert register.get_online_dossier(funded) is None
 
 
-def test_register_filters_by_funder_and_year_and_ignores_unknown_values(courses):
+def test_register_filters_by_funder_and_year_and_refuses_unknown_values(courses):
     funded, unfunded, unpublished = courses
     year = funded.charters.get().year
     unfunded.charters.update(year=year - 1)
-    assert get_payers() == get_payers(annee="1990") == get_payers(financeur=SECRET) == [AGENCY, LAB]
+    assert get_payers() == [AGENCY, LAB]
+    for query in ({"annee": "1990"}, {"financeur": SECRET}):
+        with pytest.raises(UnknownChoiceError, match="n’existe pas"):
+            get_payers(**query)
     assert (get_payers(annee=str(year)), get_payers(annee=str(year - 1))) == ([AGENCY, LAB], [])
     assert get_payers(financeur="agence") == [AGENCY]
     approval.publish(charter=unpublished.charters.get())

@@ -6,6 +6,7 @@ from django.utils import timezone
 from association.organisations.models import Department
 from association.people.models import Profession
 from cms.backoffice import reports
+from cms.core.query_filters import UnknownChoiceError, format_unknown_choice
 from training.catalogue.models import TrainingNeed
 from training.catalogue.needs_and_offer import get_session_departments, get_theme_balances
 
@@ -44,7 +45,9 @@ class NeedsAndOfferReport(reports.ReportView):
 
     @property
     def rows(self):
-        filters = self.form.cleaned_data if self.form.is_valid() else {}
+        if not self.form.is_valid():
+            raise UnknownChoiceError(format_unknown_choice(self.form[next(iter(self.form.errors))].label))
+        filters = self.form.cleaned_data
         department, profession = filters.get("departement"), filters.get("profession")
         return get_theme_balances(
             timezone.now(),

@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import date, datetime
 from itertools import groupby
+from operator import attrgetter
 from typing import TYPE_CHECKING
 
 from django.http import QueryDict
 from django.utils import timezone
 
+from cms.core.query_filters import get_chosen
 from cms.site.pages.agenda import AgendaEntry, AgendaQuery
 from cms.site.pages.audiences import Audience
 
@@ -18,7 +20,7 @@ if TYPE_CHECKING:
 
 
 class AgendaFilters:
-    """The agenda filters read from a query string. Unknown values are ignored.
+    """The agenda filters read from a query string.
 
     Args:
         parameters: request.GET.
@@ -26,15 +28,10 @@ class AgendaFilters:
     """
 
     def __init__(self, parameters: QueryDict, themes: Iterable[Theme] = ()) -> None:
-        requested_audience = parameters.get("public", "")
         self.themes = list(themes)
-        self.audience = (
-            Audience(requested_audience)
-            if requested_audience in Audience.values and requested_audience != Audience.EVERYONE
-            else None
-        )
-        slug = parameters.get("theme", "")
-        self.theme = next((theme for theme in self.themes if theme.slug == slug), None)
+        audience = get_chosen("Public", parameters.get("public"), Audience)
+        self.audience = None if audience == Audience.EVERYONE else audience
+        self.theme = get_chosen("Thème", parameters.get("theme"), self.themes, attrgetter("slug"))
         self.past = parameters.get("quand", "") == "passes"
 
     @property

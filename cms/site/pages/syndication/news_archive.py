@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from cms.core.query_filters import get_chosen
+
 
 @dataclass(frozen=True)
 class ArchiveChoice:
@@ -21,8 +23,8 @@ class NewsArchive:
 
     Args:
         rows: Tuples of (year, category slug or None, category name, number of news pages).
-        year: The year from the query string. It is ignored if no news page has it.
-        category: The category slug from the query string. It is ignored if no news page has it.
+        year: The year from the query string. Some news page must have it.
+        category: The category slug from the query string. Some news page must have it.
     """
 
     def __init__(
@@ -30,8 +32,8 @@ class NewsArchive:
     ) -> None:
         self.rows = list(rows)
         names_by_slug = {slug: name for _, slug, name, _ in self.rows if slug}
-        self.year = next((row_year for row_year, *_ in self.rows if str(row_year) == year), None)
-        self.category = category if category in names_by_slug else None
+        self.year = get_chosen("Année", year, [row_year for row_year, *_ in self.rows])
+        self.category = get_chosen("Catégorie", category, names_by_slug)
         self.category_name = names_by_slug.get(category, "")
         self._names = names_by_slug
 

@@ -83,16 +83,11 @@ def test_filter_without_results_shows_message(client, site):
     assert "Aucun résultat" in text
 
 
-def test_invalid_query_string_still_shows_items(client, site):
+def test_unknown_filter_shows_nothing_but_odd_paging_shows_items(client, site):
     crisis_page(site, 2)
-    for query in [
-        "organisme=x",
-        "public=²",
-        "theme=%00",
-        "page=9999",
-        "par=%F0%9F%98%80",
-        "theme=" + "a" * 10_000,
-    ]:
+    for query in ["organisme=x", "public=²", "theme=%00", "theme=" + "a" * 10_000]:
+        assert client.get(f"/epidemie/?{query}").status_code == 404, query
+    for query in ["page=9999", "par=%F0%9F%98%80", "utm_source=x"]:
         assert "Consigne 1" in client.get(f"/epidemie/?{query}").text, query
 
 

@@ -9,6 +9,7 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 from icalendar import Calendar
 
+from cms.core.query_filters import UnknownChoiceError
 from cms.site.pages import agenda
 from cms.site.pages.agenda import registry
 from cms.site.pages.agenda.ics import build_icalendar
@@ -86,9 +87,11 @@ def test_agenda_filters_by_audience_and_theme(client, index):
     )
 
 
-def test_agenda_tolerates_invalid_query_string(client, index):
+def test_agenda_refuses_unknown_filters_and_tolerates_the_rest(client, index):
     add_event(index)
-    for query in ["public=x", "theme=" + "é" * 5000, "quand=%00", "page=9999", "page=²"]:
+    for query in ["public=x", "theme=" + "é" * 5000]:
+        assert client.get(f"/agenda/?{query}").status_code == 404, query
+    for query in ["quand=%00", "page=9999", "page=²"]:
         assert "Journée régionale" in client.get(f"/agenda/?{query}").text, query
 
 
@@ -291,8 +294,13 @@ def test_duplicate_agenda_source_is_rejected(trainings):
 
 
 @given(st.dictionaries(st.sampled_from(["public", "theme", "quand"]), st.text(max_size=20)))
-def test_any_query_string_parses_to_a_search(parameters):
-    search = AgendaFilters(parameters).search(datetime(2026, 1, 1, tzinfo=UTC))
+def test_any_query_string_parses_to_a_search_or_is_refused(parameters):
+    try:
+        search = AgendaFilters(parameters).search(datetime(2026, 1, 1, tzinfo=UTC))
+    except UnknownChoiceError:
+        assert parameters.get("public") or parameters.get("theme")
+        return
+    assert not parameters.get("theme")
     assert search.theme is None
     assert search.past == (parameters.get("quand") == "passes")
 

@@ -140,7 +140,9 @@ def test_feed_omits_private_events_and_restricted_agenda_has_none(client, index,
 
 
 @FILES
-def test_feed_tolerates_invalid_query_string(client, index, file):
+def test_feed_refuses_unknown_filters_and_tolerates_the_rest(client, index, file):
     add_event(index)
-    for query in ["public=x", "theme=" + "é" * 5000, "theme=%00", "categorie=%00", "quand=%00"]:
+    for query in ["public=x", "theme=" + "é" * 5000, "theme=%00"]:
+        assert client.get(f"/agenda/{file}?{query}").status_code == 404, query
+    for query in ["categorie=%00", "quand=%00"]:
         assert "Journée régionale" in client.get(f"/agenda/{file}?{query}").content.decode(), query

@@ -49,7 +49,7 @@ def test_empty_category_and_year_shows_message(client, site, life, research):
     assert "Voir toutes les actualités" in page
 
 
-def test_invalid_query_string_shows_all_news(client, site, life):
+def test_unknown_filter_shows_no_news_but_odd_paging_does(client, site, life):
     add_news(site, 1, category=life)
     for query in [
         "categorie=inconnue",
@@ -59,9 +59,9 @@ def test_invalid_query_string_shows_all_news(client, site, life):
         "annee=x",
         "annee=٣",
         "annee=²",
-        "page=999",
-        "page=zéro",
     ]:
+        assert client.get(f"/actualites/?{query}").status_code == 404, query
+    for query in ["page=999", "page=zéro"]:
         assert "Nouvelle 0" in client.get(f"/actualites/?{query}").text, query
 
 
@@ -73,6 +73,8 @@ def test_invalid_query_string_shows_all_news(client, site, life):
     st.sampled_from(["", "a", "z"]),
 )
 def test_counts_of_the_archive_add_up(rows, year, category):
+    year = year if year in [str(row[0]) for row in rows] else ""
+    category = category if category and category in [row[1] for row in rows] else ""
     rows = [(row_year, slug, slug and slug.upper(), count) for row_year, slug, count in rows]
     total = sum(row[3] for row in rows)
     archive = NewsArchive(rows, year, category)

@@ -141,7 +141,8 @@ def test_any_query_gets_a_clear_page(client, library):
     for query in HOSTILE:
         for path in ("/recherche/", "/recherche/suggestions/"):
             response = client.get(f"{path}?{query}")
-            assert response.status_code == 200, query
+            is_unknown = path == "/recherche/" and ("type=inconnu" in query or "public=tous" in query)
+            assert response.status_code == (404 if is_unknown else 200), query
             assert "<script>alert" not in response.text, query
             assert len(response.content) < 40_000, query
 
