@@ -1,8 +1,15 @@
-"""The PDF proof of an online signature."""
+"""The PDF documents of a member: the proof of an online signature, and the membership certificate."""
 
-from association.membership.models import OnlineSignature
-from cms.core.french import french_date
+from association.membership.dues.rules import DueState
+from association.membership.models import Due, Membership, OnlineSignature
+from association.organisations.models import Organisation
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.core.french import UNKNOWN_DATE, format_start_date, french_date
+from cms.core.modules import Module, is_enabled
 from cms.documents import pdf
+
+CERTIFICATE_FILENAME = "attestation-adhesion.pdf"
 
 
 def render_signature_proof(online: OnlineSignature) -> bytes:
@@ -25,5 +32,36 @@ def render_signature_proof(online: OnlineSignature) -> bytes:
             "address": online.email,
             "account": str(online.user or ""),
             "scan": bool(signature.scan),
+        },
+    )
+
+
+def render_certificate(organisation: Organisation) -> bytes:
+    """Render the PDF that certifies today's membership. It mentions this year's dues only if they are paid.
+
+    Raises:
+        BusinessRuleError: The organisation is not a member today, or is suspended.
+    """
+    membership = Membership.objects.active().with_college().filter(organisation=organisation).first()
+    if membership is None:
+        raise BusinessRuleError(f"« {organisation} » n’a pas d’adhésion active aujourd’hui.")
+    day, since = today(), format_start_date(membership.active_from)
+    paid_dues = Due.objects.filter(membership=membership, year=day.year).in_state(DueState.PAID)
+    numbers = {"SIRET": organisation.siret, "FINESS": organisation.finess}
+    return pdf.compile(
+        "association/membership/documents/certificate.typ",
+        {
+            "title": "Attestation d’adhésion",
+            "reference": f"Réf. {organisation.reference}",
+            "name": str(organisation),
+            "details": [
+                *organisation.address_lines,
+                *(f"N° {name} : {number}" for name, number in numbers.items() if number),
+            ],
+            "since": "" if membership.active_from == UNKNOWN_DATE else since,
+            "until": french_date(membership.last_day),
+            "college": membership.college_name or "",
+            "paid_year": str(day.year) if is_enabled(Module.BILLING) and paid_dues.exists() else "",
+            "day": french_date(day),
         },
     )

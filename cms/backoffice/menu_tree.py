@@ -155,6 +155,13 @@ MEMBERS = Section(
             "e-mail message à tous",
             is_tab=False,
         ),
+        Screen(
+            "Attestation d’adhésion",
+            "membership:certificate",
+            "membership.change_membership",
+            "certificat justificatif membre",
+            is_tab=False,
+        ),
         make_import_screen("memberships"),
         make_settings_screen("Règles d’adhésion", "membership.membershiprules"),
     ),

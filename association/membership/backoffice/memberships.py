@@ -17,6 +17,7 @@ from wagtail.admin.widgets.button import Button
 from association.custom_fields.lists import CustomColumnsMixin
 from association.finance.backoffice.accounts import ACCOUNT_TAB
 from association.membership import documents
+from association.membership.backoffice.certificate import CertificateView
 from association.membership.backoffice.filters import MembershipFilterSet
 from association.membership.backoffice.member_list import (
     REPRESENTATIVE_COLUMNS,
@@ -318,6 +319,7 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
     extra_views = [
         ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
         ("ecrire/", WriteToMembersView, "write"),
+        ("attestation/", CertificateView, "certificate"),
     ]
     form_fields = []
     list_display = [

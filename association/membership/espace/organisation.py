@@ -83,6 +83,7 @@ class OrganisationView(OrganisationPage, TemplateView):
         return super().get_context_data(**kwargs) | {
             "page_title": str(organisation),
             "represents_parent": represented.filter(pk=organisation.parent_id).exists(),
+            "has_certificate": represented.members().filter(pk=organisation.pk).exists(),
             "contacts": organisation.contacts.all(),
             "sites": organisation.sites.filter(closed_on=None).order_by("search_text"),
             "membership": self.membership(),
@@ -133,6 +134,18 @@ class SignatureProofView(PersonalAreaMixin, View):
         )
         return generated_file_response(
             documents.render_signature_proof(online), f"preuve-{online.reference}.pdf"
+        )
+
+
+class CertificateView(PersonalAreaMixin, View):
+    """The membership certificate of a member that the user represents."""
+
+    needs_person = True
+
+    def get(self, request, pk):
+        organisation = get_object_or_404(Organisation.objects.represented_by(request.user).members(), pk=pk)
+        return generated_file_response(
+            documents.render_certificate(organisation), documents.CERTIFICATE_FILENAME
         )
 
 

@@ -13,6 +13,9 @@ urlpatterns = [
         organisation.OrganisationPeopleView.as_view(),
         name="espace_organisation_people",
     ),
+    path(
+        "<int:pk>/attestation/", organisation.CertificateView.as_view(), name="espace_membership_certificate"
+    ),
     path("<int:pk>/proposer/", espace.ProposeChangesView.as_view(), name="espace_propose"),
     path(
         "signatures/<int:pk>/preuve/",

@@ -1,0 +1,66 @@
+"""The membership certificate: what it says, and who gets it."""
+
+from datetime import date
+
+import pytest
+from django.urls import reverse
+
+from association.membership.documents import render_certificate
+from cms.core.errors import BusinessRuleError
+from tests import factories
+from tests.association.finance.factories import pay
+from tests.association.membership import dues
+from tests.cms.documents.reading import read as read_pdf
+from tests.factories import today
+
+pytestmark = pytest.mark.django_db
+
+
+def read_certificate(organisation):
+    return " ".join(read_pdf(render_certificate(organisation)).words.split())
+
+
+def test_certificate_mentions_the_dues_only_once_they_are_paid_in_full():
+    college = factories.CollegeFactory(name="Usagers")
+    due = dues.called(amount="120", college=college, year=today().year, on=today())
+    organisation = due.membership.organisation
+    pay(due.invoice, amount="100")
+    text = read_certificate(organisation)
+    assert "depuis le 15 mars 2024" in text
+    assert "Usagers" in text
+    assert "cotisation" not in text
+    pay(due.invoice, amount="20")
+    assert f"cotisation de l’année {today().year} est réglée" in read_certificate(organisation)
+
+
+def test_dues_of_another_year_are_not_certified():
+    due = dues.called(amount="120", year=2025, on=date(2025, 1, 6))
+    pay(due.invoice, amount="120")
+    assert "cotisation" not in read_certificate(due.membership.organisation)
+
+
+def test_candidate_has_no_certificate():
+    with pytest.raises(BusinessRuleError, match="pas d’adhésion active"):
+        render_certificate(factories.candidate().organisation)
+
+
+def test_staff_download_it_from_the_page_of_a_member_or_after_a_search(staffer):
+    member, url = factories.member().organisation, reverse("membership:certificate")
+    assert f"{url}?organisation={member.pk}" in staffer.get(member.get_backoffice_url()).text
+    assert url in staffer.get(reverse("global_search"), {"q": "attestation"}).text
+    for send in (staffer.get, staffer.post):
+        assert send(url, {"organisation": member.pk}).content.startswith(b"%PDF")
+    candidate = factories.candidate().organisation
+    assert "pas d’adhésion active" in staffer.get(url, {"organisation": candidate.pk}).text
+
+
+def test_representative_downloads_only_that_of_their_member(client):
+    mine, other = factories.member().organisation, factories.member().organisation
+    candidate, user = factories.candidate().organisation, factories.UserFactory()
+    person = factories.person(user=user)
+    factories.representative(person, mine)
+    factories.representative(person, candidate)
+    client.force_login(user)
+    urls = [reverse("espace_membership_certificate", args=[row.pk]) for row in (mine, other, candidate)]
+    assert urls[0] in client.get(reverse("espace_organisation_detail", args=[mine.pk])).text
+    assert [client.get(url).status_code for url in urls] == [200, 404, 404]
