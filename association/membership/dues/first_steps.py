@@ -9,7 +9,8 @@ from cms.backoffice import first_steps
     "duesrate:index",
     rank=35,
     permission="membership.add_duesrate",
-    description="Un montant par collège et par année. Il sert aux appels de cotisation et à l’import.",
+    description="Un montant, ou des tranches, par collège et par année. Ils servent "
+    "aux appels de cotisation et à l’import.",
 )
 def has_dues_rates() -> bool:
     return DuesRate.objects.exists()

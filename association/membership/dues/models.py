@@ -1,5 +1,6 @@
 """Models for membership dues: rates, dues and the rule on arrears."""
 
+from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
 from typing import Self
@@ -11,13 +12,15 @@ from django.urls import reverse
 from wagtail.admin.panels import FieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
+from association.custom_fields import uses
+from association.custom_fields.models import CustomField
 from association.finance.models import Invoice, euro_field
 from association.membership.dues.querysets import DueQuerySet
-from association.membership.dues.rules import ArrearsRule
+from association.membership.dues.rules import ArrearsRule, find_bracket, format_number, parse_brackets
 from association.membership.models.colleges import College
 from association.membership.models.memberships import Membership
 from association.organisations.models import Organisation
-from cms.core.french import ZERO_EUROS, round_to_cents
+from cms.core.french import ZERO_EUROS, euros, round_to_cents
 
 FIRST_YEAR, LAST_YEAR = 1901, 2200  # The French law on associations dates from 1901.
 
@@ -27,7 +30,27 @@ class DuesRate(models.Model):
 
     college = models.ForeignKey(College, models.PROTECT, related_name="rates", verbose_name="collège")
     year = models.PositiveSmallIntegerField("année")
-    amount = euro_field("montant", help_text="En euros. 0 si ce collège ne paie rien.")
+    amount = euro_field(
+        "montant",
+        help_text="En euros. 0 si ce collège ne paie rien. Avec des tranches, celui de la plus basse.",
+    )
+    bracket_field = models.ForeignKey(
+        CustomField,
+        models.PROTECT,
+        null=True,
+        blank=True,
+        related_name="+",
+        limit_choices_to={"target": CustomField.Target.ORGANISATION, "kind": CustomField.Kind.NUMBER},
+        verbose_name="tranches selon",
+        help_text="Facultatif. Un champ personnalisé des organisations, de type « Nombre » : lits, séjours…",
+    )
+    #: The text that rules.parse_brackets() reads.
+    brackets = models.TextField(
+        "tranches suivantes",
+        blank=True,
+        max_length=1000,
+        help_text="Une par ligne, seuil puis montant. « 400 : 1200 » signifie 1200 € à partir de 400.",
+    )
     decision = models.CharField(
         "décision", max_length=200, help_text="Assemblée générale, date et numéro de la résolution."
     )
@@ -58,6 +81,44 @@ class DuesRate(models.Model):
     def __str__(self):
         return f"{self.college}, {self.year}"
 
+    def clean(self):
+        try:
+            has_brackets = len(parse_brackets(ZERO_EUROS, self.brackets)) > 1
+        except ValueError as error:
+            raise ValidationError({"brackets": str(error)}) from None
+        if has_brackets != bool(self.bracket_field_id):
+            raise ValidationError(
+                {"brackets": "Remplissez à la fois « Tranches selon » et les tranches, ou aucun des deux."}
+            )
+
+    def get_price(self, organisation: Organisation) -> tuple[Decimal | None, str]:
+        """Return the euros that an organisation owes, and a French sentence about its bracket, if it has one.
+
+        The amount is None if the rate has brackets and the organisation's number is unknown.
+        """
+        if not (field := self.bracket_field):
+            return self.amount, ""
+        if not (stored := organisation.custom_values.get(field.key)):
+            return None, ""
+        bracket = find_bracket(parse_brackets(self.amount, self.brackets), Decimal(stored))
+        return bracket.amount, f"{field} : {format_number(Decimal(stored))} (tranche : {bracket})"
+
+    def describe_amounts(self) -> str:
+        """Return the amount in French, or that of each bracket."""
+        if not self.bracket_field:
+            return euros(self.amount)
+        amounts = (
+            f"{euros(bracket.amount)} ({bracket})" for bracket in parse_brackets(self.amount, self.brackets)
+        )
+        return f"selon « {self.bracket_field} » : {', '.join(amounts)}"
+
+
+@uses.register
+def find_rates(field: CustomField) -> Iterator[uses.FieldUse]:
+    """Yield the rates whose brackets depend on a custom field."""
+    for rate in DuesRate.objects.filter(bracket_field=field).select_related("college"):
+        yield uses.FieldUse(f"le tarif de cotisation « {rate} »")
+
 
 class Due(models.Model):
     """The amount that one membership owes for one year. Once it is called, its invoice gives its state."""
@@ -67,6 +128,8 @@ class Due(models.Model):
     #: The college on the day the due was prepared. Its rate applies even if the member changes college later.
     college = models.ForeignKey(College, models.PROTECT, related_name="dues", verbose_name="collège")
     amount = euro_field("montant")
+    #: The number and the bracket that gave the amount, as printed on the call. Empty for a single rate.
+    bracket = models.CharField("tranche", max_length=200, blank=True)
     #: What was deducted before the call. A later reduction is a credit note on the invoice.
     reduction = euro_field("réduction", default=ZERO_EUROS)
     reduction_reason = models.CharField("motif de la réduction", max_length=300, blank=True)

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import re
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from decimal import Decimal
@@ -120,6 +121,62 @@ def prorate(amount: Decimal, year: int, start_on: date | None, end_on: date | No
     return round_to_cents(amount * days / length), reason
 
 
+# Rates by bracket of a number, such as the beds of a facility.
+
+#: « 400 : 1 200 € », or « à partir de 400 : 1200,50 », once its spaces are removed.
+BRACKET_PATTERN = re.compile(r"(?:[àa]partirde)?(\d{1,12}(?:,\d{1,4})?):(\d{1,7}(?:[.,]\d\d?)?)€?")
+
+
+@dataclass(frozen=True)
+class Bracket:
+    """The numbers from `start` (included) to `end` (excluded), and their euros. None is no bound."""
+
+    start: Decimal | None
+    end: Decimal | None
+    amount: Decimal
+
+    def __str__(self) -> str:
+        if self.start is None:
+            return f"moins de {format_number(self.end)}" if self.end else "tranche unique"
+        if self.end is None:
+            return f"{format_number(self.start)} et plus"
+        return f"de {format_number(self.start)} à moins de {format_number(self.end)}"
+
+
+def format_number(number: Decimal) -> str:
+    return f"{number:,f}".replace(",", "\u00a0").replace(".", ",")
+
+
+def parse_brackets(base_amount: Decimal, text: str) -> list[Bracket]:
+    """Return brackets that cover every number once, in increasing order.
+
+    Args:
+        base_amount: The euros owed below the lowest threshold.
+        text: One « threshold : euros » per line, in any order.
+
+    Raises:
+        ValueError: A line is unreadable, or a threshold is zero or repeated. The message is in French.
+    """
+    amounts: dict[Decimal, Decimal] = {}
+    for line in filter(str.strip, text.splitlines()):
+        if not (match := BRACKET_PATTERN.fullmatch("".join(line.lower().split()))):
+            raise ValueError(f"« {line} » est illisible. Écrivez le seuil, puis le montant : « 400 : 1200 ».")
+        threshold, amount = (Decimal(number.replace(",", ".")) for number in match.groups())
+        if not threshold or threshold in amounts:
+            raise ValueError(f"« {line} » : chaque seuil doit être supérieur à 0 et différent des autres.")
+        amounts[threshold] = round_to_cents(amount)
+    thresholds = sorted(amounts)
+    return [
+        Bracket(start, end, base_amount if start is None else amounts[start])
+        for start, end in zip([None, *thresholds], [*thresholds, None], strict=True)
+    ]
+
+
+def find_bracket(brackets: Sequence[Bracket], number: Decimal) -> Bracket:
+    """Return the bracket of a number, among those of parse_brackets(). A threshold starts its bracket."""
+    return next(bracket for bracket in brackets if bracket.end is None or number < bracket.end)
+
+
 # The comparison of a row of the dues spreadsheet with the recorded due.
 
 
@@ -207,7 +264,7 @@ def _set_amount(
     recorded = present.amount if present else college_rate
     amount = recorded if imported.amount is None else imported.amount
     if amount is None:
-        result.errors.append("Indiquez le montant : aucun n’est fixé pour ce collège cette année-là.")
+        result.errors.append("Indiquez le montant : aucun n’est fixé pour cet adhérent cette année-là.")
         return
     result.amount = amount
     if present and amount != present.amount and (present.called_on or present.is_reduced):

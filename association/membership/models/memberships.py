@@ -42,6 +42,11 @@ class Membership(ExclusiveEndMixin, models.Model):
     )
     #: The territorial network through which the member joined. Empty if it joined directly.
     territorial_network = models.CharField("entrée par le réseau", max_length=200, blank=True, editable=False)
+    #: True for an organisation that an import brought in as already admitted: it is a member from its
+    #: admission, whatever texts the rules require of new members.
+    signatures_waived = models.BooleanField(
+        "membre sans condition de signature", default=False, editable=False
+    )
     created_at = models.DateTimeField("saisie le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 

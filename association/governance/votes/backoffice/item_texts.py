@@ -7,7 +7,7 @@ from association.governance.meetings.rules.meetings import MeetingState
 from association.governance.models import Body, Meeting
 from association.governance.votes.rules.model_resolutions import PLACEHOLDER_PATTERN
 from association.membership.dues.models import DuesRate
-from cms.core.french import euros, french_date
+from cms.core.french import french_date
 
 
 def describe_dues(year: int) -> str:
@@ -15,8 +15,8 @@ def describe_dues(year: int) -> str:
     rates = DuesRate.objects.filter(year__lte=year, college__in_use=True)
     rates = rates.filter(year=rates.aggregate(year=Max("year"))["year"] or year)
     return " ; ".join(
-        f"{rate.college}, {euros(rate.amount)}"
-        for rate in rates.select_related("college").order_by("college")
+        f"{rate.college}, {rate.describe_amounts()}"
+        for rate in rates.select_related("college", "bracket_field").order_by("college")
     )
 
 

@@ -68,6 +68,7 @@ class DueInspectView(RecordInspectView):
                     "year",
                     "college",
                     ("Tarif", format_amount),
+                    *(["bracket"] if self.object.bracket else []),
                     ("Réduction", format_reduction),
                     "reduction_reason",
                     ("Reçu", lambda due: euros(due.paid)),
@@ -103,7 +104,11 @@ def get_arrears_notices(organisation: Organisation) -> list[Notice]:
     return [Notice(voting_right.explanation, "info" if voting_right.may_vote else "warning")]
 
 
-def format_amount(due: Due | DuesRate) -> str:
+def format_brackets(rate: DuesRate) -> str:
+    return rate.describe_amounts() if rate.bracket_field else ""
+
+
+def format_amount(due: Due) -> str:
     return euros(due.amount)
 
 
@@ -245,21 +250,23 @@ class DuesRateViewSet(RecordViewSet):
     model = DuesRate
     icon = "list-ol"
     add_label = "Fixer un montant"
-    select_related = ("college",)
+    select_related = ("college", "bracket_field")
     ordering = ("-year", "college__order", "pk")
     list_filter = ["year", "college"]
-    form_fields = ["year", "college", "amount", "decision"]
+    form_fields = ["year", "college", "amount", "bracket_field", "brackets", "decision"]
     list_display = [
         "college",
         Column("year", label="Année", sort_key="year"),
         EuroColumn("amount", label="Montant", sort_key="amount"),
+        Column("brackets", label="Tranches", accessor=format_brackets, classname="bo-wide"),
         Column("decision", label="Décision", classname="bo-wide"),
     ]
-    sections = [("Montant", ["college", "year", ("Montant", format_amount), "decision"])]
+    sections = [("Montant", ["college", "year", ("Montant", DuesRate.describe_amounts), "decision"])]
     export = [
         ("Année", "year"),
         ("Collège", "college.name"),
         ("Montant", "amount"),
+        ("Tranches", format_brackets),
         ("Décision", "decision"),
     ]
 

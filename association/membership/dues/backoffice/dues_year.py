@@ -31,7 +31,7 @@ from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.inspection import ActionButton, arrange_actions, build_action_button
 from cms.core.errors import BusinessRuleError, get_refusal
-from cms.core.french import ZERO_EUROS, euros, format_count
+from cms.core.french import ZERO_EUROS, euros, format_count, format_list
 from cms.documents import exports
 from cms.mail.counts import describe_email_count
 
@@ -236,12 +236,13 @@ class CopyRatesView(DuesYearActionView):
     headings = ("Collège", "L’an dernier", "Cette année")
 
     def rows(self):
-        current_rates = dict(DuesRate.objects.filter(year=self.year).values_list("college", "amount"))
-        previous_rates = dict(DuesRate.objects.filter(year=self.year - 1).values_list("college", "amount"))
+        current_rates, previous_rates = dues.get_rates(self.year), dues.get_rates(self.year - 1)
         return [
             [
                 str(college),
-                euros(previous_rates[college.pk]) if college.pk in previous_rates else "aucun montant",
+                previous_rates[college.pk].describe_amounts()
+                if college.pk in previous_rates
+                else "aucun montant",
                 describe_new_rate(current_rates.get(college.pk), previous_rates.get(college.pk)),
             ]
             for college in College.objects.filter(in_use=True)
@@ -260,10 +261,26 @@ class CopyRatesView(DuesYearActionView):
         return f"{format_count(len(new_rates), 'montant repris')} pour {self.year}."
 
 
-def describe_new_rate(current: Decimal | None, previous: Decimal | None) -> str:
+def describe_new_rate(current: DuesRate | None, previous: DuesRate | None) -> str:
     if current is not None:
-        return f"{euros(current)}, déjà fixé"
-    return euros(previous) if previous is not None else "à fixer à la main"
+        return f"{current.describe_amounts()}, déjà fixé"
+    return previous.describe_amounts() if previous is not None else "à fixer à la main"
+
+
+def describe_missing_numbers(plan: dues.DuesPreparationPlan) -> list[str]:
+    """Return French sentences that name the members whose bracket cannot be found."""
+    prepared = set(Due.objects.filter(year=plan.year).values_list("membership", flat=True))
+    members: dict[tuple[str, str], list[str]] = {}
+    for membership, name in plan.without_number.items():
+        outcome = (
+            "Montant déjà préparé conservé" if membership.pk in prepared else "Pas de cotisation ni d’appel"
+        )
+        members.setdefault((outcome, name), []).append(str(membership))
+    return [
+        f"{outcome}, faute de « {name} » : {format_list(names)}. Complétez ce champ, puis "
+        "préparez de nouveau l’année."
+        for (outcome, name), names in members.items()
+    ]
 
 
 class PrepareDuesView(DuesYearActionView):
@@ -286,7 +303,8 @@ class PrepareDuesView(DuesYearActionView):
 
     def describe_amount(self, membership: Membership, amount: Decimal) -> str:
         prorated = self.prorated_amounts.get(membership)
-        return euros(amount) if prorated is None else f"{euros(amount)}, ou {euros(prorated)} au prorata"
+        text = euros(amount) if prorated is None else f"{euros(amount)}, ou {euros(prorated)} au prorata"
+        return " – ".join(filter(None, (text, self.plan.brackets[membership.pk])))
 
     @cached_property
     def plan(self) -> dues.DuesPreparationPlan:
@@ -299,7 +317,11 @@ class PrepareDuesView(DuesYearActionView):
             for membership in group.members
         ]
         changed = [
-            [str(due.membership), "montant ou collège corrigé", f"{euros(due.amount)} → {euros(amount)}"]
+            [
+                str(due.membership),
+                "montant, tranche ou collège corrigé",
+                f"{euros(due.amount)} → {self.describe_amount(due.membership, amount)}",
+            ]
             for due, _, amount in self.plan.changed
         ]
         return [*new, *changed]
@@ -321,7 +343,7 @@ class PrepareDuesView(DuesYearActionView):
             for item in plan.colleges_without_rate
         ]
         sentences += [f"Adhérent ignoré, sans collège : {item}." for item in plan.without_college[:10]]
-        return sentences
+        return sentences + describe_missing_numbers(plan)
 
     def perform(self, data):
         done = dues.prepare_dues(year=self.year, user=self.request.user, **data)
@@ -392,8 +414,16 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
         return sorted(rows, key=lambda row: not row[-1])
 
     def get_consequences(self):
+        plan = dues.plan_dues_preparation(year=self.year)
+        plan_warnings = describe_missing_numbers(plan)
+        if plan.changed:
+            plan_warnings.append(
+                f"Cotisations qui ne suivent plus leur tarif ou leur tranche : {len(plan.changed)}. Pour les "
+                "mettre à jour, préparez de nouveau l’année."
+            )
         if not self.selected_dues:
             return [
+                *plan_warnings,
                 "Aucune cotisation n’est à appeler.",
                 "Pour une nouvelle année, fixez les tarifs, puis préparez l’année.",
             ]
@@ -405,6 +435,7 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
                 "avec l’appel de cotisation en "
                 "PDF."
             ),
+            *plan_warnings,
             *self.get_missing_email_warnings(),
             *self.get_rejection_warnings(),
             "Les adhérents exonérés, ou qui n’ont rien à payer, ne reçoivent rien.",

@@ -41,7 +41,7 @@ MAX_REPORTED_ERRORS = 5
 
 @dataclass
 class CollegeTotal:
-    """The dues that preparing a year would create for one college.
+    """The dues that preparing a year would create for one college, or for one of its brackets.
 
     Attributes:
         amount: Euros per member, or None if the college has no rate for the year.
@@ -68,6 +68,10 @@ class DuesPreparationPlan:
     #: The memberships that have no college on the reference date.
     without_college: list[Membership]
     existing_count: int
+    #: Membership id → the sentence about its bracket.
+    brackets: dict[int, str]
+    #: The memberships whose rate has brackets and whose number is unknown, each with the name of that number.
+    without_number: dict[Membership, str]
 
     @property
     def colleges_with_rate(self) -> list[CollegeTotal]:
@@ -105,9 +109,16 @@ def copy_rates(*, year: int, decision: str, user: User | None = None) -> list[Du
     colleges_with_rate = set(DuesRate.objects.filter(year=year).values_list("college", flat=True))
     previous_rates = {rate.college_id: rate for rate in DuesRate.objects.filter(year=year - 1)}
     new_rates = [
-        DuesRate(college=college, year=year, amount=previous_rates[college.pk].amount, decision=decision)
+        DuesRate(
+            college=college,
+            year=year,
+            amount=previous.amount,
+            bracket_field_id=previous.bracket_field_id,
+            brackets=previous.brackets,
+            decision=decision,
+        )
         for college in colleges
-        if college.pk in previous_rates and college.pk not in colleges_with_rate
+        if (previous := previous_rates.get(college.pk)) and college.pk not in colleges_with_rate
     ]
     if not new_rates:
         reason = (
@@ -123,6 +134,13 @@ def copy_rates(*, year: int, decision: str, user: User | None = None) -> list[Du
     return new_rates
 
 
+def get_rates(year: int) -> dict[int, DuesRate]:
+    """Return the rates of a year, by college id."""
+    return {
+        rate.college_id: rate for rate in DuesRate.objects.filter(year=year).select_related("bracket_field")
+    }
+
+
 def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparationPlan:
     """Compute what prepare_dues() would do, without writing anything.
 
@@ -131,7 +149,7 @@ def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparati
             closest to today.
     """
     on = on or min(max(timezone.localdate(), date(year, 1, 1)), date(year, 12, 31))
-    rates = dict(DuesRate.objects.filter(year=year).values_list("college", "amount"))
+    rates = get_rates(year)
     members = Membership.objects.active(on).with_college(on).select_related("organisation")
     updatable_dues = {
         due.membership_id: due for due in _get_updatable_dues(year).select_related("membership__organisation")
@@ -139,22 +157,36 @@ def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparati
     frozen_ids = (
         set(Due.objects.filter(year=year).values_list("membership", flat=True)) - updatable_dues.keys()
     )
-    by_college, without_college, changed, existing_count = defaultdict(list), [], [], len(frozen_ids)
+    by_price, without_college, changed, existing_count = defaultdict(list), [], [], len(frozen_ids)
+    brackets, without_number = {}, {}
     for membership in members.order_by("organisation__search_text", "pk"):
         if membership.pk in frozen_ids:
             continue
-        if due := updatable_dues.get(membership.pk):
-            existing_count += 1
-            amount = rates.get(membership.college_id)
-            if amount is not None and (due.amount, due.college_id) != (amount, membership.college_id):
+        rate, due = rates.get(membership.college_id), updatable_dues.get(membership.pk)
+        amount, bracket = rate.get_price(membership.organisation) if rate else (None, "")
+        brackets[membership.pk] = bracket
+        existing_count += due is not None
+        if rate and amount is None:
+            without_number[membership] = str(rate.bracket_field)
+        elif due:
+            if amount is not None and (due.amount, due.college_id, due.bracket) != (
+                amount,
+                membership.college_id,
+                bracket,
+            ):
                 changed.append((due, membership.college_id, amount))
         elif membership.college_id is None:
             without_college.append(membership)
         else:
-            by_college[membership.college_id].append(membership)
-    colleges = College.objects.filter(pk__in=by_college).order_by("order", "name")
-    totals = [CollegeTotal(college, rates.get(college.pk), by_college[college.pk]) for college in colleges]
-    return DuesPreparationPlan(year, totals, changed, without_college, existing_count)
+            by_price[membership.college_id, amount].append(membership)
+    totals = [
+        CollegeTotal(college, amount, by_price[college_id, amount])
+        for college in College.objects.order_by("order", "name")
+        for college_id, amount in sorted(key for key in by_price if key[0] == college.pk)
+    ]
+    return DuesPreparationPlan(
+        year, totals, changed, without_college, existing_count, brackets, without_number
+    )
 
 
 @transaction.atomic
@@ -184,7 +216,11 @@ def prepare_dues(
     for group in plan.colleges_with_rate:
         for membership in group.members:
             due = Due.objects.create(
-                membership=membership, year=year, college=group.college, amount=group.amount
+                membership=membership,
+                year=year,
+                college=group.college,
+                amount=group.amount,
+                bracket=plan.brackets[membership.pk],
             )
             audit.record(due, "membership.prepare_due", user=user, changes={"amount": [None, due.amount]})
             amount, reason = get_pro_rata(due)
@@ -192,14 +228,15 @@ def prepare_dues(
                 reduce_due(due=due, amount=amount, reason=reason, user=user)
     for due, college, amount in plan.changed:
         changes = {"amount": [due.amount, amount]}
-        due.amount, due.college_id = amount, college
-        due.save(update_fields=["amount", "college", "updated_at"])
+        due.amount, due.college_id, due.bracket = amount, college, plan.brackets[due.membership_id]
+        due.save(update_fields=["amount", "college", "bracket", "updated_at"])
         audit.record(due, "membership.prepare_due", user=user, changes=changes)
     return plan
 
 
 def _explain_empty_plan(plan: DuesPreparationPlan) -> str:
     reasons = [f"aucun montant n’est fixé pour « {group.college} »" for group in plan.colleges_without_rate]
+    reasons += [f"« {name} » manque pour « {member} »" for member, name in plan.without_number.items()]
     if plan.without_college:
         reasons.append(f"{format_count(len(plan.without_college), 'adhérent')} sans collège")
     if plan.existing_count:
@@ -259,6 +296,7 @@ def issue_call(due: Due, **options: Any) -> Invoice:
     rate = DuesRate.objects.filter(college=due.college_id, year=due.year).first()
     details = [
         rate and rate.decision,
+        due.bracket,
         due.reduction and f"Tarif de {euros(due.amount)}, réduit. {due.reduction_reason}",
     ]
     line = InvoiceLine(
@@ -402,7 +440,7 @@ def check_exempt(due: Due) -> None:
 
 def _get_updatable_dues(year: int) -> QuerySet[Due]:
     """Return a year's dues whose amount still follows the rate: those neither called nor reduced."""
-    return Due.objects.filter(year=year, invoice=None, reduction=0)
+    return Due.objects.filter(year=year, invoice=None, reduction_reason="")
 
 
 def lock_due(due: Due) -> Due:

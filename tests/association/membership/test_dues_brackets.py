@@ -1,0 +1,101 @@
+"""Tests of the dues that depend on a number field of the organisation."""
+
+from decimal import Decimal
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.urls import reverse
+from hypothesis import given
+from hypothesis import strategies as st
+
+from association.custom_fields.models import CustomField
+from association.custom_fields.services import delete_field
+from association.membership.dues.rules import find_bracket, parse_brackets
+from association.membership.dues.services import dues
+from association.membership.models import Due, DuesRate
+from cms.core.errors import BusinessRuleError
+from tests import factories
+from tests.association.finance.factories import set_finance_settings
+from tests.association.membership.dues import AG, YEAR
+from tests.cms.backoffice.forms import shown
+
+
+@given(st.dictionaries(st.integers(1, 30), st.integers(0, 9999), max_size=6), st.decimals(-1, 32, places=1))
+def test_number_pays_the_amount_of_the_highest_threshold_that_it_reaches(amounts, number):
+    brackets = parse_brackets(Decimal(7), "\n".join(f"{start}:{amount}" for start, amount in amounts.items()))
+    reached = [start for start in amounts if start <= number]
+    assert find_bracket(brackets, number).amount == (amounts[max(reached)] if reached else 7)
+
+
+def test_brackets_are_read_as_people_type_them():
+    brackets = parse_brackets(Decimal(1), "À partir de 1 000 : 1 200,50 €\r\n\r\n100: 800")
+    assert [(" ".join(str(bracket).split()), bracket.amount) for bracket in brackets] == [
+        ("moins de 100", 1),
+        ("de 100 à moins de 1 000", 800),
+        ("1 000 et plus", Decimal("1200.50")),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [
+        ("100 à 400 : 5", "illisible"),
+        ("1.000 : 5", "illisible"),
+        ("9 : 1\n9 : 2", "différent"),
+        ("9 : 1", "à la fois"),
+    ],
+)
+def test_rate_refuses_doubtful_brackets(text, reason):
+    with pytest.raises(ValidationError, match=reason):
+        DuesRate(brackets=text).clean()
+
+
+@pytest.fixture
+def rate(db):
+    set_finance_settings()
+    field = CustomField.objects.create(label="Lits", kind="number")
+    return DuesRate.objects.create(
+        college=factories.CollegeFactory(),
+        year=YEAR,
+        amount=300,
+        bracket_field=field,
+        brackets="400 : 900",
+        decision=AG,
+    )
+
+
+def add_member(rate, beds, **fields):
+    values = {rate.bracket_field.key: beds} if beds else {}
+    return factories.member(
+        organisation=factories.OrganisationFactory(custom_values=values, **fields), college=rate.college
+    )
+
+
+def test_call_states_the_number_of_the_last_preparation_and_skips_unknown_numbers(rate):
+    small, growing, unknown = (add_member(rate, beds) for beds in ("0", "399", ""))
+    assert list(dues.prepare_dues(year=YEAR).without_number) == [unknown]
+    growing.organisation.custom_values[rate.bracket_field.key] = "400"
+    growing.organisation.save()
+    dues.prepare_dues(year=YEAR)
+    dues.call_all(year=YEAR)
+    assert dict(Due.objects.values_list("membership", "amount")) == {small.pk: 300, growing.pk: 900}
+    assert "Lits : 400 (tranche : 400 et plus)" in growing.dues.get().invoice.lines.get().description
+
+
+def test_previews_name_the_member_whose_number_is_unknown(rate, admin_client):
+    add_member(rate, "80")
+    add_member(rate, "", display_name="Clinique muette")
+    dues.prepare_dues(year=YEAR)
+    for name in ("due:prepare", "due:call_all"):
+        page = shown(admin_client.get(reverse(name, args=[YEAR])))
+        assert "ni d’appel, faute de « Lits » : Clinique muette" in page
+
+
+def test_brackets_are_copied_to_the_next_year(rate):
+    (copy,) = dues.copy_rates(year=YEAR + 1, decision=AG)
+    assert copy.describe_amounts() == rate.describe_amounts()
+
+
+def test_field_of_a_rate_cannot_be_deleted(rate):
+    with pytest.raises(BusinessRuleError, match="le tarif de cotisation"):
+        delete_field(field=rate.bracket_field, user=None)
