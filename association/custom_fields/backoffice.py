@@ -74,6 +74,19 @@ class CustomFieldForm(WagtailAdminModelForm):
             raise forms.ValidationError([*warnings, "Enregistrez de nouveau pour confirmer."])
 
 
+class ConvertFieldView(TransitionView):
+    slug, label, icon = "convertir", "Convertir en nombre", "edit"
+    success_message = "champ converti en nombre."
+    service, service_argument = staticmethod(services.convert_to_number), "field"
+    guard = staticmethod(services.check_is_text)
+
+    def get_consequences(self):
+        return [
+            "Le champ se filtrera par un minimum et un maximum. Il ne pourra plus redevenir un texte.",
+            *uses.describe_broken_views(self.object.label, uses.get_uses(self.object)),
+        ]
+
+
 class DeleteFieldView(TransitionView):
     slug, label, icon = "supprimer", "Supprimer", "bin"
     is_destructive = True
@@ -113,7 +126,7 @@ class CustomFieldViewSet(RecordViewSet):
     search_fields = ("label",)
     search_order = None
     ordering = ("target", "pk")
-    transitions = [DeleteFieldView]
+    transitions = [ConvertFieldView, DeleteFieldView]
     edit_handler = ObjectList(
         [
             FieldPanel("label", help_text=PRIVACY_HELP_TEXT),

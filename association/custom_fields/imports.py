@@ -6,6 +6,7 @@ result is then compared, written and restored as one field, which `CustomValuesC
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Mapping
 from functools import cached_property
 from types import SimpleNamespace
@@ -28,6 +29,7 @@ from cms.imports import widgets
 from cms.imports.columns import Column, index_columns_by_heading, normalise_label
 
 TAGS_COLUMN = "custom_tags"
+NUMBER_IN_TEXT_PATTERN = re.compile(r"(?<![\d.,])-?\d{1,9}(?: \d{3})?(?:[.,]\d{1,4})?(?!\d)")
 
 
 def get_heading(field: CustomField, taken: Iterable[str]) -> str:
@@ -54,10 +56,20 @@ class TagsCellWidget(widgets.CellWidget):
         return [self.keys[normalise_label(label)] for label in labels]
 
 
+class NumberCellWidget(widgets.DecimalCellWidget):
+    """A number. If the cell has words too, as in « env. 300 », the user confirms which number to keep."""
+
+    def clean(self, value, row=None, **kwargs):
+        numbers = NUMBER_IN_TEXT_PATTERN.findall(value)
+        if numbers and any(map(str.isalpha, value)):
+            raise widgets.AmbiguousCellError("Quel nombre faut-il retenir ?", dict.fromkeys(numbers[:5]))
+        return super().clean(value)
+
+
 def build_widget(field: CustomField) -> widgets.CellWidget:
     match field.kind:
         case CustomField.Kind.NUMBER:
-            return widgets.DecimalCellWidget(DECIMAL_PLACES, -MAX_NUMBER, MAX_NUMBER)
+            return NumberCellWidget(DECIMAL_PLACES, -MAX_NUMBER, MAX_NUMBER)
         case CustomField.Kind.DATE:
             return widgets.DateCellWidget()
         case CustomField.Kind.YES_NO:
@@ -119,15 +131,16 @@ class CustomFieldsResource(resources.Resource):
 
 
 class CustomFieldsFormatMixin:
-    """A mixin for a format, with which a column of a file can become a custom field of the kind « Texte »."""
+    """A mixin for a format, with which a column of a file can become a text or number field."""
 
     def get_new_column_label(self, user):
         if not (user and user.has_perm("custom_fields.add_customfield")):
             return ""
         return f"Créer un champ personnalisé ({self.model._meta.verbose_name})"
 
-    def create_column(self, heading):
-        field = get_or_create_field(model=self.model, label=heading, kind=CustomField.Kind.TEXT)
+    def create_column(self, heading, *, is_numeric):
+        kind = CustomField.Kind.NUMBER if is_numeric else CustomField.Kind.TEXT
+        field = get_or_create_field(model=self.model, label=heading, kind=kind)
         return self.resource_class().fields[field.key].column_name
 
 

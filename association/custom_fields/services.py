@@ -8,12 +8,19 @@ from typing import TYPE_CHECKING, Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from association.custom_fields.models import CustomField, CustomFieldSet, CustomValuesModel
+from association.custom_fields.models import (
+    DECIMAL_PLACES,
+    MAX_NUMBER,
+    CustomField,
+    CustomFieldSet,
+    CustomValuesModel,
+)
 from association.custom_fields.rules import YES, update_values
 from association.custom_fields.uses import check_not_needed, get_uses
 from cms.core import audit
 from cms.core.cleaners import fold_text
 from cms.core.errors import BusinessRuleError
+from cms.imports.widgets import DecimalCellWidget
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -63,6 +70,40 @@ def change_tags(
         audit.record(
             record, "backoffice.edit", changes={"custom_values": [before, record.custom_values]}, user=user
         )
+
+
+def check_is_text(field: CustomField) -> None:
+    if field.kind != CustomField.Kind.TEXT:
+        raise BusinessRuleError(f"« {field} » n’est pas un champ de type « Texte ».")
+
+
+@transaction.atomic
+def convert_to_number(*, field: CustomField, user: AbstractUser) -> None:
+    """Turn a text field into a number field, with its values.
+
+    Raises:
+        BusinessRuleError: It is not a text field, a segment uses it, or a value is not a number.
+    """
+    field = CustomField.objects.select_for_update().get(pk=field.pk)
+    check_is_text(field)
+    check_not_needed(field.label, get_uses(field))
+    rows = field.get_records().select_for_update(of=("self",)).order_by("pk")
+    records, unreadable = list(rows), []
+    widget = DecimalCellWidget(DECIMAL_PLACES, -MAX_NUMBER, MAX_NUMBER)
+    for record in records:
+        text = record.custom_values[field.key]
+        try:
+            record.custom_values = update_values(record.custom_values, {field.key: widget.clean(text)})
+        except ValueError:
+            unreadable.append(f"« {text} » ({record})")
+    if unreadable:
+        raise BusinessRuleError(
+            f"Corrigez d’abord ce qui n’est pas un nombre : {', '.join(unreadable[:20])}."
+        )
+    rows.model._base_manager.bulk_update(records, ["custom_values"], batch_size=200)
+    field.kind = CustomField.Kind.NUMBER
+    field.save(update_fields=["kind"])
+    audit.record(field, "custom_fields.convert", user=user, data={"records": len(records)})
 
 
 @transaction.atomic

@@ -25,9 +25,9 @@ def has_colleges() -> bool:
     "foundingtext:index",
     rank=30,
     permission="membership.add_foundingtext",
-    description="Les textes à signer pour devenir membre (convention, charte). Si vos statuts n’en "
-    "prévoient pas, "
-    "indiquez-le dans Adhérents › Adhésions › Règles d’adhésion.",
+    description="Les textes à signer pour devenir membre (convention, charte). Ils ne sont "
+    "pas exigés des adhérents importés. Si vos statuts n’en prévoient pas, indiquez-le "
+    "dans Adhérents › Adhésions › Règles d’adhésion.",
 )
 def has_required_founding_texts() -> bool:
     required = set(MembershipRules.current().required_texts)

@@ -149,5 +149,6 @@ def _get_merged_status_fields(survivor: Membership, other: Membership) -> dict:
     signatures = Signature.objects.filter(membership__in=[survivor, other]).order_by("-signed_on")
     # In descending order, the earliest signature of each text comes last, so it is the one the dict keeps.
     signed = dict(signatures.values_list("text__kind", "signed_on"))
-    state = compute_membership_state(facts, signed, today(), MembershipRules.current().required_texts)
+    required = () if survivor.signatures_waived else MembershipRules.current().required_texts
+    state = compute_membership_state(facts, signed, today(), required)
     return {"status": state.status, "active_from": state.active_from, "ended_on": state.ended_on}

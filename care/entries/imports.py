@@ -31,6 +31,8 @@ ORGANISATION_LOOKUP_COLUMNS = ("reference", "finess", "siret", "rna", "organisat
 class EntryReference(CellWidget):
     """A cell that holds an entry reference such as « R00012 »: the directory's prefix, then the entry id."""
 
+    is_essential = True
+
     def __init__(self, prefix):
         super().__init__()
         self.prefix = prefix

@@ -17,7 +17,12 @@ from django.core.serializers.json import DjangoJSONEncoder
 from django.db import transaction
 
 from cms.core.errors import BusinessRuleError
-from cms.imports.column_mapping import apply_column_mapping, check_unmapped_columns, get_stored_mapping
+from cms.imports.column_mapping import (
+    apply_column_mapping,
+    check_unmapped_columns,
+    find_numeric_headings,
+    get_stored_mapping,
+)
 from cms.imports.columns import Column, ColumnMappingError, index_columns_by_heading
 from cms.imports.file_validation import MAX_ROWS
 from cms.imports.formats import ERROR, LineReader, LineResult, get_format
@@ -121,6 +126,7 @@ def _open(batch: ImportBatch, file: File) -> tuple[Iterable[FileLine], LineReade
         headings = [heading for heading in table.headings if not import_format.is_always_read(heading)]
         mapping = get_stored_mapping(import_format, headings)
         batch.options |= {"headings": headings, "columns": mapping, "filled": {}, "sheet": table.sheet_name}
+        batch.options["numeric"] = find_numeric_headings(table)
     table = apply_column_mapping(table, batch.options["columns"], batch.options["filled"])
     try:
         reader = import_format.get_reader(table.headings)

@@ -31,15 +31,34 @@ STORED_ANSWER_SCORE = 0.995
 MAX_CONSTANTS_LENGTH = 10_000_000
 #: A normalised heading that is empty, or the name that reading.py gives to a column without a heading.
 UNTITLED_HEADING_PATTERN = re.compile(r"(?:colonne \d+)?")
+YEAR_PATTERN = re.compile(r"(?<!\d)20\d\d(?!\d)")
+#: A quantity. A long number, or one that starts with a zero, is a code such as a phone number.
+QUANTITY_PATTERN = re.compile(r"-?(?:0|[1-9]\d{0,7}|[1-9]\d{0,2}(?:\s\d{3}){1,2})(?:[.,]\d+)?")
+#: A column is numeric if this share of its filled cells are quantities. The others may say « env. 300 ».
+MIN_NUMERIC_SHARE = 0.75
+
+
+def find_numeric_headings(table: ParsedTable) -> list[str]:
+    """Return the headings of the columns that hold quantities, judging by the first 200 lines."""
+    numeric = []
+    for heading in table.headings:
+        cells = [cell for line in table.lines[:200] if (cell := line.cells.get(heading))]
+        if cells and sum(bool(QUANTITY_PATTERN.fullmatch(cell)) for cell in cells) >= MIN_NUMERIC_SHARE * len(
+            cells
+        ):
+            numeric.append(heading)
+    return numeric
 
 
 def get_heading_answer_key(import_format: ImportFormat, heading: str) -> str:
     """Return the key of the stored answer about a heading, such as « colonne:people/ville ».
 
-    An untitled column has no key, because it may hold something else in the next file.
+    An untitled column has no key, because it may hold something else in the next file. Nor has a heading that
+    names a year, because this year's column is last year's in the next file.
     """
     words = normalise_label(heading)
-    return "" if UNTITLED_HEADING_PATTERN.fullmatch(words) else f"colonne:{import_format.name}/{words}"
+    is_passing = UNTITLED_HEADING_PATTERN.fullmatch(words) or YEAR_PATTERN.search(words)
+    return "" if is_passing else f"colonne:{import_format.name}/{words}"
 
 
 def get_stored_mapping(import_format: ImportFormat, headings: list[str]) -> dict[str, str]:
@@ -129,11 +148,11 @@ def suggest_column_mapping(import_format: ImportFormat, headings: Iterable[str])
     candidates += [
         (STORED_ANSWER_SCORE, heading, names[name].column_name) for heading, name in stored if name in names
     ]
-    mapping: dict[str, str] = {}
+    mapping = import_format.suggest_columns(headings)
     for score, heading, column_name in sorted(candidates, key=lambda candidate: -candidate[0]):
         if score >= MIN_HEADING_SIMILARITY and heading not in mapping and column_name not in mapping.values():
             mapping[heading] = column_name
-    return mapping
+    return {heading: column_name for heading, column_name in mapping.items() if column_name}
 
 
 def _get_answers_for_all_formats(headings: list[str]) -> list[tuple[str, str]]:

@@ -55,6 +55,8 @@ class Column(Field):
         help: One line of help, also written in the help worksheet of the template file.
         example: The cell of the example row in the template file.
         required: Whether a file cannot be analysed without this column.
+        essential: Whether an unreadable cell rejects its line although the column may be left empty, because
+            the line would otherwise be about another record or ignore an opt-out. Some widgets imply it.
         ask_if_missing: Whether the user is asked for one value for the whole file, if the column is missing
             and lines are rejected because of that.
         suggest_value: A function that suggests that value from the FileLabels of the file.
@@ -72,6 +74,7 @@ class Column(Field):
         help: str = "",
         example: str = "",
         required: bool = False,
+        essential: bool = False,
         ask_if_missing: bool = False,
         suggest_value: Callable[[FileLabels], str] = lambda labels: "",
         exact_heading_only: bool = False,
@@ -81,6 +84,7 @@ class Column(Field):
         self.help = help
         self.example = example
         self.required = required
+        self.essential = essential or getattr(widget, "is_essential", False)
         self.ask_if_missing = ask_if_missing
         self.suggest_value = suggest_value
         self.exact_heading_only = exact_heading_only

@@ -97,6 +97,7 @@ class LineResult:
         value: str,
         remember: str = "",
         is_likely: bool = True,
+        is_shared: bool = False,
         level: str = QUESTION,
     ) -> None:
         """Ask the user to choose the value of a cell. The line is not imported until they answer.
@@ -105,10 +106,16 @@ class LineResult:
             choices: (cell text, label) pairs, best match first.
             remember: The key under which the answer is stored for later files. Empty if it is not stored.
             is_likely: Whether the first choice is suggested.
+            is_shared: Whether the preview asks it once for all the rows that have the same text.
             level: INFO if the question was answered before, in which case the line is not held back.
         """
         self.add_message(level, text, column, value)
-        self.messages[-1] |= {"choices": choices, "remember": remember, "likely": is_likely}
+        self.messages[-1] |= {
+            "choices": choices,
+            "remember": remember,
+            "likely": is_likely,
+            "shared": is_shared,
+        }
 
     @property
     def is_rejected(self) -> bool:
@@ -198,9 +205,13 @@ class ImportFormat:
         """Return the label of the choice that calls create_column(), or "" if this user does not have it."""
         return ""
 
-    def create_column(self, heading: str) -> str:
+    def create_column(self, heading: str, *, is_numeric: bool) -> str:
         """Add a column to the format for a heading of a file, and return its name."""
         raise NotImplementedError
+
+    def suggest_columns(self, headings: Sequence[str]) -> dict[str, str]:
+        """Return file heading → column, or "" for none, where the format knows better than similar words."""
+        return {}
 
     def get_file_notes(self, matched: dict[str, str], unused: list[str]) -> list[str]:
         """Return French notes about the whole file, given the headings that match_headings() returned."""
@@ -298,9 +309,9 @@ class LineReader:
         raise NotImplementedError
 
     def clean(self, line: FileLine, line_result: LineResult) -> dict:
-        """Return field name → cleaned value for the non-empty cells. An invalid cell rejects the line.
+        """Return field name → cleaned value for the non-empty cells.
 
-        An empty cell leaves its field out of the result. A cell that contains « (vide) » gives None.
+        An empty or unreadable cell leaves its field out of the result. « (vide) » gives None.
 
         Raises:
             BusinessRuleError: Cleaning the lines of this file takes too much CPU time.
@@ -313,10 +324,11 @@ class LineReader:
             if cell == CLEAR_FIELD_MARKER:
                 values[name] = None
             elif SCIENTIFIC_NOTATION_PATTERN.fullmatch(cell):
-                line_result.add_error(
+                self._report_unreadable(
+                    line_result,
                     "Le tableur a abrégé ce numéro : donnez à la colonne le format Nombre, sans "
                     "décimale, puis enregistrez à nouveau.",
-                    column.column_name,
+                    column,
                     cell,
                 )
             elif cell and cell != SKIP_CELL_MARKER:
@@ -325,7 +337,7 @@ class LineReader:
                 except AmbiguousCellError as ambiguity:
                     values |= self.resolve_ambiguous_cell(name, cell, ambiguity, line_result)
                 except ValueError as error:
-                    line_result.add_error(str(error), column.column_name, cell)
+                    self._report_unreadable(line_result, str(error), column, cell)
                 if not cell.isascii() and GARBLED_CHARACTERS_PATTERN.search(cell):
                     line_result.add_warning(
                         "Des caractères de cette cellule sont illisibles : corrigez-la.",
@@ -335,6 +347,13 @@ class LineReader:
         self._check_time_budget(time.thread_time() - started_at)
         self.check_line(line, line_result)
         return values
+
+    def _report_unreadable(self, line_result: LineResult, reason: str, column: Column, cell: str) -> None:
+        """Warn that an optional cell is left out. Any other cell rejects its line."""
+        if column.required or column.ask_if_missing or column.essential:
+            line_result.add_error(reason, column.column_name, cell)
+        else:
+            line_result.add_warning(f"{reason} Cette valeur n’est pas importée.", column.column_name, cell)
 
     def check_line(self, line: FileLine, line_result: LineResult) -> None:
         """Reject the example line of the template file, and a line that has more cells than headings."""
@@ -383,6 +402,7 @@ class LineReader:
             value=cell,
             remember=question,
             is_likely=is_answered or ambiguity.is_likely,
+            is_shared=ambiguity.is_shared,
             level=INFO if is_answered else QUESTION,
         )
         return {name: column.clean({heading: answer})} if is_answered and answer != SKIP_CELL_MARKER else {}

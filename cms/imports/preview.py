@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from django.core.paginator import Page, Paginator
 from django.db.models import Count, Q, QuerySet
 from django.utils.functional import cached_property
 
-from cms.imports.formats import FileWarning, get_format
+from cms.imports.formats import INFO, QUESTION, FileWarning, get_format
 from cms.imports.models import ImportBatch, ImportRow
 from cms.imports.summaries import describe_import_result, format_line_count, get_confirm_button_label
 
 PAGE_SIZE = 50
+#: The questions of this many rows are asked at a time.
+MAX_ASKED_ROWS = 300
 State = ImportRow.State
 TO_WRITE = Q(state__in=(State.NEW, State.CHANGED))
 
@@ -35,6 +37,22 @@ class PreviewRow:
     @property
     def can_be_included(self) -> bool:
         return self.row.state in (State.NEW, State.CHANGED)
+
+
+@dataclass
+class Question:
+    """A question that is asked once for all the rows that have it.
+
+    Attributes:
+        targets: The row and the index of the message, for each of them.
+    """
+
+    message: dict
+    targets: list[tuple[ImportRow, int]] = field(default_factory=list)
+
+    @property
+    def field_name(self) -> str:
+        return "_".join(f"reponse-{row.line}-{index}" for row, index in self.targets)
 
 
 class Preview:
@@ -90,11 +108,23 @@ class Preview:
         return [PreviewRow(row, description) for row, description in zip(rows, descriptions, strict=True)]
 
     @cached_property
-    def has_questions(self) -> bool:
-        """Whether a row of this page has a question."""
-        return any(
-            message.get("choices") for preview_row in self.rows for message in preview_row.row.messages
-        )
+    def questions(self) -> list[Question]:
+        """The open questions of the whole file, those that concern the most rows first."""
+        questions: dict[tuple, Question] = {}
+        rows = self.batch.rows.filter(state__in=ImportRow.BLOCKED_STATES, messages__icontains=f'"{QUESTION}"')
+        for row in rows[:MAX_ASKED_ROWS]:
+            for index, message in enumerate(row.messages):
+                if message["level"] == QUESTION:
+                    subject = message["text"] if message.get("shared") else message["remember"]
+                    key = subject or (row.line, index), str(message["choices"])
+                    questions.setdefault(key, Question(message)).targets.append((row, index))
+        return sorted(questions.values(), key=lambda question: -len(question.targets))
+
+    @cached_property
+    def has_applied_answers(self) -> bool:
+        """Whether a row of this page has an earlier answer, which can be changed."""
+        messages = (message for preview_row in self.rows for message in preview_row.row.messages)
+        return any(message["level"] == INFO and "choices" in message for message in messages)
 
     @property
     def questions_notice(self) -> str | int:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from django.core.files.base import ContentFile
 from django.db import transaction
+from django.db.models import Q
 
 from cms.core.errors import BusinessRuleError
 from cms.imports.analysis import ANALYSIS_CHUNK_SIZE, get_raw_cells, reanalyse
@@ -106,8 +107,11 @@ def save_column_mapping(
         if not batch.can_map_columns:
             raise BusinessRuleError("Les colonnes de ce fichier ne sont plus modifiables.")
         import_format = get_format(batch.format)
+        numeric = batch.options.get("numeric", ())
         columns = {
-            heading: import_format.create_column(heading) if name == NEW_COLUMN_MARKER else name
+            heading: import_format.create_column(heading, is_numeric=heading in numeric)
+            if name == NEW_COLUMN_MARKER
+            else name
             for heading, name in columns.items()
         }
         chosen = [*filter(None, columns.values()), *filled]
@@ -179,6 +183,19 @@ def correct_row(*, batch: ImportBatch, line: int, cells: Mapping[str, str]) -> I
     reanalyse(batch, {line: corrected})
     row.refresh_from_db()
     return row
+
+
+@transaction.atomic
+def analyse_again(*, batch: ImportBatch) -> None:
+    """Compare a preview with the current records and rules, keeping its answers and corrections.
+
+    In a long file, only the rows that have an error, a question or a warning are read again.
+    """
+    batch = lock_batch_in_preview(batch)
+    rows = batch.rows.all()
+    if batch.rows_total > ANALYSIS_CHUNK_SIZE:
+        rows = rows.filter(Q(state__in=ImportRow.BLOCKED_STATES) | Q(has_warning=True))
+    reanalyse(batch, dict(rows.values_list("line", "raw")))
 
 
 @transaction.atomic

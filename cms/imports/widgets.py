@@ -45,14 +45,22 @@ class AmbiguousCellError(ValueError):
     Attributes:
         is_likely: Whether the first choice is suggested.
         is_reusable: Whether the answer also applies to other rows with the same cell.
+        is_shared: Whether the preview asks it once for all the rows, whatever their cells.
     """
 
     def __init__(
-        self, question: str, choices: Iterable[str], *, is_likely: bool = True, is_reusable: bool = True
+        self,
+        question: str,
+        choices: Iterable[str],
+        *,
+        is_likely: bool = True,
+        is_reusable: bool = True,
+        is_shared: bool = False,
     ) -> None:
         super().__init__(question)
         self.is_likely = is_likely
         self.is_reusable = is_reusable
+        self.is_shared = is_shared
         self.choices = [(choice, choice) for choice in choices]
 
 
@@ -115,6 +123,9 @@ def find_by_stem(text: str, values: Mapping[str, Value]) -> Value | None:
 
 class CellWidget(Widget):
     """The base class of the import widgets."""
+
+    #: Whether every column that uses it is `essential` (see Column).
+    is_essential = False
 
     def render(self, value: Any, obj: object = None, **kwargs: object) -> str:
         return str(value or "")

@@ -146,6 +146,7 @@ class ContactResource(resources.ModelResource):
         widget=StatusChoice(
             ContactStatusChoices, synonyms=ContactStatusChoices.synonyms, ask_if_unknown=True
         ),
+        essential=True,
         suggest_value=suggest_status,
         help="Actif, Désinscrit, NPAI, Plainte ou Non confirmé. Seuls les contacts actifs sont abonnés.",
         example="Actif",
@@ -154,12 +155,14 @@ class ContactResource(resources.ModelResource):
     unsubscribed = Column(
         "Désinscrit",
         widget=FlagWidget(),
+        essential=True,
         help="oui, non ou la date.",
         aliases=("désabonné", "désinscrit le", "désabonné le", "désinscription", "désabonnement", "stop"),
     )
     bounced = Column(
         "NPAI",
         widget=FlagWidget(),
+        essential=True,
         exact_heading_only=True,  # A soft_bounce column must not suppress an address.
         help="oui ou non.",
         aliases=("adresse invalide", "bounce"),

@@ -6,7 +6,7 @@ import pytest
 from openpyxl import Workbook
 from playwright.sync_api import expect
 
-from association.membership.models import Membership, MembershipRules
+from association.membership.models import Membership
 from cms.backoffice.roles import Role
 from tests import factories
 
@@ -33,7 +33,6 @@ ROWS = [
 
 def test_workbook_gives_organisations_members_representatives_and_dues(enter, sound, tmp_path):
     factories.CollegeFactory(name="Hôpitaux")
-    MembershipRules.objects.update_or_create(defaults={"required_texts": []})
     workbook = Workbook()
     workbook.active.title = "Adhérents 2023"
     for sheet, rows in ((workbook.active, ROWS[:1]), (workbook.create_sheet("Adhérents 2024"), ROWS)):

@@ -48,11 +48,11 @@ def test_row_creates_board_with_sessions_pending_approval(hospital):
     ("cells", "state", "expected_message"),
     [
         ({"Code": "213"}, "refused", "choisissez « Os, tissus mous, myélome (209) »"),
-        ({"Code": "457"}, "refused", "n’est pas un code de RCP"),
+        ({"Code": "457"}, "new", "n’est pas un code de RCP"),
         ({"Jour et heure": "un mardi sur deux, 18 h"}, "new", "Ajoutez la date d’une séance"),
         ({"Spécialité": "Uro, Divers"}, "asked", "À quoi correspond"),
         ({"Jour et heure": ""}, "refused", "le jour et l’heure"),
-        ({"Quorum": "oncologie, sorcier"}, "refused", "« sorcier » n’est pas reconnu"),
+        ({"Quorum": "oncologie, sorcier"}, "new", "« sorcier » n’est pas reconnu"),
         ({"Quorum": "oncologie, chirurgie"}, "new", "présent en radiothérapie"),
     ],
 )

@@ -23,7 +23,8 @@ from association.membership.dues.services.dues import issue_call
 from association.membership.models import Due, DuesRate, Membership
 from association.organisations.imports.organisation_matching import OrganisationMatcher
 from association.people.imports.shared_columns import organisation_columns
-from cms.core.french import format_count, format_list
+from cms.core.french import euros, format_count, format_list
+from cms.imports.column_mapping import YEAR_PATTERN
 from cms.imports.columns import Column, FileLabels, normalise_label
 from cms.imports.formats import LineReader, LineResult
 from cms.imports.records import RecordFormat, State, to_json_value
@@ -44,7 +45,9 @@ if TYPE_CHECKING:
     from cms.imports.models import ImportEffect
 
 
-SETTLED = "settled"
+SETTLED, EXEMPT = "settled", "exempt"
+EXEMPT_PATTERN = re.compile(r"exo|(?:exonere|exempte?|dispense)e?|exoneration")
+EXEMPTION_REASON = "Exonération reprise d’un tableur"
 #: The words and abbreviations that spreadsheets commonly use for each payment method.
 PAYMENT_METHOD_SYNONYMS = {
     **dict.fromkeys(("virt", "vrt", "mandat", "mandat administratif"), Payment.Means.TRANSFER),
@@ -52,13 +55,21 @@ PAYMENT_METHOD_SYNONYMS = {
     **dict.fromkeys(("CB", "carte"), Payment.Means.CARD),
     **dict.fromkeys(("espèces", "liquide", "prélèvement"), Payment.Means.OTHER),
 }
-#: These three patterns are matched against folded text, in which punctuation is a space.
-YEAR_PATTERN = re.compile(r"(?<!\d)20\d\d(?!\d)")
+#: These patterns are matched against folded text, in which punctuation is a space.
 FULL_DATE_PATTERN = re.compile(r"(?<!\d)(?:\d\d? \d\d? 20\d\d|20\d\d \d\d \d\d)(?!\d)")
 DUES_HEADING_PATTERN = re.compile(r"\b(?:cotis|montant|appel|paye|paiement|regle|recu)|^20\d\d$")
 
 
-class PaidAmountWidget(EuroCellWidget):
+class DueAmountWidget(EuroCellWidget):
+    """The widget for the amount of a due: a sum in euros, or « exonéré » (EXEMPT)."""
+
+    is_essential = True
+
+    def clean(self, value, row=None, **kwargs):
+        return EXEMPT if EXEMPT_PATTERN.fullmatch(normalise_label(value)) else super().clean(value)
+
+
+class PaidAmountWidget(DueAmountWidget):
     """The widget for the amount received: a sum in euros, or « oui » for the whole amount (SETTLED)."""
 
     def clean(self, value, row=None, **kwargs):
@@ -68,22 +79,28 @@ class PaidAmountWidget(EuroCellWidget):
         return super().clean("0" if word in NO_WORDS else value)
 
 
-def suggest_year(labels: FileLabels) -> str:
-    """Return the year named by the dues headings and the sheet, else by the file name.
+def find_years(text: str) -> set[int]:
+    """Return the years that a text names. A full date, such as the day of an export, is ignored."""
+    return set(map(int, YEAR_PATTERN.findall(FULL_DATE_PATTERN.sub("", normalise_label(text)))))
 
-    Nothing is suggested if they name several years. A full date, such as the day of an export, is ignored.
+
+def find_heading_years(headings: Iterable[str]) -> dict[str, int]:
+    """Return heading → year, for the headings about the dues of one year, such as « Payé en 2026 »."""
+    return {
+        heading: years.pop()
+        for heading in headings
+        if DUES_HEADING_PATTERN.search(normalise_label(heading)) and len(years := find_years(heading)) == 1
+    }
+
+
+def suggest_year(labels: FileLabels) -> str:
+    """Return the latest year of the dues headings, else the year of the sheet, else that of the file name.
+
+    Nothing is suggested if the sheet disagrees with the headings.
     """
-    headings = [
-        heading for heading in labels.headings if DUES_HEADING_PATTERN.search(normalise_label(heading))
-    ]
-    for texts in ([*headings, labels.sheet_name], [labels.file_name]):
-        if years := {
-            year
-            for text in texts
-            for year in YEAR_PATTERN.findall(FULL_DATE_PATTERN.sub("", normalise_label(text)))
-        }:
-            return years.pop() if len(years) == 1 else ""
-    return ""
+    latest = sorted(find_heading_years(labels.headings).values())[-1:]
+    years = {*latest, *find_years(labels.sheet_name)} or find_years(labels.file_name)
+    return str(years.pop()) if len(years) == 1 else ""
 
 
 class DueResource(resources.Resource):
@@ -102,8 +119,8 @@ class DueResource(resources.Resource):
     amount = Column(
         "Montant",
         "amount",
-        widget=EuroCellWidget(int(MAX_AMOUNT)),
-        help="En euros. Par défaut, le montant du collège pour cette année.",
+        widget=DueAmountWidget(int(MAX_AMOUNT)),
+        help="En euros, ou « exonéré ». Par défaut, le montant du collège pour cette année.",
         example="250,00",
         aliases=("cotisation", "montant dû"),
     )
@@ -111,6 +128,7 @@ class DueResource(resources.Resource):
         "Appelée le",
         "called_on",
         widget=DateCellWidget(),
+        essential=True,
         help="jj/mm/aaaa. Date d’envoi de l’appel, par courrier ou par e-mail. Il ne sera pas renvoyé. "
         "Par défaut, la date du paiement.",
         example="15/01/2024",
@@ -136,6 +154,7 @@ class DueResource(resources.Resource):
         "Reçu le",
         "paid_on",
         widget=DateCellWidget(),
+        essential=True,
         help="jj/mm/aaaa. Par défaut, la date de l’import.",
         example="12/02/2024",
         aliases=("payé le", "réglé le", "date de paiement", "date de règlement", "date règlement"),
@@ -170,7 +189,7 @@ class DuesFormat(RecordFormat):
     record_noun = "la cotisation"
     locked_relations = ("membership",)
     prefetched_relations = ("membership__organisation",)
-    non_field_names = frozenset({"received"})
+    non_field_names = frozenset({"received", "is_new_call"})
     related_fields = frozenset({"called_on", "due_on", "paid", "paid_on", "means", "payment_reference"})
 
     def can_import(self, user):
@@ -179,23 +198,8 @@ class DuesFormat(RecordFormat):
     def get_reader(self, headings):
         return DueReader(DueResource(), headings)
 
-    def get_preview_warnings(self, rows):
-        """Warn about the dates that the file may lack: those of calls sent on paper, and of payments."""
-        count = rows.filter(values__called_on=None, values__received="").count()
-        uncalled = f"{format_count(count, 'cotisation')} {'restent' if count > 1 else 'reste'} à appeler"
-        advice = "si l’appel a déjà été envoyé, remplissez la colonne « Appelée le » sur toutes les lignes"
-        warnings = [f"{uncalled} : {advice}."] if count else []
-        if undated := rows.filter(values__paid_on=timezone.localdate().isoformat()).count():
-            warnings.append(
-                "La date d’aujourd’hui sera enregistrée pour "
-                f"{format_count(undated, 'paiement')}. Pour une autre "
-                "date, remplissez la colonne « Reçu le »."
-            )
-        return warnings
-
-    def describe_scope(self, rows):
-        years = sorted(set(rows.values_list("values__year", flat=True)))
-        return f"pour {format_list([str(year) for year in years])}" if years else ""
+    def record_columns(self):
+        return super().record_columns() | {"reduction_reason": Column("Motif", widget=TextCellWidget())}
 
     def write(self, rows, audit_builder):
         effects, entries = super().write(rows, audit_builder)
@@ -223,6 +227,33 @@ class DuesFormat(RecordFormat):
         delete_payments(payments)
         Due.objects.filter(invoice__in=invoices).update(invoice=None)
         delete_invoices(invoices)
+
+
+def describe_imported_dues(dues: list[dict]) -> list[str]:
+    """Return French sentences about what staged dues add to the ledger, and the dates that they lack."""
+    sentences = []
+    calls = [Decimal(due["amount"]) for due in dues if due["is_new_call"]]
+    payments = [Decimal(due["received"]) for due in dues if due["received"]]
+    if created := [
+        f"{format_count(len(amounts), noun)} ({euros(sum(amounts))})"
+        for noun, amounts in (("facture", calls), ("paiement", payments))
+        if amounts
+    ]:
+        sentences.append(
+            f"Pour les cotisations, cet import crée {format_list(created)}, avec une numérotation à part. "
+            "Aucun e-mail n’est envoyé."
+        )
+    if count := sum(not due["called_on"] and Decimal(due["amount"]) > 0 for due in dues):
+        sentences.append(
+            f"{format_count(count, 'cotisation')} {'restent' if count > 1 else 'reste'} à appeler : si "
+            "l’appel a déjà été envoyé, remplissez la colonne « Appelée le » sur toutes les lignes."
+        )
+    if undated := sum(due.get("paid_on") == timezone.localdate().isoformat() for due in dues):
+        sentences.append(
+            f"La date d’aujourd’hui sera enregistrée pour {format_count(undated, 'paiement')}. Pour une "
+            "autre date, remplissez la colonne « Reçu le »."
+        )
+    return sentences
 
 
 def write_to_ledger(due: Due, values: dict, user: User | None) -> dict[str, object]:
@@ -255,7 +286,9 @@ def get_balances(effects: Iterable[ImportEffect]) -> dict[int, str]:
 
 def get_account(due: Due) -> DueAccount:
     written_off = due.net_amount - due.paid - due.outstanding
-    return DueAccount(due.net_amount, due.paid, due.called_on, due.due_on, written_off, bool(due.reduction))
+    return DueAccount(
+        due.net_amount, due.paid, due.called_on, due.due_on, written_off, bool(due.reduction_reason)
+    )
 
 
 class DueReader(LineReader):
@@ -265,7 +298,9 @@ class DueReader(LineReader):
         super().__init__(resource, headings)
         self.today = timezone.localdate()
         self.payment_days = FinanceSettings.current().dues_payment_days
-        self.rates = {(rate.college_id, rate.year): rate.amount for rate in DuesRate.objects.all()}
+        self.rates = {
+            (rate.college_id, rate.year): rate for rate in DuesRate.objects.select_related("bracket_field")
+        }
 
     def compare(self, line_results, cells_list):
         matcher = OrganisationMatcher(cells_list, self.columns)
@@ -311,10 +346,11 @@ class DueReader(LineReader):
         if line_result.is_rejected:
             return
         due, college = dues.get((membership.pk, year)), periods[-1].college_id
+        rate = self.rates.get((college, year))
         outcome = compare_imported_due(
             due and get_account(due),
             parse_imported_due(cells),
-            college_rate=self.rates.get((college, year)),
+            college_rate=rate and rate.get_price(organisation)[0],
             payment_days=self.payment_days,
             today=self.today,
         )
@@ -325,6 +361,9 @@ class DueReader(LineReader):
             line_result.values = {"membership": membership.pk, "year": year, "college": college}
             line_result.values |= {name: to_json_value(getattr(outcome, name)) for name in DUE_FIELDS}
             line_result.values |= self._get_payment_values(cells, outcome)
+            line_result.values["is_new_call"] = bool(outcome.called_on and not (due and due.called_on))
+            if is_exempt(cells):
+                line_result.values["reduction_reason"] = EXEMPTION_REASON
             self._set_state(line_result, due, outcome)
 
     def _get_payment_values(self, cells: dict, outcome: DueImportResult) -> dict[str, object]:
@@ -347,6 +386,8 @@ class DueReader(LineReader):
             name: [to_json_value(getattr(get_account(due), name)), to_json_value(getattr(outcome, name))]
             for name in DUE_FIELDS
         }
+        if "reduction_reason" in line_result.values and due.net_amount:
+            pairs["reduction_reason"] = [due.reduction_reason, EXEMPTION_REASON]
         if outcome.received:
             pairs["paid"] = [to_json_value(due.paid), to_json_value(due.paid + outcome.received)]
             pairs["paid_on"] = [None, to_json_value(outcome.received_on)]
@@ -354,13 +395,17 @@ class DueReader(LineReader):
         line_result.state = State.CHANGED if line_result.changes else State.UNCHANGED
 
 
+def is_exempt(cells: dict) -> bool:
+    return EXEMPT in (cells.get("amount"), cells.get("paid"))
+
+
 def parse_imported_due(cells: dict) -> ImportedDue:
     paid = cells.get("paid")
     return ImportedDue(
-        amount=cells.get("amount"),
+        amount=Decimal("0.00") if is_exempt(cells) else cells.get("amount"),
         called_on=cells.get("called_on"),
         due_on=cells.get("due_on"),
-        paid=None if paid == SETTLED else paid,
+        paid=None if paid in (SETTLED, EXEMPT) else paid,
         paid_on=cells.get("paid_on"),
         settled=paid == SETTLED,
     )

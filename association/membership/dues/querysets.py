@@ -26,7 +26,7 @@ class DueQuerySet(models.QuerySet):
             ),
             state=Case(
                 When(invoice__isnull=False, then=Subquery(invoice.values("state"))),
-                When(amount=0, then=Value(DueState.NOTHING.value)),
+                When(amount=0, reduction_reason="", then=Value(DueState.NOTHING.value)),
                 When(amount=F("reduction"), then=Value(DueState.EXEMPT.value)),
                 default=Value(DueState.TO_CALL.value),
             ),

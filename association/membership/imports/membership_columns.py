@@ -117,6 +117,7 @@ class MembershipResource(resources.Resource):
         "Candidature le",
         "applied_on",
         widget=StartDateCellWidget(),
+        essential=True,  # It tells which membership of the organisation the line is about.
         help=f"{DATE_FORMAT_HELP} Par défaut, la date d’admission.",
         example="10/01/2024",
     )
@@ -125,7 +126,8 @@ class MembershipResource(resources.Resource):
         "admitted_on",
         widget=StartDateCellWidget(),
         ask_if_missing=True,
-        help=f"{DATE_FORMAT_HELP} Laissez vide si la candidature est en attente.",
+        help=f"{DATE_FORMAT_HELP} L’organisation est membre dès ce jour, même sans signature. Laissez vide "
+        "si la candidature est en attente.",
         example="15/03/2024",
         aliases=("adhérent depuis", "membre depuis", "date d’adhésion", "adhésion le"),
     )

@@ -189,13 +189,15 @@ class MembershipReader(LineReader):
         )
         if existing.history.is_new:
             self._check_new_membership(cells, line_result)
+            existing.signatures_waived = bool(cells.get("admitted_on"))
         claim = self._parse_history(cells, line_result)
         if organisation is None:
             return
         line_result.keys = [f"membership:{organisation.pk}"]
         if line_result.is_rejected:
             return
-        to_add = compute_additions(existing.history, claim, self.adopted, self.today, self.required)
+        required = () if existing.signatures_waived else self.required
+        to_add = compute_additions(existing.history, claim, self.adopted, self.today, required)
         for reason in to_add.errors:
             line_result.add_error(reason)
         if existing.history.is_new:
@@ -289,7 +291,8 @@ class MembershipReader(LineReader):
                 if existing.history.period
                 else "",
             },
-            missing=to_add.missing,
+            missing=[] if existing.signatures_waived else to_add.missing,
+            signatures_waived=existing.signatures_waived,
         )
 
 

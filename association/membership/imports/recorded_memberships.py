@@ -34,6 +34,7 @@ class RecordedMembership:
 
     history: MembershipHistory = field(default_factory=MembershipHistory)
     membership_id: int | None = None
+    signatures_waived: bool = False
 
 
 class MembershipIndex:
@@ -43,7 +44,9 @@ class MembershipIndex:
         self.lives = defaultdict(list)
         for membership in _get_prefetched_memberships().filter(organisation__in=organisations):
             self.lives[membership.organisation_id].append(
-                RecordedMembership(build_membership_history(membership), membership.pk)
+                RecordedMembership(
+                    build_membership_history(membership), membership.pk, membership.signatures_waived
+                )
             )
         self.partnerships = defaultdict(list)
         for partnership in Partnership.objects.filter(organisation__in=organisations):

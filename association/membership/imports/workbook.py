@@ -8,21 +8,24 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from django.db import IntegrityError
-from django.db.models import Count, Q
+from django.db.models import Count, Q, QuerySet
+from django.urls import reverse
 from django.utils import timezone
+from django.utils.html import format_html
 
-from association.membership.dues.imports import DuesFormat
+from association.membership.dues.imports import DuesFormat, describe_imported_dues, find_heading_years
 from association.membership.imports.memberships import MISSING_LABEL, MembershipsFormat
 from association.membership.imports.workbook_columns import (
     IDENTIFIERS,
     NAME,
+    PREVIOUS_YEAR_HEADINGS,
     REFERENCE,
     ROLE_LABELS,
     TOWN,
     YEAR,
     WorkbookResource,
 )
-from association.membership.models import Membership
+from association.membership.models import College, Membership
 from association.membership.representatives.imports import RepresentativesFormat
 from association.membership.representatives.models import Representative
 from association.organisations.imports.organisation_matching import OrganisationMatcher
@@ -46,8 +49,9 @@ from cms.imports.chains import (
     rolled_back,
     run_format,
 )
+from cms.imports.column_mapping import YEAR_PATTERN, suggest_column_mapping
 from cms.imports.confirmation import StaleRowsError
-from cms.imports.formats import ERROR, INFO, ImportFormat, LineReader, LineResult
+from cms.imports.formats import ERROR, INFO, WARNING, ImportFormat, LineReader, LineResult
 from cms.imports.models import ImportBatch, ImportEffect
 from cms.imports.reading import FileLine
 from cms.imports.records import State, lock_records
@@ -60,6 +64,8 @@ ORGANISATIONS, MEMBERSHIPS, PEOPLE, REPRESENTATIVES, DUES = FORMATS = (
     DuesFormat(),
 )
 ORGANISATION_REFERENCE = "Organisation : référence"
+#: A dash stands for an empty cell, as under a year for which nothing was due.
+DASHES = frozenset("-–—/")
 
 
 NOT_A_MEMBER = (
@@ -88,9 +94,20 @@ class WorkbookFormat(ImportFormat):
     def get_new_column_label(self, user):
         return ORGANISATIONS.get_new_column_label(user)
 
-    def create_column(self, heading):
-        name = ORGANISATIONS.create_column(heading)
+    def create_column(self, heading, *, is_numeric):
+        name = ORGANISATIONS.create_column(heading, is_numeric=is_numeric)
         return WorkbookResource().headings["organisation"][name]
+
+    def suggest_columns(self, headings):
+        """Read headings such as « Payé le (2025) » by their year. Only the latest two years are read."""
+        years, suggested = find_heading_years(headings) if is_available(DuesFormat) else {}, {}
+        for heading, year in years.items():
+            words = YEAR_PATTERN.sub("", heading).strip() or "Montant"
+            name = suggest_column_mapping(DUES, [words]).get(words, "")
+            names = {0: name, 1: PREVIOUS_YEAR_HEADINGS.get(name, "")}
+            name = names.get(max(years.values()) - year, "")
+            suggested[heading] = "" if name in suggested.values() else name
+        return suggested
 
     def get_reader(self, headings):
         return WorkbookReader(WorkbookResource(), headings)
@@ -108,22 +125,24 @@ class WorkbookFormat(ImportFormat):
             organisations=Count("pk", filter=Q(values__creates_organisation=True)),
             holders=Count("pk", filter=Q(values__term_count__gte=1)),
             deputies=Count("pk", filter=Q(values__term_count=2)),
-            dues=Count("pk", filter=Q(values__has_key="year")),
         )
         clauses = []
         if counts["organisations"]:
             clauses.append(format_count(counts["organisations"], "nouvelle organisation"))
         if counts["holders"]:
             clauses.append(format_count(counts["holders"] + counts["deputies"], "représentant"))
-        if counts["dues"]:
-            years = DUES.describe_scope(rows.filter(values__has_key="year"))
-            clauses.append(f"{format_count(counts['dues'], 'cotisation')} {years}")
+        if dues := _get_staged_dues(rows):
+            years = format_list(sorted({str(due["year"]) for due in dues}))
+            clauses.append(f"{format_count(len(dues), 'cotisation')} pour {years}")
         return f"(avec {format_list(clauses)})" if clauses else ""
 
     def get_preview_warnings(self, rows):
-        return MEMBERSHIPS.get_preview_warnings(rows) + DUES.get_preview_warnings(
-            rows.filter(values__has_key="year")
-        )
+        if not College.objects.exists():
+            advice = (
+                '<a href="{}">Créez d’abord vos collèges</a>, puis cliquez ici sur « Analyser de nouveau ».'
+            )
+            return [format_html(advice, reverse("college:index"))]
+        return MEMBERSHIPS.get_preview_warnings(rows) + describe_imported_dues(_get_staged_dues(rows))
 
     def find_stale_rows(self, batch, rows):
         """Lock the organisations. Stale rows are found by write(), which reads the lines again."""
@@ -160,6 +179,10 @@ class WorkbookFormat(ImportFormat):
 
     def export_rows(self):
         return MEMBERSHIPS.export_rows()
+
+
+def _get_staged_dues(rows: QuerySet) -> list[dict]:
+    return [due for dues in rows.values_list("values__dues", flat=True) for due in dues or ()]
 
 
 def _is_stale(previewed: dict, result: LineResult) -> bool:
@@ -217,10 +240,13 @@ class WorkbookRun:
         self.lines = []
         for line in lines:
             cells = {name: line.cells.get(heading, "") for name, heading in reader.headings.items()}
+            cells = {name: "" if cell in DASHES else cell for name, cell in cells.items()}
             self.lines.append(ChainedLine(line.number, cells))
             reader.check_line(line, self.lines[-1].result)
         self.organisation_ids, self.membership_ids, self.entries = {}, {}, []
-        self.has_dues_or_people = self._any_has_cells("dues", *(("person", kind) for kind in ROLE_LABELS))
+        self.has_dues_or_people = self._any_has_cells(
+            "dues", "previous dues", *(("person", kind) for kind in ROLE_LABELS)
+        )
         self.only_updates = (
             self.has_dues_or_people and not self._any_has_cells("membership") and Membership.objects.exists()
         )
@@ -228,17 +254,13 @@ class WorkbookRun:
     def execute(self, audit_builder: ImportAuditBuilder, *, is_preview: bool) -> None:
         """Fill in the result of each line. A preview writes only what a later part needs to find."""
         last_builder = None if is_preview else audit_builder
-        with_dues = [line for line in self.lines if self._has_cells(line, "dues")]
         self._import_organisations(audit_builder)
         if self.only_updates:
             self._find_memberships()
         else:
             self._import_memberships(audit_builder if self.has_dues_or_people else last_builder)
         self._import_terms(self._import_people(audit_builder), last_builder)
-        parts = [self._make_part(line, "dues", ORGANISATION_REFERENCE, "Cotisation") for line in with_dues]
-        self.entries += run_format(DUES, parts, last_builder)
-        for part in parts:
-            _explain_inactive_membership(part)
+        self._import_dues(last_builder)
         for line in self.lines:
             self._conclude(line)
 
@@ -371,17 +393,42 @@ class WorkbookRun:
             parts.append(part)
         self.entries += run_format(REPRESENTATIVES, parts, audit_builder)
 
+    def _import_dues(self, audit_builder: ImportAuditBuilder | None) -> None:
+        """Import the dues of each line: those of the year before, if any, then those of its year."""
+        parts = []
+        for line in self.lines:
+            if self._has_cells(line, "previous dues"):
+                part = self._make_part(line, "previous dues", ORGANISATION_REFERENCE, "Cotisation précédente")
+                year = line.cells.get(YEAR, "")
+                part.headings = {**part.headings, YEAR: YEAR}
+                part.supplied[YEAR] = str(int(year) - 1) if YEAR_PATTERN.fullmatch(year) else year
+                parts.append(part)
+            if self._has_cells(line, "dues"):
+                parts.append(self._make_part(line, "dues", ORGANISATION_REFERENCE, "Cotisation"))
+        adjustment = () if self.only_updates else (_skip_unreadable_due,)
+        self.entries += run_format(DUES, parts, audit_builder, *adjustment)
+        for part in parts:
+            _explain_inactive_membership(part)
+
     def _conclude(self, line: ChainedLine) -> None:
         """Set the state and the values of a line. The formats' warnings about the file read these values."""
         result, rows = line.result, line.rows
         result.values["description"] = [] if result.is_rejected else line.description
         if result.is_rejected:
             return
-        for row in (*rows.get(MEMBERSHIPS.name, ()), *rows.get(DUES.name, ())):
+        for row in rows.get(MEMBERSHIPS.name, ()):
             result.values = row.values | result.values
+        result.values["dues"] = [row.values for row in rows.get(DUES.name, ())]
         result.values["term_count"] = len(rows.get(REPRESENTATIVES.name, ()))
         is_new = any(row.state == State.NEW for row in rows.get(MEMBERSHIPS.name, ()))
         result.state = State.NEW if is_new else State.CHANGED if rows else State.UNCHANGED
+
+
+def _skip_unreadable_due(result: LineResult) -> None:
+    """Import the member without a due that has an unreadable cell: a default would be a guess."""
+    for message in result.messages:
+        if message["level"] == ERROR and message["value"]:
+            message |= {"level": WARNING, "text": f"{message['text']} Cette cotisation n’est pas importée."}
 
 
 def _explain_inactive_membership(dues: LinePart) -> None:

@@ -21,8 +21,13 @@ IDENTITY_HEADINGS = {"Raison sociale": NAME} | {heading: heading for heading in 
 #: The fields of an organisation that only its own import sets.
 OMITTED_FIELDS = (
     *("display_name", "parent_id", "latitude", "longitude", "closed_on", "source", "source_date"),
-    *("service_code", "order_number", "requires_service_code", "requires_order_number"),
+    *("requires_service_code", "requires_order_number"),
 )
+#: Column of the dues → the column of the workbook that gives it for the year before.
+PREVIOUS_YEAR_HEADINGS = {
+    heading: f"Année précédente : {heading.lower()}"
+    for heading in ("Montant", "Appelée le", "Reçu", "Reçu le")
+}
 ROLE_LABELS = {Representative.Kind.HOLDER: "Représentant", Representative.Kind.DEPUTY: "Suppléant"}
 #: Field of a person → the end of its heading, and the other headings that it has for the holder.
 PERSON_COLUMNS = {
@@ -41,13 +46,13 @@ class WorkbookResource(resources.Resource):
 
     Attributes:
         headings: Part of a line → {column of the format that reads it: column of the workbook}. The parts are
-            "organisation", "membership", "dues", and ("person", kind) and ("term", kind) for each kind of
-            representative.
+            "organisation", "membership", "dues", "previous dues", and ("person", kind) and ("term", kind)
+            for each kind of representative.
     """
 
     def __init__(self):
         super().__init__()
-        self.headings = {"organisation": dict(IDENTITY_HEADINGS), "dues": {}}
+        self.headings = {"organisation": dict(IDENTITY_HEADINGS), "dues": {}, "previous dues": {}}
         self._taken = set()
         self._add_all("membership", MembershipResource().fields.values())
         for heading in IDENTITY_HEADINGS.values():
@@ -77,6 +82,9 @@ class WorkbookResource(resources.Resource):
 
     def _add_dues(self) -> None:
         self._add_all("dues", (column for name, column in DueResource.fields.items() if name != "reference"))
+        for name, heading in PREVIOUS_YEAR_HEADINGS.items():
+            options = {"aliases": (), "example": "", "help": "Si le tableur a deux années côte à côte."}
+            self._add("previous dues", self.fields[name], heading, exact_heading_only=True, **options)
 
     def _add_organisation(self) -> None:
         for column in OrganisationsFormat().columns():

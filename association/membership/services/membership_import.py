@@ -57,6 +57,7 @@ class MembershipPlan:
     signatures: list = field(default_factory=list)
     period: dict | None = None
     missing: list = field(default_factory=list)
+    signatures_waived: bool = False
 
     @property
     def ended_on(self) -> str | None:
@@ -128,7 +129,10 @@ def _get_or_create_memberships(plans: Sequence[MembershipPlan]) -> list[Membersh
     memberships = [
         existing.get(plan.membership)
         or Membership(
-            organisation=organisations[plan.organisation], status=Status.CANDIDATE, ended_on=plan.ended_on
+            organisation=organisations[plan.organisation],
+            status=Status.CANDIDATE,
+            ended_on=plan.ended_on,
+            signatures_waived=plan.signatures_waived,
         )
         for plan in plans
     ]

@@ -34,7 +34,10 @@ def compute_statuses(memberships: Collection[Membership], *, required: Collectio
     today = timezone.localdate()
     for instance in memberships:
         state = compute_membership_state(
-            events_by_membership[instance.pk], signed[instance.pk], today, required
+            events_by_membership[instance.pk],
+            signed[instance.pk],
+            today,
+            () if instance.signatures_waived else required,
         )
         instance.status = state.status or Status.CANDIDATE
         instance.active_from, instance.ended_on = state.active_from, state.ended_on

@@ -16,7 +16,7 @@ class FinessStructuresResource(resources.Resource):
     )
     nature = Column("Nature", widget=TextCellWidget(), help="« entité juridique », ou rien pour un site.")
     entity = Column("N° FINESS de l’entité juridique", widget=TextCellWidget(9))
-    name = Column("Nom", widget=TextCellWidget(200), help="Gardé tel quel.")
+    name = Column("Nom", widget=TextCellWidget(200), essential=True, help="Gardé tel quel.")
     siret = Column("N° SIRET", widget=ValidatedCellWidget(clean_siret), help="14 chiffres.")
     shared = Column("SIRET commun à plusieurs sites", widget=TextCellWidget(), help="oui, ou rien.")
     number = Column("Numéro", widget=TextCellWidget(15))

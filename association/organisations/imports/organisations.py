@@ -39,7 +39,7 @@ from association.organisations.services.name_index import OrganisationNameIndex
 from association.organisations.services.organisation_import import create_organisations
 from association.organisations.territory import department_codes
 from association.organisations.towns import find_department_for_town, find_town
-from cms.core.cleaners import clean_rna
+from cms.core.cleaners import clean_email, clean_rna
 from cms.imports.columns import Column
 from cms.imports.formats import INFO, NAMESAKE_KEY_PREFIX, LineResult
 from cms.imports.keyed_records import KeyedFormat, KeyedReader
@@ -64,6 +64,11 @@ KIND_SYNONYMS = {
     **dict.fromkeys(("établissement", "association", "société", "organisme"), Organisation.Kind.LEGAL_ENTITY),
     **dict.fromkeys(("site", "antenne"), Organisation.Kind.SITE),
     **dict.fromkeys(("autre", "collectif", "de fait", "autre (de fait)"), Organisation.Kind.OTHER),
+}
+SECTOR_SYNONYMS = {
+    **dict.fromkeys(("EPS", "établissement public"), Organisation.Sector.PUBLIC),
+    **dict.fromkeys(("ESPIC", "PSPH", "privé non lucratif", "PNL"), Organisation.Sector.NON_PROFIT),
+    **dict.fromkeys(("privé lucratif", "privé commercial"), Organisation.Sector.PRIVATE),
 }
 
 
@@ -154,9 +159,10 @@ class OrganisationResource(resources.Resource):
     sector = Column(
         "Secteur",
         "sector",
-        widget=ChoiceCellWidget(Organisation.Sector),
+        widget=ChoiceCellWidget(Organisation.Sector, synonyms=SECTOR_SYNONYMS, ask_if_unknown=True),
         help="Public, Privé d’intérêt collectif, Privé ou Non renseigné.",
         example="Public",
+        aliases=("public / privé", "secteur public / privé"),
     )
     cancer_status = Column(
         "Statut en cancérologie",
@@ -169,6 +175,13 @@ class OrganisationResource(resources.Resource):
         "is_regional_referral_centre",
         widget=YesNoCellWidget(),
         help="oui ou non.",
+    )
+    billing_email = Column(
+        "E-mail de facturation",
+        "billing_email",
+        widget=ValidatedCellWidget(clean_email),
+        help="Reçoit les appels de cotisation, les factures et les relances.",
+        aliases=("mail facturation", "mail compta", "mail comptabilité", "e-mail comptabilité"),
     )
     service_code = Column(
         "Code service Chorus Pro", "service_code", widget=TextCellWidget(100), aliases=("code service",)
@@ -201,6 +214,7 @@ class OrganisationResource(resources.Resource):
         "department_id",
         widget=DepartmentWidget(),
         help="Nom ou numéro. Par défaut, il est déduit du code postal ou de la commune.",
+        aliases=("dépt", "dpt"),
     )
     latitude = Column("Latitude", "latitude", widget=DecimalCellWidget(5, -90, 90), help=POSITION_HELP)
     longitude = Column("Longitude", "longitude", widget=DecimalCellWidget(5, -180, 180), help=POSITION_HELP)
@@ -257,7 +271,9 @@ class BaseOrganisationFormat(KeyedFormat):
             values.get(name, getattr(record, name, None)) for name in ("latitude", "longitude")
         )
         if (latitude is None) != (longitude is None):
-            line_result.add_error("Indiquez à la fois la latitude et la longitude.")
+            line_result.add_warning("Position non importée : il faut à la fois la latitude et la longitude.")
+            for name in ("latitude", "longitude"):
+                values.pop(name, None)
 
 
 class LocatedLineReader(KeyedReader):
@@ -351,22 +367,24 @@ class OrganisationsFormat(CustomFieldsFormatMixin, BaseOrganisationFormat):
     def _deduce_kind(self, values: dict, line_result: LineResult, reader: OrganisationReader) -> None:
         """Infer a missing kind: a line with a parent is a site, and some names indicate a legal entity.
 
-        Otherwise the user is asked, and the answer applies to this organisation only.
+        So does an RNA number. Otherwise the user is asked, once for all the organisations of the file.
         """
         if values.get("kind"):
             return
         if values.get("parent"):
             values["kind"] = Kind.SITE.value
-        elif is_legal_entity_name(values.get("name") or ""):
+        elif values.get("rna") or is_legal_entity_name(values.get("name") or ""):
             values["kind"] = Kind.LEGAL_ENTITY.value
             line_result.add_message(
-                INFO, "Personnalité juridique déduite du nom : entité juridique.", "Personnalité juridique"
+                INFO, "Personnalité juridique déduite : entité juridique.", "Personnalité juridique"
             )
         elif not line_result.has_error_in(("Référence", "Personnalité juridique")):
             ambiguity = AmbiguousCellError(
-                "Quelle est sa personnalité juridique ? Elle ne peut pas être déduite du nom.",
+                "Quelle est la personnalité juridique ? Elle ne peut pas être déduite du nom. Un "
+                "établissement ou une association qui adhère en son nom est une entité juridique.",
                 Kind.labels,
                 is_likely=False,
+                is_shared=True,
             )
             subject = ", ".join(filter(None, _get_name_and_town(values))) if values.get("name") else ""
             values.update(reader.resolve_ambiguous_cell("kind", subject, ambiguity, line_result))

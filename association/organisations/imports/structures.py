@@ -19,14 +19,13 @@ from association.organisations.imports.organisations import BaseOrganisationForm
 from association.organisations.models import FinessCategory, Organisation
 from association.organisations.rules.display_names import recase_street, recase_town
 from association.organisations.rules.places import get_postcode_department, is_within_outline
-from cms.imports.formats import ERROR, INFO, WARNING, LineResult
+from cms.imports.formats import INFO, LineResult
 from cms.imports.streams import StreamedFormat
 from cms.imports.widgets import DecimalCellWidget
 
 Kind = Organisation.Kind
 #: The columns that are copied unchanged to the field of the same name.
 COPIED_COLUMNS = ("finess", "siret", "name", "phone", "email", "closed_on", "source", "source_date")
-ESSENTIAL_HEADINGS = ("N° FINESS", "Nom")
 COORDINATE_WIDGETS = {"latitude": DecimalCellWidget(5, -90, 90), "longitude": DecimalCellWidget(5, -180, 180)}
 
 
@@ -138,14 +137,6 @@ class FinessStructuresReader(LocatedLineReader):
     def __init__(self, record_format, headings):
         super().__init__(record_format, headings)
         self.types = dict(FinessCategory.objects.values_list("code", "default_type_id"))
-
-    def clean(self, line, line_result):
-        """Skip invalid cells with a warning. Only an invalid FINESS number or name rejects the line."""
-        values = super().clean(line, line_result)
-        for message in line_result.messages:
-            if message["level"] == ERROR and message["column"] not in ESSENTIAL_HEADINGS:
-                message |= {"level": WARNING, "text": f"{message['text']} Cette valeur n’est pas reprise."}
-        return values
 
     def _changes(self, values, record):
         """Report no change if only the source or its date differs, as in a newer file with the same data."""

@@ -21,6 +21,8 @@ TOWN_HEADING_ALIASES = ("commune", "ville", "localité")
 class OrganisationReferenceWidget(CellWidget):
     """A widget for an organisation reference such as O00012. Any label after a dash is ignored."""
 
+    is_essential = True
+
     def clean(self, value, row=None, **kwargs):
         if not value:
             return None
@@ -41,6 +43,8 @@ class ReferenceOrNewWidget(OrganisationReferenceWidget):
 
 class LegalEntityWidget(LookupCellWidget):
     """A widget that finds a legal entity by reference, FINESS or SIRET, and renders it with its name."""
+
+    is_essential = True
 
     def __init__(self):
         super().__init__(Organisation, by=())

@@ -10,6 +10,8 @@ PERSON_REFERENCE_PATTERN = re.compile(r"P0*([1-9]\d{0,9})(?:\s*[–-].*)?", re.I
 class PersonReference(CellWidget):
     """A widget that reads a reference such as P00012 as a primary key, ignoring any text after a dash."""
 
+    is_essential = True
+
     def __init__(self, subject_label: str = "La référence d’une personne") -> None:
         """Store `subject_label`, the French name of the cell with which the error message starts."""
         super().__init__()

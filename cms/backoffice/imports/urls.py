@@ -19,6 +19,7 @@ urlpatterns = [
     path("<int:pk>/colonnes/", columns.ColumnMappingView.as_view(), name="columns"),
     path("<int:pk>/hors-region/", actions.IncludeOutOfScopeRowsView.as_view(), name="out_of_scope"),
     path("<int:pk>/repondre/", actions.AnswerView.as_view(), name="answer"),
+    path("<int:pk>/analyser/", actions.AnalyseAgainView.as_view(), name="analyse"),
     path("<int:pk>/confirmer/", actions.ConfirmView.as_view(), name="confirm"),
     path("<int:pk>/abandonner/", actions.AbandonView.as_view(), name="abandon"),
     path("<int:pk>/annuler/", pages.UndoView.as_view(), name="undo"),

@@ -60,6 +60,7 @@ class HistoricalFigureResource(resources.ModelResource):
         "Mois",
         "month",
         widget=MonthOfYear(),
+        essential=True,
         help="En lettres ou en chiffres ; vide pour l’année entière.",
         example="mars",
     )

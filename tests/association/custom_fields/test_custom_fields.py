@@ -172,7 +172,7 @@ def test_import_creates_updates_and_restores_values(name, model, cells):
         return upload(name, [[*cells, *values], [*cells.values(), *values.values()]])
 
     keys, import_format = create_fields(model), get_format(name)
-    assert stage({"Étiquettes": "Inconnue"}).rows.get().state == "refused"
+    assert stage({"Étiquettes": "Inconnue"}).rows.get().has_warning
     confirm(batch=stage(DESCRIPTION), user=None)
     assert model.objects.get().custom_values == keys.values
     headings, rows = import_format.export_rows()

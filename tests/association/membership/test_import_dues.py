@@ -88,7 +88,7 @@ def test_missing_year_column_is_asked_again_for_each_file(staffer, clinic):
         assert 'value="2025"' not in page
         batch = save_column_mapping(batch=batch, columns={}, filled={"Année de cotisation": "2025"})
         assert batch.rows.get().title == "Clinique A"
-        assert batch.rows.get().values["year"] == 2025
+        assert batch.rows.get().values["dues"][0]["year"] == 2025
 
 
 @pytest.mark.parametrize(
@@ -100,7 +100,7 @@ def test_missing_year_column_is_asked_again_for_each_file(staffer, clinic):
         ("cotisations-2026.xlsx", "2025", [], "2025"),
         ("cotisations_2026_au_15-01-2027.csv", "", [], "2026"),
         ("export-2027-01-15.csv", "", [], ""),
-        ("cotisations-2026.csv", "", ["Cotisation 2025", "Cotisation 2026"], ""),
+        ("cotisations-2026.csv", "", ["Cotisation 2025", "Cotisation 2026"], "2026"),
         ("liste.xlsx", "2026", ["Cotisation 2025"], ""),
     ],
 )

@@ -5,17 +5,33 @@ from datetime import date
 import pytest
 
 from association.custom_fields.models import CustomField
-from association.membership.models import CollegePeriod, Due, Membership, MembershipRules, SigningLink
+from association.membership.dues.rules import DueState
+from association.membership.dues.services.dues import plan_dues_preparation, prepare_dues
+from association.membership.models import (
+    College,
+    CollegePeriod,
+    Due,
+    Membership,
+    MembershipRules,
+    SigningLink,
+)
 from association.membership.representatives.models import Representative
+from association.membership.services.membership_rules import change_rules
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person
+from cms.core.french import euros
 from cms.imports.answers import answer_row_questions
+from cms.imports.cell_forms import ColumnMappingForm
+from cms.imports.column_mapping import get_stored_mapping
 from cms.imports.columns import NEW_COLUMN_MARKER
 from cms.imports.confirmation import StaleRowsError, confirm
+from cms.imports.formats import get_format
+from cms.imports.preview import Preview
 from cms.imports.undo import ImportUndoBlockedError, undo
-from cms.imports.uploads import save_column_mapping, set_included
+from cms.imports.uploads import analyse_again, save_column_mapping, set_included
 from cms.mail.models import Message
 from tests import factories
+from tests.association.membership.dues import rate
 from tests.cms.imports.files import imported, join_row_messages, staged, states
 
 MODELS = (Organisation, Membership, Person, Affiliation, Representative, Due)
@@ -62,17 +78,105 @@ def test_repeated_member_and_shared_director_are_created_once():
 
 
 def test_error_in_last_part_rejects_whole_line():
-    batch = imported("memberships", FULL | {"Montant": "beaucoup"}, MEMBER | CLINIC)
-    assert [message["column"] for message in batch.rows.first().messages if message["level"] == "error"] == [
-        "Montant"
-    ]
+    batch = imported("memberships", FULL | {"Payé": "900"}, MEMBER | CLINIC)
+    assert "Le paiement dépasse" in join_row_messages(batch.rows.first())
     assert Membership.objects.get().organisation.city == "Albi"
     assert not Person.objects.exists() and not Organisation.objects.filter(city="Dax").exists()
 
 
-def test_dues_of_member_that_lacks_signature_are_refused_with_advice():
-    MembershipRules.objects.update(required_texts=["network_charter"])
-    assert "Règles d’adhésion" in join_row_messages(staged("memberships", FULL).rows.get())
+@pytest.mark.parametrize("cell", [{"Montant": "à voir"}, {"Payé": "en cours"}, {"Payé le": "au printemps"}])
+def test_unreadable_dues_cell_imports_the_member_and_guesses_no_due(cell):
+    rate(College.objects.get(), year=2024)
+    row = imported("memberships", FULL | cell).rows.get()
+    assert row.has_warning and "Cette cotisation n’est pas importée" in join_row_messages(row)
+    assert (Membership.objects.count(), Due.objects.count()) == (1, 0)
+
+
+def test_imported_member_needs_no_signature_even_after_the_rules_change():
+    change_rules(required_texts=["network_charter"])
+    imported("memberships", FULL)
+    change_rules(required_texts=["network_charter", "statutes"])
+    membership = Membership.objects.get()
+    assert (membership.status, membership.active_from) == ("active", date(2019, 3, 15))
+    assert Due.objects.exists()
+
+
+def test_candidate_admitted_by_an_import_must_sign_until_the_rule_is_changed_and_analysed_again():
+    change_rules(required_texts=["network_charter"])
+    candidate = HOSPITAL | {"Collège": "Établissements", "Candidature le": "15/03/2019"}
+    imported("memberships", candidate)
+    batch = staged("memberships", candidate | FULL)
+    assert "Règles d’adhésion" in join_row_messages(batch.rows.get())
+    change_rules(required_texts=[])
+    analyse_again(batch=batch)
+    assert states(batch) == {"changed": 1}
+
+
+def test_two_years_side_by_side_are_recognised_announced_and_undone():
+    years = {"Cotisation 2022": "1", "Cotisation 2023": "400 €", "Payé le (2023)": "01/03/2023"}
+    years |= {"Cotisation 2024": "500", "Payé le (2024)": "01/03/2024"}
+    nothing = dict.fromkeys(years, "-") | {"Cotisation 2024": "Exonérée"}
+    batch = staged("memberships", MEMBER | years, MEMBER | CLINIC | nothing)
+    form = ColumnMappingForm(get_format("memberships"), batch)
+    form = ColumnMappingForm(
+        get_format("memberships"), batch, {field.name: field.initial or "" for field in form}
+    )
+    assert form.is_valid()
+    columns, filled = form.get_mapping()
+    batch = save_column_mapping(batch=batch, columns=columns, filled=filled)
+    (announcement,) = Preview(batch).warnings
+    assert f"2 factures ({euros(900)}) et 2 paiements ({euros(900)})" in announcement.replace(
+        "\xa0f", " f"
+    ).replace("\xa0p", " p")
+    confirm(batch=batch, user=None)
+    dues = Due.objects.with_balance().order_by("year", "amount").values_list("year", "amount", "state")
+    assert list(dues) == [(2023, 400, "paid"), (2024, 0, DueState.EXEMPT), (2024, 500, "paid")]
+    # In next year's file, 2024 is the year before.
+    assert not get_stored_mapping(get_format("memberships"), list(years))
+    undo(batch=batch, user=None)
+    assert not Due.objects.exists()
+
+
+def test_imported_exemption_replaces_a_prepared_due_and_is_not_prepared_again():
+    imported("memberships", MEMBER)
+    rate(College.objects.get(), year=2024)
+    prepare_dues(year=2024)
+    imported("memberships", HOSPITAL | {"Année de cotisation": "2024", "Montant": "exonéré"})
+    assert Due.objects.with_balance().get().state == DueState.EXEMPT
+    assert not plan_dues_preparation(year=2024).changed
+
+
+def test_each_question_is_asked_once_for_the_whole_file():
+    names = ("Les Tilleuls", "Korrigan", "Ti Mor")
+    batch = staged("memberships", *({**MEMBER, "Organisation": name, "Collège": "Ets"} for name in names))
+    questions = Preview(batch).questions
+    assert [(question.message["column"], len(question.targets)) for question in questions] == [
+        ("Personnalité juridique", 3),
+        ("Collège", 3),
+    ]
+
+
+def test_billing_columns_are_recognised():
+    cells = {"Public / privé": "EPS", "Code service": "FIN", "Mail compta": "compta@dax.invalid"}
+    imported("memberships", MEMBER | cells)
+    saved = Membership.objects.get().organisation
+    assert (saved.sector, saved.service_code, saved.billing_email) == ("public", "FIN", "compta@dax.invalid")
+
+
+def test_column_of_quantities_becomes_a_number_field_and_a_column_of_codes_does_not():
+    beds = {"Dax": "1 200", "Albi": "80", "Pau": "45", "Auch": "env. 300"}
+    lines = [
+        MEMBER | {"Organisation": f"CH {town}", "Commune": town, "Lits": cell, "UF": "0412"}
+        for town, cell in beds.items()
+    ]
+    columns = dict.fromkeys(("Lits", "UF"), NEW_COLUMN_MARKER)
+    batch = save_column_mapping(batch=staged("memberships", *lines), columns=columns, filled={})
+    assert dict(CustomField.objects.values_list("label", "kind")) == {"Lits": "number", "UF": "text"}
+    (question,) = Preview(batch).questions
+    ((row, index),) = question.targets
+    answer_row_questions(batch=batch, answers={(row.line, index): question.message["choices"][0][0]})
+    confirm(batch=batch, user=None)
+    assert CustomField.objects.get(label="Lits").get_used_values() == ["1200", "300", "45", "80"]
 
 
 def test_line_cannot_rely_on_excluded_line():

@@ -34,9 +34,11 @@ def names():
     return [str(member) for member in Organisation.objects.members().order_by("search_text")]
 
 
-def test_unsigned_import_warns_then_activates_if_no_text_required(staffer, rules):
+def test_unsigned_admission_of_candidates_warns_then_activates_if_no_text_required(staffer, rules):
     factories.CollegeFactory(name="Établissements")
-    batch = staged("memberships", line("Clinique A"), line("Clinique B"))
+    lines = [line(f"Clinique {letter}") for letter in "ABC"]
+    imported("memberships", *(cells | {"Admission le": ""} for cells in lines))
+    batch = staged("memberships", *lines[:2])
     preview = shown(staffer.get(reverse("imports:batch", args=[batch.pk])))
     expected = "la convention constitutive signée et la charte du réseau signée"
     assert f"2 organisations ne seront pas membres, parce qu’il manque {expected}." in preview
@@ -57,7 +59,7 @@ def test_unsigned_import_warns_then_activates_if_no_text_required(staffer, rules
     assert Membership.objects.first().active_from.isoformat() == "2020-03-15"
     assert AuditEntry.objects.filter(action="membership.follow_rules").count() == 2
     # When no text is required, the import preview shows no warning.
-    batch = staged("memberships", line("Clinique C"))
+    batch = staged("memberships", lines[2])
     preview_url = reverse("imports:batch", args=[batch.pk])
     assert "parce qu’il manque" not in shown(staffer.get(preview_url))
     # The preview reflects the current rules, and the import is confirmed in one click.

@@ -137,10 +137,11 @@ def test_non_profit_sector_is_not_overwritten_by_private():
         ({"ref_date": "01/01/2999"}, "ref_date", "01/01/2999", "doit être comprise entre"),
     ],
 )
-def test_invalid_cell_rejects_row_and_is_named(cells, column, value, text):
+def test_invalid_cell_is_named_and_rejects_its_row_only_if_required(cells, column, value, text):
     row = upload("facilities", make_single_row_file(**cells)).rows.get()
-    assert row.state == "refused"
-    message = next(m for m in row.messages if m["level"] == "error")
+    is_required = column in ("id", "hospital_name", "postcode")
+    assert row.state == ("refused" if is_required else "new")
+    message = next(m for m in row.messages if m["level"] == ("error" if is_required else "warning"))
     assert (row.line, message["column"], message["value"]) == (2, column, value)
     assert text in message["text"]
 

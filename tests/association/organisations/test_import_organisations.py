@@ -107,7 +107,6 @@ def test_two_identifiers_of_two_organisations_are_refused():
     [
         ({"Référence": "O99999"}, "Aucune organisation ne porte cette référence."),
         ({"Référence": "douze"}, "Une référence s’écrit O suivi du numéro : O00012."),
-        ({"Latitude": "43,6"}, "Indiquez à la fois la latitude et la longitude."),
     ],
 )
 def test_invalid_row_is_refused_with_reason(cells, message):

@@ -185,8 +185,6 @@ def test_import_sets_end_date_and_service_of_existing_post(hospital):
         ({"Référence": "douze"}, "P suivi du numéro"),
         ({"Source": "Personne effacée"}, "réservé aux fiches effacées"),
         ({"Nom": ""}, "Le nom est obligatoire"),
-        ({"N° RPPS": "10001234568"}, "n’est pas valide"),
-        ({"Adresses e-mail": "pas une adresse"}, "adresse e-mail n’est pas valide"),
         ({"Organisation : FINESS": "310000484"}, "Aucune organisation enregistrée"),
         ({"Organisation : FINESS": ""}, "Indiquez l’organisation de ce poste"),
         ({"Jusqu’au": "01/01/2019"}, "doit être postérieure"),
@@ -194,6 +192,15 @@ def test_import_sets_end_date_and_service_of_existing_post(hospital):
 )
 def test_invalid_row_is_refused_with_reason(hospital, cells, message):
     assert message in get_error_message(**EVA | POST | cells)
+
+
+@pytest.mark.parametrize("column", ["N° RPPS", "Adresses e-mail", "Jusqu’au"])
+def test_unreadable_optional_cell_is_left_out_with_a_warning(hospital, column):
+    row = staged(EVA | POST | {column: "à demander"}).rows.get()
+    warnings = [
+        (message["column"], message["value"]) for message in row.messages if message["level"] == "warning"
+    ]
+    assert (row.state, warnings) == ("new", [(column, "à demander")])
 
 
 def test_ambiguous_row_is_refused_with_message(hospital, clinic):

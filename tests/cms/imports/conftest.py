@@ -20,12 +20,12 @@ def secretary(staff_client):
 
 @pytest.fixture
 def small_file():
-    """Return a CSV of three organisations: one valid, one with an invalid FINESS and one without a kind."""
+    """Return a CSV of three organisations: one valid, one without a name and one without a kind."""
     return csv_bytes(
         [
             ["N° FINESS", "Raison sociale", "Nature", "Commune", "Code postal"],
             ["310781406", "CENTRE HOSPITALIER D'ESSAI", "Entité juridique", "TOULOUSE", "31000"],
-            ["310781407", "CLINIQUE DU LAC", "Entité juridique", "ALBI", "81000"],
+            ["310781407", "", "Entité juridique", "ALBI", "81000"],
             ["", "AMIS DE L'ESSAI", "", "ALBI", "81000"],
         ]
     )

@@ -127,7 +127,7 @@ def _shapes():
     yield Case(
         "unknown-kind",
         "Nom reçu\r\nX\r\n".encode(),
-        bad={2: ("Personnalité juridique", "X", "Quelle est sa personnalité juridique")},
+        bad={2: ("Personnalité juridique", "X", "Quelle est la personnalité juridique")},
     )
     yield Case("old-line-ends", csv_bytes([HEADINGS, OTHER]).replace(b"\r\n", b"\r"))
     formula = ["310000484", "=HYPERLINK(1)", "Site géographique", "", "@SUM(1)", "", "", "", ""]

@@ -42,11 +42,11 @@ def test_malformed_file_is_rejected_or_only_valid_rows_are_imported(secretary, c
 
 def check_rows(case, batch):
     rejected_rows = {row.line: row for row in batch.rows.filter(state__in=ImportRow.BLOCKED_STATES)}
-    assert rejected_rows.keys() == case.bad.keys()
+    # An unreadable optional cell is left out, with a warning.
+    needed = ("", "Raison sociale", "Personnalité juridique")
+    assert rejected_rows.keys() == {line for line, (column, *_) in case.bad.items() if column in needed}
     for line, (column, value, reason) in case.bad.items():
-        errors = [
-            message for message in rejected_rows[line].messages if message["level"] in ("error", "question")
-        ]
+        errors = [message for message in batch.rows.get(line=line).messages if message["level"] != "info"]
         assert any(
             (message["column"], message["value"]) == (column, value) and reason in message["text"]
             for message in errors

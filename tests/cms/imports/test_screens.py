@@ -75,6 +75,15 @@ def test_missing_values_are_reported_together_and_can_be_filled(secretary):
     assert "1 adhésion créée" in post_import_action(secretary, "confirm", batch.pk)
 
 
+def test_one_answer_serves_every_line_that_has_the_question(secretary):
+    batch = staged("organisations", {"Nom": "Korrigan"}, {"Nom": "Les Tilleuls"}, {"Nom": "CH de Dax"})
+    html = page(secretary, batch)
+    assert html.count('<select name="reponse-') == 1 and "Importer sans les lignes" in html
+    post_import_action(secretary, "answer", batch.pk, **{"reponse-2-0_reponse-3-0": "Entité juridique"})
+    html = post_import_action(secretary, "analyse", batch.pk)
+    assert "Créer 3 organisations" in html and "Importer sans les lignes" not in html
+
+
 def test_excluded_row_is_not_imported(secretary, small_file):
     send(secretary, small_file)
     batch = ImportBatch.objects.get()
@@ -118,8 +127,8 @@ def test_rejected_rows_export_includes_reason(secretary, small_file):
     rows = list(load_workbook(io.BytesIO(response.content)).active.values)
     assert rows[0][-1] == "motif"
     assert [row[0] for row in rows[1:]] == ["310781407", None]
-    assert "clé de contrôle" in rows[1][-1]
-    assert "Quelle est sa personnalité juridique" in rows[2][-1]
+    assert "Obligatoire" in rows[1][-1]
+    assert "Quelle est la personnalité juridique" in rows[2][-1]
 
 
 def test_undo_reverts_import_and_shows_message(secretary, small_file):

@@ -52,10 +52,10 @@ def test_address_without_source_is_rejected():
     assert "Indiquez la source de cette adresse." in texts(batch.rows.get(line=2))
 
 
-def test_import_rejects_site_subscriber_as_contact_kind():
+def test_import_leaves_out_site_subscriber_as_contact_kind():
     batch = imported(["anne@presse.invalid", "", "", "Abonné du site", SOURCE])
-    assert states(batch) == {"refused": 1}
-    assert "Valeur inconnue. Possibles : Presse, Partenaire, Autre." in texts(batch.rows.get())
+    assert states(batch) == {"new": 1} and "kind" not in batch.rows.get().values
+    assert "Presse, Partenaire, Autre. Cette valeur n’est pas importée." in texts(batch.rows.get())[0]
 
 
 def test_duplicate_address_is_rejected_case_insensitively():

@@ -12,9 +12,9 @@ from cms.core.french import format_count
 from cms.imports.answers import answer_row_questions
 from cms.imports.confirmation import confirm
 from cms.imports.summaries import describe_import_result
-from cms.imports.uploads import abandon, set_included, set_out_of_scope_rows_included
+from cms.imports.uploads import abandon, analyse_again, set_included, set_out_of_scope_rows_included
 
-ANSWER_FIELD_NAME = re.compile(r"reponse-(\d{1,9})-(\d{1,3})")
+ANSWER_TARGET = re.compile(r"reponse-(\d{1,9})-(\d{1,3})")
 
 
 def _parse_included(request: HttpRequest) -> bool:
@@ -40,18 +40,25 @@ class IncludeOutOfScopeRowsView(BatchActionView, RecordPreviewEditMixin):
 
 
 class AnswerView(BatchActionView, RecordPreviewEditMixin):
-    """The action that submits answers. Each field is named after a line number and a message index."""
+    """The action that submits answers. Each field is named after the lines and messages that it answers."""
 
     def perform(self, request: HttpRequest) -> str:
         answers = {
-            (int(match[1]), int(match[2])): cell
+            (int(line), int(index)): cell
             for name, cell in request.POST.items()
-            if cell and (match := ANSWER_FIELD_NAME.fullmatch(name))
+            if cell
+            for line, index in ANSWER_TARGET.findall(name)
         }
         if not answers:
             raise BusinessRuleError("Choisissez au moins une réponse.")
         number = answer_row_questions(batch=self.batch, answers=answers)
         return f"{format_count(number, 'ligne précisée')}."
+
+
+class AnalyseAgainView(BatchActionView, RecordPreviewEditMixin):
+    def perform(self, request: HttpRequest) -> str:
+        analyse_again(batch=self.batch)
+        return "Le fichier a été analysé de nouveau. Vos réponses et vos corrections sont conservées."
 
 
 class ConfirmView(BatchActionView):
