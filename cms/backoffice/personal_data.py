@@ -263,6 +263,7 @@ declare_table(
     is_history=True,
 )
 declare_no_personal_data("backoffice", DeletedFile="goes with its deleted record, whose rows say its name")
+declare_no_personal_data("jobs", LastResult="one error for each operation, with e-mail addresses masked")
 declare_table(
     "backoffice.SavedView",
     "Vues de listes enregistrées par la personne, ou qui la citent",

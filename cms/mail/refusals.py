@@ -40,6 +40,10 @@ HINTS = {
         "La boîte d’envoi a atteint son nombre maximal d’e-mails par jour. Pour les newsletters, mieux vaut "
         "un service d’envoi en nombre."
     ),
+    r"^\[Errno|^timed out": (
+        "Le serveur d’e-mail est injoignable : son nom, son port et le pare-feu sont à vérifier."
+    ),
+    r"^\[SSL": "La connexion chiffrée a échoué : le port et le certificat du serveur sont à vérifier.",
     r"MapiException(Shutoff)?QuotaExceeded": "La boîte d’envoi est pleine : il faut vider ses envois.",
 }
 

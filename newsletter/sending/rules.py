@@ -63,8 +63,8 @@ def check_dkim(domain: str, selector: str, txt_records: list[str] | None) -> Dom
     title = "DKIM : signature des newsletters"
     if not selector:
         message = (
-            "Demandez à votre relais le nom de sa clé, et indiquez-le dans le réglage "
-            "NEWSLETTER_DKIM_SELECTOR."
+            "Demandez à votre relais le nom de sa clé, et transmettez-le à la personne qui héberge "
+            "le site (« sélecteur DKIM »)."
         )
         return DomainCheck(title, "warning", message)
     if txt_records is None:
