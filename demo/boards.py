@@ -24,11 +24,11 @@ from care.models import (
     TumorBoard,
 )
 from cms.core.dated import today
+from cms.core.demonstration import DEMO_PASSWORD
 from cms.site.pages.models import HomePage
 from demo import care_facilities
 from demo.chance import seeded_random
 from demo.persons import SOURCE
-from demo.staff import DEMO_PASSWORD
 
 COUNT, SECRETARY = 230, "secretariat-3c@demo.invalid"
 TRIO = "oncologie, radiotherapie, chirurgie"

@@ -12,11 +12,11 @@ from association.membership.representatives.models import Representative
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person, PersonEmail, Profession, Specialty, User
 from association.records.names import normalize_for_search
+from cms.core.demonstration import DEMO_PASSWORD
 from demo import cast
 from demo.calendar import FOUNDING
 from demo.chance import seeded_random
 from demo.people import FIRST_NAMES, LAST_NAMES, MEN, rpps
-from demo.staff import DEMO_PASSWORD
 
 SOURCE = "Personne inventée pour la démonstration"
 PEOPLE = 494

@@ -6,10 +6,8 @@ from django.contrib.auth.models import Group
 
 from association.people.models import RoleAssignment, User
 from cms.backoffice.roles import Role, sync_roles
+from cms.core.demonstration import DEMO_PASSWORD
 from demo.calendar import FOUNDING
-
-#: All demo accounts share this password, since the demo holds nothing real to protect.
-DEMO_PASSWORD = "Maillage-en-demonstration"  # noqa: S105
 
 #: (site, department, [(name, job title)]).
 TEAM = [

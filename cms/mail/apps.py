@@ -34,8 +34,8 @@ class OutboxConfig(AppConfig):
         # A calendar attachment contains the personal link too.
         excluded_data.redact_columns(
             "outbox_attachment",
-            where="message_id IN (SELECT id FROM outbox_message WHERE is_secret)",
-            content="''",
+            where="message_id IN (SELECT id FROM outbox_message WHERE is_secret) AND length(content) > 0",
+            content="substr(content, 1, 0)",  # No bytes. SQLite would store '' as a text.
         )
         # A message that was due may have been sent since the backup, so staff must decide whether to resend
         # it.

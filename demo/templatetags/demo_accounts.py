@@ -3,7 +3,8 @@
 from django import template
 from django.conf import settings
 
-from demo.staff import DEMO_PASSWORD, ESPACE_SIGN_INS, STAFF_SIGN_INS
+from cms.core.demonstration import DEMO_PASSWORD
+from demo.staff import ESPACE_SIGN_INS, STAFF_SIGN_INS
 
 register = template.Library()
 

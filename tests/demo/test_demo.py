@@ -37,9 +37,10 @@ from care.care_services.kinds import SERVICE_KINDS_BY_CODE
 from care.models import CareService, Entry, TumorBoard
 from cms.backoffice.first_steps import get_steps
 from cms.backoffice.roles import Role
+from cms.core.demonstration import DEMO_PASSWORD
 from cms.site.pages.models import NetworkSettings, NewsPage
 from demo.organisations import SOURCE
-from demo.staff import ACCOUNTS, DEMO_PASSWORD, TEAM
+from demo.staff import ACCOUNTS, TEAM
 from observatory.activity import rules
 from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison
 from observatory.activity.series import REGION_SCOPE_KEY, FortnightlySeries

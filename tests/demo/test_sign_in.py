@@ -1,9 +1,12 @@
 """Tests that a real site offers no demo account."""
 
 import pytest
-from django.contrib.auth import get_user
+from allauth.account.models import EmailAddress
+from django.contrib.auth import authenticate, get_user
+from django.contrib.auth.password_validation import validate_password
+from django.core.exceptions import ValidationError
 
-from demo.staff import DEMO_PASSWORD
+from cms.core.demonstration import DEMO_PASSWORD, check_real_data
 from demo.templatetags.demo_accounts import get_demo_accounts
 from tests.factories import UserFactory
 
@@ -18,3 +21,24 @@ def test_real_site_neither_shows_nor_accepts_one_click_sign_in(client, settings)
     assert get_demo_accounts() == {}
     client.post("/compte/login/", {"login": user.email, "password": DEMO_PASSWORD})
     assert not get_user(client).is_authenticated
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("is_demo", [True, False])
+def test_password_of_the_demonstration_opens_no_account_of_a_real_site(settings, is_demo):
+    settings.DEMO = is_demo
+    user = UserFactory(email="direction@reseau.example")
+    user.set_password(DEMO_PASSWORD)
+    user.save()
+    EmailAddress.objects.get_or_create(user=user, email=user.email, defaults={"verified": True})
+    assert authenticate(email=user.email, password=DEMO_PASSWORD) == (user if is_demo else None)
+    with pytest.raises(ValidationError, match="celui de la démonstration"):
+        validate_password(DEMO_PASSWORD)
+
+
+@pytest.mark.django_db
+def test_deployment_check_finds_the_data_of_the_demonstration():
+    UserFactory(email="direction@reseau.example")
+    assert check_real_data(None) == []
+    UserFactory(email="medecin@demo.invalid")
+    assert [error.id for error in check_real_data(None)] == ["core.E001"]

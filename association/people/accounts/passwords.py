@@ -9,6 +9,7 @@ from django.core.exceptions import ValidationError
 
 from association.organisations.models import Department
 from association.records.names import normalize_for_search
+from cms.core.demonstration import DEMO_PASSWORD
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -65,6 +66,8 @@ class GuessableWordsValidator:
     """
 
     def validate(self, password: str, user: User | None = None) -> None:
+        if password == DEMO_PASSWORD:
+            raise ValidationError("Ce mot de passe est celui de la démonstration, que tout le monde connaît.")
         normalised = normalize_for_search(password).replace(" ", "")
         if len(set(password.casefold())) < MIN_DISTINCT_CHARACTERS:
             raise ValidationError("Ce mot de passe répète les mêmes caractères.")

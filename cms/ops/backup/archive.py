@@ -52,6 +52,7 @@ class Manifest:
         members: {member name: MemberDigest}.
         commit: The Git commit of the code, or an empty string if it is unknown.
         hash_key_fingerprint: The identifier of the oldest data key, which the restored site needs.
+        is_demonstration: The data is the demonstration's, which only a demonstration may restore.
     """
 
     version: str
@@ -65,6 +66,7 @@ class Manifest:
     members: dict = field(default_factory=dict)
     commit: str = ""
     hash_key_fingerprint: str = ""
+    is_demonstration: bool = False
 
     def to_json(self) -> bytes:
         members = {name: [content.size, content.sha256] for name, content in self.members.items()}

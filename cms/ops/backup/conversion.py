@@ -33,6 +33,8 @@ BATCH_SIZE = 500
 #: How to read the values that SQLite stores as text or numbers, by PostgreSQL type.
 PARSERS = {
     "boolean": bool,
+    # A trial that once restored an archive of 1.0.0 has attachments that are the text '', not bytes.
+    "bytea": lambda value: value.encode() if isinstance(value, str) else value,
     "date": date.fromisoformat,
     "interval": lambda value: timedelta(microseconds=value),
     # Like Django, keep 15 significant digits: SQLite stores a decimal as a float.
@@ -101,7 +103,7 @@ def _copy_table(source: sqlite3.Connection, cursor: CursorWrapper, table: str) -
             for row, stored_row in zip(rows, stored_rows, strict=True):
                 if _convert(row, types, NORMALIZERS) != _convert(stored_row, types, NORMALIZERS):
                     raise ValueError(f"la ligne {names[0]} = {row[0]} serait modifiée")
-    except (ValueError, psycopg2.DataError, psycopg2.IntegrityError) as error:
+    except (TypeError, ValueError, psycopg2.DataError, psycopg2.IntegrityError) as error:
         raise BackupError(
             f"La table {table} contient une valeur que PostgreSQL n’accepte pas ({str(error).strip()}) : "
             "aucune donnée n’a été modifiée. Corrigez-la sur le site d’origine, puis refaites l’archive."

@@ -21,6 +21,7 @@ from django.db.migrations.loader import MigrationLoader
 from django.template.defaultfilters import filesizeformat
 from django.utils import timezone
 
+from cms.core.demonstration import is_demonstration_data
 from cms.core.french import format_count
 from cms.ops.backup import bucket, conversion, encryption, postgresql, sqlite, storages
 from cms.ops.backup.archive import (
@@ -43,6 +44,10 @@ logger = logging.getLogger(__name__)
 
 STAGING_PREFIX = ".restoring-"
 VENDOR_LABELS = {"sqlite": "SQLite", "postgresql": "PostgreSQL"}
+DEMONSTRATION_MESSAGE = (
+    "Cette archive est celle de la démonstration : ses données sont inventées, et aucun site réel ne la "
+    'reprend. Pour sauvegarder votre essai : make manage DEMO=0 ARGS="backup --to ."'
+)
 
 
 @dataclass(frozen=True)
@@ -53,6 +58,8 @@ class BackupSummary:
         size: The size of the archive, in bytes.
         remote_storages: The aliases of the storages that are not on this machine, and so not in the archive.
         has_data_key: Whether this installation has the data key of the one that made the archive.
+        is_trial: The archive is a trial's: it holds a SQLite database, and this installation does not.
+        migrations: {app label: name of the last migration applied to the archive's database}.
     """
 
     path: Path
@@ -63,6 +70,9 @@ class BackupSummary:
     remote_storages: tuple
     made_at: str
     has_data_key: bool
+    is_trial: bool
+    is_demonstration: bool
+    migrations: Mapping[str, str]
 
     def __str__(self) -> str:
         """Return the counts in one or two lines of French, for the terminal."""
@@ -113,8 +123,9 @@ def back_up(*, to: Path | str) -> BackupSummary:
         migrations=get_applied_migrations(),
         commit=get_commit(),
         hash_key_fingerprint=get_key_fingerprint(get_hash_key()),
+        is_demonstration=is_demonstration_data(),
     )
-    # The name gives the version to install before a restore, since the manifest may be encrypted.
+    # The name gives the oldest version that can restore it, since the manifest may be encrypted.
     stem = f"{ARCHIVE_PREFIX}{now:%Y-%m-%d-%H%M%S}-v{manifest.version}-{manifest.commit[:10]}".rstrip("-")
     target = to / f"{stem}{ARCHIVE_SUFFIX}{encryption.ENCRYPTED_FILE_SUFFIX if encrypted else ''}"
     # Plaintext stays in DATA_DIR, because the backup folder may be copied elsewhere at any time.
@@ -155,15 +166,16 @@ def restore(*, archive: Path | str, force: bool, key: Path | None = None) -> Bac
     database is replaced in one transaction. After a failure, the previous state is unchanged or is put back.
 
     A SQLite archive can be restored on PostgreSQL. If the site uses a bucket, the files are added to it.
-    Those that no row refers to are deleted later, as orphans.
+    Those that no row refers to are deleted later, as orphans. The archive of an earlier version is restored
+    as it is, and must then be migrated.
 
     Args:
         force: Replace the database and the files even if they are not empty.
         key: The file that contains the private key, for an encrypted archive.
 
     Raises:
-        BackupError: The archive is invalid or from another version, the installation is in use or is not
-            empty, or the database rejected the restore.
+        BackupError: The archive is invalid, from a later version or from the demonstration, the installation
+            is in use or is not empty, or the database rejected the restore.
     """
     archive = Path(archive)
     with encryption.open_decrypted(archive, key) as file:
@@ -183,7 +195,6 @@ def restore(*, archive: Path | str, force: bool, key: Path | None = None) -> Bac
             ):
                 bucket.upload_files(staging / FILES_FOLDER)
                 database.restore(staging, reader.manifest.tables)
-    logger.info("Restored from a backup of %s", reader.manifest.made_at)
     return _build_summary(archive, reader.manifest)
 
 
@@ -203,22 +214,24 @@ def _restore_lock() -> Iterator[None]:
 
 
 def _check_compatibility(manifest: Manifest) -> None:
-    """Raise BackupError unless the archive suits this database, version and migrations."""
+    """Raise BackupError unless the archive suits this site, its database and its migrations."""
+    if manifest.is_demonstration and not settings.DEMO:
+        raise BackupError(DEMONSTRATION_MESSAGE)
     if manifest.vendor not in (connection.vendor, "sqlite"):
         theirs, ours = (VENDOR_LABELS.get(vendor, vendor) for vendor in (manifest.vendor, connection.vendor))
         raise BackupError(f"Cette archive contient une base {theirs}, l’installation est sur {ours}.")
-    ours = get_product_version()
-    migration_differences = describe_migration_differences(manifest.migrations, get_code_migrations())
-    if manifest.version != ours or migration_differences:
-        version_difference = (
-            [f"version {manifest.version} dans l’archive, {ours} ici"] if manifest.version != ours else []
-        )
+    known = MigrationLoader(None, ignore_no_migrations=True).disk_migrations
+    if unknown := [".".join(key) for key in manifest.migrations.items() if key not in known]:
         raise BackupError(
-            "Cette archive vient d’une autre version du logiciel ("
-            + " ; ".join([*version_difference, *migration_differences])
-            + "). "
-            f"Installez la version v{manifest.version} (commit {manifest.commit or 'inconnu'}), "
-            "restaurez l’archive, puis mettez à jour."
+            f"Cette archive vient de la version {manifest.version} (commit {manifest.commit or 'inconnu'}), "
+            f"dont celle-ci ne connaît pas toutes les tables ({', '.join(unknown[:3])}). Installez cette "
+            "version ou une plus récente, puis restaurez l’archive."
+        )
+    # The rows of a trial are copied into this version's tables, so they must already have that shape.
+    if manifest.vendor != connection.vendor and manifest.migrations != get_code_migrations():
+        raise BackupError(
+            "Cet essai est plus ancien que la version installée ici. Mettez-le à jour sur son ordinateur "
+            "(git pull, puis make run DEMO=0), et refaites son archive."
         )
 
 
@@ -286,6 +299,9 @@ def _build_summary(path: Path, manifest: Manifest) -> BackupSummary:
         remote_storages=tuple(name for name, where in manifest.storages.items() if where == "elsewhere"),
         made_at=manifest.made_at,
         has_data_key=manifest.hash_key_fingerprint == get_key_fingerprint(get_hash_key()),
+        is_trial=manifest.vendor != connection.vendor,
+        is_demonstration=manifest.is_demonstration,
+        migrations=manifest.migrations,
     )
 
 
@@ -336,12 +352,3 @@ def get_applied_migrations() -> dict[str, str]:
     loader = MigrationLoader(connection, ignore_no_migrations=True)
     app_labels = {app for app, _ in loader.disk_migrations}
     return _get_latest_by_app([(app, name) for app, name in loader.applied_migrations if app in app_labels])
-
-
-def describe_migration_differences(archived: Mapping[str, str], current: Mapping[str, str]) -> list[str]:
-    """Return a French description of each app whose last migration differs from that of an archive."""
-    return [
-        f"{app} : {archived.get(app, 'absente')} dans l’archive, {current.get(app, 'absente')} ici"
-        for app in sorted(archived.keys() | current.keys())
-        if archived.get(app) != current.get(app)
-    ]

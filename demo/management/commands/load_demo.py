@@ -2,11 +2,12 @@
 
 from django.core.management.base import BaseCommand, CommandError
 
+from cms.core.demonstration import DEMO_PASSWORD
 from cms.core.errors import BusinessRuleError
 from cms.ops.installation.progress import StepReporter
 from cms.ops.installation.quiet import suppress_info_logs
 from demo.loading import Outcome, load_demonstration
-from demo.staff import DEMO_PASSWORD, ESPACE_SIGN_INS, STAFF_SIGN_INS
+from demo.staff import ESPACE_SIGN_INS, STAFF_SIGN_INS
 
 
 class Command(BaseCommand):

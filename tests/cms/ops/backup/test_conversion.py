@@ -10,7 +10,7 @@ import pytest
 from django.db import connection
 
 from association.people.models import Person
-from cms.mail.models import Message
+from cms.mail.models import Attachment, Message
 from cms.ops.backup import conversion
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.id_gap import SKIPPED_IDS
@@ -39,6 +39,9 @@ def test_trial_moves_to_postgresql(tmp_path):
         trial.furnish()
         SearchEntry(source="page", record_id=1, title="Sevrage", words="tabac").save(using=scratch.ALIAS)
         Message(address="eva@chu.invalid", message_id="<1@reseau>").save(using=scratch.ALIAS)
+        secret = Message(address="eva@chu.invalid", message_id="<2@reseau>", is_secret=True)
+        secret.save(using=scratch.ALIAS)
+        Attachment(message=secret, name="rappel.ics", content=b"URL:lien").save(using=scratch.ALIAS)
         archive, people = trial.back_up(), read_people()
         Person.objects.using(scratch.ALIAS).update(last_name="Trop long" * 100)
         invalid_archive = trial.back_up()
@@ -56,7 +59,10 @@ def test_trial_moves_to_postgresql(tmp_path):
         assert "DATA_KEY_FALLBACKS" in output
         assert (read_people(), server.files()) == (people, trial.files())
         assert add_person("Hugo", "Nouveau").pk > people[-1]["id"] + SKIPPED_IDS
-        assert Message.objects.using(scratch.ALIAS).get().state == "uncertain"
+        assert Message.objects.using(scratch.ALIAS).get(is_secret=False).state == "uncertain"
+        assert bytes(Attachment.objects.using(scratch.ALIAS).get().content) == b""
+        assert "sont perdus" not in output
+        assert '{"' not in output
         assert "['Sevrage']" in server.manage("shell", "--no-imports", "--command", SEARCH_SCRIPT)[1]
 
 
@@ -74,6 +80,7 @@ def copy_value(column_type, value):
     [
         ("boolean", 0, False),
         ("bytea", b"\0\xff", memoryview(b"\0\xff").cast("c")),
+        ("bytea", "", memoryview(b"").cast("c")),
         ("date", "2026-02-28", date(2026, 2, 28)),
         ("date", None, None),
         ("inet", "2001:db8::1", "2001:db8::1"),

@@ -13,6 +13,8 @@ from wagtail.models import Collection, CollectionViewRestriction
 from association.governance.models import AgendaItem, Ballot, Body, Meeting, Resolution, RuleSet, SecretVote
 from association.people.models import User
 from cms.mail.models import Attachment, Message, MessageEvent, State
+from cms.ops.backup.errors import BackupError
+from cms.ops.backup.services import check_archive
 from tests import scratch
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
@@ -89,7 +91,8 @@ def test_archive_excludes_sessions_and_confidential_text(lived_in):
         "accepted",
     ]
     attachments = Attachment.objects.using(scratch.ALIAS).order_by("message_id")
-    assert [LINK in bytes(row.content or b"").decode() for row in attachments] == [True, False, False, False]
+    assert [bytes(row.content) for row in attachments][1:] == [b""] * 3
+    assert LINK.encode() in bytes(attachments[0].content)
     assert MessageEvent.objects.using(scratch.ALIAS).get().message_id == confidential[-1].pk
     assert message(False).pk > confidential[-1].pk  # The ID sequence is not reset.
 
@@ -177,3 +180,12 @@ def test_backup_fails_with_invalid_public_key(house):
     assert code != 0
     assert "BACKUP_PUBLIC_KEY" in output
     assert list(house.backups.iterdir()) == []
+
+
+def test_only_a_demonstration_restores_the_archive_of_a_demonstration(house, settings):
+    User(email="medecin@demo.invalid", is_active=False).save(using=scratch.ALIAS)
+    archive = house.back_up()  # The DEMO setting is off: the data alone tells.
+    with pytest.raises(BackupError, match="celle de la démonstration"):
+        check_archive(archive=archive)
+    settings.DEMO = True
+    check_archive(archive=archive)

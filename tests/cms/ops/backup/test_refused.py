@@ -12,7 +12,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from cms.ops.backup import services
-from cms.ops.backup.archive import MemberDigest
+from cms.ops.backup.archive import Manifest, MemberDigest
+from cms.ops.backup.errors import BackupError
 from tests.cms.ops.backup.house import rebuild_archive
 
 pytestmark = pytest.mark.django_db
@@ -109,16 +110,21 @@ def test_restore_detects_change_in_any_trailing_byte(archive, tmp_path, refused)
 @pytest.mark.parametrize(
     ("change", "why"),
     [
-        (lambda manifest: vars(manifest).update(version="0.0.9", commit="abc123"), "v0.0.9 (commit abc123)"),
-        (
-            lambda manifest: manifest.migrations.update(people="0001_initial"),
-            "people : 0001_initial dans l’archive",
-        ),
+        (lambda manifest: manifest.migrations.update(people="9999_later"), "(people.9999_later)"),
         (lambda manifest: setattr(manifest, "vendor", "oracle"), "contient une base oracle"),
     ],
 )
-def test_restore_refuses_other_version_migrations_or_database_vendor(archive, tmp_path, refused, change, why):
+def test_restore_refuses_later_version_or_other_database_vendor(archive, tmp_path, refused, change, why):
     assert why in refused(rebuild_archive(archive, tmp_path / "other.tar", change=change))
+
+
+def test_archive_of_earlier_version_is_accepted_unless_it_must_be_converted(monkeypatch):
+    manifest = Manifest("0.0.9", "", connection.vendor, {"people": "0001_initial"})
+    services._check_compatibility(manifest)
+    manifest.vendor = "sqlite"
+    monkeypatch.setattr(connection, "vendor", "postgresql")
+    with pytest.raises(BackupError, match="Cet essai est plus ancien"):
+        services._check_compatibility(manifest)
 
 
 def test_restore_refuses_archive_with_missing_file(archive, tmp_path, refused):

@@ -133,6 +133,7 @@ def changing(house, monkeypatch):
     monkeypatch.setattr(services, "get_engine", lambda: NoDatabase)
     # Copying the test database closed its connection. Its migrations are those of the code.
     monkeypatch.setattr(services, "get_applied_migrations", services.get_code_migrations)
+    monkeypatch.setattr(services, "is_demonstration_data", bool)
 
     def backed_up(action):
         def listed(folder):

@@ -9,7 +9,7 @@ from django.db import DatabaseError
 
 from cms.ops.backup import offsite
 from cms.ops.backup.errors import BackupError
-from cms.ops.backup.services import BackupSummary, back_up, prune_archives
+from cms.ops.backup.services import DEMONSTRATION_MESSAGE, BackupSummary, back_up, prune_archives
 from cms.ops.jobs.models import Operation
 from cms.ops.jobs.results import recording
 
@@ -38,6 +38,8 @@ class Command(BaseCommand):
             raise CommandError(f"La sauvegarde n’a pas pu être écrite : {error.strerror or error}.") from None
         self.stdout.write(f"Sauvegarde écrite : {outcome.path}")
         self.stdout.write(str(outcome))
+        if outcome.is_demonstration:
+            self.stdout.write(DEMONSTRATION_MESSAGE)
         if settings.BACKUP_OFFSITE_URL and not to:
             self.copy_offsite(outcome.path)
 

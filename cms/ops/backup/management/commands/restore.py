@@ -3,10 +3,11 @@
 from pathlib import Path
 from typing import Any
 
+from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from cms.ops.backup.errors import BackupError
-from cms.ops.backup.services import check_archive, restore
+from cms.ops.backup.services import check_archive, get_code_migrations, restore
 
 
 class Command(BaseCommand):
@@ -42,6 +43,18 @@ class Command(BaseCommand):
             ) from None
         self.stdout.write(f"Restauré : l’état du {outcome.made_at}")
         self.stdout.write(str(outcome))
+        if outcome.migrations != get_code_migrations():
+            self.stdout.write("Cette archive vient d’une version antérieure. Ses données sont mises à jour.")
+            call_command("prepare")
+        if not outcome.has_data_key:
+            self.stderr.write(
+                "Attention : il manque la clé DATA_KEY du site d’origine (pour un essai, son fichier "
+                "secret_key). Ajoutez-la à la fin de DATA_KEY_FALLBACKS avant de relancer le site : sans "
+                "elle, les seconds facteurs et les adresses bloquées ne sont pas reconnus."
+            )
+        if outcome.is_trial:
+            self.stdout.write("L’essai est repris, avec ses comptes : n’y saisissez plus rien.")
+            return
         self.stdout.write(
             "Chacun devra se reconnecter. Les e-mails et les newsletters en attente ont peut-être été "
             "envoyés depuis la sauvegarde : ils ne seront pas renvoyés automatiquement. Relancez le site, "
@@ -59,9 +72,3 @@ class Command(BaseCommand):
             "Les factures, avoirs, devis et reçus émis depuis sont perdus, et leurs numéros seront "
             "réattribués : refaites-les, dans l’ordre, avant d’en émettre d’autres."
         )
-        if not outcome.has_data_key:
-            self.stderr.write(
-                "Attention : il manque la clé DATA_KEY du site d’origine (pour un essai, son fichier "
-                "secret_key). Ajoutez-la à la fin de DATA_KEY_FALLBACKS avant de relancer le site : sans "
-                "elle, les seconds facteurs et les adresses bloquées ne sont pas reconnus."
-            )

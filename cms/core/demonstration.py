@@ -1,0 +1,35 @@
+"""What tells the demonstration from a real site, even once the DEMO setting is off."""
+
+from typing import Any
+
+from django.conf import settings
+from django.contrib.auth import get_user_model
+from django.core.checks import Error, Tags, register
+from django.db import DatabaseError
+
+#: All demo accounts share this password. It is printed in the README, so a real site accepts it from nobody.
+DEMO_PASSWORD = "Maillage-en-demonstration"  # noqa: S105
+#: The domain of the demonstration's accounts, which marks its data. No mail can reach it (RFC 2606).
+DEMO_DOMAIN = "demo.invalid"
+
+
+def is_demonstration_data() -> bool:
+    """Return whether the database has an account of the demonstration, even a closed one."""
+    return get_user_model()._default_manager.filter(email__endswith=f"@{DEMO_DOMAIN}").exists()
+
+
+def is_refused_password(password: str) -> bool:
+    """Return whether this is the demonstration's password, on a site that is not the demonstration."""
+    return password == DEMO_PASSWORD and not settings.DEMO
+
+
+@register(Tags.security, deploy=True)
+def check_real_data(app_configs: object, **kwargs: Any) -> list[Error]:
+    """Report a site that serves the demonstration's data as if it were real."""
+    try:
+        if not is_demonstration_data():
+            return []
+    except DatabaseError:
+        return []  # The command that needs the database reports the error.
+    message = "This database comes from the demonstration: its members, invoices and guidelines are invented."
+    return [Error(message, hint="Install again from an empty database.", id="core.E001")]
