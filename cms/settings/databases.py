@@ -30,7 +30,7 @@ def get_database_config(url: str, data_dir: Path, query_seconds: int = 0) -> dic
 def get_shared_cache_config(url: str) -> dict:
     """Return the CACHES entry for a Valkey or Redis server. A silent server is given up after a second."""
     if not url.startswith(("redis://", "rediss://")):
-        raise ImproperlyConfigured("CACHE_URL is redis://host:6379/0, or rediss://… for TLS.")
+        raise ImproperlyConfigured("CACHE_URL s’écrit redis://serveur:6379/0, ou rediss://… avec TLS.")
     return {
         "BACKEND": "django.core.cache.backends.redis.RedisCache",
         "LOCATION": url,

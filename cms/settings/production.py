@@ -13,35 +13,34 @@ def _get_required(name: str, reason: str) -> str:
     value = env.str(name, default="")
     if not value:
         raise ImproperlyConfigured(
-            f"{name} is not set: {reason} See docs/settings.md "
-            "(or use `make run`, which sets DJANGO_SETTINGS_MODULE=cms.settings.dev)."
+            f"Il manque {name}, {reason} Voyez docs/settings.md. Pour un essai, lancez « make run »."
         )
     return value
 
 
-SECRET_KEY = _get_required("SECRET_KEY", "it signs sessions, links and backups.")
+SECRET_KEY = _get_required("SECRET_KEY", "qui signe les sessions, les liens et les sauvegardes.")
 DATA_KEY = _get_required(
     "DATA_KEY",
-    "it encrypts second factors and recognises the addresses that nothing is sent to. Draw one as for "
-    "SECRET_KEY; an installation that had none also sets DATA_KEY_FALLBACKS to its present SECRET_KEY.",
+    "qui chiffre les seconds facteurs et reconnaît les adresses bloquées. Tirez-la au hasard, comme "
+    "SECRET_KEY. Un site qui n’en avait pas met aussi sa SECRET_KEY actuelle dans DATA_KEY_FALLBACKS.",
 )
 for _name, _key in (("SECRET_KEY", SECRET_KEY), ("DATA_KEY", DATA_KEY)):
     if len(_key) < 50:
-        raise ImproperlyConfigured(f"{_name} is too short: at least 50 random characters.")
+        raise ImproperlyConfigured(f"{_name} est trop courte : 50 caractères au hasard, au moins.")
 if DATA_KEY == SECRET_KEY:
-    raise ImproperlyConfigured("DATA_KEY must be another key than SECRET_KEY.")
+    raise ImproperlyConfigured("DATA_KEY doit être une autre clé que SECRET_KEY.")
 if NEWSLETTER_WEBHOOK_SECRET and len(NEWSLETTER_WEBHOOK_SECRET.rpartition(":")[2]) < 20:
-    raise ImproperlyConfigured("NEWSLETTER_WEBHOOK_SECRET is too short: a password of 20 random characters.")
+    raise ImproperlyConfigured("NEWSLETTER_WEBHOOK_SECRET est trop court : 20 caractères au hasard.")
 if METRICS_TOKEN and len(METRICS_TOKEN) < 20:
-    raise ImproperlyConfigured("METRICS_TOKEN is too short: at least 20 random characters.")
-SITE_URL = _get_required("SITE_URL", "it is the public address, https://…, used in links.").rstrip("/")
+    raise ImproperlyConfigured("METRICS_TOKEN est trop court : 20 caractères au hasard, au moins.")
+SITE_URL = _get_required("SITE_URL", "l’adresse publique du site, en https://.").rstrip("/")
 ALLOWED_HOSTS = [
-    host for host in _get_required("ALLOWED_HOSTS", "it lists the host names served.").split(",") if host
+    host for host in _get_required("ALLOWED_HOSTS", "la liste des noms du site.").split(",") if host
 ]
 if "*" in ALLOWED_HOSTS:
-    raise ImproperlyConfigured("ALLOWED_HOSTS must name the hosts served; '*' would let anybody forge links.")
+    raise ImproperlyConfigured("ALLOWED_HOSTS doit nommer le site : « * » permettrait de forger des liens.")
 if DEMO:
-    raise ImproperlyConfigured("DEMO is refused in production: the demonstration data are invented.")
+    raise ImproperlyConfigured("DEMO est refusé en production : ses données sont inventées.")
 
 WAGTAILADMIN_BASE_URL = WAGTAILAPI_BASE_URL = SITE_URL
 SECOND_FACTOR_REQUIRED = env.bool("SECOND_FACTOR_REQUIRED", default=True)

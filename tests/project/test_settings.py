@@ -43,17 +43,17 @@ def start(folder, **environment):
 @pytest.mark.parametrize(
     ("changes", "message"),
     [
-        ({"SECRET_KEY": ""}, "SECRET_KEY is not set"),
-        ({"SECRET_KEY": "court"}, "SECRET_KEY is too short"),
-        ({"DATA_KEY": ""}, "DATA_KEY is not set"),
-        ({"DATA_KEY": GOOD["SECRET_KEY"]}, "DATA_KEY must be another key"),
-        ({"NEWSLETTER_WEBHOOK_SECRET": "reseau:secret"}, "NEWSLETTER_WEBHOOK_SECRET is too short"),
-        ({"METRICS_TOKEN": "secret"}, "METRICS_TOKEN is too short"),
-        ({"SITE_URL": ""}, "SITE_URL is not set"),
-        ({"ALLOWED_HOSTS": ""}, "ALLOWED_HOSTS is not set"),
-        ({"ALLOWED_HOSTS": "*"}, "ALLOWED_HOSTS must name"),
-        ({"ALLOWED_HOSTS": "reseau.example,*"}, "ALLOWED_HOSTS must name"),
-        ({"DEMO": "1"}, "DEMO is refused in production"),
+        ({"SECRET_KEY": ""}, "Il manque SECRET_KEY"),
+        ({"SECRET_KEY": "court"}, "SECRET_KEY est trop court"),
+        ({"DATA_KEY": ""}, "Il manque DATA_KEY"),
+        ({"DATA_KEY": GOOD["SECRET_KEY"]}, "DATA_KEY doit être une autre clé"),
+        ({"NEWSLETTER_WEBHOOK_SECRET": "reseau:secret"}, "NEWSLETTER_WEBHOOK_SECRET est trop court"),
+        ({"METRICS_TOKEN": "secret"}, "METRICS_TOKEN est trop court"),
+        ({"SITE_URL": ""}, "Il manque SITE_URL"),
+        ({"ALLOWED_HOSTS": ""}, "Il manque ALLOWED_HOSTS"),
+        ({"ALLOWED_HOSTS": "*"}, "ALLOWED_HOSTS doit nommer"),
+        ({"ALLOWED_HOSTS": "reseau.example,*"}, "ALLOWED_HOSTS doit nommer"),
+        ({"DEMO": "1"}, "DEMO est refusé en production"),
     ],
 )
 def test_production_refuses_to_start_with_invalid_setting(tmp_path, changes, message):
