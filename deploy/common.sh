@@ -1,25 +1,38 @@
-# shellcheck shell=bash disable=SC2034
+# shellcheck shell=bash disable=SC2034,SC2154
 # The paths and steps that `deploy/install` and `deploy/maillage` share. Both speak French, as manage.py does.
 
 ROOT=/opt/maillage
+# Remembers where upgrades come from: the clone's origin and branch. The clone itself can be deleted.
 REPOSITORY=$ROOT/repository.git
 RELEASES=$ROOT/releases
+# The Python packages. Releases that pin the same ones share a folder.
+ENVIRONMENTS=$ROOT/environments
+RELEASE_MEGABYTES=800
+BUILD_ADVICE="Vérifiez que ce serveur atteint PyPI, que son disque n’est pas plein et que /etc/maillage.env est correct,"
+BUILD_ADVICE+=" puis relancez la même commande."
 CURRENT=$ROOT/current
 # While code and database may not match, this links to the release to go back to, and the services refuse to start.
 SWITCHING=$ROOT/switching
 SETTINGS=/etc/maillage.env
 SECRETS=/root/maillage-secrets.txt
 NGINX_SITE=/etc/nginx/conf.d/maillage.conf
+OWN_CERTIFICATES=/etc/ssl/maillage
 
 export PATH=$PATH:/usr/sbin:/sbin LC_ALL=C.UTF-8
 umask 022
 
-step() { printf '\n== %s\n' "$*"; }
+# Usage: step TITLE [ADVICE]
+# If a command of the step fails, its own message gives the cause, and the advice says what to do.
+step() {
+    printf '\n== %s\n' "$1"
+    step_title=$1 step_advice=${2:-}
+}
 
 warn() { printf '%s\n' "$*" >&2; }
 
 fail() {
     warn "$@"
+    is_explained=true
     exit 1
 }
 
@@ -36,7 +49,9 @@ begin_exclusive() {
     rm -rf /var/tmp/maillage-scratch.* # A script that was killed may have left a decrypted archive.
     scratch=$(mktemp --directory --tmpdir=/var/tmp maillage-scratch.XXXXXX)
     chmod 711 "$scratch"
-    on_failure=true
+    on_failure=true is_explained=false failed_command="" step_title=Vérifications step_advice=""
+    set -o errtrace
+    trap 'failed_command=$BASH_COMMAND' ERR
     trap finish EXIT
     trap 'exit 1' HUP INT TERM PIPE
 }
@@ -46,8 +61,43 @@ finish() {
     local status=$?
     set +e
     trap '' HUP INT TERM PIPE
-    [ "$status" = 0 ] || "$on_failure"
+    if [ "$status" != 0 ]; then
+        $is_explained || explain_failure
+        "$on_failure"
+    fi
     rm -rf "$scratch"
+}
+
+explain_failure() {
+    if [ -z "$failed_command" ]; then
+        warn $'\n'"L’étape « $step_title » a été interrompue. Relancez la même commande."
+        return
+    fi
+    warn $'\n'"L’étape « $step_title » a échoué, pour la raison écrite ci-dessus (commande : ${failed_command%%$'\n'*})."
+    warn "${step_advice:-Corrigez cette cause, puis relancez la même commande.}"
+}
+
+# Prints the mount point and the free megabytes of the disk that holds a path, or will hold it.
+get_disk() {
+    local path=$1
+    until [ -e "$path" ]; do path=$(dirname "$path"); done
+    df -Pm "$path" | awk 'NR == 2 { print $6, $4 }'
+}
+
+# Usage: describe_missing_space PATH MEGABYTES [PATH MEGABYTES…]
+# Prints a sentence for each disk that lacks room. What several paths need on one disk is added up.
+describe_missing_space() {
+    while [ $# -gt 0 ]; do
+        echo "$(get_disk "$1") $2"
+        shift 2
+    done | awk '{ free[$1] = $2; needed[$1] += $3 } END { for (disk in free) if (needed[disk] > free[disk])
+        printf "Il faut %d Mo libres sur le disque %s, qui en a %d.\n", needed[disk], disk, free[disk] }'
+}
+
+require_space() {
+    local missing
+    missing=$(describe_missing_space "$@")
+    [ -z "$missing" ] || fail "$missing Agrandissez-le, ou supprimez d’anciennes archives, puis relancez la même commande."
 }
 
 # Settings
@@ -56,6 +106,15 @@ finish() {
 read_settings() { sed -nE "s/^([A-Z0-9_]+)=(\"(.*)\"|'(.*)'|(.*))\$/\1=\3\4\5/p" "$1"; }
 
 get_setting() { read_settings "${2:-$SETTINGS}" | sed -n "s/^$1=//p" | tail -n 1; }
+
+set_setting() {
+    sed -i "/^$1=/d" "$SETTINGS"
+    printf '%s=%s\n' "$1" "$2" >>"$SETTINGS"
+}
+
+set_default() { grep -q "^$1=" "$SETTINGS" || set_setting "$1" "$2"; }
+
+get_host() { get_setting SITE_URL | cut -d/ -f3; }
 
 # Usage: manage_release FOLDER [NAME=value…] COMMAND…
 # Runs manage.py as the site's account, with the site's settings and nothing of root's environment.
@@ -80,38 +139,165 @@ sql() {
         psql --no-psqlrc --quiet --tuples-only --no-align --set ON_ERROR_STOP=1 --command "$1" "${2:-postgres}")
 }
 
-# Releases
+# Host name and certificate
 
-get_version() { basename "$(readlink -f "$1")"; }
+check_host() {
+    [[ $1 =~ ^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$ ]] || fail "Le nom du site s’écrit reseau.example, sans https://."
+}
 
-# Prints the given tag, or else the newest one. Anything but a tag such as v1.2.3 is refused.
-find_release() {
-    local tags
-    tags=$(git -C "$REPOSITORY" tag --sort=version:refname | grep -xE 'v[0-9]+\.[0-9]+\.[0-9]+') ||
-        fail "Ce dépôt ne contient aucune version publiée (une étiquette comme v1.0.0)."
-    if [ -z "$1" ]; then
-        tail -n 1 <<<"$tags"
+# Usage: check_certificate CERTIFICATE KEY
+# Both may be empty: Let's Encrypt is used then.
+check_certificate() {
+    [[ ${1:+given} == "${2:+given}" ]] || fail "--certificate et --key vont ensemble."
+    check_files "$@"
+    if [ -z "$1" ] || ! command -v openssl >/dev/null; then return; fi
+    local public_key
+    public_key=$(openssl x509 -in "$1" -noout -pubkey 2>/dev/null) || fail "$1 n’est pas un certificat au format PEM."
+    [ "$public_key" = "$(openssl pkey -in "$2" -pubout -passin pass: 2>/dev/null)" ] ||
+        fail "$2 n’est pas la clé du certificat $1, au format PEM et sans mot de passe."
+}
+
+check_files() {
+    local file
+    for file in "$@"; do
+        [[ -z $file || -s $file ]] || fail "Le fichier $file est introuvable ou vide."
+    done
+}
+
+install_own_certificate() {
+    local options
+    check_certificate "$@"
+    options=$(get_setting NGINX_OPTIONS)
+    install -D -m 644 "$1" "$OWN_CERTIFICATES/fullchain.pem"
+    install -m 600 "$2" "$OWN_CERTIFICATES/privkey.pem"
+    [[ $options == *"--certificates=$OWN_CERTIFICATES"* ]] ||
+        set_setting NGINX_OPTIONS "${options:+$options }--certificates=$OWN_CERTIFICATES"
+}
+
+# Usage: request_certificate HOST DOMAINS EMAIL
+request_certificate() {
+    # Debian's default site serves this folder now, and ours does for the renewals.
+    certbot certonly --quiet --non-interactive --agree-tos --email "$3" --keep-until-expiring \
+        --cert-name "$1" --domains "$2" --webroot --webroot-path /var/www/html \
+        --deploy-hook 'systemctl reload nginx' ||
+        fail "Let’s Encrypt n’a pas délivré de certificat. Vérifiez que $1 mène à ce serveur et que le port 80" \
+            "est ouvert, ou donnez --certificate et --key, puis relancez la même commande."
+}
+
+# Sources
+
+# Root may install from the clone of another account, whose scripts it is running anyway.
+git_in() { git --no-optional-locks -c safe.directory="$1" -C "$@"; }
+
+is_clone() { [ -e "$1/.git" ] && git_in "$1" rev-parse --verify --quiet HEAD &>/dev/null; }
+
+read_version() { sed -nE 's/^version = "([0-9][0-9a-z.]*)"$/\1/p' | head -n 1; }
+
+# Prints what a server needs of a source: what the container image takes, and the scripts and documents.
+# The data, keys and archives that a trial leaves beside the code are thus never installed.
+list_parts() { sed -nE 's|^!([^/]+)$|\1|p' "$1/.dockerignore" && printf '%s\n' .ci .dockerignore deploy docs; }
+
+list_files() (
+    cd "$1" || exit
+    list_parts . | xargs sh -c 'find "$@" \( -name __pycache__ -o -name node_modules -o -name .env \) -prune \
+        -o -type f -print' sh | sort
+)
+
+# Usage: read_source FOLDER
+# Checks a clone or a plain copy, and sets $source, $commit and $release_name. Without a commit, or with changes
+# that are not committed, the name ends with a digest of the files, so that two copies are never confused.
+read_source() {
+    local version part parts=()
+    source=$(readlink -f "$1") commit=""
+    [[ -f $source/pyproject.toml && -f $source/.dockerignore && -f $source/deploy/install ]] ||
+        fail "$1 n’est pas une copie entière de Maillage : il faut le dossier qui contient manage.py, fichiers cachés compris."
+    while read -r part; do
+        [ -e "$source/$part" ] || fail "Il manque $part dans $1 : clonez ou décompressez Maillage de nouveau."
+        parts+=("$part")
+    done < <(list_parts "$source")
+    version=$(read_version <"$source/pyproject.toml")
+    [ -n "$version" ] || fail "$1/pyproject.toml ne donne pas de version : clonez ou décompressez Maillage de nouveau."
+    if is_clone "$source" && [ -z "$(git_in "$source" status --porcelain -- "${parts[@]}")" ]; then
+        commit=$(git_in "$source" rev-parse HEAD)
+        release_name=$version-${commit:0:10}
     else
-        grep -xF -- "$1" <<<"$tags" || fail "$1 n’est pas une version publiée. Versions : ${tags//$'\n'/, }."
+        release_name=$version-copie-$(cd "$source" && list_files . | tr '\n' '\0' | xargs -0 cksum | cksum | cut -d' ' -f1)
     fi
 }
 
-# Builds a release in its own folder, which the running site does not use. COMMIT, written last, marks it complete.
+# Usage: read_commit REPOSITORY REVISION
+# Does as read_source does, for a commit, which it unpacks in $scratch.
+read_commit() {
+    local revision
+    revision=$(git_in "$1" rev-parse --verify "$2^{commit}")
+    mkdir "$scratch/source"
+    git_in "$1" archive "$revision" | tar --extract --directory "$scratch/source"
+    read_source "$scratch/source"
+    commit=$revision release_name=${release_name%%-*}-${revision:0:10}
+}
+
+# Has `maillage upgrade` follow the origin and the branch of a clone.
+follow_clone() {
+    local branch origin
+    origin=$(git_in "$1" config remote.origin.url) || origin=$1
+    branch=$(git_in "$1" config "branch.$(git_in "$1" branch --show-current).merge") || branch=HEAD
+    git init --quiet --bare "$REPOSITORY"
+    chmod 700 "$REPOSITORY" # Its origin may contain a password.
+    git -C "$REPOSITORY" config remote.origin.url "$origin"
+    git -C "$REPOSITORY" config maillage.branch "$branch"
+}
+
+# Releases
+
+get_release_name() { basename "$(readlink -f "$1")"; }
+
+# Usage: install_requirements ENVIRONMENT FILE
+install_requirements() {
+    "$1/bin/pip" install --quiet --disable-pip-version-check --no-compile --require-hashes --no-deps --requirement "$2"
+    # The site cannot write beside its code, so it would compile it again at each start.
+    "$1/bin/python" -m compileall -qq -j 0 -x '/tests?/' "$1/lib" || true
+}
+
+# Adds to a release the packages of S3 and Redis, if the settings ask for them.
+install_optional_requirements() {
+    if [[ $(get_setting S3_BUCKET) || $(get_setting BACKUP_OFFSITE_URL) == s3* ]]; then
+        install_requirements "$1/.venv" "$1/requirements/s3.txt"
+    fi
+    if [ -n "$(get_setting CACHE_URL)" ]; then install_requirements "$1/.venv" "$1/requirements/redis.txt"; fi
+}
+
+link_environment() {
+    local environment
+    environment=$ENVIRONMENTS/$(cat "$1"/requirements/{base,redis,s3}.txt <(/usr/bin/python3 -V) | sha256sum | cut -c -12)
+    if [ ! -e "$environment/COMPLETE" ]; then
+        require_space "$ROOT" "$RELEASE_MEGABYTES"
+        /usr/bin/python3 -m venv --clear "$environment"
+        install_requirements "$environment" "$1/requirements/base.txt"
+        touch "$environment/COMPLETE"
+    fi
+    ln -s "$environment" "$1/.venv"
+}
+
+# Builds $source in the folder $release, which the running site does not use. COMMIT, written last, marks it complete.
 build_release() {
-    local release=$RELEASES/$1
-    if [ -e "$release/COMMIT" ]; then return; fi
+    if [ -e "$release/COMMIT" ]; then
+        install_optional_requirements "$release"
+        return
+    fi
     rm -rf "$release"
     mkdir -p "$release"
-    git -C "$REPOSITORY" archive "refs/tags/$1" | tar --extract --no-same-permissions --directory "$release"
-    /usr/bin/python3 -m venv "$release/.venv"
-    "$release/.venv/bin/pip" install --quiet --disable-pip-version-check --no-compile --require-hashes --no-deps \
-        --requirement "$release/requirements.txt"
-    # The site cannot write beside its code, so it would compile it again at each start.
-    "$release/.venv/bin/python" -m compileall -qq -j 0 -x '/tests?/' "$release" || true
+    list_files "$source" | tar --create --directory "$source" --verbatim-files-from --files-from - |
+        tar --extract --no-same-owner --directory "$release"
+    # Some programs that unpack a ZIP lose the modes.
+    chmod -R u=rwX,go=rX "$release"
+    chmod +x "$release"/deploy/{install,maillage} "$release/.ci/audit"
+    link_environment "$release"
+    install_optional_requirements "$release"
+    "$release/.venv/bin/python" -m compileall -qq -j 0 "$release" || true
     install -d -o maillage "$release/staticfiles"
     manage_release "$release" collectstatic --noinput --verbosity 0
     chown -R root:root "$release/staticfiles"
-    git -C "$REPOSITORY" rev-parse "refs/tags/$1^{commit}" >"$release/COMMIT"
+    echo "$commit" >"$release/COMMIT"
 }
 
 # Writes the nginx configuration of a release in its folder, and tests it without touching the one in use.
@@ -187,7 +373,7 @@ start_site() {
         return 0 # In a trap, a bare `return` would give the status of the command that failed.
     fi
     journalctl --unit maillage-web --unit maillage-worker --lines 20 --no-pager >&2
-    warn "Le site n’a pas démarré correctement."
+    warn "Le site n’a pas démarré correctement : « maillage logs » en dit plus."
     return 1
 }
 

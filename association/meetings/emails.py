@@ -1,12 +1,10 @@
 """The content that all e-mails about a meeting share, and the result of sending them to the invitees."""
 
 from dataclasses import dataclass, field
-from urllib.parse import urlsplit
-
-from django.conf import settings
 
 from association.meetings.models import BaseMeeting
 from association.meetings.schedule import format_meeting_place, format_meeting_time
+from cms.core.absolute_urls import get_original_host
 from cms.core.french import french_date
 from cms.mail.calendar import make_calendar_attachment
 from cms.mail.counts import describe_email_count
@@ -29,9 +27,8 @@ def make_calendar_file(meeting: BaseMeeting, *, withdrawn: bool = False) -> Atta
     Args:
         withdrawn: Remove the meeting from the recipient's calendar, although it is not cancelled.
     """
-    host = urlsplit(settings.SITE_URL).hostname or "localhost"
     return make_calendar_attachment(
-        uid=f"{meeting.calendar_uid_prefix}-{meeting.pk}@{host}",
+        uid=f"{meeting.calendar_uid_prefix}-{meeting.pk}@{get_original_host()}",
         summary=meeting.calendar_summary,
         start=meeting.starts_at,
         end=meeting.ends_at,

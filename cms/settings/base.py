@@ -29,6 +29,7 @@ BIND = env.str("BIND", default=f"127.0.0.1:{env.int('PORT', default=8000)}")
 SECRET_KEY_FALLBACKS = env.list("SECRET_KEY_FALLBACKS", default=[])
 DATA_KEY_FALLBACKS = env.list("DATA_KEY_FALLBACKS", default=[])
 SITE_URL = env.str("SITE_URL", default=f"http://localhost:{env.int('PORT', default=8000)}").rstrip("/")
+ORIGINAL_HOST = env.str("ORIGINAL_HOST", default="")
 
 INSTALLED_APPS = [
     "cms.ops.installation",  # It is first, so that its `migrate` command overrides Django's.

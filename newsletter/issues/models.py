@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from urllib.parse import urlsplit
-
-from django.conf import settings
 from django.contrib.auth.models import AbstractUser
 from django.core.exceptions import ValidationError
 from django.db import models, transaction
@@ -19,6 +16,7 @@ from wagtail.fields import RichTextField
 
 from association.groups.models import WorkingGroup
 from cms.backoffice.roles import sync_roles
+from cms.core.absolute_urls import get_original_host
 from cms.mail.preview import make_preview_response
 from cms.site.pages.fields import BodyField, optional_foreign_key
 from cms.site.pages.indexing.search_kinds import NEWSLETTER_SEARCH_KIND
@@ -118,7 +116,7 @@ class Newsletter(models.Model):
     @property
     def list_id(self) -> str:
         """The identifier for the List-Id header (RFC 2919), which must never change."""
-        return f"{self.slug}.lettres.{urlsplit(settings.SITE_URL).hostname}"
+        return f"{self.slug}.lettres.{get_original_host()}"
 
     @property
     def subscribe_url(self) -> str:

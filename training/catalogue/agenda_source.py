@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from datetime import datetime
-from urllib.parse import urlsplit
 
-from django.conf import settings
 from django.db.models import QuerySet, prefetch_related_objects
 from django.http import HttpRequest
 from django.utils.timezone import localdate
 
+from cms.core.absolute_urls import get_original_host
 from cms.site.pages import agenda
 from cms.site.pages.audiences import Audience
 from cms.site.pages.layout.navigation import filter_public_pages
@@ -38,7 +37,7 @@ def build_session_entry(session: CourseSession, catalogue_url: str) -> agenda.Ag
     """Build the agenda entry of a session that has the signed_title and elsewhere annotations."""
     sittings = session.sittings if has_several_parts(session) else []
     return agenda.AgendaEntry(
-        uid=f"{session.uid}@{urlsplit(settings.SITE_URL).hostname}",
+        uid=f"{session.uid}@{get_original_host()}",
         title=session.signed_title,
         starts_at=session.starts_at,
         ends_at=session.ends_at,

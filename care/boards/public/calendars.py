@@ -8,9 +8,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 from typing import TYPE_CHECKING
-from urllib.parse import urlsplit
 
-from django.conf import settings
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.views.decorators.http import require_safe
@@ -19,6 +17,7 @@ from association.organisations.models import Organisation, TumourSite
 from care.boards.public.pages import BoardsPage
 from care.boards.services.sessions import PLANNING_HORIZON, make_local_datetime
 from care.models import BoardSession, TumorBoard
+from cms.core.absolute_urls import get_original_host
 from cms.core.dated import today
 from cms.core.french import french_date
 from cms.core.primary_keys import parse_pk
@@ -75,7 +74,7 @@ def serve_calendar(request: HttpRequest, kind: str, slug: str) -> HttpResponse:
 
 def _build_agenda_entry(session: BoardSession, board: TumorBoard, url: str) -> AgendaEntry:
     return AgendaEntry(
-        uid=f"rcp-{session.pk}@{urlsplit(settings.SITE_URL).hostname}",
+        uid=f"rcp-{session.pk}@{get_original_host()}",
         title=str(board),
         starts_at=session.starts_at,
         ends_at=session.ends_at,

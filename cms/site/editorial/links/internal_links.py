@@ -14,6 +14,7 @@ from wagtail.documents.models import Document
 from wagtail.models import Page, Site
 from wagtail.views import serve
 
+from cms.core.absolute_urls import get_original_host
 from cms.core.modules import filter_available_pages
 from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import FormPage
@@ -36,7 +37,8 @@ class InternalLinkChecker:
         self.open_forms = set(filter_public_pages(FormPage.objects.all()).values_list("pk", flat=True))
         self.documents = dict(Document.objects.values_list("pk", "title"))
         site = Site.objects.filter(is_default_site=True).select_related("root_page").first()
-        self.hosts = {urlsplit(settings.SITE_URL).hostname, *Site.objects.values_list("hostname", flat=True)}
+        hosts = Site.objects.values_list("hostname", flat=True)
+        self.hosts = {urlsplit(settings.SITE_URL).hostname, get_original_host(), *hosts}
         root = site.root_page.url_path if site else "/"
         content_types = ContentType.objects.get_for_models(*_get_routable_models())
         routable_type_ids = {content_type.pk for content_type in content_types.values()}

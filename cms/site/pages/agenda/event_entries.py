@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
-from urllib.parse import urlsplit
 
-from django.conf import settings
 from django.http import HttpRequest
 
+from cms.core.absolute_urls import get_original_host
 from cms.site.pages.agenda import AgendaEntry
 
 if TYPE_CHECKING:
@@ -17,7 +16,7 @@ if TYPE_CHECKING:
 def event_to_agenda_entry(event: EventPage, request: HttpRequest | None = None) -> AgendaEntry:
     """Build the agenda entry of an event. Its UID stays the same if the page's URL or title changes."""
     return AgendaEntry(
-        uid=f"{event.translation_key}@{urlsplit(settings.SITE_URL).hostname}",
+        uid=f"{event.translation_key}@{get_original_host()}",
         title=event.title,
         starts_at=event.starts_at,
         ends_at=event.ends_at,

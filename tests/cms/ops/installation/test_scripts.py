@@ -1,9 +1,12 @@
 """The parts of the server scripts that need no server. `make test-install` runs the rest."""
 
+import re
 import subprocess
 
 import pytest
 from django.conf import settings
+
+from cms.ops.backup.services import get_product_version
 
 
 def run(script):
@@ -18,17 +21,15 @@ def run(script):
         ("--host https://reseau.example", "sans https://"),
         ("--email contact", "une adresse e-mail"),
         ("--smtp mail.example", "--smtp attend"),
-        ("--smtp - <<<mail.example", "--smtp attend"),
         ("--certificate cert.pem", "vont ensemble"),
         ("--restore missing.tar --secrets README.md", "missing.tar est introuvable"),
+        ("--certificate README.md --key README.md", "n’est pas un certificat"),
+        ("--restore README.md --secrets README.md", "ni le secret_key d’un essai"),
         ("--version", "Il manque la valeur"),
     ],
 )
 def test_installer_refuses_bad_arguments(arguments, message):
-    # The fake `id` stops the installer at its root check, should it accept the arguments.
-    process = run(
-        f"id() {{ echo 1; }}; export -f id; deploy/install --host a.example --email a@a.example {arguments}"
-    )
+    process = run(f"deploy/install --check --host a.example --email a@a.example {arguments}")
     assert process.returncode == 1
     assert message in process.stderr
 
@@ -38,3 +39,67 @@ def test_settings_file_is_read_without_being_run(tmp_path):
     file.write_text("# A=comment\nA=$(false) & b=c\nB=\"two words\"\nC='quoted'\nD=\n")
     process = run(f". deploy/common.sh; read_settings {file}")
     assert process.stdout.splitlines() == ["A=$(false) & b=c", "B=two words", "C=quoted", "D="]
+
+
+@pytest.fixture
+def copy(tmp_path):
+    """Return a plain copy of the scripts, with a file in place of each other part of the source."""
+    folder = tmp_path / "maillage main"
+    folder.mkdir()
+    for part in run(". deploy/common.sh; list_parts .").stdout.split():
+        (folder / part).write_text("")
+    run(f"rm '{folder}/deploy'; cp -r deploy .dockerignore pyproject.toml '{folder}'")
+    return folder
+
+
+def check(folder, options=""):
+    """Return the name under which the installer would install a folder."""
+    process = run(f"bash '{folder}/deploy/install' --check {options}")
+    assert process.returncode == 0, process.stderr
+    return re.search(r"Maillage (\S+)\.", process.stdout)[1]
+
+
+def commit(folder):
+    git = "git -c user.name=Test -c user.email=test@reseau.example"
+    script = f"{git} init -q && {git} add . && {git} commit -q --no-gpg-sign -m Test && {git} rev-parse HEAD"
+    return run(f"cd '{folder}' && {script}").stdout[:10]
+
+
+def test_readme_command_passes_the_check_on_this_folder():
+    command = re.search(r"^deploy/install .*", (settings.BASE_DIR / "README.md").read_text(), re.M)[0]
+    process = run(f"{command} --check </dev/null")
+    assert (process.returncode, process.stderr) == (0, "")
+
+
+def test_release_is_named_by_its_version_and_its_commit_or_else_its_files(copy):
+    version, unpacked = get_product_version(), check(copy)
+    assert unpacked.startswith(f"{version}-copie-")
+    first = commit(copy)
+    assert check(copy) == f"{version}-{first}"
+    (copy / "cms").write_text("changed")
+    assert check(copy) not in (unpacked, f"{version}-{first}")
+    assert commit(copy) in check(copy)
+    assert check(copy, "--version HEAD~1") == f"{version}-{first}"
+    assert "ne connaît pas" in run(f"'{copy}/deploy/install' --check --version v9.9.9").stderr
+
+
+def test_what_a_trial_leaves_beside_the_code_is_not_installed(copy):
+    before = check(copy)
+    (copy / "var").mkdir()
+    for name in ("var/secret_key", "maillage-2027.tar", "deploy/container/.env"):
+        (copy / name).write_text("secret")
+    assert check(copy) == before
+
+
+def test_incomplete_copy_is_refused(copy):
+    (copy / "templates").unlink()
+    process = run(f"'{copy}/deploy/install' --check")
+    assert process.returncode == 1
+    assert "Il manque templates" in process.stderr
+
+
+@pytest.mark.parametrize(("needs", "is_refused"), [("/a 60 /b 40", False), ("/a 60 /b 41", True)])
+def test_space_needed_on_one_disk_is_added_up(needs, is_refused):
+    process = run(f". deploy/common.sh; get_disk() {{ echo / 100; }}; require_space {needs}")
+    assert ("Il faut 101 Mo libres sur le disque /" in process.stderr) == is_refused
+    assert process.returncode == is_refused
