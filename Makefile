@@ -135,9 +135,9 @@ test-mutants: $(VENV)/.dev ## Count the one-line bugs, of 60 drawn at random, th
 	@$(TEST_ENV) DATABASE_URL= $(BIN)/python -m tests.mutation $(ARGS)
 
 .PHONY: test-install
-test-install: ## Install, upgrade, roll back and restore on two bare Debian machines; needs root, takes a quarter of an hour
+test-install: $(VENV)/.dev ## Install, upgrade, roll back, rename and restore on bare Debian machines; needs root, takes twenty minutes
 	shellcheck --external-sources deploy/install deploy/maillage deploy/common.sh
-	.ci/test-install
+	.ci/test-install $(ARGS)
 
 .PHONY: test-next
 test-next: ## Run the quick tests on the newest Django and Wagtail, in var/next (PYTHON=python3.12 or later)
