@@ -11,7 +11,7 @@ from tests.association.finance.factories import make_invoice, make_statement
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
-def test_sixty_transfers_are_recorded_with_one_upload_and_one_click(site, enter, sound):
+def test_sixty_transfers_are_recorded_with_one_upload_and_one_confirmation(site, enter, sound):
     invoices = [make_invoice(500, customer=Customer(f"Clinique {rank}")) for rank in range(60)]
     make_invoice(500, customer=Customer("Centre hospitalier de Dax"))
     make_invoice(180, customer=Customer("Léa Durand"))
@@ -29,7 +29,10 @@ def test_sixty_transfers_are_recorded_with_one_upload_and_one_click(site, enter,
 
     upload(b"%PDF-1.7")
     expect(page.get_by_text("Rien n’a été importé")).to_be_visible()
-    upload(statement)
+    upload(statement.replace("Date;Libellé;Montant".encode("cp1252"), b"Quand;Quoi;Combien"))
+    expect(page.get_by_role("heading", name="64 opérations lues")).to_be_visible()
+    sound(page, fits=True)
+    page.get_by_role("button", name="Importer le relevé").click()
     expect(page.get_by_role("heading", name="60 correspondances sûres")).to_be_visible()
     sound(page, fits=True)
     page.get_by_role("button", name="Valider les correspondances cochées").click()

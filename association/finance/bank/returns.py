@@ -55,10 +55,17 @@ def classify_debit(debit: Transaction, origins: Sequence[Candidate], our_numbers
 def find_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Candidate]:
     """Return the earlier payments and credits of a debit's amount: those that it mirrors, or else all.
 
-    Those whose words are the closest come first, then payments before credits, then the latest.
+    Those of another invoice than the debit quotes are left out. Those whose words are the closest come first,
+    then payments before credits, then the latest.
     """
-    words = get_words(debit.label)
-    same = [item for item in origins if item.amount == -debit.amount and item.on <= debit.booked_on]
+    words, numbers = get_words(debit.label), find_invoice_numbers(debit.label)
+    same = [
+        item
+        for item in origins
+        if item.amount == -debit.amount
+        and item.on <= debit.booked_on
+        and (not numbers or not item.invoice_numbers or numbers & item.invoice_numbers)
+    ]
     same.sort(key=lambda item: (len(words & _get_origin_words(item)), item.is_payment, item.on), reverse=True)
     return [item for item in same if _is_mirror(debit, item)] or same
 
@@ -82,8 +89,8 @@ def _is_mirror(debit: Transaction, origin: Candidate) -> bool:
 
     The rent paid to a member names it too, but also says « loyer ».
     """
-    if (numbers := find_invoice_numbers(debit.label)) and origin.invoice_numbers:
-        return bool(numbers & origin.invoice_numbers)
+    if find_invoice_numbers(debit.label) & origin.invoice_numbers:
+        return True
     words, known = get_words(debit.label) - BANK_WORDS, _get_origin_words(origin)
     names = {word for word in words if word.isalpha()}
     return names <= known if names else any(len(word) > 4 for word in words & known)

@@ -111,7 +111,7 @@ class StatementUploadView(ActionView):
             counts = import_statement(content=content, columns=columns, is_confirmed=is_confirmed, user=user)
             messages.success(self.request, describe_import(counts))
             return redirect(self.get_back_url())
-        if has_previewed and "preview" not in data:
+        if form.is_valid() and "preview" not in data:
             doubts.insert(0, "Les colonnes ont changé : vérifiez le nouvel aperçu avant d’importer.")
         self.template_name = "association/finance/backoffice/statement_preview.html"
         context = super().get_context_data(form=form) | {

@@ -100,7 +100,9 @@ def test_return_leaves_the_credits_of_other_invoices_sure():
     invoice, other = bill(), bill("CH Dax")
     credits = [make_bank_line(f"VIR {paid.number}", 250) for paid in (invoice, other)]
     make_bank_line(f"IMPAYE {invoice.number}", -265)
+    unrelated = make_bank_line(f"IMPAYE {bill('CH Pau').number}", -250)
     assert [get_match(credit).is_sure for credit in credits] == [False, True]
+    assert not get_match(unrelated).suggestions
 
 
 def test_cheque_entered_by_hand_is_cancelled_and_its_deposit_does_not_pay_again():
