@@ -93,16 +93,16 @@ def test_import_file_download_logs_people_count(staff_client):
 def test_export_with_nul_in_query_is_logged_before_body_is_read(staff_client):
     """PostgreSQL rejects NUL characters, so one in the URL must not let an export go unlogged."""
     staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get(
-        "/admin/person/?export=csv&x=a%00"
+        "/admin/person/?export=csv&utm_x=a%00"
     )  # The body is never read.
-    assert exports().get().details["filters"] == {"export": ["csv"], "x": ["a"]}
+    assert exports().get().details["filters"] == {"export": ["csv"], "utm_x": ["a"]}
 
 
 def test_export_event_records_only_applied_filters(staff_client):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    client.get(f"/admin/person/?export=csv&q=Martin&q=&{'x=48&' * 40}x=31&y=Aline+Abadie")
-    assert exports().get().details["filters"] == {"export": ["csv"], "x": ["48", "31"], "y": ["…"]}
-    client.get("/admin/person/", {"export": "csv", "x": range(32)})
+    client.get(f"/admin/person/?export=csv&q=Martin&q=&{'utm_x=48&' * 40}utm_x=31&utm_y=Aline+Abadie")
+    assert exports().get().details["filters"] == {"export": ["csv"], "utm_x": ["48", "31"], "utm_y": ["…"]}
+    client.get("/admin/person/", {"export": "csv", "utm_x": range(32)})
     assert exports().latest("pk").details["filters_left_out"] == 2
 
 
@@ -248,7 +248,7 @@ def test_unreported_volume_does_not_raise_baseline(staff):
 
 
 def test_export_cannot_inflate_security_log(staff_client):
-    padding = {f"{number}{'x' * 100}": ["y"] * 12 for number in range(30)}
+    padding = {f"utm_{number}{'x' * 100}": ["y"] * 12 for number in range(30)}
     staff_client(Role.NETWORK_ADMINISTRATOR).get("/admin/securityevent/", {"export": "csv", **padding})
     assert len(str(SecurityEvent.objects.get(kind=Kind.EXPORTED).details)) < 2_500
 

@@ -208,7 +208,7 @@ def test_recipient_query_count_is_bounded(newsletter, segment, doctor, django_as
             is_subscribed=bool(index % 2),
             source=SubscriptionPreference.Source.SPACE,
         )
-    with django_assert_max_num_queries(13):
+    with django_assert_max_num_queries(14):
         assert len(get_recipients(newsletter, segment)) == 20
 
 

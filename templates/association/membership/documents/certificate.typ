@@ -5,7 +5,7 @@
 #set text(size: 11.5pt)
 
 #v(14pt)
-#data.network.name atteste que l’organisation
+Nous attestons que l’organisation
 
 #block(inset: (left: 6mm, y: 3mm), stroke: (left: 2pt + teal), above: 16pt, below: 16pt)[
   #text(size: 14pt, weight: "bold", data.name)
