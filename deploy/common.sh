@@ -49,9 +49,9 @@ begin_exclusive() {
     rm -rf /var/tmp/maillage-scratch.* # A script that was killed may have left a decrypted archive.
     scratch=$(mktemp --directory --tmpdir=/var/tmp maillage-scratch.XXXXXX)
     chmod 711 "$scratch"
-    on_failure=true is_explained=false failed_command="" step_title=Vérifications step_advice=""
+    on_failure=true is_explained=false has_failed=false step_title=Vérifications step_advice=""
     set -o errtrace
-    trap 'failed_command=$BASH_COMMAND' ERR
+    trap 'has_failed=true' ERR
     trap finish EXIT
     trap 'exit 1' HUP INT TERM PIPE
 }
@@ -69,11 +69,11 @@ finish() {
 }
 
 explain_failure() {
-    if [ -z "$failed_command" ]; then
+    if ! $has_failed; then
         warn $'\n'"L’étape « $step_title » a été interrompue. Relancez la même commande."
         return
     fi
-    warn $'\n'"L’étape « $step_title » a échoué, pour la raison écrite ci-dessus (commande : ${failed_command%%$'\n'*})."
+    warn $'\n'"L’étape « $step_title » a échoué, pour la raison écrite ci-dessus."
     warn "${step_advice:-Corrigez cette cause, puis relancez la même commande.}"
 }
 
