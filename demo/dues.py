@@ -6,6 +6,7 @@ from itertools import cycle
 
 from django.db.models import prefetch_related_objects
 
+from association.finance.journal.closing import close_year, export_new_entries
 from association.finance.models import FinanceSettings, Payment
 from association.finance.services.invoices import issue_credit_note
 from association.finance.services.payments import record_payment
@@ -68,6 +69,11 @@ def make(colleges):
     by_key = {college.pk: slug for slug, college in colleges.items()}
     for year, (_, called_on, due_on) in YEARS.items():
         _call_year(_create_dues(year, called_on, by_key), called_on, due_on)
+
+
+def close_first_year():
+    export_new_entries(until=date(min(YEARS), 12, 31))
+    close_year(year=min(YEARS))
 
 
 def _create_dues(year, called_on, slugs):

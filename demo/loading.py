@@ -206,6 +206,7 @@ def _make(begin):
     bank.make()
     quality.make(teacher)
     congress.make(posts)
+    dues.close_first_year()
     begin("Newsletters")
     newsletters.make(correspondent)
     begin("Observatoire")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from datetime import date, timedelta
 from decimal import ROUND_HALF_UP, Decimal
 from itertools import accumulate, pairwise
 
@@ -91,6 +92,25 @@ def compute_vat(prices: Sequence[Decimal], regime: str) -> VatBreakdown:
     nets = [(total / (1 + rate)).quantize(ONE_CENT, ROUND_HALF_UP) for total in totals]
     vat = (nets[-1] * rate).quantize(ONE_CENT, ROUND_HALF_UP)
     return VatBreakdown([after - before for before, after in pairwise(nets)], nets[-1], vat, totals[-1])
+
+
+def describe_date_doubt(day: date, *, issued_on: date, closed_year: int, today: date) -> str:
+    """Return why the date of a payment deserves a second look, or "" if it is plausible.
+
+    Args:
+        issued_on: The date of what it pays. A deposit may come a little earlier.
+        closed_year: The latest closed year, or 0.
+    """
+    doubts = []
+    if day < issued_on - timedelta(days=60):
+        doubts.append(f"Cette date précède de plus de deux mois la pièce du {issued_on:%d/%m/%Y}.")
+    elif day < today - timedelta(days=330):  # In January, people still type last year.
+        doubts.append("Cette date remonte à près d’un an ou plus.")
+    if day.year <= closed_year:
+        doubts.append(
+            f"L’exercice {day.year} est clôturé : l’écriture sera passée le 1er janvier {closed_year + 1}."
+        )
+    return " ".join(doubts)
 
 
 def spread(amount: Decimal, limits: Iterable[Decimal]) -> list[Decimal]:

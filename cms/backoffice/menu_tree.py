@@ -201,6 +201,12 @@ MEMBERS = Section(
             "banque relevé virements encaissements OFX CAMT CFONB chèque impayé rejet frais",
         ),
         Screen("Export comptable", "finance_journal", "finance.audit_invoice", "journal FEC écritures"),
+        Screen(
+            "Clôture",
+            "finance_closing",
+            "finance.audit_invoice",
+            "balance âgée clôturer exercice fin d’année débiteurs créances produits constatés d’avance",
+        ),
         Screen("Chorus Pro", "invoice:chorus", "finance.manage_invoice", "déposer hôpital public Factur-X"),
         make_settings_screen("Réglages", "finance.financesettings", "IBAN RIB banque comment payer TVA"),
         label="Factures et paiements",

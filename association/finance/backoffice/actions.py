@@ -1,10 +1,15 @@
 """Back-office actions on an invoice or a payment."""
 
+from datetime import date
+from itertools import takewhile
+
 from django import forms
 from django.db.models import QuerySet
 
+from association.finance.journal.models import FinancialYear
 from association.finance.models import Invoice, Payment
 from association.finance.recipients import get_invoice_recipient
+from association.finance.rules import describe_date_doubt
 from association.finance.services import invoices, payments, sending
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import TransitionView
@@ -31,7 +36,31 @@ class InvoicesField(forms.ModelMultipleChoiceField):
         return f"{invoice.number}, {invoice.subject} : reste {euros(invoice.outstanding)} à payer"
 
 
-class PaymentForm(forms.Form):
+class QuestionedDateForm(forms.Form):
+    """A form that asks to confirm its date if it is implausible, or in a closed year."""
+
+    date_field = "received_on"
+    #: The date of the invoice that is paid, if any. The view sets it.
+    issued_on = date(1900, 1, 1)
+
+    def clean(self):
+        day, closed_year = self.cleaned_data.get(self.date_field), FinancialYear.get_last_closed()
+        doubt = day and describe_date_doubt(
+            day, issued_on=self.issued_on, closed_year=closed_year, today=today()
+        )
+        if not doubt:
+            return
+        # The box is named after the date, so that it does not confirm another one.
+        name = f"confirm_{day:%Y%m%d}"
+        self.fields[name] = forms.BooleanField(label=f"Je confirme la date du {day:%d/%m/%Y}", required=False)
+        self.order_fields(
+            [*takewhile(lambda field: field != self.date_field, self.fields), self.date_field, name]
+        )
+        if not self.data.get(name):
+            self.add_error(self.date_field, f"{doubt} Corrigez la date, ou confirmez-la ci-dessous.")
+
+
+class PaymentForm(QuestionedDateForm):
     amount = amount_field("Montant reçu", help_text="En euros.")
     received_on = DatePickerField("Reçu le", initial=today)
     means = forms.ChoiceField(label="Moyen de paiement", choices=Payment.Means)
@@ -50,6 +79,16 @@ class RefundForm(PaymentForm):
 
 class ReasonForm(forms.Form):
     reason = forms.CharField(label="Motif", max_length=300)
+
+
+class CancelPaymentForm(QuestionedDateForm, ReasonForm):
+    date_field = "on"
+    on = DatePickerField(
+        "Date de l’annulation",
+        initial=today,
+        required=False,
+        help_text="Le jour du rejet par la banque ou, pour une erreur de saisie, la date du paiement.",
+    )
 
 
 class ResendForm(forms.Form):
@@ -85,7 +124,7 @@ class RecordPaymentView(InvoiceTransition):
 
     def get_form(self, form_class=None):
         form, invoice = super().get_form(form_class), self.object
-        form.fields["amount"].initial = invoice.outstanding
+        form.fields["amount"].initial, form.issued_on = invoice.outstanding, invoice.issued_on
         form.fields["owed"] = seen_balance_field(invoice.outstanding)
         unpaid = Invoice.objects.for_staff(self.request.user).for_customer(invoice).unpaid()
         if others := unpaid.exclude(pk=invoice.pk):
@@ -242,7 +281,7 @@ class CancelPaymentView(PaymentTransition):
     slug, label, icon = "annuler", "Annuler cette saisie", "cross"
     service = staticmethod(payments.cancel_payment)
     guard = staticmethod(payments.check_not_cancelled)
-    form_class = ReasonForm
+    form_class = CancelPaymentForm
     is_destructive = True
     success_message = "la saisie est annulée."
     consequences = [

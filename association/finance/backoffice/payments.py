@@ -12,6 +12,7 @@ from association.finance.backoffice import actions
 from association.finance.backoffice.accounts import link_to_customer
 from association.finance.backoffice.invoices import LEDGER_NUMBER
 from association.finance.bank.backoffice import describe_bank_lines
+from association.finance.journal.models import JournalEntry
 from association.finance.models import Payment
 from association.finance.receipts import get_receipt_response
 from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, StatusColumn, Tone, link, link_to_record
@@ -43,6 +44,7 @@ class PaymentInspectView(RecordInspectView):
             *("received_on", "means", "reference", "refunded_payment"),
             ("Relevé bancaire", lambda _: describe_bank_lines(payment, self.request.user)),
             ("Reçu", lambda _: receipt if payment.has_receipt else ""),
+            ("Écritures", describe_entries),
             *("cancelled_on", "cancellation_reason", "recorded_by"),
         ]
         uses = [
@@ -56,6 +58,11 @@ class PaymentInspectView(RecordInspectView):
             uses.append(["Trop-perçu", "À affecter ou à rembourser", euros(payment.credit)])
         table = TableSection("Affectation", ["Document", "Objet", "Montant"], uses)
         return [self.build_fields_section("Informations", fields), *([table] if uses else [])]
+
+
+def describe_entries(payment: Payment) -> str:
+    entries = JournalEntry.objects.exportable().filter(reference=payment.number)
+    return ", ".join(f"{entry.number} du {entry.booked_on:%d/%m/%Y}" for entry in entries)
 
 
 def get_payment_tone(payment: Payment) -> Tone:

@@ -23,6 +23,8 @@ FEC_COLUMNS = (
     *("CompAuxLib", "PieceRef", "PieceDate", "EcritureLib", "Debit", "Credit", "EcritureLet", "DateLet"),
     *("ValidDate", "Montantdevise", "Idevise"),
 )
+#: Paheko refuses a longer label.
+MAX_LABEL_LENGTH = 200
 
 
 def format_letters(number: int) -> str:
@@ -62,7 +64,7 @@ def iter_fec_rows(entries: QuerySet[JournalEntry]) -> Iterator[list[str | Decima
             *(entry.journal, entry.get_journal_display(), entry.number, entry.booked_on),
             *(line.account, labels.setdefault(line.account, line.account_label)),
             *(line.customer_code, names.setdefault(line.customer_code, line.customer_name)),
-            *(entry.reference, entry.dated_on, label),
+            *(entry.reference, entry.dated_on, label[:MAX_LABEL_LENGTH]),
             *(max(ZERO_EUROS, line.amount), max(ZERO_EUROS, -line.amount)),
             *(letter, matched_on or "", entry.validated_on, "", ""),
         ]

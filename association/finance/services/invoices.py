@@ -156,7 +156,9 @@ def _save_numbered(
     posting.lock_journal()
     amounts = compute_vat([line.total for line in lines], invoice.vat_regime)
     invoice.net, invoice.vat, invoice.total = amounts.net, amounts.vat, amounts.total
-    invoice.number, invoice.issued_by = take_number(series, invoice.issued_on), user
+    # An imported call may have no known date: it is numbered in the year of its dues.
+    numbered_on = date(income_year, 1, 1) if income_year and series == Series.IMPORTED else invoice.issued_on
+    invoice.number, invoice.issued_by = take_number(series, numbered_on), user
     invoice.save()
     for line, net in zip(lines, amounts.line_nets, strict=True):
         line.invoice, line.net = invoice, net

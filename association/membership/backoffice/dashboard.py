@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from django.db.models import QuerySet
 from django.urls import reverse
 
+from association.finance.journal.closing import get_working_year
 from association.membership.backoffice.filters import exclude_represented, filter_contact_problem
 from association.membership.backoffice.requirements import (
     annotate_missing_signatures,
@@ -162,11 +163,12 @@ def count_members(today: date) -> overview.Figure:
 
 @overview.register_figure(permission="membership.view_due", order=20)
 def count_paid_dues(today: date) -> overview.Figure:
-    """Compare this year's paid dues with those of last year that were paid by the same date."""
+    """Compare the paid dues of a year with those of the year before that were paid by the same date."""
+    year = get_working_year(today)
     value, previous = (
-        Due.objects.filter(year=day.year).in_state(DueState.PAID, on=day).count()
-        for day in (today, today - overview.ONE_YEAR)
+        Due.objects.filter(year=dues_year).in_state(DueState.PAID, on=day).count()
+        for dues_year, day in ((year, today), (year - 1, today - overview.ONE_YEAR))
     )
-    query = {"year": today.year, "state": DueState.PAID}
+    query = {"year": year, "state": DueState.PAID}
     url = reverse("due:index", query=query)
-    return overview.Figure("Cotisations payées", f"pour {today.year}, à ce jour", value, previous, url)
+    return overview.Figure("Cotisations payées", f"pour {year}, à ce jour", value, previous, url)

@@ -253,6 +253,11 @@ def describe_imported_dues(dues: list[dict]) -> list[str]:
             f"La date d’aujourd’hui sera enregistrée pour {format_count(undated, 'paiement')}. Pour une "
             "autre date, remplissez la colonne « Reçu le »."
         )
+    if early := sum(int(due["paid_on"][:4]) < due["year"] - 1 for due in dues if due.get("paid_on")):
+        sentences.append(
+            f"Vérifiez la colonne « Reçu le » : pour {format_count(early, 'paiement')}, la date précède de "
+            "plus d’un an l’année de la cotisation."
+        )
     return sentences
 
 

@@ -3,6 +3,8 @@
 from decimal import Decimal
 
 from association.finance.bank.statement_import import import_statement
+from association.finance.journal.fec import FEC_COLUMNS, iter_fec_rows
+from association.finance.journal.models import JournalEntry
 from association.finance.models import BankLine, FinanceSettings, Invoice, InvoiceLine
 from association.finance.rules import Source
 from association.finance.services.invoices import Customer, issue_invoice
@@ -57,3 +59,9 @@ def make_bank_line(label, amount, on=None):
 def reload(invoice):
     """Return an invoice with its current balance."""
     return Invoice.objects.with_balance().get(pk=invoice.pk)
+
+
+def read_fec(entries=None):
+    """Return the rows of the FEC file of some entries, by default all, as dictionaries."""
+    entries = JournalEntry.objects.exportable() if entries is None else entries
+    return [dict(zip(FEC_COLUMNS, row, strict=True)) for row in iter_fec_rows(entries)]

@@ -2,17 +2,24 @@
 
 from datetime import date, timedelta
 from decimal import Decimal
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 from django.urls import reverse
 
-from association.finance.journal.fec import FEC_COLUMNS
-from association.finance.journal.models import JournalLine
+from association.finance.journal.closing import get_open_items
+from association.finance.journal.fec import FEC_COLUMNS, format_letters
+from association.finance.journal.models import JournalEntry, JournalLine
+from association.finance.journal.posting import post_entry, reverse_entry
+from association.finance.models import NumberSeries, Payment
 from association.finance.services.invoices import Customer, issue_credit_note, reverse_write_off, write_off
-from association.finance.services.payments import cancel_payment, refund_payment
+from association.finance.services.payments import allocate_payment, cancel_payment, refund_payment
+from association.merging.services.merging import merge
 from cms.backoffice.roles import Role
 from cms.core.dated import today
-from tests.association.finance.factories import make_invoice, pay, set_finance_settings
+from tests.association.finance.factories import make_invoice, pay, read_fec, set_finance_settings
+from tests.factories import OrganisationFactory, UserFactory
 
 pytestmark = pytest.mark.django_db
 
@@ -64,3 +71,87 @@ def test_fec_file_has_its_eighteen_columns(staff_client):
         *(f"Facture {number} OPCO Santé", "0,00", "1250,50", "", "", day, "", ""),
     ]
     assert "précède son début" in client.get(url, {"export": "fec", "end": "2001-01-01"}).text
+
+
+def test_payment_lands_where_its_invoice_was_posted_despite_a_merge_and_new_settings():
+    survivor, duplicate = OrganisationFactory(), OrganisationFactory(finess=None, siret=None)
+    invoices = [make_invoice(organisation=organisation) for organisation in (survivor, duplicate)]
+    codes, before = [f"O{survivor.pk}", f"O{duplicate.pk}"], read_fec()
+    merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=duplicate.pk, user=None)
+    set_finance_settings(customer_account="411900", training_account="706900")
+    assert read_fec() == before
+    pay(*invoices)
+    assert [(row["CompteNum"], row["CompAuxNum"]) for row in read_fec()[-2:]] == [
+        ("411000", code) for code in codes
+    ]
+
+
+def test_letters_match_an_invoice_with_its_payment_and_a_return_with_the_next():
+    invoice = make_invoice()
+    cancel_payment(payment=pay(invoice), reason="Chèque impayé")
+    pay(invoice)
+    pay(make_invoice(), amount=40)
+    first, paid, returned, paid_again, *partly = (
+        row["EcritureLet"] for row in read_fec() if row["CompAuxNum"]
+    )
+    assert "" != first == paid != returned == paid_again != ""
+    assert partly == ["", ""]
+    assert [format_letters(number) for number in (1, 26, 27, 703)] == ["A", "Z", "AA", "AAA"]
+
+
+def test_imported_history_is_owed_but_not_exported():
+    old = make_invoice(imported=True, income_year=2020)
+    payment = pay(old, amount=30, imported=True, received_on=date(2021, 1, 5))
+    assert (old.number, payment.number) == ("H2020-0001", "H2021-0001")
+    assert [item.amount for item in get_open_items(today())] == [70]
+    assert read_fec() == []
+    pay(make_invoice(), imported=True)
+    assert {row["JournalCode"] for row in read_fec()} == {"VE", "BQ"}
+
+
+def test_entry_is_reversed_once_and_must_balance():
+    options = {"journal": "BQ", "on": today(), "reference": "Relevé", "label": "Frais"}
+    entry = post_entry(debits={"bank_fee": Decimal(3), "bank": Decimal(-3)}, **options)
+    assert reverse_entry(entry=entry) == reverse_entry(entry=entry)
+    assert get_amounts() == [("627000", 3), ("512000", -3), ("512000", 3), ("627000", -3)]
+    with pytest.raises(ValueError, match="does not balance"):
+        post_entry(debits={"bank": Decimal(3)}, **options)
+
+
+def test_payment_of_dues_stays_hidden_from_training_staff_once_it_settles_nothing():
+    call, training, user = make_invoice(source="dues"), make_invoice(), UserFactory()
+    pay(call)
+    issue_credit_note(invoice=call, reason="Exonération", send=False)
+    visible, moved = pay(training, amount=10), pay(training, amount=10)
+    allocate_payment(payment=moved, invoices=[make_invoice(source="dues")])
+    assert list(Payment.objects.for_staff(user)) == [visible]
+
+
+def test_upgrade_posts_past_operations_as_the_services_do():
+    set_finance_settings(vat="full", vat_number="FR00")
+    old = date(2024, 5, 2)
+    invoice, other = make_invoice("120.10", on=old), make_invoice(50)
+    issue_credit_note(invoice=invoice, amount=Decimal(12), reason="Geste", send=False)
+    cancel_payment(payment=pay(invoice, amount=5, received_on=old), reason="Chèque impayé")
+    refund_payment(payment=pay(other, amount=60), amount=Decimal(4), received_on=today())
+    write_off(invoice=invoice, reason="Liquidation")
+
+    def describe():
+        names = (
+            "entry__journal",
+            "entry__booked_on",
+            "entry__label",
+            "account",
+            "customer_code",
+            "item",
+            "amount",
+        )
+        return sorted(JournalLine.objects.values_list(*names))
+
+    posted = describe()
+    JournalEntry.objects.all().delete()
+    NumberSeries.objects.filter(prefix="E").delete()
+    import_module("association.finance.migrations.0004_post_past_operations").post_past_operations(apps, None)
+    assert describe() == posted
+    reverse_write_off(invoice=invoice)
+    assert [item.amount for item in get_open_items(today())] == [Decimal("108.10"), -6]

@@ -91,6 +91,10 @@ def describe_uncounted(session: CourseSession) -> str:
     return ", ".join(f"{format_count(number, noun)} {problem}" for number, noun, problem in counts if number)
 
 
+#: Last year's report is filed by 31 May, and the screen opens on it until then.
+LAST_FILING_MONTH = 5
+
+
 class YearlyReport(reports.ReportView):
     """The report for the year in `?annee=`. `?export=csv|xlsx` exports its lines as one table."""
 
@@ -104,11 +108,11 @@ class YearlyReport(reports.ReportView):
     @property
     def year(self) -> int:
         requested = self.request.GET.get("annee", "")
-        current = timezone.localdate().year
+        current, month = timezone.localdate().year, timezone.localdate().month
         return (
             int(requested)
             if requested.isdecimal() and len(requested) == 4 and current - 10 <= int(requested) <= current
-            else current
+            else current - (month <= LAST_FILING_MONTH)
         )
 
     @cached_property

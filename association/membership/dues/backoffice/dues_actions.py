@@ -110,6 +110,7 @@ class CallDueView(PaymentInstructionsMixin, DueTransitionView):
             f"Montant demandé : {euros(self.object.outstanding)}.",
             self.describe_delivery("l’appel"),
             *get_billing_warnings(self.object.membership.organisation),
+            *dues.describe_advance_call(self.object.year),
         ]
 
 

@@ -17,6 +17,7 @@ from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemp
 from association.finance.backoffice.actions import RemindView
 from association.finance.backoffice.customers import describe_missing_details, link_to_billing_details
 from association.finance.backoffice.invoices import get_reminder_url
+from association.finance.journal.closing import get_working_year
 from association.finance.models import FinanceSettings
 from association.finance.rules import Source
 from association.finance.services.invoices import check_can_invoice
@@ -87,13 +88,13 @@ def get_totals_by_college(year: int) -> tuple[list[tuple[College, DuesTotals]], 
 
 
 class CurrentDuesYearView(PermissionCheckedMixin, View):
-    """A redirect to the summary of the current year."""
+    """A redirect to the summary of the current year or, in January, of the year being closed."""
 
     model = Due
     permission_required = "view"
 
     def get(self, request):
-        return redirect("due:year", year=timezone.localdate().year)
+        return redirect("due:year", year=get_working_year())
 
 
 class DuesYearMixin:
@@ -438,6 +439,7 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
             *plan_warnings,
             *self.get_missing_email_warnings(),
             *self.get_rejection_warnings(),
+            *dues.describe_advance_call(self.year),
             "Les adhérents exonérés, ou qui n’ont rien à payer, ne reçoivent rien.",
         ]
 

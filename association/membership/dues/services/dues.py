@@ -315,6 +315,15 @@ def issue_call(due: Due, **options: Any) -> Invoice:
     return invoice
 
 
+def describe_advance_call(year: int) -> list[str]:
+    """Return the sentence that says where the dues of a later year are booked, or none for other years."""
+    sentence = (
+        f"Cet appel pour {year} sera comptabilisé en produits constatés d’avance (487), puis en produits le "
+        f"1er janvier {year}."
+    )
+    return [sentence] if year > timezone.localdate().year else []
+
+
 def call_all(*, year: int, due_on: date | None = None, user: User | None = None) -> tuple[int, int, str]:
     """Call all the dues of a year that are waiting for their call.
 

@@ -1,0 +1,132 @@
+"""The end of a year: debtors at a date, the export of new entries, the lock, and its removal."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from typing import TYPE_CHECKING
+
+from django.db import transaction
+from django.db.models import Sum
+
+from association.finance.journal.models import FinancialYear, JournalEntry, JournalExport, JournalLine
+from association.finance.journal.posting import lock_journal
+from association.finance.querysets import round_sum
+from cms.core import audit
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.core.french import round_to_cents
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+#: The ages of a debt, by the largest number of days that it may be overdue.
+AGES = {0: "Non échu", 30: "1 à 30 jours", 90: "31 à 90 jours", 365: "91 jours à 1 an"}
+OLDEST, CREDIT = "Plus d’un an", "Trop-perçu ou avance"
+
+
+@dataclass(frozen=True)
+class OpenItem:
+    """An invoice that was unpaid on some day or, with a negative amount, money that settled nothing yet."""
+
+    customer_name: str
+    customer_code: str
+    number: str
+    due_on: date | None
+    age: str
+    amount: Decimal
+
+
+def get_open_items(on: date) -> list[OpenItem]:
+    """Return the customers' account as it stood at the end of a day, imported history included."""
+    lines = JournalLine.objects.filter(role="customer", entry__booked_on__lte=on)
+    sums = lines.values_list("customer_name", "customer_code", "item", "due_on")
+    sums = (
+        sums.annotate(balance=round_sum(Sum("amount"))).exclude(balance=0).order_by("customer_name", "item")
+    )
+    return [
+        OpenItem(name, code, number, due_on, _get_age(due_on, balance, on), round_to_cents(balance))
+        for name, code, number, due_on, balance in sums
+    ]
+
+
+def _get_age(due_on: date | None, balance: Decimal, on: date) -> str:
+    if balance < 0 or due_on is None:
+        return CREDIT
+    return next((age for days, age in AGES.items() if (on - due_on).days <= days), OLDEST)
+
+
+def get_working_year(on: date | None = None, until_month: int = 1) -> int:
+    """Return the year on which screens open: last year if it had operations and is not closed, else this one.
+
+    Args:
+        until_month: After this month it is this year, because some networks never close.
+    """
+    on = on or today()
+    is_closing = (
+        on.month <= until_month
+        and FinancialYear.get_last_closed() < on.year - 1
+        and JournalEntry.objects.filter(booked_on__year=on.year - 1).exists()
+    )
+    return on.year - is_closing
+
+
+@transaction.atomic
+def export_new_entries(*, until: date, user: User | None = None) -> list[JournalExport]:
+    """Gather the entries up to a day that no export has taken, in one export a year, as programs import them.
+
+    Raises:
+        BusinessRuleError: There is no such entry.
+    """
+    lock_journal()
+    entries, exports = JournalEntry.objects.to_export(until), []
+    for first_day in entries.dates("booked_on", "year"):
+        exports.append(export := JournalExport.objects.create())
+        entries.filter(booked_on__year=first_day.year).update(export=export)
+        audit.record(export, "finance.export", user=user)
+    if not exports:
+        raise BusinessRuleError("Toutes les écritures ont déjà été exportées jusqu’à cette date.")
+    return exports
+
+
+@transaction.atomic
+def close_year(*, year: int, user: User | None = None) -> FinancialYear:
+    """Lock a year and all the earlier ones. What is then dated in them is booked in the next year.
+
+    Raises:
+        BusinessRuleError: The year is not over, or is already closed.
+    """
+    lock_journal()
+    check_closable(year)
+    closed, _ = FinancialYear.objects.update_or_create(year=year, defaults={"closed_on": today()})
+    audit.record(closed, "finance.close_year", user=user)
+    return closed
+
+
+@transaction.atomic
+def reopen_year(*, year: int, reason: str, user: User | None = None) -> FinancialYear:
+    """Undo the latest closing. The entries that it sent to the next year stay there.
+
+    Raises:
+        BusinessRuleError: It is not the latest closed year.
+    """
+    lock_journal()
+    check_reopenable(year)
+    reopened = FinancialYear.objects.get(year=year)
+    reopened.closed_on = None
+    reopened.save()
+    audit.record(reopened, "finance.reopen_year", user=user, changes={"reason": [None, reason]})
+    return reopened
+
+
+def check_closable(year: int) -> None:
+    if year >= today().year:
+        raise BusinessRuleError(f"L’exercice {year} n’est pas terminé.")
+    if year <= FinancialYear.get_last_closed():
+        raise BusinessRuleError(f"L’exercice {year} est déjà clôturé.")
+
+
+def check_reopenable(year: int) -> None:
+    if year != FinancialYear.get_last_closed():
+        raise BusinessRuleError("Seul le dernier exercice clôturé peut être rouvert.")

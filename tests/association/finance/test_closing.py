@@ -1,0 +1,147 @@
+"""Tests of the end of a year: debtors at a date, deferred dues, the lock, exports and questioned dates."""
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from django.urls import reverse
+
+from association.finance.backoffice.actions import PaymentForm
+from association.finance.journal import closing
+from association.finance.journal.models import FinancialYear, JournalEntry, JournalLine
+from association.finance.models import Payment
+from association.finance.rules import describe_date_doubt
+from association.finance.services.invoices import issue_credit_note, write_off
+from association.finance.services.payments import cancel_payment
+from cms.backoffice.roles import Role
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from tests.association.finance.factories import make_invoice, pay, read_fec
+
+pytestmark = pytest.mark.django_db
+YEAR = 2024
+JUNE, LAST_DAY, NEW_YEAR = date(YEAR, 6, 15), date(YEAR, 12, 31), date(YEAR + 1, 1, 1)
+
+
+def get_balance(account, on):
+    return sum(line.amount for line in JournalLine.objects.filter(account=account, entry__booked_on__lte=on))
+
+
+def test_debtors_are_as_they_stood_on_the_day():
+    paid_since = make_invoice(10, on=JUNE, due_on=LAST_DAY)
+    credited_since = make_invoice(20, on=JUNE, due_on=date(YEAR, 12, 1))
+    lost_since = make_invoice(30, on=JUNE, due_on=date(YEAR, 11, 30))
+    returned_since = pay(make_invoice(40, on=JUNE), amount=45, received_on=JUNE)
+    make_invoice(50, on=date(YEAR - 1, 1, 1), imported=True)
+    make_invoice(60, on=NEW_YEAR)
+    pay(paid_since)
+    issue_credit_note(invoice=credited_since, reason="Geste", send=False)
+    write_off(invoice=lost_since, reason="Liquidation")
+    cancel_payment(payment=returned_since, reason="Chèque impayé", on=NEW_YEAR)
+    assert [(item.amount, item.age) for item in closing.get_open_items(LAST_DAY)] == [
+        (10, "Non échu"),
+        (20, "1 à 30 jours"),
+        (30, "31 à 90 jours"),
+        (50, "Plus d’un an"),
+        (-5, "Trop-perçu ou avance"),
+    ]
+    assert get_balance("411000", LAST_DAY) == 105
+
+
+def test_dues_called_in_advance_become_income_in_their_year():
+    call = make_invoice(500, source="dues", subject="Cotisation 2025", on=LAST_DAY, income_year=YEAR + 1)
+    issue_credit_note(invoice=call, amount=Decimal(100), reason="Geste", on=LAST_DAY, send=False)
+    assert [get_balance(account, LAST_DAY) for account in ("487000", "756000")] == [-400, 0]
+    assert [get_balance(account, NEW_YEAR) for account in ("487000", "756000")] == [0, -400]
+    issue_credit_note(invoice=call, reason="Départ", send=False)
+    assert [get_balance(account, today()) for account in ("487000", "756000")] == [0, 0]
+    assert all("Cotisation 2025" in entry.label for entry in JournalEntry.objects.all())
+
+
+def test_late_entry_goes_to_the_open_year_until_the_year_is_reopened():
+    invoice = make_invoice(on=JUNE)
+    closing.close_year(year=YEAR)
+    pay(invoice, amount=10, received_on=JUNE)
+    closing.reopen_year(year=YEAR, reason="Clôturé trop tôt")
+    pay(invoice, amount=10, received_on=JUNE)
+    assert list(JournalEntry.objects.values_list("number", "booked_on", "dated_on")) == [
+        ("E2024-0001", JUNE, JUNE),
+        ("E2025-0001", NEW_YEAR, JUNE),
+        ("E2024-0002", JUNE, JUNE),
+    ]
+
+
+def test_only_an_ended_year_closes_and_only_the_last_closed_reopens():
+    closing.close_year(year=YEAR - 1)
+    closing.close_year(year=YEAR)
+    with pytest.raises(BusinessRuleError, match="pas terminé"):
+        closing.close_year(year=today().year)
+    with pytest.raises(BusinessRuleError, match="déjà clôturé"):
+        closing.close_year(year=YEAR)
+    with pytest.raises(BusinessRuleError, match="Seul le dernier"):
+        closing.reopen_year(year=YEAR - 1, reason="Erreur")
+
+
+def test_export_takes_what_is_new_with_one_file_a_year():
+    invoice = make_invoice(on=JUNE)
+    make_invoice(on=NEW_YEAR)
+    [first] = closing.export_new_entries(until=LAST_DAY)
+    content = read_fec(first.entries.all())
+    pay(invoice, received_on=JUNE)
+    later = closing.export_new_entries(until=today())
+    assert [export.entries.get().number for export in later] == ["E2024-0002", "E2025-0001"]
+    assert read_fec(first.entries.all()) == content
+    with pytest.raises(BusinessRuleError, match="déjà été exportées"):
+        closing.export_new_entries(until=today())
+
+
+def test_screens_open_on_last_year_in_january_until_it_is_closed():
+    assert closing.get_working_year(NEW_YEAR) == YEAR + 1
+    make_invoice(on=JUNE)
+    assert closing.get_working_year(date(YEAR + 1, 1, 31)) == YEAR
+    assert closing.get_working_year(date(YEAR + 1, 2, 1)) == YEAR + 1
+    closing.close_year(year=YEAR)
+    assert closing.get_working_year(NEW_YEAR) == YEAR + 1
+
+
+@pytest.mark.parametrize(
+    ("day", "issued_on", "closed_year", "doubt"),
+    [
+        (date(2026, 12, 20), date(2026, 12, 31), 2025, ""),
+        (date(2016, 1, 2), date(2026, 12, 31), 0, "précède de plus de deux mois"),
+        (date(2026, 1, 4), date(2025, 11, 1), 0, "près d’un an"),
+        (date(2026, 12, 20), date(2026, 12, 1), 2026, "1er janvier 2027"),
+    ],
+)
+def test_implausible_date_is_questioned(day, issued_on, closed_year, doubt):
+    found = describe_date_doubt(day, issued_on=issued_on, closed_year=closed_year, today=date(2027, 1, 4))
+    assert doubt in found if doubt else not found
+
+
+def test_confirmation_holds_for_one_date_only():
+    data = {"amount": "10", "means": "cheque", "confirm_20160102": "on"}
+    assert PaymentForm(data | {"received_on": "2016-01-02"}).is_valid()
+    assert "confirmez-la" in PaymentForm(data | {"received_on": "2016-01-03"}).errors["received_on"][0]
+
+
+def test_accountant_closes_a_year_then_enters_a_forgotten_cheque(staff_client):
+    client, year = staff_client(Role.ACCOUNTANT), today().year - 1
+    day = date(year, 12, 31)
+    invoice = make_invoice(on=day)
+    make_invoice(70, source="dues", subject=f"Cotisation {year + 1}", on=day, income_year=year + 1)
+    page = client.get(reverse("finance_closing"))
+    assert [bool(amount) for amount in page.context["sums"].values()] == [True, False, False]
+    assert "170,00" in page.text
+    assert invoice.number in client.get(reverse("finance_closing"), {"export": "csv"}).getvalue().decode()
+    client.post(reverse("finance_close_year"))
+    assert FinancialYear.get_last_closed() == year
+    url, data = (
+        reverse("invoice:payer", args=[invoice.pk]),
+        {"amount": 100, "means": "cheque", "received_on": day},
+    )
+    assert "est clôturé" in client.post(url, data).text
+    client.post(url, data | {f"confirm_{year}1231": "on"})
+    assert f"du 01/01/{year + 1}" in client.get(Payment.objects.get().get_backoffice_url()).text
+    client.post(reverse("finance_journal_new"), {"until": today()})
+    batch = JournalEntry.objects.last().export_id
+    assert "Paiement R" in client.get(reverse("finance_journal"), {"export": "fec", "batch": batch}).text
