@@ -16,7 +16,7 @@ from association.organisations.models import Organisation
 from cms.core.dated import today
 from demo.chance import seeded_random
 from demo.existing import update
-from demo.organisations import is_invented
+from demo.organisations import SOURCE, is_invented
 
 #: Euros a year by college; users' associations pay nothing.
 AMOUNTS = {
@@ -55,6 +55,9 @@ def make(colleges):
         article="Article 8 des statuts : « le droit de vote est suspendu tant que "
         "la cotisation n’est pas réglée »",
         grace_days=60,
+    )
+    Organisation.objects.filter(source=SOURCE, sector=Organisation.Sector.UNKNOWN).update(
+        sector=Organisation.Sector.NON_PROFIT
     )
     Organisation.objects.filter(name=PUBLIC_BUYER).update(
         sector=Organisation.Sector.PUBLIC, siret="00000000000018", service_code="FINANCES"
