@@ -55,7 +55,7 @@ from cms.site.traffic.models import HistoricalFigure
 from cms.site.wordpress.models import WordPressImport
 from tests import factories
 from tests.association.finance import factories as finance_factories
-from tests.association.finance.factories import identify_network
+from tests.association.finance.factories import set_finance_settings
 from tests.images import png
 from tests.project import (
     billing_world,
@@ -382,7 +382,7 @@ def membership_year():
     rate = members.DuesRate(college=college, year=2026, amount=120, decision=f"{CANARY} décision")
     rate.save()
     due = members.Due.objects.create(membership=member, college=college, year=2026, amount=120)
-    identify_network()
+    set_finance_settings()
     due = call_due(due=due, on=date(2026, 1, 5), send=False)
     finance_factories.pay(due.invoice, amount=20, reference=f"{CANARY} virement")
     campaign = members.ConfirmationCampaign.objects.create(

@@ -15,7 +15,7 @@ from association.finance.models import FinanceSettings, Invoice, InvoiceLine, Wr
 from association.finance.rules import Series, Source, VatRegime, compute_vat, spread
 from association.finance.services.files import store_invoice_pdf
 from association.finance.services.numbering import take_number
-from association.finance.services.sending import check_payment_instructions, send_invoice
+from association.finance.services.sending import check_payment_instructions, send_invoice, send_invoice_later
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -78,6 +78,7 @@ def issue_invoice(
     on: date | None = None,
     due_on: date | None = None,
     send: bool = True,
+    in_background: bool = False,
     imported: bool = False,
     income_year: int | None = None,
     user: User | None = None,
@@ -90,6 +91,7 @@ def issue_invoice(
             are saved in place, so the caller can then point at them.
         vat_regime: It defaults to the regime of the source.
         due_on: The last day to pay. It defaults to the payment terms of the source.
+        in_background: The worker makes the PDF and the e-mail. It has no effect without `send`.
         imported: The invoice was issued before Maillage. It is numbered apart, and not sent.
         income_year: The year that the income belongs to. For a later year, it is booked as deferred income.
 
@@ -113,7 +115,7 @@ def issue_invoice(
         | {"iban": settings.iban, "bic": settings.bic, "how_to_pay": settings.payment_instructions},
     )
     series = Series.IMPORTED if imported else Series.INVOICE
-    return _save_numbered(invoice, lines, series, send, user, income_year)
+    return _save_numbered(invoice, lines, series, send, user, income_year, in_background)
 
 
 def check_seller() -> None:
@@ -152,6 +154,7 @@ def _save_numbered(
     send: bool,
     user: User | None,
     income_year: int | None = None,
+    in_background: bool = False,
 ) -> Invoice:
     posting.lock_journal()
     amounts = compute_vat([line.total for line in lines], invoice.vat_regime)
@@ -166,10 +169,14 @@ def _save_numbered(
     posting.post_invoice(invoice, income_year)
     audit.record(invoice, "finance.issue", user=user, changes={"total": [None, invoice.total]})
     invoice = Invoice.objects.with_balance().get(pk=invoice.pk)
-    if user and not invoice.is_imported:  # They may download it at once. The worker stores the others.
+    if invoice.is_imported:
+        return invoice
+    if send and in_background:
+        send_invoice_later(invoice)
+        return invoice
+    is_sent = send and send_invoice(invoice)
+    if user and not is_sent:  # They may download it at once. The worker stores what a program has issued.
         store_invoice_pdf(invoice=invoice)
-    if send and not invoice.is_imported:
-        send_invoice(invoice)
     return invoice
 
 

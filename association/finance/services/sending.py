@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from django.db import transaction
+from django.utils import timezone
+from django_tasks import task
 
 from association.finance.models import FinanceSettings, Invoice, Payment
 from association.finance.recipients import get_invoice_recipient
@@ -24,9 +26,11 @@ if TYPE_CHECKING:
 
 
 NO_ADDRESS = "Aucune adresse e-mail n’est connue : imprimez le document et envoyez-le par courrier."
+#: The worker lets a large call finish first, because SQLite has one writer at a time.
+BACKGROUND_DELAY = timedelta(seconds=10)
 
 
-def send_invoice(invoice: Invoice, template: str = "invoice") -> Message | None:
+def send_invoice(invoice: Invoice, template: str = "invoice", key: str | None = None) -> Message | None:
     """Queue an e-mail with an invoice loaded by `with_balance()`. Return None if no address is known."""
     recipient = get_invoice_recipient(invoice)
     if recipient is None:
@@ -35,6 +39,7 @@ def send_invoice(invoice: Invoice, template: str = "invoice") -> Message | None:
     is_billing_contact = invoice.organisation and recipient.address == invoice.organisation.billing_email
     return queue_email(
         kind=f"finance.{template}",
+        key=key,
         to=recipient.address,
         template=f"association/finance/emails/{template}.html",
         context={
@@ -50,6 +55,19 @@ def send_invoice(invoice: Invoice, template: str = "invoice") -> Message | None:
         attachments=[AttachmentFile(f"{invoice.number}.pdf", "application/pdf", document)],
         reply_to=invoice.reply_to,
     )
+
+
+def send_invoice_later(invoice: Invoice) -> None:
+    """Leave the PDF and the e-mail of a new invoice to the worker. Call it in the issuing transaction."""
+    store_and_send_invoice.using(run_after=timezone.now() + BACKGROUND_DELAY).enqueue(invoice.pk)
+
+
+@task(backend="background")
+def store_and_send_invoice(pk: int) -> None:
+    """Store the PDF of an invoice and e-mail it, once even if the task restarts after a crash."""
+    invoice = Invoice.objects.with_balance().get(pk=pk)
+    if send_invoice(invoice, key=f"finance.invoice:{pk}") is None:
+        store_invoice_pdf(invoice=invoice)
 
 
 @transaction.atomic

@@ -5,8 +5,9 @@ from decimal import Decimal
 
 import pytest
 from django.utils import timezone
+from django_tasks_db.models import DBTaskResult
 
-from association.finance.models import Invoice, Payment
+from association.finance.models import Invoice, InvoiceFile, Payment
 from association.finance.services.invoices import write_off
 from association.membership.dues.rules import DueState
 from association.membership.dues.services import dues
@@ -171,6 +172,17 @@ def test_membership_ending_on_1_january_owes_nothing_for_that_year():
         ended_on=date(next_year, 1, 1), status="resigned"
     )
     assert [due.membership for due in dues.get_dues_to_call(next_year)] == [staying]
+
+
+def test_large_call_leaves_its_files_and_emails_to_the_worker(monkeypatch):
+    monkeypatch.setattr(dues, "MAX_IMMEDIATE_CALLS", 1)
+    owing(organisation=factories.OrganisationFactory(billing_email="compta@essai.invalid"))
+    owing()
+    assert dues.call_all(year=2026) == (2, 1, "")
+    assert not Message.objects.exists() and not InvoiceFile.objects.exists()
+    for row in [*DBTaskResult.objects.filter(task_path__endswith="send_invoice")] * 2:
+        row.task.call(*row.args_kwargs["args"])
+    assert (Message.objects.get().address, InvoiceFile.objects.count()) == ("compta@essai.invalid", 2)
 
 
 def test_call_requires_payment_instructions():

@@ -12,7 +12,7 @@ from association.membership.joining.services import campaigns
 from association.membership.models import Application, Confirmation, Due, SignatureCampaign
 from association.membership.services.memberships import sign_text
 from tests import factories
-from tests.association.finance.factories import identify_network
+from tests.association.finance.factories import set_finance_settings
 from tests.association.membership.dues import YEAR, rate
 from tests.association.membership.test_resignature import make_represented_member
 from tests.factories import today
@@ -70,7 +70,7 @@ def test_membership_pages_stay_within_query_budget(staffer, members):
     )
     dues.prepare_dues(year=YEAR)
     opens(reverse("due:call_all", args=[YEAR]))
-    identify_network()
+    set_finance_settings()
     for due in Due.objects.all():
         dues.call_due(due=due, send=False)
     opens(reverse("due:year", args=[YEAR]), reverse("due:index"))

@@ -11,7 +11,7 @@ from association.membership.services.memberships import resign
 from association.merging.services.undoing import undo
 from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.finance.factories import identify_network, pay
+from tests.association.finance.factories import pay, set_finance_settings
 from tests.association.membership.joining import accepted, confirmed
 from tests.association.merging.test_services import absorb, organisations
 
@@ -26,7 +26,7 @@ def due(membership, year, paid=False):
         year=year,
         amount=Decimal(100),
     )
-    identify_network()
+    set_finance_settings()
     invoice = call_due(due=called_due, send=False).invoice
     if paid:
         pay(invoice)

@@ -37,6 +37,8 @@ if TYPE_CHECKING:
 
 #: The number of distinct error messages that a bulk action reports in full.
 MAX_REPORTED_ERRORS = 5
+#: Above this number of calls, the worker makes the PDFs and the e-mails.
+MAX_IMMEDIATE_CALLS = 20
 
 
 @dataclass
@@ -267,6 +269,7 @@ def call_due(
     due: Due,
     due_on: date | None = None,
     send: bool = True,
+    in_background: bool = False,
     on: date | None = None,
     user: User | None = None,
 ) -> Due:
@@ -275,6 +278,7 @@ def call_due(
     Args:
         due_on: The payment deadline. It defaults to the payment terms of dues.
         send: False issues the invoice without an e-mail, as for a member that has already paid.
+        in_background: The worker makes the PDF and the e-mail.
         on: The date of the call, today by default.
 
     Raises:
@@ -284,7 +288,7 @@ def call_due(
     due = lock_due(due)
     check_to_call(due)
     check_can_invoice()
-    invoice = issue_call(due, on=on, due_on=due_on, send=send, user=user)
+    invoice = issue_call(due, on=on, due_on=due_on, send=send, in_background=in_background, user=user)
     due.save(update_fields=["invoice", "updated_at"])
     changes = {"called_on": [None, invoice.issued_on], "due_on": [None, invoice.due_on]}
     audit.record(due, "membership.call_due", user=user, changes=changes)
@@ -344,7 +348,10 @@ def call_all(*, year: int, due_on: date | None = None, user: User | None = None)
             else f"Aucune cotisation n’est prête pour {year} : préparez d’abord l’année."
         )
     reachable = get_billing_addresses(due.membership.organisation for due in waiting)
-    called, errors = _apply_to_each(waiting, lambda due: call_due(due=due, due_on=due_on, user=user))
+    is_large = len(waiting) > MAX_IMMEDIATE_CALLS
+    called, errors = _apply_to_each(
+        waiting, lambda due: call_due(due=due, due_on=due_on, in_background=is_large, user=user)
+    )
     return len(called), sum(due.membership.organisation_id in reachable for due in called), errors
 
 
