@@ -11,13 +11,15 @@ from hypothesis import given
 from hypothesis import strategies as st
 from openpyxl import Workbook
 
+from association.finance.journal.closing import get_open_items
 from association.finance.models import Invoice, Payment
 from association.finance.services.payments import cancel_payment
 from association.finance.services.sending import get_invoices_to_remind
-from association.membership.dues.imports import DueResource, suggest_year
+from association.membership.dues.imports import DueResource, describe_imported_dues, suggest_year
 from association.membership.dues.rules import DueAccount, ImportedDue, compare_imported_due
 from association.membership.dues.services import dues
 from association.membership.models import Due
+from cms.core.dated import today
 from cms.imports.cell_forms import ColumnMappingForm
 from cms.imports.columns import FileLabels
 from cms.imports.formats import get_format
@@ -129,6 +131,19 @@ def test_preview_shows_the_year_on_the_button_and_warns_of_undated_payments(staf
     page = shown(staffer.get(reverse("imports:batch", args=[batch.pk])))
     assert "avec 1 cotisation pour 2026" in page
     assert "La date d’aujourd’hui sera enregistrée pour 1 paiement" in page
+
+
+def test_preview_questions_a_payment_dated_years_before_its_dues():
+    due = {"year": 2026, "amount": "1", "received": "1", "called_on": "2016-01-02", "is_new_call": False}
+    for day, count in (("2016-01-02", 1), ("2025-12-15", 0)):
+        assert "".join(describe_imported_dues([due | {"paid_on": day}])).count("Vérifiez") == count
+
+
+def test_undone_import_leaves_nothing_owed_in_the_journal(clinic):
+    batch = imported("memberships", line(clinic, **{"Appelée le": "15/01/2026", "Reçu": "10"}))
+    assert get_open_items(today())
+    undo(batch=batch, user=None)
+    assert get_open_items(today()) == []
 
 
 def test_unpaid_dues_without_call_date_are_reported_as_uncalled(staffer, clinic):
