@@ -88,7 +88,7 @@ def test_previews_name_the_member_whose_number_is_unknown(rate, admin_client):
     dues.prepare_dues(year=YEAR)
     for name in ("due:prepare", "due:call_all"):
         page = shown(admin_client.get(reverse(name, args=[YEAR])))
-        assert "ni d’appel, faute de « Lits » : Clinique muette" in page
+        assert "ni d’appel, faute de « Lits » : « Clinique muette »" in page
 
 
 def test_brackets_are_copied_to_the_next_year(rate):

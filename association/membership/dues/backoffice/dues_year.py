@@ -276,7 +276,7 @@ def describe_missing_numbers(plan: dues.DuesPreparationPlan) -> list[str]:
         outcome = (
             "Montant déjà préparé conservé" if membership.pk in prepared else "Pas de cotisation ni d’appel"
         )
-        members.setdefault((outcome, name), []).append(str(membership))
+        members.setdefault((outcome, name), []).append(f"« {membership} »")
     return [
         f"{outcome}, faute de « {name} » : {format_list(names)}. Complétez ce champ, puis "
         "préparez de nouveau l’année."
