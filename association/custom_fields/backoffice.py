@@ -1,6 +1,9 @@
 """The screens that define custom fields and tags."""
 
+from typing import cast
+
 from django import forms
+from django.http import QueryDict
 from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.text import slugify
@@ -69,8 +72,8 @@ class CustomFieldForm(WagtailAdminModelForm):
                 raise forms.ValidationError(refusal)
             warnings += uses.describe_broken_views(label, choice_uses)
         if warnings and self.data.get("read_warnings") != " ".join(warnings):
-            self.data = self.data.copy()
-            self.data["read_warnings"] = " ".join(warnings)
+            self.data = data = cast(QueryDict, self.data).copy()
+            data["read_warnings"] = " ".join(warnings)
             raise forms.ValidationError([*warnings, "Enregistrez de nouveau pour confirmer."])
 
 

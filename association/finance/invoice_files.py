@@ -26,7 +26,7 @@ class InvoiceFile(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.invoice}, PDF"
 
     def read(self) -> bytes:

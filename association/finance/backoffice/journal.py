@@ -128,6 +128,7 @@ def build_totals_section(entries: QuerySet[JournalEntry] | list) -> TableSection
 class JournalActionView(ActionView):
     """The base view of an action on the journal, for those who both see and manage the whole ledger."""
 
+    url_name: str
     model = Invoice
     permission_required = "audit"
     index_url_name = "invoice:index"

@@ -48,7 +48,7 @@ class ColumnsForm(forms.Form):
 
     def __init__(self, data: Any, statement: Statement) -> None:
         super().__init__(data, initial=vars(statement.layout) if statement.layout else {})
-        columns = [(index, f"{index + 1}. {name}") for index, name in enumerate(statement.columns)]
+        columns = [(str(index), f"{index + 1}. {name}") for index, name in enumerate(statement.columns)]
         self.fields = self.fields if statement.layout else {}
         for field in self.fields.values():
             if isinstance(field, forms.ChoiceField):
@@ -122,8 +122,8 @@ class StatementUploadView(ActionView):
             "has_problems": bool(statement.problems),
             "statement": signing.dumps(content.decode("latin-1"), salt=SALT, compress=True),
             "layout": repr(statement.layout),
-            "shows_columns": has_previewed
-            or statement.problems
-            or getattr(statement.layout, "is_guessed", 0),
+            "shows_columns": bool(
+                has_previewed or statement.problems or (statement.layout and statement.layout.is_guessed)
+            ),
         }
         return self.render_to_response(context)

@@ -41,13 +41,13 @@ class OpenItem:
 def get_open_items(on: date) -> list[OpenItem]:
     """Return the customers' account as it stood at the end of a day, imported history included."""
     lines = JournalLine.objects.filter(role="customer", entry__booked_on__lte=on)
-    sums = lines.values_list("customer_name", "customer_code", "item", "due_on")
-    sums = (
-        sums.annotate(balance=round_sum(Sum("amount"))).exclude(balance=0).order_by("customer_name", "item")
-    )
+    columns = ("customer_name", "customer_code", "item", "due_on")
+    sums = lines.values(*columns).annotate(balance=round_sum(Sum("amount"))).exclude(balance=0)
     return [
         OpenItem(name, code, number, due_on, _get_age(due_on, balance, on), round_to_cents(balance))
-        for name, code, number, due_on, balance in sums
+        for name, code, number, due_on, balance in sums.order_by("customer_name", "item").values_list(
+            *columns, "balance"
+        )
     ]
 
 

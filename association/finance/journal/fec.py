@@ -39,7 +39,7 @@ def match_lines(lines: Iterable[JournalLine]) -> dict[int, tuple[str, date]]:
     A letter always balances within the file, and no other group of lines has it, in any file.
     """
     groups: dict[str, list[JournalLine]] = defaultdict(list)
-    letters = {}
+    letters: dict[int, tuple[str, date]] = {}
     for line in lines:
         group = groups[line.item]
         group.append(line)
@@ -55,7 +55,8 @@ def iter_fec_rows(entries: QuerySet[JournalEntry]) -> Iterator[list[str | Decima
     lines = lines.order_by("entry__booked_on__year", "pk")
     letters = match_lines(lines)
     # Within a file, an account must have a single label.
-    labels, names = {}, {"": ""}
+    labels: dict[str, str] = {}
+    names = {"": ""}
     for line in lines:
         entry = line.entry
         letter, matched_on = letters.get(line.pk, ("", None))

@@ -125,7 +125,7 @@ def _lines(debits: Mapping[str, Decimal]) -> list[JournalLine]:
     settings, lines = FinanceSettings.current(), []
     for role, amount in debits.items():
         if amount:
-            label = str(settings._meta.get_field(f"{role}_account").verbose_name)
+            label = str(getattr(FinanceSettings, f"{role}_account").field.verbose_name)
             account, label = getattr(settings, f"{role}_account"), label[0].upper() + label[1:]
             lines.append(JournalLine(role=role, account=account, account_label=label, amount=amount))
     return lines
@@ -143,8 +143,9 @@ def _customer_line(item: Invoice | Payment, amount: Decimal) -> JournalLine:
 
 def _spread_lines(payment: Payment, shares: Mapping[Invoice, Decimal], total: Decimal) -> list[JournalLine]:
     """Return the lines of some invoices, and one on the payment's credit for the rest of a total."""
-    rest = (payment.refunded_payment or payment, total - sum(shares.values()))
-    return [_customer_line(item, amount) for item, amount in (*shares.items(), rest) if amount]
+    lines = [_customer_line(invoice, amount) for invoice, amount in shares.items() if amount]
+    rest = total - sum(shares.values())
+    return [*lines, _customer_line(payment.refunded_payment or payment, rest)] if rest else lines
 
 
 def _post_for(
@@ -155,7 +156,7 @@ def _post_for(
 
 
 def _save(entry: JournalEntry, lines: list[JournalLine]) -> JournalEntry:
-    if not lines or sum(line.amount for line in lines):
+    if not lines or sum(line.amount for line in lines) != 0:
         raise ValueError(f"The entry of {entry.reference} is empty or does not balance.")
     lock_journal()
     entry.booked_on = get_booking_date(entry.dated_on)

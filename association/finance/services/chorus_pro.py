@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -79,7 +79,7 @@ def get_known_references(invoice: Invoice) -> dict[str, str]:
 
 
 @transaction.atomic
-def complete_references(*, invoices: Collection[Invoice], user: User | None = None) -> None:
+def complete_references(*, invoices: Iterable[Invoice], user: User | None = None) -> None:
     """Give invoices the references that they lack and that are now known, the network's SIRET included."""
     for invoice in lock_invoices(invoices):
         _replace_references(invoice, get_known_references(invoice), user)

@@ -25,7 +25,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='duesrate',
             name='brackets',
-            field=models.TextField(blank=True, help_text='Une par ligne\xa0: le seuil, puis le montant. «\xa0400\xa0: 1200\xa0» signifie 1200\xa0€ à partir de 400.', max_length=1000, verbose_name='tranches suivantes'),
+            field=models.TextField(blank=True, help_text='Une par ligne, seuil puis montant. «\xa0400\xa0: 1200\xa0» signifie 1200\xa0€ à partir de 400.', max_length=1000, verbose_name='tranches suivantes'),
         ),
         migrations.AddField(
             model_name='membership',

@@ -23,7 +23,7 @@ def _remove_quotes(query: Any) -> Any:
 def build_backend(params: dict[str, Any]) -> Any:
     """Return the backend of the database in use. Wagtail only chooses its class when it is asked for one."""
     backend = database.SearchBackend(params.copy())
-    return _add_mixin(type(backend))(params)
+    return _add_mixin(backend.__class__)(params)
 
 
 @cache
