@@ -236,11 +236,13 @@ read_commit() {
     commit=$revision release_name=${release_name%%-*}-${revision:0:10}
 }
 
-# Has `maillage upgrade` follow the origin and the branch of a clone.
+# Usage: follow_clone FOLDER [REVISION]
+# Has `maillage upgrade` follow the origin of a clone: the revision if it is a branch there, else the clone's branch.
 follow_clone() {
     local branch origin
     origin=$(git_in "$1" config remote.origin.url) || origin=$1
     branch=$(git_in "$1" config "branch.$(git_in "$1" branch --show-current).merge") || branch=HEAD
+    if git_in "$1" show-ref --quiet --verify "refs/remotes/origin/${2:-}"; then branch=refs/heads/$2; fi
     git init --quiet --bare "$REPOSITORY"
     chmod 700 "$REPOSITORY" # Its origin may contain a password.
     git -C "$REPOSITORY" config remote.origin.url "$origin"

@@ -2,8 +2,8 @@
 
 from typing import Any
 
+from allauth.account.models import EmailAddress
 from django.conf import settings
-from django.contrib.auth import get_user_model
 from django.core.checks import Error, Tags, register
 from django.db import DatabaseError
 
@@ -14,8 +14,11 @@ DEMO_DOMAIN = "demo.invalid"
 
 
 def is_demonstration_data() -> bool:
-    """Return whether the database has an account of the demonstration, even a closed one."""
-    return get_user_model()._default_manager.filter(email__endswith=f"@{DEMO_DOMAIN}").exists()
+    """Return whether the database has an account of the demonstration, even a closed one.
+
+    Anybody can sign up with an address of that domain, but only the demonstration can have verified one.
+    """
+    return EmailAddress.objects.filter(email__endswith=f"@{DEMO_DOMAIN}", verified=True).exists()
 
 
 def is_refused_password(password: str) -> bool:
@@ -31,5 +34,9 @@ def check_real_data(app_configs: object, **kwargs: Any) -> list[Error]:
             return []
     except DatabaseError:
         return []  # The command that needs the database reports the error.
-    message = "This database comes from the demonstration: its members, invoices and guidelines are invented."
-    return [Error(message, hint="Install again from an empty database.", id="core.E001")]
+    message = "This database has verified accounts at demo.invalid: it comes from the demonstration."
+    return [
+        Error(
+            message, hint="Its members and guidelines are invented: start from an empty site.", id="core.E001"
+        )
+    ]

@@ -23,7 +23,8 @@ HINTS = {
         "changement de mot de passe : il faut la redonner."
     ),
     r"SmtpClientAuthentication is disabled": (
-        "Microsoft 365 interdit l’envoi à cette boîte : il faut y activer « SMTP authentifié »."
+        "Microsoft 365 interdit l’envoi à cette boîte : il faut y activer « SMTP authentifié », ce que "
+        "les paramètres de sécurité par défaut d’Entra ID empêchent."
     ),
     r"basic authentication is (not supported|disabled)|Application-specific password": (
         "Ce fournisseur n’accepte plus le mot de passe du compte : le site doit s’y connecter par OAuth."

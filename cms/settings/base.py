@@ -414,6 +414,7 @@ TRAFFIC_COUNTS_VISITORS = env.bool("COUNT_VISITORS", default=True)
 MAINTENANCE = env.bool("MAINTENANCE", default=False)
 # Only the demo sets this. It adds noindex and a banner to every page, and is refused in production.
 DEMO = env.bool("DEMO", default=False)
+IS_PRODUCTION = False
 
 # Errors and failing health checks are reported to these addresses, and to Sentry or GlitchTip.
 ADMIN_EMAILS = [email.strip() for email in env.list("ADMIN_EMAILS", default=[])]

@@ -57,10 +57,10 @@ def add_work_provider(providers: dict, *, issuer: str, client_id: str, secret: s
     url = urlsplit(issuer)
     if not (client_id and secret) or (url.scheme != "https" and url.hostname != "127.0.0.1"):
         raise ImproperlyConfigured(
-            "OIDC_ISSUER needs an https:// URL, OIDC_CLIENT_ID and OIDC_CLIENT_SECRET."
+            "OIDC_ISSUER demande une adresse en https://, OIDC_CLIENT_ID et OIDC_CLIENT_SECRET."
         )
     if url.path.lower().strip("/").partition("/")[0] in SHARED_TENANTS:
-        raise ImproperlyConfigured("OIDC_ISSUER must name the network's own tenant, by its ID.")
+        raise ImproperlyConfigured("OIDC_ISSUER doit nommer le locataire du réseau, par son identifiant.")
     app = {
         "provider_id": WORK_PROVIDER_ID,
         "name": "Compte professionnel",

@@ -42,6 +42,7 @@ if "*" in ALLOWED_HOSTS:
 if DEMO:
     raise ImproperlyConfigured("DEMO est refusé en production : ses données sont inventées.")
 
+IS_PRODUCTION = True
 WAGTAILADMIN_BASE_URL = WAGTAILAPI_BASE_URL = SITE_URL
 SECOND_FACTOR_REQUIRED = env.bool("SECOND_FACTOR_REQUIRED", default=True)
 CHECK_EXTERNAL_LINKS = env.bool("CHECK_EXTERNAL_LINKS", default=True)

@@ -124,7 +124,7 @@ def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in
     page.get_by_label("Votre adresse e-mail").fill("presse@exemple.invalid")
     sound(page, fits=True)
     page.get_by_role("button", name="Recevoir ce document").click()
-    expect(page.get_by_role("heading", name="Le document vous a été envoyé")).to_be_visible()
+    expect(page.get_by_role("heading", name="Votre demande est enregistrée")).to_be_visible()
     recipients = Message.objects.filter(kind__startswith="observatory.").values_list("address", flat=True)
     assert sorted(recipients) == ["anne@clinique.invalid", "presse@exemple.invalid"]
 

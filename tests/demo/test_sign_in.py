@@ -37,8 +37,10 @@ def test_password_of_the_demonstration_opens_no_account_of_a_real_site(settings,
 
 
 @pytest.mark.django_db
-def test_deployment_check_finds_the_data_of_the_demonstration():
-    UserFactory(email="direction@reseau.example")
+def test_only_a_verified_address_marks_the_data_of_the_demonstration():
+    """A stranger can sign up with an address of that domain, but cannot verify it."""
+    user = UserFactory(email="medecin@demo.invalid")
+    EmailAddress.objects.update_or_create(user=user, email=user.email, defaults={"verified": False})
     assert check_real_data(None) == []
-    UserFactory(email="medecin@demo.invalid")
+    EmailAddress.objects.update(verified=True)
     assert [error.id for error in check_real_data(None)] == ["core.E001"]

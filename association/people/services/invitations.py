@@ -25,6 +25,7 @@ from cms.mail.rules import to_envelope_address
 from cms.mail.services import queue_email
 from cms.security import security_log
 from cms.security.models import SecurityEvent
+from cms.settings.identity import WORK_PROVIDER_ID
 
 INVITATION_LIFETIME = timedelta(days=7)
 
@@ -204,7 +205,8 @@ def join_with_account(*, key: str, user: User, password: str) -> User:
     security_log.record(SecurityEvent.Kind.PASSWORD_CHANGED, user=user)
     if user.authenticator_set.all().delete()[0]:
         security_log.record(SecurityEvent.Kind.FACTOR_REMOVED, user=user)
-    staff.revoke_access(user=user)
+    # A colleague who gets another role must still be cut off when their work account is.
+    staff.revoke_access(user=user, kept_provider=WORK_PROVIDER_ID if user.works_in_back_office else "")
     return _complete_invitation(invitation, user)
 
 

@@ -257,9 +257,9 @@ def end_sessions(*, user: User, but: str | None = None) -> int:
     return _end_and_log_sessions(user, UserSession.objects.filter(user=user).exclude(session_key=but))
 
 
-def revoke_access(*, user: User) -> None:
+def revoke_access(*, user: User, kept_provider: str = "") -> None:
     """Remove an intruder's ways back in: sessions, links with identity providers and sent invitations."""
-    user.socialaccount_set.all().delete()
+    user.socialaccount_set.exclude(provider=kept_provider).delete()
     revoke_sent_invitations(user=user)
     end_sessions(user=user)
 

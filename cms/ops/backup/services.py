@@ -45,7 +45,7 @@ logger = logging.getLogger(__name__)
 STAGING_PREFIX = ".restoring-"
 VENDOR_LABELS = {"sqlite": "SQLite", "postgresql": "PostgreSQL"}
 DEMONSTRATION_MESSAGE = (
-    "Cette archive est celle de la démonstration : ses données sont inventées, et aucun site réel ne la "
+    "Cette archive est celle de la démonstration, dont les comptes sont en @demo.invalid. Aucun site réel ne la "
     'reprend. Pour sauvegarder votre essai : make manage DEMO=0 ARGS="backup --to ."'
 )
 
@@ -123,7 +123,8 @@ def back_up(*, to: Path | str) -> BackupSummary:
         migrations=get_applied_migrations(),
         commit=get_commit(),
         hash_key_fingerprint=get_key_fingerprint(get_hash_key()),
-        is_demonstration=is_demonstration_data(),
+        # Whatever a server holds, it must be able to restore its own backups.
+        is_demonstration=not settings.IS_PRODUCTION and is_demonstration_data(),
     )
     # The name gives the oldest version that can restore it, since the manifest may be encrypted.
     stem = f"{ARCHIVE_PREFIX}{now:%Y-%m-%d-%H%M%S}-v{manifest.version}-{manifest.commit[:10]}".rstrip("-")

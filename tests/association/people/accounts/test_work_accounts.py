@@ -11,11 +11,12 @@ from django.test import RequestFactory
 
 from association.people.accounts import work_accounts
 from association.people.models import User
+from association.people.services import invitations
 from association.people.services.staff import revoke_access
 from cms.backoffice.roles import Role
 from cms.settings.identity import add_work_provider, get_psc_providers
 from tests.association.people.accounts.doing import is_signed_in, sign_in
-from tests.cms.mail.reading import mailed
+from tests.cms.mail.reading import link_in, mailed
 from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
@@ -97,6 +98,15 @@ def test_new_registration_at_the_provider_links_again(lea, settings):
     assert identify(sub="another pairwise subject") == lea
 
 
+def test_link_survives_the_invitation_to_another_role(lea, staff):
+    identify()
+    administrator, names = staff(Role.NETWORK_ADMINISTRATOR), {"first_name": "Léa", "last_name": "Roux"}
+    invitations.invite(email=EMAIL, roles=[Role.COMMUNICATION_OFFICER], by=administrator, **names)
+    key = link_in(mailed(EMAIL)[-1], "/compte/invitation/").split("/")[-2]
+    invitations.join_with_account(key=key, user=lea, password="une longue phrase que nul ne devine")
+    assert work_accounts.must_use_work_account(lea)
+
+
 def test_staff_cannot_remove_their_own_link(lea):
     identify()
     with pytest.raises(ValidationError, match="Seule l’administration"):
@@ -124,9 +134,9 @@ def test_provider_that_is_down_gets_a_page_and_a_log_entry(client, site, setting
 @pytest.mark.parametrize(
     ("issuer", "secret", "message"),
     [
-        ("https://login.microsoftonline.com/common/v2.0", "s", "own tenant"),
-        ("https://login.microsoftonline.com/Organizations/v2.0", "s", "own tenant"),
-        ("https://login.microsoftonline.com/9188040d-6c67-4c5b-b112-36a304b66dad/v2.0", "s", "own tenant"),
+        ("https://login.microsoftonline.com/common/v2.0", "s", "locataire"),
+        ("https://login.microsoftonline.com/Organizations/v2.0", "s", "locataire"),
+        ("https://login.microsoftonline.com/9188040d-6c67-4c5b-b112-36a304b66dad/v2.0", "s", "locataire"),
         ("http://sso.reseau.invalid", "s", "https://"),
         (ISSUER, "", "OIDC_CLIENT_SECRET"),
     ],

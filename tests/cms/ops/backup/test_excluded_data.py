@@ -4,6 +4,7 @@ import uuid
 from datetime import timedelta
 
 import pytest
+from allauth.account.models import EmailAddress
 from allauth.usersessions.models import UserSession
 from django.contrib.sessions.models import Session
 from django.db import connections
@@ -183,7 +184,9 @@ def test_backup_fails_with_invalid_public_key(house):
 
 
 def test_only_a_demonstration_restores_the_archive_of_a_demonstration(house, settings):
-    User(email="medecin@demo.invalid", is_active=False).save(using=scratch.ALIAS)
+    user = User(email="medecin@demo.invalid", is_active=False)
+    user.save(using=scratch.ALIAS)
+    EmailAddress(user=user, email=user.email, verified=True).save(using=scratch.ALIAS)
     archive = house.back_up()  # The DEMO setting is off: the data alone tells.
     with pytest.raises(BackupError, match="celle de la démonstration"):
         check_archive(archive=archive)

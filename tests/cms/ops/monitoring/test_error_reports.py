@@ -6,6 +6,7 @@ import logging
 import threading
 from datetime import timedelta
 from http.server import BaseHTTPRequestHandler, HTTPServer
+from unittest.mock import patch
 
 import pytest
 import time_machine
@@ -105,6 +106,13 @@ def test_test_email_is_sent_at_once_and_its_result_recorded(db, inbox, settings)
     call_command("send_test_email")
     call_command("send_test_email", "eva@chu.invalid")
     assert [message["To"] for message in inbox] == ["root@reseau.example", "eva@chu.invalid"]
+    assert get_last_result(Operation.MAIL).is_working
+    command = "cms.ops.monitoring.management.commands.send_test_email"
+    with (
+        patch(f"{command}.send_directly", return_value="550 5.1.1 User unknown"),
+        pytest.raises(CommandError, match="User unknown"),
+    ):
+        call_command("send_test_email", "faute@chu.invalid")
     assert get_last_result(Operation.MAIL).is_working
     settings.SMTP_PORT = free_port()
     with pytest.raises(CommandError, match="Connection refused.*injoignable"):

@@ -3,9 +3,11 @@
 from pathlib import Path
 from typing import Any
 
+from django.conf import settings
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
+from cms.core.demonstration import is_demonstration_data
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.services import check_archive, get_code_migrations, restore
 
@@ -46,6 +48,8 @@ class Command(BaseCommand):
         if outcome.migrations != get_code_migrations():
             self.stdout.write("Cette archive vient d’une version antérieure. Ses données sont mises à jour.")
             call_command("prepare")
+        if is_demonstration_data() and not settings.DEMO:  # An archive of 1.0.0 does not say what it holds.
+            self.stderr.write("Attention : ces données viennent de la démonstration, et sont inventées.")
         if not outcome.has_data_key:
             self.stderr.write(
                 "Attention : il manque la clé DATA_KEY du site d’origine (pour un essai, son fichier "

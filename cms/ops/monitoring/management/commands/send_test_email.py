@@ -1,6 +1,7 @@
 """The command that checks that the site's e-mails leave, and that its errors reach Sentry."""
 
 import logging
+import re
 
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError, CommandParser
@@ -13,6 +14,8 @@ from cms.ops.jobs.results import record_result
 from cms.ops.monitoring.error_reports import SentryHandler, build_email, send_directly
 
 TEXT = "Cet essai vous est parvenu : le site peut envoyer ses e-mails et ses alertes."
+#: A mistyped address is no outage (RFC 3463, section 3.2).
+UNKNOWN_RECIPIENT_PATTERN = re.compile(r"5\d\d .*\b5\.1\.(1|2|3|10)\b")
 
 
 class Command(BaseCommand):
@@ -38,7 +41,8 @@ class Command(BaseCommand):
         if is_sending_disabled():
             raise CommandError("L’envoi d’e-mails est désactivé : renseignez EMAIL_URL.")
         refusal = send_directly(build_email("E-mail d’essai", TEXT, [address]), address)
-        record_result(Operation.MAIL, refusal)
+        if not UNKNOWN_RECIPIENT_PATTERN.match(refusal):
+            record_result(Operation.MAIL, refusal)
         if refusal:
             raise CommandError(f"L’e-mail d’essai n’est pas parti. {explain_refusal(refusal)}")
         self.stdout.write(f"{settings.SMTP_HOST} a accepté l’e-mail d’essai pour {address}.")
