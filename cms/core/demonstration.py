@@ -37,6 +37,6 @@ def check_real_data(app_configs: object, **kwargs: Any) -> list[Error]:
     message = "This database has verified accounts at demo.invalid: it comes from the demonstration."
     return [
         Error(
-            message, hint="Its members and guidelines are invented: start from an empty site.", id="core.E001"
+            message, hint="Its data is invented: start from an empty site.", id="core.E001"
         )
     ]

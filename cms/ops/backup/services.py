@@ -45,8 +45,8 @@ logger = logging.getLogger(__name__)
 STAGING_PREFIX = ".restoring-"
 VENDOR_LABELS = {"sqlite": "SQLite", "postgresql": "PostgreSQL"}
 DEMONSTRATION_MESSAGE = (
-    "Cette archive est celle de la démonstration, dont les comptes sont en @demo.invalid. Aucun site réel ne la "
-    'reprend. Pour sauvegarder votre essai : make manage DEMO=0 ARGS="backup --to ."'
+    "Cette archive est celle de la démonstration, dont les comptes sont en @demo.invalid. Aucun site réel "
+    'ne la reprend. Pour sauvegarder votre essai : make manage DEMO=0 ARGS="backup --to ."'
 )
 
 
