@@ -86,7 +86,7 @@ class ClosingView(YearMixin, ReportView):
             for age in (*closing.AGES.values(), closing.OLDEST, closing.CREDIT)
             if (amounts := [item.amount for item in self.items if item.age == age])
         ]
-        rows = [[item.customer_name, item.number, item.age, euros(item.amount)] for item in self.items]
+        rows = [[f"{item.customer_name}, {item.number}", item.age, euros(item.amount)] for item in self.items]
         return [
             TableSection(
                 f"Balance âgée au {self.last_day:%d/%m/%Y}",
@@ -94,7 +94,7 @@ class ClosingView(YearMixin, ReportView):
                 [*ages, ["Solde du compte clients (411)", self.balance]],
             ),
             TableSection(
-                "Détail par client", ["Client", "Pièce", "Retard", "Solde"], rows, "Rien n’était dû."
+                "Détail par client", ["Client et pièce", "Retard", "Solde"], rows, "Rien n’était dû."
             ),
         ]
 

@@ -1,18 +1,21 @@
 """The screens of reconciliation: the upload, the confirmation of matches, and the actions on a line."""
 
 from dataclasses import dataclass
+from datetime import date
 
 from django import forms
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.html import format_html
+from django.utils.text import Truncator
 from wagtail.admin import messages
 
 from association.finance.bank import services
 from association.finance.bank.models import BankLine, BankLineState
 from association.finance.bank.rules import Candidate, Kind, Match, Suggestion, get_total
 from association.finance.bank.upload import StatementUploadView
+from association.finance.journal.posting import get_booking_date
 from association.finance.models import Payment
 from association.people.models import User
 from cms.backoffice import dashboard
@@ -39,7 +42,8 @@ def describe_candidate(candidate: Candidate) -> str:
         state += ", puis revenus impayés" if candidate.returned_on else ""
     else:
         state = f"reste {euros(candidate.amount)}" if candidate.amount else "déjà soldée"
-    return f"{candidate.names[0]}, {candidate.number}, {state}"
+    subject = f" ({Truncator(candidate.subject).chars(60)})" if candidate.subject else ""
+    return f"{candidate.names[0]}, {candidate.number}{subject}, {state}"
 
 
 def describe_origin(origin: Candidate) -> str:
@@ -129,6 +133,7 @@ class ReconciliationView(StatementUploadView):
         shown = sorted(self.rows, key=lambda row: GROUPS.index(row.group))[:MAX_ROWS]
         return super().get_context_data(**kwargs) | {
             **{group: [row for row in shown if row.group == group] for group in GROUPS},
+            "first_open_day": get_booking_date(date.min),
             "has_rows": bool(shown),
             "hidden_count": len(self.rows) - len(shown),
             "section": build_processed_lines_section(),

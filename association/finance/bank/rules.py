@@ -132,6 +132,7 @@ class Candidate:
         invoice_numbers: The invoice's number, or those of the invoices that the payment settles.
         label: For a debit, how the bank worded the money received. It is empty if no statement had it.
         returned_on: The day the bank took the payment back, if it did.
+        subject: What an invoice is for. It tells the dues of one year from those of the next.
     """
 
     pk: int
@@ -143,6 +144,7 @@ class Candidate:
     is_payment: bool = False
     label: str = ""
     returned_on: date | None = None
+    subject: str = ""
 
     @cached_property
     def name_words(self) -> list[frozenset[str]]:

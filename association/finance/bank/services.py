@@ -40,7 +40,13 @@ def get_candidates(lines: Sequence[BankLine]) -> list[Candidate]:
     first_day = min(line.booked_on for line in lines) - timedelta(days=rules.MAX_PAYMENT_GAP_DAYS)
     return [
         Candidate(
-            row.pk, row.number, row.outstanding, row.issued_on, _get_names(row), frozenset([row.number])
+            pk=row.pk,
+            number=row.number,
+            amount=row.outstanding,
+            on=row.issued_on,
+            names=_get_names(row),
+            invoice_numbers=frozenset([row.number]),
+            subject=row.subject,
         )
         for row in invoices.select_related("organisation").order_by("customer_name", "due_on", "pk")
     ] + _describe_payments(_get_payments_without_credit().filter(received_on__gte=first_day))
@@ -205,16 +211,17 @@ def _lock_payments(ids: Sequence[int]) -> list[Payment]:
 def _post_entries(line: BankLine, payments: Sequence[Payment], fee: Decimal) -> None:
     """Post what gives the bank account one entry of the amount and date of the line.
 
-    Each payment has its own entry. If there are several, or a fee, they are first moved together to the
-    account of deposits.
+    Each payment has its own entry, which may be exported before any statement shows it. If there are several,
+    or a fee, they are therefore moved together to the account of deposits, which the line then empties.
     """
     total = sum((payment.amount for payment in payments), ZERO_EUROS).copy_sign(line.amount)
     entries = {}
     if len(payments) > 1 or (payments and fee):
         numbers = ", ".join(payment.number for payment in payments)
-        entries[f"Regroupement {numbers}"] = Journal.OTHER, {"deposit": total, "bank": -total}
+        name = "Remise en banque" if total > 0 else "Impayé"
+        entries[f"{name}, regroupement de {numbers}"] = Journal.OTHER, {"deposit": total, "bank": -total}
         debits = {"bank": total - fee, "bank_fee": fee, "deposit": -total}
-        entries["Remise en banque" if total > 0 else "Impayé"] = Journal.BANK, debits
+        entries[f"{name}, selon le relevé"] = Journal.BANK, debits
     elif fee:
         entries["Frais bancaires"] = Journal.BANK, {"bank_fee": fee, "bank": -fee}
     for label, (journal, debits) in entries.items():
