@@ -319,6 +319,9 @@ configure_postgresql() {
     for folder in /etc/postgresql/*/main/conf.d; do
         if ! cmp --silent "$1/deploy/postgresql.conf" "$folder/maillage.conf"; then
             cp "$1/deploy/postgresql.conf" "$folder/maillage.conf"
+            # Reading one setting checks them all. Debian's service would wait for ever for a server that cannot start.
+            env --chdir=/ runuser -u postgres -- "/usr/lib/postgresql/$(cut -d/ -f4 <<<"$folder")/bin/postgres" \
+                --config-file="${folder%/*}/postgresql.conf" -C jit >/dev/null || return
             systemctl restart postgresql
         fi
     done
