@@ -83,7 +83,7 @@ class CustomColumn(Column):
     """The column of one custom field, or of the tags. `format_values` builds its cell in an export."""
 
     def __init__(self, heading: str, format_values: Callable[[Mapping], str], **options) -> None:
-        super().__init__(heading, exact_heading_only=True, **options)
+        super().__init__(heading, exact_heading_only=True, essential=False, **options)
         self.format_values = format_values
 
     def export(self, instance, **kwargs):

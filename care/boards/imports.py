@@ -54,6 +54,8 @@ LINK_PATTERN = re.compile(r"https?://[^\s<>]+")
 class HoursWidget(CellWidget):
     """A cell that holds a number of hours, written as « 48 », « 48 h » or « 2 jours »."""
 
+    is_essential = True
+
     def clean(self, value, row=None, **kwargs):
         match = re.fullmatch(r"([0-9]{1,3})\s*(h|heures?|j|jours?)?(?: avant)?", value.lower())
         hours = int(match[1]) * (24 if (match[2] or "").startswith("j") else 1) if match else None
@@ -66,6 +68,8 @@ class HoursWidget(CellWidget):
 
 
 class QuorumWidget(CellWidget):
+    is_essential = True
+
     def clean(self, value, row=None, **kwargs):
         return parse_quorum(value)
 
@@ -75,6 +79,8 @@ class QuorumWidget(CellWidget):
 
 class SitesWidget(MultipleLookupCellWidget):
     """Tumour sites, under their labels or their usual names: « ORL », « Uro », « Sein / Gynéco »."""
+
+    is_essential = True
 
     def clean(self, value, row=None, **kwargs):
         codes = [

@@ -94,6 +94,8 @@ def _build_column(name: str) -> Column:
     return Column(
         COLUMN_HEADINGS.get(name) or capfirst(field.verbose_name),
         widget=_build_widget(field),
+        # Without its cost, its conditions or its towns, a service would be offered to the wrong patients.
+        essential=not name.endswith(("phone", "email", "website")),
         help=f"Pour : {', '.join(kinds)}." if kinds else str(field.help_text),
         aliases=HEADING_ALIASES.get(name, ()),
     )

@@ -56,7 +56,8 @@ class Column(Field):
         example: The cell of the example row in the template file.
         required: Whether a file cannot be analysed without this column.
         essential: Whether an unreadable cell rejects its line although the column may be left empty, because
-            the line would otherwise be about another record or ignore an opt-out. Some widgets imply it.
+            the line would otherwise say something else: another record, no end, a default. It is up to the
+            widget by default: dates, choices, yes or no and references are essential.
         ask_if_missing: Whether the user is asked for one value for the whole file, if the column is missing
             and lines are rejected because of that.
         suggest_value: A function that suggests that value from the FileLabels of the file.
@@ -74,7 +75,7 @@ class Column(Field):
         help: str = "",
         example: str = "",
         required: bool = False,
-        essential: bool = False,
+        essential: bool | None = None,
         ask_if_missing: bool = False,
         suggest_value: Callable[[FileLabels], str] = lambda labels: "",
         exact_heading_only: bool = False,
@@ -84,7 +85,7 @@ class Column(Field):
         self.help = help
         self.example = example
         self.required = required
-        self.essential = essential or getattr(widget, "is_essential", False)
+        self.essential = getattr(widget, "is_essential", False) if essential is None else essential
         self.ask_if_missing = ask_if_missing
         self.suggest_value = suggest_value
         self.exact_heading_only = exact_heading_only

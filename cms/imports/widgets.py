@@ -124,7 +124,7 @@ def find_by_stem(text: str, values: Mapping[str, Value]) -> Value | None:
 class CellWidget(Widget):
     """The base class of the import widgets."""
 
-    #: Whether every column that uses it is `essential` (see Column).
+    #: Whether its columns are `essential` unless they say otherwise (see Column).
     is_essential = False
 
     def render(self, value: Any, obj: object = None, **kwargs: object) -> str:
@@ -199,6 +199,8 @@ class ChoiceCellWidget(CellWidget):
         ask_if_unknown: Whether an unknown word leads to a question in the preview rather than an error.
     """
 
+    is_essential = True
+
     def __init__(
         self,
         choices: type[TextChoices],
@@ -236,6 +238,8 @@ class ChoiceCellWidget(CellWidget):
 
 
 class YesNoCellWidget(CellWidget):
+    is_essential = True
+
     def clean(self, value: str, row: object = None, **kwargs: object) -> bool | None:
         if not value:
             return None
@@ -250,6 +254,8 @@ class YesNoCellWidget(CellWidget):
 
 class DateCellWidget(CellWidget):
     """A date from 1900 to 2100, in any usual notation. A two-digit year is between 1969 and 2068."""
+
+    is_essential = True
 
     def clean(self, value: str, row: object = None, **kwargs: object) -> date | None:
         if not value:

@@ -97,6 +97,7 @@ class ContactResource(resources.ModelResource):
         "Nature",
         "kind",
         widget=ChoiceCellWidget(Contact.Kind, exclude=[Contact.Kind.READER]),
+        essential=False,
         help="Presse, Partenaire ou Autre.",
         example="Presse",
     )
@@ -146,7 +147,6 @@ class ContactResource(resources.ModelResource):
         widget=StatusChoice(
             ContactStatusChoices, synonyms=ContactStatusChoices.synonyms, ask_if_unknown=True
         ),
-        essential=True,
         suggest_value=suggest_status,
         help="Actif, Désinscrit, NPAI, Plainte ou Non confirmé. Seuls les contacts actifs sont abonnés.",
         example="Actif",

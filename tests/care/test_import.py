@@ -52,7 +52,7 @@ def test_row_creates_board_with_sessions_pending_approval(hospital):
         ({"Jour et heure": "un mardi sur deux, 18 h"}, "new", "Ajoutez la date d’une séance"),
         ({"Spécialité": "Uro, Divers"}, "asked", "À quoi correspond"),
         ({"Jour et heure": ""}, "refused", "le jour et l’heure"),
-        ({"Quorum": "oncologie, sorcier"}, "new", "« sorcier » n’est pas reconnu"),
+        ({"Quorum": "oncologie, sorcier"}, "refused", "« sorcier » n’est pas reconnu"),
         ({"Quorum": "oncologie, chirurgie"}, "new", "présent en radiothérapie"),
     ],
 )

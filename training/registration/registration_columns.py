@@ -109,6 +109,7 @@ class RegistrationResource(resources.Resource):
         "Aménagement",
         "needs",
         widget=TextCellWidget(300),
+        essential=True,
         help="Aménagement à prévoir pour l’accueil de la personne.",
     )
-    diet = Column("Régime alimentaire", "diet", widget=TextCellWidget(120))
+    diet = Column("Régime alimentaire", "diet", widget=TextCellWidget(120), essential=True)

@@ -128,7 +128,6 @@ class DueResource(resources.Resource):
         "Appelée le",
         "called_on",
         widget=DateCellWidget(),
-        essential=True,
         help="jj/mm/aaaa. Date d’envoi de l’appel, par courrier ou par e-mail. Il ne sera pas renvoyé. "
         "Par défaut, la date du paiement.",
         example="15/01/2024",
@@ -154,7 +153,6 @@ class DueResource(resources.Resource):
         "Reçu le",
         "paid_on",
         widget=DateCellWidget(),
-        essential=True,
         help="jj/mm/aaaa. Par défaut, la date de l’import.",
         example="12/02/2024",
         aliases=("payé le", "réglé le", "date de paiement", "date de règlement", "date règlement"),

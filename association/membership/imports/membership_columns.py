@@ -117,7 +117,6 @@ class MembershipResource(resources.Resource):
         "Candidature le",
         "applied_on",
         widget=StartDateCellWidget(),
-        essential=True,  # It tells which membership of the organisation the line is about.
         help=f"{DATE_FORMAT_HELP} Par défaut, la date d’admission.",
         example="10/01/2024",
     )

@@ -71,7 +71,11 @@ class FacilityResource(resources.Resource):
     email = Column("email", widget=ValidatedCellWidget(clean_email))
     website = Column("url", widget=ValidatedCellWidget(clean_website))
     source_date = Column(
-        "ref_date", widget=DateCellWidget(), help="Date de référence, jj/mm/aaaa.", example="06/03/2020"
+        "ref_date",
+        widget=DateCellWidget(),
+        essential=False,
+        help="Date de référence, jj/mm/aaaa.",
+        example="06/03/2020",
     )
 
 

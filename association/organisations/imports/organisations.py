@@ -221,7 +221,9 @@ class OrganisationResource(resources.Resource):
     locals().update({detail.name: build_contact_column(detail) for detail in CONTACT_DETAILS})
     closed_on = Column("Fermé le", "closed_on", widget=DateCellWidget(), help="jj/mm/aaaa.")
     source = Column("Source", "source", widget=TextCellWidget(200), help="Origine de l’information.")
-    source_date = Column("Date de la source", "source_date", widget=DateCellWidget(), help="jj/mm/aaaa.")
+    source_date = Column(
+        "Date de la source", "source_date", widget=DateCellWidget(), essential=False, help="jj/mm/aaaa."
+    )
     notes = Column("Notes internes", "notes", widget=MultilineTextCellWidget())
 
 

@@ -70,6 +70,7 @@ class PersonResource(CustomFieldsResource):
         "Civilité",
         "title",
         widget=ChoiceCellWidget(Person.Title, synonyms=TITLE_SYNONYMS),
+        essential=False,
         help="Dr, Pr, Mme ou M.",
         example="Dr",
     )
@@ -95,6 +96,7 @@ class PersonResource(CustomFieldsResource):
         "Genre",
         "gender",
         widget=ChoiceCellWidget(Person.Gender, synonyms=GENDER_SYNONYMS),
+        essential=False,
         help="Femme ou Homme. Facultatif.",
     )
     rpps = Column(
@@ -173,6 +175,7 @@ class PersonResource(CustomFieldsResource):
         "Mode d’exercice",
         "practice_mode",
         widget=ChoiceCellWidget(Affiliation.PracticeMode),
+        essential=False,
         help="Salarié (S), Libéral (L) ou Bénévole (B).",
         example="Salarié",
     )

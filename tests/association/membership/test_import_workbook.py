@@ -84,7 +84,10 @@ def test_error_in_last_part_rejects_whole_line():
     assert not Person.objects.exists() and not Organisation.objects.filter(city="Dax").exists()
 
 
-@pytest.mark.parametrize("cell", [{"Montant": "à voir"}, {"Payé": "en cours"}, {"Payé le": "au printemps"}])
+@pytest.mark.parametrize(
+    "cell",
+    [{"Montant": "à voir"}, {"Payé": "en cours"}, {"Payé le": "au printemps"}, {"À payer avant le": "vite"}],
+)
 def test_unreadable_dues_cell_imports_the_member_and_guesses_no_due(cell):
     rate(College.objects.get(), year=2024)
     row = imported("memberships", FULL | cell).rows.get()
@@ -288,3 +291,9 @@ def test_new_holder_ends_the_term_and_the_signing_link_of_the_current_one():
     assert link.revoked_at
     undo(batch=batch, user=None)
     assert list(Representative.objects.values()) == before
+
+
+@pytest.mark.parametrize("cell", [{"Fin\u00a0: nature": "parti"}, {"Fin le": "fin 2023"}])
+def test_former_member_with_an_unreadable_end_is_not_imported_as_active(cell):
+    imported("memberships", FULL | cell, MEMBER | CLINIC)
+    assert Membership.objects.get().organisation.city == "Albi"

@@ -188,13 +188,14 @@ def test_import_sets_end_date_and_service_of_existing_post(hospital):
         ({"Organisation : FINESS": "310000484"}, "Aucune organisation enregistrée"),
         ({"Organisation : FINESS": ""}, "Indiquez l’organisation de ce poste"),
         ({"Jusqu’au": "01/01/2019"}, "doit être postérieure"),
+        ({"Jusqu’au": "31/06/2024"}, "Cette date n’existe pas"),
     ],
 )
 def test_invalid_row_is_refused_with_reason(hospital, cells, message):
     assert message in get_error_message(**EVA | POST | cells)
 
 
-@pytest.mark.parametrize("column", ["N° RPPS", "Adresses e-mail", "Jusqu’au"])
+@pytest.mark.parametrize("column", ["N° RPPS", "Adresses e-mail", "Genre"])
 def test_unreadable_optional_cell_is_left_out_with_a_warning(hospital, column):
     row = staged(EVA | POST | {column: "à demander"}).rows.get()
     warnings = [

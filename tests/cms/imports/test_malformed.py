@@ -42,8 +42,8 @@ def test_malformed_file_is_rejected_or_only_valid_rows_are_imported(secretary, c
 
 def check_rows(case, batch):
     rejected_rows = {row.line: row for row in batch.rows.filter(state__in=ImportRow.BLOCKED_STATES)}
-    # An unreadable optional cell is left out, with a warning.
-    needed = ("", "Raison sociale", "Personnalité juridique")
+    # An unreadable optional cell is left out, with a warning, unless the line would change its meaning.
+    needed = ("", "Raison sociale", "Personnalité juridique", "Fermé le")
     assert rejected_rows.keys() == {line for line, (column, *_) in case.bad.items() if column in needed}
     for line, (column, value, reason) in case.bad.items():
         errors = [message for message in batch.rows.get(line=line).messages if message["level"] != "info"]
