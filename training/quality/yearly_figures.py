@@ -9,6 +9,7 @@ from typing import NamedTuple
 from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Subquery
 from django.utils import timezone
 
+from association.organisations.models import Organisation
 from association.people.models import Affiliation
 from training.billing.models import InvoicedSeat
 from training.catalogue.models import Course, CourseSession
@@ -138,6 +139,17 @@ def get_invoiced_fees(year: int) -> dict[rules.RevenueSource, Decimal]:
         ):
             totals[rules.get_fee_revenue_source(payer, sector)] += sign * net
     return totals
+
+
+def get_employers_of_unknown_sector(year: int) -> QuerySet[Organisation]:
+    """Return the employers whose fees of a year may be on the wrong revenue line, for want of a sector."""
+    seats = InvoicedSeat.objects.exclude(registration__session__course__kind=Course.Kind.EVENT).filter(
+        Q(line__invoice__issued_on__year=year) | Q(line__credit_lines__invoice__issued_on__year=year),
+        payer_kind="employer",
+    )
+    return Organisation.objects.filter(
+        pk__in=seats.values("registration__organisation"), sector=Organisation.Sector.UNKNOWN
+    )
 
 
 def get_funder_revenue(

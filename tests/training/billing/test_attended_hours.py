@@ -23,7 +23,11 @@ from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Course, CourseSession, SessionSlot
 from training.catalogue.services import update_session_dates
 from training.quality.rules import RevenueSource
-from training.quality.yearly_figures import get_invoiced_fees, get_trainee_rows
+from training.quality.yearly_figures import (
+    get_employers_of_unknown_sector,
+    get_invoiced_fees,
+    get_trainee_rows,
+)
 from training.registration.services import attendance
 
 pytestmark = pytest.mark.django_db
@@ -167,6 +171,15 @@ def test_yearly_report_keeps_invoice_under_its_original_payer(session):
     revenue = get_invoiced_fees(last_year.year)
     assert sum(revenue.values()) == Decimal(180) and RevenueSource.INDIVIDUALS not in revenue
     assert sum(get_invoiced_fees(factories.today().year).values()) == -180
+
+
+def test_yearly_report_names_the_invoiced_employers_of_unknown_sector(session):
+    [registration] = hold(session, "11")
+    year, employer = make(session, "invoice").issued_on.year, registration.organisation
+    for sector, expected in (("unknown", [employer]), ("public", [])):
+        employer.sector = sector
+        employer.save()
+        assert list(get_employers_of_unknown_sector(year)) == expected
 
 
 def test_partial_credit_note_is_enough_to_correct_attendance(session):

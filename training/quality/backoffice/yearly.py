@@ -30,6 +30,7 @@ from training.quality.services import set_statuses
 from training.quality.yearly_figures import (
     TraineeRow,
     TrainerRow,
+    get_employers_of_unknown_sector,
     get_funder_revenue,
     get_incomplete_sessions,
     get_invoiced_fees,
@@ -135,6 +136,10 @@ class YearlyReport(reports.ReportView):
             ("Bilan incomplet", f"{session} : {describe_uncounted(session)}", None, None, None)
             for session in get_incomplete_sessions(self.year)
         ]
+        rows += [
+            ("Secteur à préciser", str(employer), None, None, None)
+            for employer in get_employers_of_unknown_sector(self.year)
+        ]
         headings = ["Cadre du formulaire", "Ligne", "Nombre", "Heures", "Euros"]
         return f"Bilan pédagogique {self.year}", headings, rows
 
@@ -145,6 +150,7 @@ class YearlyReport(reports.ReportView):
             "years": range(current_year, current_year - 5, -1),
             "people": len({row.person or f"erased {row.registration}" for row in self.rows}),
             "unknown": sum(row.status is None for row in self.rows),
+            "unknown_employers": [link_to_record(row) for row in get_employers_of_unknown_sector(self.year)],
             "promised": self.funder_revenue[1],
             "uncounted": [
                 (session, describe_uncounted(session)) for session in get_incomplete_sessions(self.year)
