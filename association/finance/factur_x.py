@@ -13,6 +13,7 @@ from association.finance.models import Invoice, InvoiceLine
 from association.finance.recipients import get_invoice_recipient
 from association.finance.rules import VAT_RATES, VatRegime
 from association.organisations.models import Organisation
+from association.organisations.rules.sectors import PUBLIC_SIREN_PREFIXES
 from cms.documents.pdf import to_template_value
 
 #: The VAT category (UNTDID 5305) and the exemption code of each regime.
@@ -102,7 +103,12 @@ def _get_buyer_address(invoice: Invoice) -> tuple[str, str]:
     if not invoice.siret:
         recipient = get_invoice_recipient(invoice)
         return recipient.address if recipient else "", EMAIL_SCHEME
-    is_public = invoice.organisation and invoice.organisation.sector == Organisation.Sector.PUBLIC
+    buyer = invoice.organisation
+    is_public = (
+        buyer.sector == Organisation.Sector.PUBLIC
+        if buyer
+        else invoice.siret.startswith(PUBLIC_SIREN_PREFIXES)
+    )
     return f"{invoice.siret[:9]}_{invoice.siret}" if is_public else invoice.siret[:9], DIRECTORY_SCHEME
 
 

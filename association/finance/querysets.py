@@ -11,6 +11,7 @@ from django.db.models.functions import Coalesce, Round
 
 from association.finance.rules import InvoiceState, Series, Source
 from association.organisations.models import Organisation
+from association.organisations.rules.sectors import PUBLIC_SIREN_PREFIXES
 from cms.core.dated import today
 
 if TYPE_CHECKING:
@@ -109,9 +110,11 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
     def to_deposit(self) -> Self:
         """Return what public bodies, which accept invoices only there, await on Chorus Pro.
 
-        These are their unpaid invoices, and the credit notes of an invoice that is or will be there.
+        These are their unpaid invoices, and the credit notes of an invoice that is or will be there. A
+        customer without a record is known to be public by its SIRET.
         """
-        rows = self.filter(organisation__sector=Organisation.Sector.PUBLIC, deposited_on=None)
+        is_public = Q(organisation=None, siret__regex=f"^({'|'.join(PUBLIC_SIREN_PREFIXES)})")
+        rows = self.filter(is_public | Q(organisation__sector=Organisation.Sector.PUBLIC), deposited_on=None)
         rows = rows.exclude(number__startswith=Series.IMPORTED).with_balance()
         unpaid = rows.filter(outstanding_sum__gt=0).order_by().values("pk")
         is_credited = Q(corrected_invoice__deposited_on__isnull=False) | Q(corrected_invoice__in=unpaid)

@@ -1,7 +1,10 @@
 """Periodic jobs of the ledger."""
 
 from association.finance.models import Invoice
+from association.finance.rules import Series
 from association.finance.services.files import store_invoice_pdf
+from association.finance.services.invoices import check_can_invoice
+from cms.core.errors import get_refusal
 from cms.ops.jobs.registry import periodic
 
 #: A run takes a few seconds at most, so that it does not hold up the other frequent jobs.
@@ -11,5 +14,8 @@ MAX_FILES_PER_RUN = 50
 @periodic("finance.store_files", label="Archiver les PDF des factures", cron="*/5 * * * *")
 def store_missing_files() -> None:
     """Store the PDF of the invoices that were imported or issued by version 1.0, the latest first."""
-    for invoice in Invoice.objects.filter(files=None)[:MAX_FILES_PER_RUN]:
+    invoices = Invoice.objects.filter(files=None)
+    if get_refusal(check_can_invoice):
+        invoices = invoices.exclude(number__startswith=Series.IMPORTED)
+    for invoice in invoices[:MAX_FILES_PER_RUN]:
         store_invoice_pdf(invoice=invoice)

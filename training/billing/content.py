@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from association.finance.models import FinanceSettings
-from association.finance.services.invoices import describe_seller
+from association.finance.seller import describe_seller
 from cms.core.french import agree, euros, format_list, french_date, french_time
 from cms.site.pages.templatetags.figures import figure
 from training.billing.models import Fee

@@ -287,4 +287,5 @@ class CancelPaymentView(PaymentTransition):
     consequences = [
         "Pour une erreur de saisie ou un rejet de la banque. La ligne reste visible, mais ne compte plus.",
         "S’il s’agit d’un paiement, ses factures sont de nouveau à payer et son reçu n’est plus valable.",
+        "Ce qui en a déjà été remboursé reste dû par le client.",
     ]

@@ -90,8 +90,9 @@ class DepositListView(ActionView):
             "ready_count": len(self.ready_invoices),
             "unknown_count": chorus_pro.get_customers_of_unknown_sector().count(),
             "can_complete": any(
-                chorus_pro.get_known_references(invoice) or (has_siret and not invoice.seller["siret"])
+                chorus_pro.can_complete(invoice)
                 for invoice in self.invoices
+                if chorus_pro.get_known_references(invoice) or (has_siret and not invoice.seller["siret"])
             ),
         }
 

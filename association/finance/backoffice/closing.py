@@ -83,7 +83,7 @@ class ClosingView(YearMixin, ReportView):
     def build_debtor_sections(self) -> list[TableSection]:
         ages = [
             [age, euros(sum(amounts))]
-            for age in (*closing.AGES.values(), closing.OLDEST, closing.CREDIT)
+            for age in (*closing.AGES.values(), closing.OLDEST, closing.OWED_REFUND, closing.CREDIT)
             if (amounts := [item.amount for item in self.items if item.age == age])
         ]
         rows = [[f"{item.customer_name}, {item.number}", item.age, euros(item.amount)] for item in self.items]

@@ -57,7 +57,8 @@ class BillingDetailsView(CustomerActionView):
     success_message = "les coordonnées de facturation sont enregistrées."
     consequences = [
         "Elles valent pour les prochaines factures et les relances.",
-        "Les documents à déposer sur Chorus Pro reçoivent les références qui leur manquent.",
+        "Les documents à déposer sur Chorus Pro reçoivent les références qui leur manquent, sauf ceux d’un "
+        "exercice clôturé.",
     ]
 
     @cached_property

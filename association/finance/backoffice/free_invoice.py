@@ -20,6 +20,7 @@ from association.finance.services.invoices import Customer, check_can_invoice, i
 from association.finance.services.sending import NO_ADDRESS
 from association.organisations.backoffice.organisations import OrganisationChooserViewSet
 from association.organisations.models import Organisation
+from association.organisations.rules.sectors import PUBLIC_SIREN_PREFIXES
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.bulk import SUBMISSION_SECONDS
@@ -28,6 +29,7 @@ from cms.core.errors import get_refusal
 from cms.core.french import ONE_CENT
 
 LINE_COUNT = 4
+PUBLIC_NOTICE = "Ce SIRET est celui d’un organisme public : la facture sera à déposer sur Chorus Pro."
 #: The fields that describe a customer who has no record.
 PLAIN_CUSTOMER_FIELDS = ("customer_name", "customer_address", "siret", "email")
 
@@ -153,6 +155,7 @@ class FreeInvoiceView(ActionView):
                 "La facture sera numérotée. Ensuite, seul un avoir pourra la corriger.",
                 f"Elle sera envoyée à {recipient.address}." if recipient else NO_ADDRESS,
                 *(get_billing_warnings(customer.organisation) if customer.organisation else []),
+                *([PUBLIC_NOTICE] if form.cleaned_data["siret"].startswith(PUBLIC_SIREN_PREFIXES) else []),
             ],
         }
 

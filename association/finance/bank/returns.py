@@ -20,6 +20,9 @@ from cms.core.cleaners import fold_text
 
 #: How many days the bank may move the date of a transaction when it cancels it.
 MAX_CANCELLATION_GAP_DAYS = 10
+#: How many days may separate the date entered for a refund from that of its debit.
+MAX_REFUND_GAP_DAYS = 15
+REFUND_WORDS = get_words("remboursement rembt remb rbt")
 RETURN_PATTERN = re.compile(
     r"\b(impaye|imp\b|rejet|(?<!aller.)retour|annul|extourne|contre.?pass|rappel de fonds|sans provision"
     r"|recall|return|reversal|chargeback)"
@@ -50,6 +53,19 @@ def classify_debit(debit: Transaction, origins: Sequence[Candidate], our_numbers
         return Kind.RETURN
     is_quoting = any(number in our_numbers for number in find_invoice_numbers(debit.label))
     return get_kind(debit) or (Kind.RETURN if is_quoting else Kind.ORDINARY)
+
+
+def is_own_refund(debit: Transaction, refund: Candidate) -> bool:
+    """Return whether a debit is a recorded refund: its amount, about its day, and its customer or its word.
+
+    A debit that the bank itself calls a return never is.
+    """
+    return (
+        refund.amount == -debit.amount
+        and abs((refund.on - debit.booked_on).days) <= MAX_REFUND_GAP_DAYS
+        and not get_kind(debit)
+        and bool((get_words(debit.label) - BANK_WORDS) & (_get_origin_words(refund) | REFUND_WORDS))
+    )
 
 
 def find_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Candidate]:

@@ -74,6 +74,12 @@ def get_origins(**filters: object) -> list[Candidate]:
     ]
 
 
+def get_refunds(amounts: Iterable[Decimal]) -> list[Candidate]:
+    """Return the refunds of these amounts that the network has recorded."""
+    refunds = Payment.objects.exclude(refunded_payment=None)
+    return _describe_payments(refunds.filter(cancelled_on=None, amount__in=amounts))
+
+
 def _get_payments_without_credit() -> QuerySet[Payment]:
     """Return the payments that no credit accounts for. One that the bank took back had a credit too."""
     links = BankLine.payments.through.objects.values("payment")

@@ -12,7 +12,7 @@ from django.db import transaction
 from association.finance.bank import returns, rules
 from association.finance.bank.models import BankLine
 from association.finance.bank.rules import Kind, Transaction
-from association.finance.bank.services import get_origins
+from association.finance.bank.services import get_origins, get_refunds
 from association.finance.bank.statements.base import Statement
 from association.finance.bank.statements.reading import read_statement
 from association.finance.models import FinanceSettings, Invoice
@@ -131,8 +131,14 @@ def import_statement(
 def _classify(debits: Sequence[Transaction]) -> list[Transaction]:
     quoted = {number for line in debits for number in rules.find_invoice_numbers(line.label)}
     numbers = set(Invoice.objects.filter(number__in=quoted).values_list("number", flat=True))
-    origins = get_origins(amount__in={-line.amount for line in debits})
-    return [replace(line, kind=returns.classify_debit(line, origins, numbers)) for line in debits]
+    amounts = {-line.amount for line in debits}
+    origins, refunds, classified = get_origins(amount__in=amounts), get_refunds(amounts), []
+    for line in debits:
+        if refund := next((item for item in refunds if returns.is_own_refund(line, item)), None):
+            refunds.remove(refund)  # It explains one debit only.
+        kind = Kind.ORDINARY if refund else returns.classify_debit(line, origins, numbers)
+        classified.append(replace(line, kind=kind))
+    return classified
 
 
 def _store(lines: Sequence[Transaction], file_format: str, user: User | None) -> None:

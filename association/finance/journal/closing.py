@@ -23,12 +23,12 @@ if TYPE_CHECKING:
 
 #: The ages of a debt, by the largest number of days that it may be overdue.
 AGES = {0: "Non échu", 30: "1 à 30 jours", 90: "31 à 90 jours", 365: "91 jours à 1 an"}
-OLDEST, CREDIT = "Plus d’un an", "Trop-perçu ou avance"
+OLDEST, OWED_REFUND, CREDIT = "Plus d’un an", "Remboursement à récupérer", "Trop-perçu ou avance"
 
 
 @dataclass(frozen=True)
 class OpenItem:
-    """An invoice that was unpaid on some day or, with a negative amount, money that settled nothing yet."""
+    """An unpaid invoice, a refund owed back or, with a negative amount, money that settled nothing yet."""
 
     customer_name: str
     customer_code: str
@@ -53,7 +53,7 @@ def get_open_items(on: date) -> list[OpenItem]:
 
 def _get_age(due_on: date | None, balance: Decimal, on: date) -> str:
     if balance < 0 or due_on is None:
-        return CREDIT
+        return CREDIT if balance < 0 else OWED_REFUND
     return next((age for days, age in AGES.items() if (on - due_on).days <= days), OLDEST)
 
 

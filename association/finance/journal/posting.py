@@ -43,15 +43,18 @@ def post_entry(
 
 
 @transaction.atomic
-def reverse_entry(*, entry: JournalEntry, on: date | None = None) -> JournalEntry:
+def reverse_entry(
+    *, entry: JournalEntry, on: date | None = None, history_journal: str = Journal.HISTORY
+) -> JournalEntry:
     """Post the opposite of an entry, on the same accounts, and return it. A second call posts nothing more.
 
     Args:
         on: It defaults to today, and is never before the entry.
+        history_journal: Where the opposite of imported history goes. The accountant never receives HI.
     """
     lock_journal()
     reversal = JournalEntry(
-        journal=entry.journal,
+        journal=history_journal if entry.journal == Journal.HISTORY else entry.journal,
         dated_on=max(on or today(), entry.booked_on),
         reference=entry.reference,
         label=f"Annulation {entry.label}",
@@ -61,11 +64,13 @@ def reverse_entry(*, entry: JournalEntry, on: date | None = None) -> JournalEntr
     return existing or _save(reversal, [line.copy(-line.amount) for line in entry.lines.all()])
 
 
-def reverse_documents(numbers: Iterable[str], on: date, **filters: object) -> None:
+def reverse_documents(
+    numbers: Iterable[str], on: date, history_journal: str = Journal.HISTORY, **filters: object
+) -> None:
     """Reverse the entries of some invoices or payments that still stand. `date.min` keeps their days."""
     standing = JournalEntry.objects.filter(reference__in=numbers, reversed_entry=None, reversal=None)
     for entry in standing.filter(**filters):
-        reverse_entry(entry=entry, on=on)
+        reverse_entry(entry=entry, on=on, history_journal=history_journal)
 
 
 def post_invoice(invoice: Invoice, income_year: int | None = None) -> None:
@@ -105,6 +110,12 @@ def post_reallocation(payment: Payment, changes: Mapping[Invoice, Decimal], on: 
     """Post a move between a payment's credit and its invoices. `changes` is what each invoice gains."""
     if lines := _spread_lines(payment, {invoice: -gain for invoice, gain in changes.items()}, ZERO_EUROS):
         _post_for(payment, Journal.OTHER, max(on, payment.received_on), f"Affectation {payment}", lines)
+
+
+def post_refund_transfer(refund: Payment, returned: Payment, payment: Payment) -> None:
+    """Post that a new payment covers a refund that was made out of a payment cancelled since."""
+    lines = [_customer_line(payment, refund.amount), _customer_line(returned, -refund.amount)]
+    _post_for(refund, Journal.OTHER, today(), f"Affectation {refund}", lines)
 
 
 def post_write_off(loss: WriteOff) -> None:

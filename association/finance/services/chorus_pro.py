@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
+from association.finance.journal.models import FinancialYear, JournalLine
+from association.finance.journal.posting import get_customer_code
 from association.finance.models import FinanceSettings, Invoice
 from association.finance.services.files import store_invoice_pdf
 from association.finance.services.invoices import Customer, lock_invoices
@@ -78,10 +80,23 @@ def get_known_references(invoice: Invoice) -> dict[str, str]:
     return {name: value for name, value in known.items() if value and not getattr(invoice, name)}
 
 
+def can_complete(invoice: Invoice) -> bool:
+    """Return whether an invoice may take its organisation's references without a person choosing them.
+
+    It may not in a closed year, nor if it may have been issued to another entity, merged since.
+    """
+    if invoice.issued_on.year <= FinancialYear.get_last_closed():
+        return False
+    if invoice.siret and invoice.organisation and invoice.organisation.siret:
+        return invoice.siret[:9] == invoice.organisation.siret[:9]
+    lines = JournalLine.objects.filter(entry__reference=invoice.number, role="customer")
+    return not lines.exclude(customer_code=get_customer_code(invoice)).exists()
+
+
 @transaction.atomic
 def complete_references(*, invoices: Iterable[Invoice], user: User | None = None) -> None:
     """Give invoices the references that they lack and that are now known, the network's SIRET included."""
-    for invoice in lock_invoices(invoices):
+    for invoice in filter(can_complete, lock_invoices(invoices)):
         _replace_references(invoice, get_known_references(invoice), user)
 
 

@@ -5,16 +5,22 @@ from django.db import transaction
 
 from association.finance.documents import render_invoice
 from association.finance.models import Invoice
+from association.finance.seller import awaits_seller, get_seller
 
 
 @transaction.atomic
 def store_invoice_pdf(*, invoice: Invoice) -> bytes:
-    """Return the stored PDF of an invoice. The first call renders it, once even if two calls race."""
+    """Return the stored PDF of an invoice. The first call renders it, once even if two calls race.
+
+    An imported invoice is only rendered, and not stored, until the network has given its own details.
+    """
     invoice = Invoice.objects.select_for_update(of=("self",)).get(pk=invoice.pk)
     if stored := invoice.files.filter(replaced_on=None).first():
         return stored.read()
-    content = render_invoice(invoice)
-    invoice.files.create(file=ContentFile(content, f"{invoice.number}.pdf"))
+    content = _render(invoice)
+    if not awaits_seller(invoice):
+        invoice.save(update_fields=["seller"])
+        invoice.files.create(file=ContentFile(content, f"{invoice.number}.pdf"))
     return content
 
 
@@ -25,4 +31,9 @@ def get_invoice_pdf(invoice: Invoice) -> bytes:
     is meanwhile rendered from the same data.
     """
     stored = invoice.files.filter(replaced_on=None).first()
-    return stored.read() if stored else render_invoice(invoice)
+    return stored.read() if stored else _render(invoice)
+
+
+def _render(invoice: Invoice) -> bytes:
+    invoice.seller = get_seller(invoice)
+    return render_invoice(invoice)

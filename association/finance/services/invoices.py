@@ -13,6 +13,7 @@ from django.db import transaction
 from association.finance.journal import posting
 from association.finance.models import FinanceSettings, Invoice, InvoiceLine, WriteOff
 from association.finance.rules import Series, Source, VatRegime, compute_vat, spread
+from association.finance.seller import describe_invoice_seller, get_seller
 from association.finance.services.files import store_invoice_pdf
 from association.finance.services.numbering import take_number
 from association.finance.services.sending import check_payment_instructions, send_invoice, send_invoice_later
@@ -60,7 +61,6 @@ COPIED_FIELDS = (
     "subject",
     "notes",
     "reply_to",
-    "seller",
     "vat_regime",
 )
 
@@ -111,8 +111,7 @@ def issue_invoice(
         issued_on=on,
         due_on=due_on,
         vat_regime=vat_regime or (VatRegime.OUT_OF_SCOPE if source == Source.DUES else settings.vat),
-        seller=describe_seller(settings)
-        | {"iban": settings.iban, "bic": settings.bic, "how_to_pay": settings.payment_instructions},
+        seller=describe_invoice_seller(settings),
     )
     series = Series.IMPORTED if imported else Series.INVOICE
     return _save_numbered(invoice, lines, series, send, user, income_year, in_background)
@@ -132,19 +131,6 @@ def check_can_invoice() -> None:
     """Raise BusinessRuleError unless an invoice issued now would say who sells and how to pay."""
     check_payment_instructions()
     check_seller()
-
-
-def describe_seller(settings: FinanceSettings) -> dict:
-    """Return the details of the network that an invoice, a quote or an agreement stores."""
-    network = NetworkSettings.current()
-    return {
-        "name": network.name,
-        "legal": network.legal_line(),
-        "address": network.address.splitlines(),
-        "siren": network.siren,
-        "siret": settings.siret,
-        "vat_number": settings.vat_number,
-    }
 
 
 def _save_numbered(
@@ -227,6 +213,7 @@ def issue_credit_note(
         _release_payments(invoice, excess, on)
     credit_note = Invoice(
         **{name: getattr(invoice, name) for name in COPIED_FIELDS},
+        seller=get_seller(invoice),
         corrected_invoice=invoice,
         reason=reason.strip(),
         issued_on=on,

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 
 from association.finance.journal import posting
+from association.finance.journal.models import Journal, JournalEntry
 from association.finance.models import Allocation, Invoice, Payment
 from association.finance.rules import Series, Source, spread
 from association.finance.services.invoices import check_amount, check_unchanged, lock_invoices
@@ -58,8 +59,21 @@ def record_payment(
     )
     _save_numbered(payment, first, Series.IMPORTED if imported else Series.RECEIPT, user)
     _allocate(payment, amount, locked, user)
-    posting.post_payment(payment, is_history=imported and first.is_imported)
+    history = JournalEntry.objects.filter(reference=first.number, journal=Journal.HISTORY)
+    posting.post_payment(payment, is_history=imported and history.exists())
+    if not imported:
+        _recover_refunds(payment, user)
     return payment
+
+
+def _recover_refunds(payment: Payment, user: User | None) -> None:
+    """Move to a new payment the refunds that its customer owes back, if its credit covers them in full."""
+    refunds = Payment.objects.for_customer(payment).filter(cancelled_on=None)
+    for refund in refunds.filter(refunded_payment__cancelled_on__isnull=False):
+        if (returned := refund.refunded_payment) and refund.amount <= _lock_payment(payment).credit:
+            posting.post_refund_transfer(refund, returned, payment)
+            refunds.filter(pk=refund.pk).update(refunded_payment=payment)
+            audit.record(refund, "finance.allocate", user=user, changes={"amount": [None, refund.amount]})
 
 
 def _save_numbered(payment: Payment, customer: Invoice | Payment, series: Series, user: User | None) -> None:
@@ -165,20 +179,19 @@ def cancel_payment(
     """Cancel a payment or a refund that was entered by mistake or rejected by the bank.
 
     The invoices that it settled are owed again. Its receipt keeps its number, and is marked as cancelled.
+    What was refunded out of it did leave the bank: the customer owes it until a new payment covers it.
 
     Args:
         on: The day of the bank's return, which dates the opposite entry. It defaults to today, and is never
             before the payment.
 
     Raises:
-        BusinessRuleError: It is already cancelled, a part of it was refunded, or the day is in the future.
+        BusinessRuleError: It is already cancelled, or the day is in the future.
     """
     payment = _lock_payment(payment)
-    if payment.refunds.filter(cancelled_on=None).exists():
-        raise BusinessRuleError("Ce paiement a donné lieu à un remboursement : annulez d’abord celui-ci.")
     on = max(on or today(), payment.received_on)
     check_not_future(on)
-    posting.reverse_documents([payment.number], on)
+    posting.reverse_documents([payment.number], on, history_journal=Journal.BANK)
     payment.cancelled_on, payment.cancellation_reason = on, reason.strip()
     payment.save(update_fields=["cancelled_on", "cancellation_reason"])
     audit.record(payment, "finance.cancel", user=user, changes={"reason": [None, reason]})

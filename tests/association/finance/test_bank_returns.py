@@ -12,12 +12,21 @@ from association.finance.bank.models import BankLine
 from association.finance.bank.returns import get_kind
 from association.finance.bank.rules import Kind, Transaction
 from association.finance.bank.statement_import import ImportCounts, import_statement
-from association.finance.journal.models import JournalLine
+from association.finance.journal.closing import OWED_REFUND, get_open_items
+from association.finance.journal.models import JournalEntry, JournalLine
 from association.finance.models import Payment
 from association.finance.services.invoices import Customer
+from association.finance.services.payments import cancel_payment, refund_payment
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from tests.association.finance.factories import make_bank_line, make_invoice, make_statement, pay, reload
+from tests.association.finance.factories import (
+    make_bank_line,
+    make_invoice,
+    make_statement,
+    pay,
+    read_fec,
+    reload,
+)
 
 pytestmark = pytest.mark.django_db
 
@@ -164,3 +173,51 @@ def test_deposit_net_of_fees_has_one_entry_and_one_of_its_cheques_comes_back_wit
     entries = JournalLine.objects.filter(role="bank", entry__journal="BQ", entry__reference__startswith="RB")
     assert [entry.amount for entry in entries] == [297, -115]
     assert Payment.objects.received().count() == 1
+
+
+def test_return_of_an_imported_payment_reaches_the_accountant():
+    invoice = make_invoice(250, customer=Customer("Clinique du Parc"), on=ago(200), imported=True)
+    pay(invoice, received_on=ago(20), imported=True)
+    accept(make_bank_line("CHEQUE IMPAYE CLINIQUE DU PARC", -250))
+    rows = [(row["JournalCode"], row["CompteNum"], row["Debit"] - row["Credit"]) for row in read_fec()]
+    assert rows == [("BQ", "411000", 250), ("BQ", "512000", -250)]
+
+
+def test_imported_payment_of_a_call_that_version_1_0_exported_is_exported():
+    invoice = make_invoice(imported=True)
+    JournalEntry.objects.update(journal="VE")
+    assert JournalEntry.objects.get(reference=pay(invoice, imported=True).number).journal == "BQ"
+
+
+def test_refund_of_a_returned_payment_is_owed_until_a_new_payment_covers_it():
+    invoice = bill()
+    payment = pay(invoice, amount=300, received_on=ago(20))
+    refund = refund_payment(payment=payment, amount=Decimal(50), received_on=ago(10))
+    accept(make_bank_line("CHEQUE IMPAYE CLINIQUE DU PARC", -300))
+    assert get_balances() == {"bank": -50} and reload(invoice).outstanding == 250
+    pay(invoice)
+    assert [(item.age, item.amount) for item in get_open_items(today())] == [(OWED_REFUND, 50)]
+    last = pay(invoice, amount=50)
+    assert get_open_items(today()) == [] and not Payment.objects.unallocated()
+    cancel_payment(payment=refund, reason="Erreur")
+    assert [(item.number, item.amount) for item in get_open_items(today())] == [(last.number, -50)]
+
+
+@pytest.mark.parametrize(
+    ("labels", "days", "returns"),
+    [
+        (["VIR CLINIQUE DU PARC REMBOURSEMENT {}"], 2, 0),
+        (["REMBOURSEMENT {}"], 2, 0),
+        (["VIR CLINIQUE DU PARC"], 2, 0),
+        (["VIR CLINIQUE DU PARC"], 20, 1),
+        (["VIR CLINIQUE DU PARC", "DEBIT CLINIQUE DU PARC"], 2, 1),
+        (["CHEQUE IMPAYE CLINIQUE DU PARC"], 2, 1),
+        (["DEBIT {}"], 2, 1),
+    ],
+)
+def test_recorded_refund_explains_one_debit_that_is_not_called_a_return(labels, days, returns):
+    invoice = bill()
+    _, second = (pay(invoice, amount=250, received_on=ago(30)) for _ in range(2))
+    refund_payment(payment=second, amount=Decimal(250), received_on=ago(days))
+    content = make_statement(*((label.format(invoice.number), -250) for label in labels))
+    assert import_statement(content=content).returns == returns

@@ -10,10 +10,11 @@ import pytest
 from django.apps import apps
 from django.urls import reverse
 
+from association.finance.journal.closing import close_year
 from association.finance.models import Invoice
-from association.finance.services.chorus_pro import record_deposit
+from association.finance.services.chorus_pro import record_deposit, update_customer
 from association.finance.services.files import get_invoice_pdf
-from association.finance.services.invoices import issue_credit_note
+from association.finance.services.invoices import Customer, issue_credit_note
 from association.organisations.models import Organisation, OrganisationType
 from cms.backoffice.roles import Role
 from cms.core.dated import today
@@ -101,3 +102,23 @@ def test_accountant_answers_for_an_unknown_sector_completes_and_downloads_togeth
     response = client.get(reverse("invoice:pdf", args=[invoices[0].pk]), {"version": former.pk})
     assert response.content == former.read()
     assert "Ancien PDF" in client.get(invoices[0].get_backoffice_url()).text
+
+
+def test_public_body_without_a_record_is_known_by_its_siret():
+    public, _ = (
+        make_invoice(customer=Customer("Client", siret=siret))
+        for siret in ("26310012500016", "73282932000074")
+    )
+    assert list(Invoice.objects.to_deposit()) == [public]
+
+
+def test_editing_a_customer_spares_closed_years_and_the_invoices_of_a_merged_entity(hospital):
+    closed = make_invoice(organisation=hospital, on=today() - timedelta(400))
+    close_year(year=closed.issued_on.year)
+    merged = [
+        make_invoice(organisation=OrganisationFactory(siret=siret)) for siret in ("35600000000048", None)
+    ]
+    Invoice.objects.update(organisation=hospital)
+    current = make_invoice(organisation=hospital)
+    update_customer(organisation=hospital, values={"order_number": "EJ-1"})
+    assert [reload(row).order_number for row in (closed, *merged, current)] == ["", "", "", "EJ-1"]

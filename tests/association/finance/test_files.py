@@ -13,6 +13,7 @@ from association.finance.services import files
 from association.finance.services.chorus_pro import correct_references
 from association.finance.services.deletion import delete_invoices
 from association.finance.services.files import get_invoice_pdf, store_invoice_pdf
+from association.finance.services.invoices import issue_credit_note
 from association.finance.services.sending import resend_invoice
 from association.finance.tasks import store_missing_files
 from cms.backoffice.roles import Role
@@ -69,6 +70,18 @@ def test_worker_stores_once_with_the_ways_to_pay_of_the_day_of_issue(hospital):
     store_missing_files()
     assert store_invoice_pdf(invoice=invoice) == invoice.files.get().read()
     assert IBAN in read(get_invoice_pdf(invoice)).words
+
+
+def test_call_imported_on_an_empty_site_is_stored_once_the_network_can_invoice():
+    invoice = make_invoice(imported=True)
+    store_missing_files()
+    assert store_invoice_pdf(invoice=invoice) and not invoice.files.exists()
+    set_finance_settings()
+    assert IBAN in read(get_invoice_pdf(reload(invoice))).words
+    assert issue_credit_note(invoice=invoice, reason="Erreur", send=False).seller["siren"] == SIRET[:9]
+    store_missing_files()
+    set_finance_settings(iban=NEW_IBAN)
+    assert IBAN in read(invoice.files.get().read()).words and reload(invoice).seller["iban"] == IBAN
 
 
 def test_upgrade_fixes_the_ways_to_pay_and_the_siret_that_version_1_0_read_at_each_download(hospital):

@@ -111,8 +111,6 @@ def test_partial_credit_note_on_a_paid_invoice_can_be_refunded():
     with pytest.raises(BusinessRuleError, match="dépasser 140"):
         refund_payment(payment=payment, amount=Decimal(141), received_on=today())
     refund = refund_payment(payment=payment, amount=Decimal(140), received_on=today())
-    with pytest.raises(BusinessRuleError, match="annulez d’abord"):
-        cancel_payment(payment=payment, reason="Rejet")
     cancel_payment(payment=refund, reason="Erreur")
     cancel_payment(payment=payment, reason="Rejet")
     assert reload(invoice).outstanding == 160

@@ -109,14 +109,20 @@ class Ledger(RuleBasedStateMachine):
         amount = sum(item.amount for item in candidates) * (1 if kind == "deposit" else -1) - fee
         line = BankLine.objects.create(booked_on=today() - delay, amount=amount, label=kind)
         before = add_up(read_fec(), "CompteNum").get("512000", 0)
-        try:
-            bank.reconcile(line=line, candidates=candidates, fee=fee)
-        except BusinessRuleError:  # The payment was partly refunded.
-            assert kind == "return"
-            return
+        bank.reconcile(line=line, candidates=candidates, fee=fee)
         assert add_up(read_fec(), "CompteNum").get("512000", 0) == before + amount
         if is_undone:
             bank.reopen_line(line=line)
+
+    @rule(customer=st.sampled_from(CUSTOMERS), excess=AMOUNTS, is_paid_again=st.booleans())
+    def return_a_refunded_payment(self, customer, excess, is_paid_again):
+        invoice = make_invoice(100, customer=customer)
+        payment = pay(invoice, amount=100 + excess)
+        with suppress(BusinessRuleError):  # The excess may have covered an earlier refund.
+            payments.refund_payment(payment=payment, amount=excess, received_on=today())
+        payments.cancel_payment(payment=payment, reason="Rejet")
+        if is_paid_again:
+            pay(invoice, amount=100 + excess)
 
     @rule(account=st.sampled_from(["411100", "411200"]))
     def close_the_year_and_change_a_setting(self, account):
@@ -157,6 +163,8 @@ class Ledger(RuleBasedStateMachine):
         credits = {payment.number: payment.credit for payment in Payment.objects.with_credit()}
         assert min((owed | credits).values()) >= 0
         expected = owed | {number: -credit for number, credit in credits.items()}
+        for refund in Payment.objects.filter(cancelled_on=None, refunded_payment__cancelled_on__isnull=False):
+            expected[refund.refunded_payment.number] += refund.amount
         items = closing.get_open_items(today())
         assert {item.number: item.amount for item in items} == {
             key: sum for key, sum in expected.items() if sum
