@@ -11,7 +11,7 @@ from django.utils.html import format_html
 from django.utils.text import Truncator
 from wagtail.admin import messages
 
-from association.finance.bank import services
+from association.finance.bank import returns, services
 from association.finance.bank.models import BankLine, BankLineState
 from association.finance.bank.rules import Candidate, Kind, Match, Suggestion, get_total
 from association.finance.bank.upload import StatementUploadView
@@ -50,7 +50,8 @@ def describe_origin(origin: Candidate) -> str:
     received = f"{euros(origin.amount)} le {origin.on:%d/%m/%Y}"
     if not origin.is_payment:
         return f"Annuler l’encaissement non rapproché de {received} : {origin.label[:80]}"
-    details = ", ".join([origin.names[0], received, *sorted(origin.invoice_numbers)])
+    means = "moyen non précisé" if origin.means == Payment.Means.OTHER else Payment.Means(origin.means).label
+    details = ", ".join([origin.names[0], means.lower(), received, *sorted(origin.invoice_numbers)])
     return f"Annuler le paiement {origin.number} : {details}"
 
 
@@ -61,10 +62,17 @@ def get_choice_value(suggestion: Suggestion) -> str:
 
 @dataclass
 class Row:
-    """A pending line with its match, on the reconciliation page."""
+    """A pending line with its match, on the reconciliation page.
+
+    Attributes:
+        deposits: For a return, the pending deposits that may include its cheque.
+        holds_return: Whether the line is such a deposit.
+    """
 
     line: BankLine
     match: Match
+    deposits: list[BankLine]
+    holds_return: bool
 
     @property
     def field_name(self) -> str:
@@ -103,7 +111,19 @@ class ReconciliationView(StatementUploadView):
     @cached_property
     def rows(self) -> list[Row]:
         lines = list(BankLine.objects.pending().order_by("booked_on", "pk"))
-        return [Row(*pair) for pair in zip(lines, services.match_lines(lines), strict=True)]
+        deposits = {
+            debit: [
+                line
+                for line in lines
+                if returns.may_include(line.as_transaction(line.remainder), debit.as_transaction())
+            ]
+            for debit in lines
+            if debit.kind == Kind.RETURN
+        }
+        return [
+            Row(line, match, deposits.get(line, []), any(line in found for found in deposits.values()))
+            for line, match in zip(lines, services.match_lines(lines), strict=True)
+        ]
 
     def post(self, request, *args, **kwargs):
         if "confirm" not in request.POST:

@@ -14,6 +14,7 @@ from association.finance.bank.rules import (
     Kind,
     Transaction,
     find_invoice_numbers,
+    get_means,
     get_words,
 )
 from cms.core.cleaners import fold_text
@@ -23,6 +24,8 @@ MAX_CANCELLATION_GAP_DAYS = 10
 #: How many days may separate the date entered for a refund from that of its debit.
 MAX_REFUND_GAP_DAYS = 15
 REFUND_WORDS = get_words("remboursement rembt remb rbt")
+#: A bank returns a cheque within two months, and it may have waited a month to be deposited.
+MAX_CHEQUE_RETURN_DAYS = 90
 RETURN_PATTERN = re.compile(
     r"\b(impaye|imp\b|rejet|(?<!aller.)retour|annul|extourne|contre.?pass|rappel de fonds|sans provision"
     r"|recall|return|reversal|chargeback)"
@@ -30,6 +33,15 @@ RETURN_PATTERN = re.compile(
 #: « FRAIS SUR IMPAYE » is a fee and not a return. Travel expenses are neither.
 FEE_START_PATTERN = re.compile(r"\W*(f )?(frais|commissions?|agios?)\b(?!.*\b(deplacement|mission|repas))")
 FEE_PATTERN = re.compile(r"frais (bancaire|(de )?tenue)|cotis\w* (carte|cb|offre|forfait)|interets debiteurs")
+#: What the journal may say of a fee. It never quotes the label, which may name a person.
+FEE_NATURES = {
+    "impaye|rejet": "impayé",
+    "tenue": "tenue de compte",
+    "carte|cb": "carte",
+    "cotis|abonnement|forfait": "abonnement",
+    "agio|interets": "agios",
+    "commission": "commission",
+}
 #: Words that banks write on any line, and that tie no debit to a credit.
 BANK_WORDS = COMMON_WORDS | get_words(
     "debit credit emis inst instantane prlv prelevement cheque cheques chq remise rem fonds ref motif no "
@@ -45,6 +57,15 @@ def get_kind(line: Transaction) -> Kind:
     if RETURN_PATTERN.search(text):
         return Kind.RETURN
     return Kind.FEE if FEE_PATTERN.search(text) else Kind.ORDINARY
+
+
+def describe_fee(line: Transaction) -> str:
+    """Return the label of a fee in the journal."""
+    text = fold_text(line.label)
+    nature = next(
+        (f" ({name})" for words, name in FEE_NATURES.items() if re.search(rf"\b({words})", text)), ""
+    )
+    return f"Frais bancaires du {line.booked_on:%d/%m/%Y}{nature}"
 
 
 def classify_debit(debit: Transaction, origins: Sequence[Candidate], our_numbers: Collection[str]) -> Kind:
@@ -71,19 +92,52 @@ def is_own_refund(debit: Transaction, refund: Candidate) -> bool:
 def find_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Candidate]:
     """Return the earlier payments and credits of a debit's amount: those that it mirrors, or else all.
 
-    Those of another invoice than the debit quotes are left out. Those whose words are the closest come first,
-    then payments before credits, then the latest.
+    Those of another invoice than the debit quotes are left out, as are the implausible ones. The closest in
+    words come first, then those of the same means, then payments before credits, then the latest.
     """
-    words, numbers = get_words(debit.label), find_invoice_numbers(debit.label)
+    means = get_means(debit.label)
+    words, numbers = get_words(debit.label) - BANK_WORDS, find_invoice_numbers(debit.label)
     same = [
         item
         for item in origins
         if item.amount == -debit.amount
         and item.on <= debit.booked_on
         and (not numbers or not item.invoice_numbers or numbers & item.invoice_numbers)
+        and (numbers & item.invoice_numbers or _is_plausible(debit, item))
     ]
-    same.sort(key=lambda item: (len(words & _get_origin_words(item)), item.is_payment, item.on), reverse=True)
+    same.sort(
+        key=lambda item: (
+            sum(len(word) > 1 for word in words & _get_origin_words(item)),
+            bool(means) and item.means == means,
+            item.is_payment,
+            item.on,
+        ),
+        reverse=True,
+    )
     return [item for item in same if _is_mirror(debit, item)] or same
+
+
+def _is_plausible(debit: Transaction, origin: Candidate) -> bool:
+    """Return whether the means agree and, for a cheque, whether the origin is recent or named."""
+    means = get_means(debit.label)
+    if means and origin.means not in (means, "other", ""):
+        return False
+    return (
+        means != "cheque"
+        or (debit.booked_on - origin.on).days <= MAX_CHEQUE_RETURN_DAYS
+        or origin.count_shared_words(get_words(debit.label) - BANK_WORDS) > 0
+        or _is_mirror(debit, origin)
+    )
+
+
+def may_include(deposit: Transaction, debit: Transaction) -> bool:
+    """Return whether a returned cheque may be one of several in a deposit."""
+    return (
+        deposit.amount > -debit.amount > 0
+        and 0 <= (debit.booked_on - deposit.booked_on).days <= MAX_CHEQUE_RETURN_DAYS
+        and get_means(deposit.label) == "cheque"
+        and get_means(debit.label) != "transfer"
+    )
 
 
 def suggest_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Candidate]:
@@ -108,7 +162,7 @@ def _is_mirror(debit: Transaction, origin: Candidate) -> bool:
     if find_invoice_numbers(debit.label) & origin.invoice_numbers:
         return True
     words, known = get_words(debit.label) - BANK_WORDS, _get_origin_words(origin)
-    names = {word for word in words if word.isalpha()}
+    names = {word for word in words if word.isalpha() and len(word) > 1}
     return names <= known if names else any(len(word) > 4 for word in words & known)
 
 

@@ -12,6 +12,7 @@ from enum import StrEnum
 from functools import cached_property
 
 from association.finance.rules import Series
+from cms.core.cleaners import fold_text
 from cms.core.french import ZERO_EUROS
 from cms.core.words import STOP_WORDS, tokenize_text
 
@@ -24,6 +25,8 @@ NUMBER_PATTERN = re.compile(
     rf"((?<!RE){Series.INVOICE.value}|(?<![A-Z]){Series.IMPORTED.value})\W?(20\d\d)\W?(\d{{4,5}})(?!\d)",
     re.IGNORECASE,
 )
+#: The `Payment.Means` that a label may state. The first wins: « VIR CHEQUE VACANCES » is a transfer.
+MEANS_PATTERNS = {"transfer": r"\bvir(t|ement)?s?\b", "cheque": r"chq|\bcheq"}
 ABBREVIATIONS = {
     "centre hospitalier universitaire": "chu",
     "centre hospitalier": "ch",
@@ -111,6 +114,11 @@ def find_invoice_numbers(label: str) -> set[str]:
     return {f"{series.upper()}{year}-{rank}" for series, year, rank in NUMBER_PATTERN.findall(label)}
 
 
+def get_means(label: str) -> str:
+    """Return the means of payment that a label states, or ""."""
+    return next((means for means, words in MEANS_PATTERNS.items() if re.search(words, fold_text(label))), "")
+
+
 def get_words(text: str) -> frozenset[str]:
     """Return the words of a name or a label, without case or accents, and abbreviated as banks do."""
     text = f" {' '.join(tokenize_text(text))} "
@@ -130,6 +138,7 @@ class Candidate:
         on: The day the invoice was issued, or the payment received.
         names: The names of the customer, the usual one first.
         invoice_numbers: The invoice's number, or those of the invoices that the payment settles.
+        means: A value of `Payment.Means`, by the bank's label or else as entered. It may be empty.
         label: For a debit, how the bank worded the money received. It is empty if no statement had it.
         returned_on: The day the bank took the payment back, if it did.
         subject: What an invoice is for. It tells the dues of one year from those of the next.
@@ -142,6 +151,7 @@ class Candidate:
     names: tuple[str, ...]
     invoice_numbers: frozenset[str]
     is_payment: bool = False
+    means: str = ""
     label: str = ""
     returned_on: date | None = None
     subject: str = ""
@@ -154,7 +164,9 @@ class Candidate:
         return any(name <= words for name in self.name_words)
 
     def count_shared_words(self, words: frozenset[str]) -> int:
-        return max((len((name & words) - COMMON_WORDS) for name in self.name_words), default=0)
+        """Return how many words of a name are among these. A number or a single letter names nobody."""
+        shared = ((name & words) - COMMON_WORDS for name in self.name_words)
+        return max((sum(len(word) > 1 and not word.isdigit() for word in name) for name in shared), default=0)
 
 
 #: The invoices that one transaction pays together, or the payment that already records it.

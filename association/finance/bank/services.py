@@ -68,6 +68,7 @@ def get_origins(**filters: object) -> list[Candidate]:
             on=row.booked_on,
             names=(),
             invoice_numbers=frozenset(rules.find_invoice_numbers(row.label)),
+            means=rules.get_means(row.label),
             label=row.label,
         )
         for row in BankLine.objects.credits().pending().filter(**remainders)
@@ -98,7 +99,8 @@ def _describe_payments(payments: QuerySet[Payment]) -> list[Candidate]:
             names=_get_names(row),
             invoice_numbers=frozenset(allocation.invoice.number for allocation in row.allocations.all()),
             is_payment=True,
-            label=" ".join(line.label for line in row.bank_lines.all()),
+            label=(label := " ".join(line.label for line in row.bank_lines.all())),
+            means=rules.get_means(label) or row.means,
             returned_on=row.cancelled_on,
         )
         for row in payments.select_related("organisation").prefetch_related(
@@ -229,7 +231,7 @@ def _post_entries(line: BankLine, payments: Sequence[Payment], fee: Decimal) -> 
         debits = {"bank": total - fee, "bank_fee": fee, "deposit": -total}
         entries[f"{name}, selon le relevé"] = Journal.BANK, debits
     elif fee:
-        entries["Frais bancaires"] = Journal.BANK, {"bank_fee": fee, "bank": -fee}
+        entries[returns.describe_fee(line.as_transaction())] = Journal.BANK, {"bank_fee": fee, "bank": -fee}
     for label, (journal, debits) in entries.items():
         posting.post_entry(
             journal=journal, on=line.booked_on, reference=_get_reference(line), label=label, debits=debits
@@ -252,14 +254,13 @@ def _pay_invoices(
         )
     if amount > MAX_AMOUNT and invoices:
         raise BusinessRuleError(f"Un paiement ne peut pas dépasser {euros(MAX_AMOUNT)}.")
-    words = rules.get_words(line.label)
     is_only_payer = not is_shared and amount == line.amount  # A receipt must not name other customers.
     return [
         record_payment(
             invoices=group,
             amount=share,
             received_on=line.booked_on,
-            means=Payment.Means.CHEQUE if words & {"cheque", "cheques", "chq"} else Payment.Means.TRANSFER,
+            means=rules.get_means(line.label) or Payment.Means.TRANSFER,
             reference=line.label[:100] if is_only_payer else "",
             user=user,
         )

@@ -7,7 +7,7 @@ import pytest
 from django.db.models import Sum
 
 from association.finance.bank import services
-from association.finance.bank.backoffice import pending_returns
+from association.finance.bank.backoffice import ReconciliationView, pending_returns
 from association.finance.bank.models import BankLine
 from association.finance.bank.returns import get_kind
 from association.finance.bank.rules import Kind, Transaction
@@ -75,7 +75,7 @@ def test_debit_is_known_by_its_words(label, kind):
     assert get_kind(Transaction(today(), Decimal(-1), label)) == kind
 
 
-@pytest.mark.parametrize("label", ["RETOUR DE FONDS {}", "CHEQUE IMPAYE", "DEBIT {}", "VIR CLINIQUE DU PARC"])
+@pytest.mark.parametrize("label", ["RETOUR DE FONDS {}", "IMPAYE", "DEBIT {}", "VIR CLINIQUE DU PARC"])
 def test_credit_returned_in_the_same_file_settles_nothing(label):
     invoice = bill()
     content = make_statement(
@@ -103,6 +103,29 @@ def test_return_months_later_cancels_the_payment_on_its_day():
     with pytest.raises(BusinessRuleError, match="déjà rapprochée"):
         services.reconcile(line=debit, candidates=(), fee=Decimal(250))
     assert get_match(make_bank_line(f"VIR {invoice.number}", 250)).is_sure
+
+
+def test_unpaid_cheque_points_at_its_deposit_then_at_recent_cheques():
+    for name, means, days in [("Avril", "other", 180), ("Glénans", "cheque", 180), ("Virée", "transfer", 5)]:
+        pay(bill(name), means=means, received_on=ago(days))
+    make_bank_line("VIR SEPA CLINIQUE DU GRAND LARGE", 250, on=ago(11))
+    line = make_bank_line("REMISE CHEQUES N 004512 2 CHQ", 500, on=ago(8))
+    debit = make_bank_line("CHEQUE IMPAYE N 7712345 PROVISION INSUFFISANTE", -250)
+    bill("2 a Rue André Morin"), bill("Noé")
+    transfer, deposit, returned = ReconciliationView().rows
+    assert (transfer.match.is_contested, transfer.holds_return, deposit.holds_return) == (False, False, True)
+    assert (returned.deposits, returned.choices, deposit.choices) == ([line], [], [])
+
+    services.reconcile(
+        line=line, candidates=[row for row in services.get_candidates([line]) if not row.is_payment]
+    )
+    pay(bill("Léa"), means="cheque", received_on=ago(20))
+    pay(bill("Inconnu"), means="other", received_on=ago(1))
+    returned = ReconciliationView().rows[-1]
+    assert [item.names[0] for (item,) in returned.match.suggestions][2:] == ["Léa", "Inconnu"]
+    assert (returned.line, returned.deposits) == (debit, []) and "Léa, chèque, 250" in returned.choices[2][1]
+    named = make_bank_line("CHEQUE IMPAYE GLENANS SANS PROVISION", -250)
+    assert get_match(named).suggestions[0][0].names[0] == "Glénans"
 
 
 def test_return_leaves_the_credits_of_other_invoices_sure():
@@ -152,6 +175,9 @@ def test_fee_is_posted_and_reversed_if_its_line_is_reopened():
     services.reconcile(line=line, candidates=(), fee=Decimal("9.10"))
     assert get_balances() == {"bank": Decimal("-9.10"), "bank_fee": Decimal("9.10")}
     assert not BankLine.objects.pending()
+    assert (
+        JournalLine.objects.first().entry.label == f"Frais bancaires du {today():%d/%m/%Y} (tenue de compte)"
+    )
     services.reopen_line(line=line)
     assert (get_balances(), BankLine.objects.pending().get()) == ({}, line)
 
