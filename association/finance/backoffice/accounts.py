@@ -29,10 +29,20 @@ def build_account_section(
     entries = [(row.issued_on, row, row.subject, row.sign(row.total)) for row in invoices.reverse()]
     if not entries:
         return None
-    payments = Payment.objects.for_staff(user).for_customer(customer).filter(cancelled_on=None).reverse()
+    payments = Payment.objects.for_staff(user).for_customer(customer).reverse()
     entries += [(row.received_on, row, row.get_means_display(), -row.signed_amount) for row in payments]
-    write_offs = WriteOff.objects.filter(invoice__in=invoices, reversed_on=None).select_related("invoice")
+    entries += [
+        (row.cancelled_on, row, f"Annulation : {row.cancellation_reason}", row.signed_amount)
+        for row in payments
+        if row.cancelled_on
+    ]
+    write_offs = WriteOff.objects.filter(invoice__in=invoices).select_related("invoice")
     entries += [(row.written_off_on, row.invoice, "Passage en perte", -row.amount) for row in write_offs]
+    entries += [
+        (row.reversed_on, row.invoice, "Annulation de la perte", row.amount)
+        for row in write_offs
+        if row.reversed_on
+    ]
     rows, balance = [], ZERO_EUROS
     for day, record, label, amount in sorted(entries, key=lambda entry: entry[0]):
         balance += amount

@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from association.finance.backoffice.accounts import build_account_section
 from association.finance.rules import Source
 from association.finance.services.invoices import Customer, issue_credit_note, reverse_write_off, write_off
 from association.finance.services.payments import cancel_payment
@@ -40,6 +41,16 @@ def test_organisation_page_shows_its_account_to_those_who_see_invoices(staff_cli
     reverse_write_off(invoice=invoice)
     assert "70,00 € à recevoir" in shown(client.get(url))
     assert invoice.number not in shown(staff_client(Role.NEWSLETTER_MANAGER).get(url))
+
+
+def test_account_shows_an_unpaid_cheque_and_its_return(staff):
+    invoice = make_invoice()
+    cancel_payment(payment=pay(invoice, means="cheque"), reason="Revenu impayé")
+    rows = build_account_section(invoice, staff(Role.ACCOUNTANT)).rows
+    assert [" ".join(" ".join(row[2:]).split()) for row in rows[:2]] == [
+        "Annulation : Revenu impayé 100,00 € 100,00 €",
+        "Chèque -100,00 € 0,00 €",
+    ]
 
 
 def test_representative_has_nothing_to_pay_once_the_invoice_is_paid(client):
