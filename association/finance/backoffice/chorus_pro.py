@@ -36,6 +36,26 @@ class DepositForm(forms.Form):
     )
     deposited_on = DatePickerField("Date du dépôt", initial=today)
 
+    def clean(self):
+        """Question the documents that lack a reference. It may have been typed on the portal."""
+        lacking = {
+            invoice.number: ", ".join(missing)
+            for invoice in self.cleaned_data.get("invoices", ())
+            if not invoice.deposited_on and (missing := chorus_pro.get_missing_references(invoice))
+        }
+        # The box is named after the documents, so that it does not confirm others.
+        name = "_".join(["confirm", *lacking])
+        if lacking:
+            self.fields[name] = forms.BooleanField(
+                label="Je confirme avoir déposé ces documents incomplets", required=False
+            )
+        if lacking and not self.data.get(name):
+            details = ", ".join(f"{number} ({missing})" for number, missing in lacking.items())
+            raise forms.ValidationError(
+                f"Rien n’a été enregistré : il manque des références à {details}. "
+                "Décochez ces documents, ou confirmez leur dépôt sous la liste."
+            )
+
 
 class DepositListView(ActionView):
     label, icon = "À déposer sur Chorus Pro", "upload"
@@ -102,7 +122,9 @@ class DepositListView(ActionView):
         return form
 
     def perform(self, data):
-        chorus_pro.record_deposit(user=self.request.user, **data)
+        chorus_pro.record_deposit(
+            invoices=data["invoices"], deposited_on=data["deposited_on"], user=self.request.user
+        )
 
     def get_back_url(self):
         return reverse("invoice:chorus" if self.request.method == "POST" else "invoice:index")

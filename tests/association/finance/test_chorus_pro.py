@@ -10,6 +10,7 @@ import pytest
 from django.apps import apps
 from django.urls import reverse
 
+from association.finance.backoffice.chorus_pro import DepositForm
 from association.finance.journal.closing import close_year
 from association.finance.models import Invoice
 from association.finance.services.chorus_pro import record_deposit, update_customer
@@ -47,6 +48,16 @@ def test_deposit_cannot_be_in_the_future(hospital):
         record_deposit(
             invoices=[make_invoice(organisation=hospital)], deposited_on=today() + timedelta(days=1)
         )
+
+
+def test_deposit_of_an_incomplete_invoice_is_questioned(hospital):
+    set_finance_settings(siret="35600000000048")
+    first, second = (make_invoice(organisation=hospital) for _ in range(2))
+    data = {"invoices": [first.pk], "deposited_on": today()}
+    assert f"{first.number} (n°" in str(DepositForm(data).errors)
+    data[f"confirm_{first.number}"] = "on"
+    assert DepositForm(data).is_valid()
+    assert not DepositForm(data | {"invoices": [first.pk, second.pk]}).is_valid()
 
 
 def test_invoice_is_completed_deposited_and_listed_again_after_a_rejection(hospital, staff_client):
