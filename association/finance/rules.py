@@ -94,6 +94,15 @@ def compute_vat(prices: Sequence[Decimal], regime: str) -> VatBreakdown:
     return VatBreakdown([after - before for before, after in pairwise(nets)], nets[-1], vat, totals[-1])
 
 
+def add_vat(nets: Sequence[Decimal], regime: str) -> list[Decimal]:
+    """Return the prices, VAT included, that `compute_vat()` splits back into exactly these net amounts."""
+    factor = 1 + VAT_RATES[regime]
+    totals = [
+        (net * factor).quantize(ONE_CENT, ROUND_HALF_UP) for net in accumulate(nets, initial=ZERO_EUROS)
+    ]
+    return [after - before for before, after in pairwise(totals)]
+
+
 def describe_date_doubt(day: date, *, issued_on: date, closed_year: int, today: date) -> str:
     """Return why the date of a payment deserves a second look, or "" if it is plausible.
 

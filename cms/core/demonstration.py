@@ -35,8 +35,4 @@ def check_real_data(app_configs: object, **kwargs: Any) -> list[Error]:
     except DatabaseError:
         return []  # The command that needs the database reports the error.
     message = "This database has verified accounts at demo.invalid: it comes from the demonstration."
-    return [
-        Error(
-            message, hint="Its data is invented: start from an empty site.", id="core.E001"
-        )
-    ]
+    return [Error(message, hint="Its data is invented: start from an empty site.", id="core.E001")]

@@ -15,7 +15,7 @@ from association.finance.backoffice.customers import get_billing_warnings
 from association.finance.documents import get_amounts_data
 from association.finance.models import MAX_AMOUNT, FinanceSettings, InvoiceLine
 from association.finance.recipients import get_invoice_recipient
-from association.finance.rules import Source, VatRegime
+from association.finance.rules import Source, VatRegime, add_vat
 from association.finance.services.invoices import Customer, check_can_invoice, issue_invoice
 from association.finance.services.sending import NO_ADDRESS
 from association.organisations.backoffice.organisations import OrganisationChooserViewSet
@@ -61,6 +61,7 @@ class FreeInvoiceForm(forms.Form):
     subject = forms.CharField(label="Objet", max_length=300, help_text="Par exemple, « Journée régionale ».")
     vat_regime = forms.ChoiceField(
         label="Régime de TVA",
+        help_text="À 20 %, la TVA s’ajoute aux montants saisis.",
         choices=[choice for choice in VatRegime.choices if choice[0] != VatRegime.EXEMPT],
     )
     order_number = forms.CharField(label="N° d’engagement ou de commande", max_length=60, required=False)
@@ -74,7 +75,7 @@ class FreeInvoiceForm(forms.Form):
             self.fields[label] = forms.CharField(
                 label=f"Désignation {rank}", max_length=300, required=rank == 1
             )
-            self.fields[total] = amount_field(f"Montant TTC {rank}", min_value=ONE_CENT, required=rank == 1)
+            self.fields[total] = amount_field(f"Montant HT {rank}", min_value=ONE_CENT, required=rank == 1)
             self.line_fields.append((self[label], self[total]))
 
     def clean_vat_regime(self) -> str:
@@ -105,9 +106,11 @@ class FreeInvoiceForm(forms.Form):
         rows = [[self.cleaned_data[field.name] for field in fields] for fields in self.line_fields]
         if any(any(row) and not all(row) for row in rows):
             raise forms.ValidationError("Chaque ligne doit avoir une désignation et un montant.")
-        if sum(total or 0 for _, total in rows) > MAX_AMOUNT:
+        rows = [row for row in rows if all(row)]
+        totals = add_vat([net for _, net in rows], self.cleaned_data["vat_regime"])
+        if sum(totals) > MAX_AMOUNT:
             raise forms.ValidationError("Le total est trop élevé : vérifiez les montants.")
-        return [InvoiceLine(label=label, total=total) for label, total in rows if label]
+        return [InvoiceLine(label=label, total=total) for (label, _), total in zip(rows, totals, strict=True)]
 
 
 class FreeInvoiceView(ActionView):
@@ -128,7 +131,11 @@ class FreeInvoiceView(ActionView):
         }
 
     def get_context_data(self, **kwargs):
-        return super().get_context_data(**kwargs) | {"refusal": get_refusal(check_can_invoice), "digest": ""}
+        return super().get_context_data(**kwargs) | {
+            "refusal": get_refusal(check_can_invoice),
+            "has_vat_number": bool(FinanceSettings.current().vat_number.strip()),
+            "digest": "",
+        }
 
     def form_valid(self, form):
         digest = sha256(repr([form.cleaned_data, form.customer]).encode()).hexdigest()

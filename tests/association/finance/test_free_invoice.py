@@ -33,9 +33,11 @@ def fill(**values):
 
 
 def test_invoice_is_issued_as_previewed_and_once(staff_client):
-    set_finance_settings(iban="", vat_number="FR44732829320")
     client, url = staff_client(Role.ACCOUNTANT), reverse("invoice:free")
+    assert "il faut d’abord le n° de TVA" in client.get(url).text
+    set_finance_settings(iban="", vat_number="FR44732829320")
     data = fill(vat_regime="full")
+    assert "il faut d’abord le n° de TVA" not in client.get(url).text
     data["previewed"] = client.post(url, data).context["digest"]
     assert "comment payer" in client.post(url, data).text
     set_finance_settings()
@@ -43,7 +45,7 @@ def test_invoice_is_issued_as_previewed_and_once(staff_client):
     for _ in range(2):
         page = client.post(url, data, follow=True).text
     invoice = Invoice.objects.get()
-    assert "déjà établie" in page and (invoice.net, invoice.vat) == (1000, 200)
+    assert "déjà établie" in page and (invoice.net, invoice.vat) == (1200, 240)
     assert Message.objects.get(kind="finance.invoice").address == "achats@labo.invalid"
     assert JournalLine.objects.filter(account="708000").count() == 1
     assert "Stand" in client.get(invoice.get_backoffice_url()).text
