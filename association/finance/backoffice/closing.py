@@ -107,6 +107,7 @@ class ClosingView(YearMixin, ReportView):
             # Version 1.0 booked as income the dues that it called in advance.
             "undeferred": lines.filter(role=Source.DUES, entry__reference__in=later_dues.values("number")),
             "imported": lines.exclude(role="customer").filter(entry__journal=Journal.HISTORY),
+            "posted": lines.exclude(role="customer").exclude(entry__journal=Journal.HISTORY),
         }
         sums = {
             name: -rows.aggregate(sum=Sum("amount", default=0))["sum"] for name, rows in selections.items()

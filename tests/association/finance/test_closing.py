@@ -7,6 +7,7 @@ import pytest
 from django.urls import reverse
 
 from association.finance.backoffice.actions import PaymentForm
+from association.finance.backoffice.closing import ClosingView
 from association.finance.journal import closing
 from association.finance.journal.models import FinancialYear, JournalEntry, JournalLine
 from association.finance.models import Payment
@@ -16,6 +17,7 @@ from association.finance.services.payments import cancel_payment
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.french import euros
 from tests.association.finance.factories import make_invoice, pay, read_fec
 
 pytestmark = pytest.mark.django_db
@@ -46,6 +48,13 @@ def test_debtors_are_as_they_stood_on_the_day():
         (-5, "Trop-perçu ou avance"),
     ]
     assert get_balance("411000", LAST_DAY) == 105
+
+
+def test_balance_is_the_imported_opening_balance_plus_the_journal():
+    pay(make_invoice(50, on=JUNE, imported=True), amount=20, received_on=JUNE)
+    view = ClosingView(year=YEAR)
+    sums = view.get_sums()
+    assert [sums["imported"], sums["posted"], view.balance] == [euros(Decimal(sum)) for sum in (50, -20, 30)]
 
 
 def test_dues_called_in_advance_become_income_in_their_year():
@@ -130,7 +139,7 @@ def test_accountant_closes_a_year_then_enters_a_forgotten_cheque(staff_client):
     invoice = make_invoice(on=day)
     make_invoice(70, source="dues", subject=f"Cotisation {year + 1}", on=day, income_year=year + 1)
     page = client.get(reverse("finance_closing"))
-    assert [bool(amount) for amount in page.context["sums"].values()] == [True, False, False]
+    assert [bool(amount) for amount in page.context["sums"].values()] == [True, False, False, True]
     assert "170,00" in page.text
     assert invoice.number in client.get(reverse("finance_closing"), {"export": "csv"}).getvalue().decode()
     client.post(reverse("finance_close_year"))
