@@ -96,9 +96,9 @@ def compute_vat(prices: Sequence[Decimal], regime: str) -> VatBreakdown:
 
 def add_vat(nets: Sequence[Decimal], regime: str) -> list[Decimal]:
     """Return the prices, VAT included, that `compute_vat()` splits back into exactly these net amounts."""
-    factor = 1 + VAT_RATES[regime]
     totals = [
-        (net * factor).quantize(ONE_CENT, ROUND_HALF_UP) for net in accumulate(nets, initial=ZERO_EUROS)
+        (net + net * VAT_RATES[regime]).quantize(ONE_CENT, ROUND_HALF_UP)
+        for net in accumulate(nets, initial=ZERO_EUROS)
     ]
     return [after - before for before, after in pairwise(totals)]
 

@@ -45,11 +45,10 @@ class DepositForm(forms.Form):
         }
         # The box is named after the documents, so that it does not confirm others.
         name = "_".join(["confirm", *lacking])
-        if lacking:
+        if lacking and not self.data.get(name):
             self.fields[name] = forms.BooleanField(
                 label="Je confirme avoir déposé ces documents incomplets", required=False
             )
-        if lacking and not self.data.get(name):
             details = ", ".join(f"{number} ({missing})" for number, missing in lacking.items())
             raise forms.ValidationError(
                 f"Rien n’a été enregistré : il manque des références à {details}. "
@@ -122,9 +121,7 @@ class DepositListView(ActionView):
         return form
 
     def perform(self, data):
-        chorus_pro.record_deposit(
-            invoices=data["invoices"], deposited_on=data["deposited_on"], user=self.request.user
-        )
+        chorus_pro.record_deposit(user=self.request.user, **data)
 
     def get_back_url(self):
         return reverse("invoice:chorus" if self.request.method == "POST" else "invoice:index")

@@ -95,7 +95,6 @@ def find_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Candi
     Those of another invoice than the debit quotes are left out, as are the implausible ones. The closest in
     words come first, then those of the same means, then payments before credits, then the latest.
     """
-    means = get_means(debit.label)
     words, numbers = get_words(debit.label) - BANK_WORDS, find_invoice_numbers(debit.label)
     same = [
         item
@@ -108,7 +107,7 @@ def find_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Candi
     same.sort(
         key=lambda item: (
             sum(len(word) > 1 for word in words & _get_origin_words(item)),
-            bool(means) and item.means == means,
+            bool(item.means) and item.means == get_means(debit.label),
             item.is_payment,
             item.on,
         ),
