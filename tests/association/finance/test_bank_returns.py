@@ -203,7 +203,7 @@ def test_deposit_net_of_fees_has_one_entry_and_one_of_its_cheques_comes_back_wit
 
 def test_return_of_an_imported_payment_reaches_the_accountant():
     invoice = make_invoice(250, customer=Customer("Clinique du Parc"), on=ago(200), imported=True)
-    pay(invoice, received_on=ago(20), imported=True)
+    pay(invoice, received_on=ago(20), imported=True, means="cheque")
     accept(make_bank_line("CHEQUE IMPAYE CLINIQUE DU PARC", -250))
     rows = [(row["JournalCode"], row["CompteNum"], row["Debit"] - row["Credit"]) for row in read_fec()]
     assert rows == [("BQ", "411000", 250), ("BQ", "512000", -250)]
@@ -217,7 +217,7 @@ def test_imported_payment_of_a_call_that_version_1_0_exported_is_exported():
 
 def test_refund_of_a_returned_payment_is_owed_until_a_new_payment_covers_it():
     invoice = bill()
-    payment = pay(invoice, amount=300, received_on=ago(20))
+    payment = pay(invoice, amount=300, received_on=ago(20), means="cheque")
     refund = refund_payment(payment=payment, amount=Decimal(50), received_on=ago(10))
     accept(make_bank_line("CHEQUE IMPAYE CLINIQUE DU PARC", -300))
     assert get_balances() == {"bank": -50} and reload(invoice).outstanding == 250
