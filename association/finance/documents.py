@@ -22,7 +22,10 @@ NON_COMMERCIAL_TERMS = PAYMENT_TERMS | {
 
 
 def render_invoice(invoice: Invoice) -> bytes:
-    """Render an invoice as a Factur-X PDF. To hand it to somebody, call `get_invoice_pdf()` instead."""
+    """Render an invoice as a Factur-X PDF. To hand it to somebody, call `get_invoice_pdf()` instead.
+
+    An imported call was issued elsewhere. It gives a mere statement, without data for a program to book.
+    """
     original, lines = invoice.corrected_invoice, list(invoice.lines.all())
     terms = NON_COMMERCIAL_TERMS if invoice.source == Source.DUES or invoice.person_id else PAYMENT_TERMS
     fields = (
@@ -37,7 +40,8 @@ def render_invoice(invoice: Invoice) -> bytes:
         "notes",
     )
     data = {name: getattr(invoice, name) for name in fields} | {
-        "title": f"{invoice.title} n° {invoice.number}",
+        "title": f"{'Relevé de cotisation' if invoice.is_imported else invoice.title} n° {invoice.number}",
+        "is_statement": invoice.is_imported,
         "customer": invoice.customer_lines,
         "corrects": original
         and f"Corrige : {original}, du {french_date(original.issued_on)}. Motif : {invoice.reason}",
@@ -50,7 +54,7 @@ def render_invoice(invoice: Invoice) -> bytes:
         get_amounts_data(lines, invoice.vat_regime) | data,
         standards=["a-3a"],
     )
-    return embed_invoice_data(document, invoice, lines, terms)
+    return document if invoice.is_imported else embed_invoice_data(document, invoice, lines, terms)
 
 
 def get_amounts_data(lines: Collection, vat_regime: str) -> dict:

@@ -4,9 +4,16 @@ from association.finance.models import FinanceSettings, Invoice
 from cms.site.pages.models import NetworkSettings
 
 
+def get_network(settings: FinanceSettings) -> NetworkSettings:
+    """Return the identity of the network, not to be saved. A missing SIREN is the start of its SIRET."""
+    network = NetworkSettings.current()
+    network.siren = network.siren or (settings.siret or "")[:9]
+    return network
+
+
 def describe_seller(settings: FinanceSettings) -> dict:
     """Return the details of the network that an invoice, a quote or an agreement stores."""
-    network = NetworkSettings.current()
+    network = get_network(settings)
     return {
         "name": network.name,
         "legal": network.legal_line(),
@@ -23,11 +30,6 @@ def describe_invoice_seller(settings: FinanceSettings) -> dict:
     return describe_seller(settings) | means
 
 
-def awaits_seller(invoice: Invoice) -> bool:
-    """Return whether an invoice was imported before the network had said who it is and how to pay it."""
-    return invoice.is_imported and not all(invoice.seller[key] for key in ("siren", "address", "how_to_pay"))
-
-
 def get_seller(invoice: Invoice) -> dict:
-    """Return the `seller` to print on an invoice: its own or, if it awaits one, that of today."""
-    return describe_invoice_seller(FinanceSettings.current()) if awaits_seller(invoice) else invoice.seller
+    """Return the `seller` to print on an invoice: its own or, if it was imported, that of today."""
+    return describe_invoice_seller(FinanceSettings.current()) if invoice.is_imported else invoice.seller

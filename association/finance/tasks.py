@@ -3,8 +3,6 @@
 from association.finance.models import Invoice
 from association.finance.rules import Series
 from association.finance.services.files import store_invoice_pdf
-from association.finance.services.invoices import check_can_invoice
-from cms.core.errors import get_refusal
 from cms.ops.jobs.registry import periodic
 
 #: A run takes a few seconds at most, so that it does not hold up the other frequent jobs.
@@ -13,9 +11,7 @@ MAX_FILES_PER_RUN = 50
 
 @periodic("finance.store_files", label="Archiver les PDF des factures", cron="*/5 * * * *")
 def store_missing_files() -> None:
-    """Store the PDF of the invoices that were imported or issued by version 1.0, the latest first."""
-    invoices = Invoice.objects.filter(files=None)
-    if get_refusal(check_can_invoice):
-        invoices = invoices.exclude(number__startswith=Series.IMPORTED)
+    """Store the PDF of the invoices that have none, such as those of version 1.0, the latest first."""
+    invoices = Invoice.objects.filter(files=None).exclude(number__startswith=Series.IMPORTED)
     for invoice in invoices[:MAX_FILES_PER_RUN]:
         store_invoice_pdf(invoice=invoice)

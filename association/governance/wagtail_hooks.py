@@ -9,6 +9,7 @@ from association.governance.bodies.backoffice.bodies import bodies
 from association.governance.bodies.backoffice.mandates import mandates
 from association.governance.bodies.backoffice.rule_sets import rule_sets
 from association.governance.bodies.backoffice.seats import seats
+from association.governance.bodies.signatories import get_signatories
 from association.governance.meetings.backoffice import dashboard as meeting_cards  # noqa: F401
 from association.governance.meetings.backoffice import member_attendance as member_attendance
 from association.governance.meetings.backoffice import next_meetings as next_meetings
@@ -23,6 +24,12 @@ from association.governance.votes.backoffice.viewset import resolution_viewset
 @hooks.register("register_admin_viewset")
 def register_viewsets():
     return [meetings, resolution_viewset, register_viewset, bodies, seats, mandates, rule_sets, declarations]
+
+
+@hooks.register("get_network_signatory")
+def get_first_signatory() -> str:
+    """Return the name and office to print on a membership certificate, the president's first, or ""."""
+    return str(next(iter(get_signatories().values()), ""))
 
 
 @hooks.register("insert_global_admin_css")

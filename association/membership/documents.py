@@ -1,5 +1,7 @@
 """The PDF documents of a member: the proof of an online signature, and the membership certificate."""
 
+from wagtail import hooks
+
 from association.membership.dues.rules import DueState
 from association.membership.models import Due, Membership, OnlineSignature
 from association.organisations.models import Organisation
@@ -37,7 +39,7 @@ def render_signature_proof(online: OnlineSignature) -> bytes:
 
 
 def render_certificate(organisation: Organisation) -> bytes:
-    """Render the PDF that certifies today's membership. It mentions this year's dues only if they are paid.
+    """Render the PDF that certifies today's membership. It states the latest year of dues paid in full.
 
     Raises:
         BusinessRuleError: The organisation is not a member today, or is suspended.
@@ -46,7 +48,7 @@ def render_certificate(organisation: Organisation) -> bytes:
     if membership is None:
         raise BusinessRuleError(f"« {organisation} » n’a pas d’adhésion active aujourd’hui.")
     day, since = today(), format_start_date(membership.active_from)
-    paid_dues = Due.objects.filter(membership=membership, year=day.year).in_state(DueState.PAID)
+    paid = Due.objects.filter(membership=membership).in_state(DueState.PAID).order_by("year").last()
     numbers = {"SIRET": organisation.siret, "FINESS": organisation.finess}
     return pdf.compile(
         "association/membership/documents/certificate.typ",
@@ -61,7 +63,8 @@ def render_certificate(organisation: Organisation) -> bytes:
             "since": "" if membership.active_from == UNKNOWN_DATE else since,
             "until": french_date(membership.last_day),
             "college": membership.college_name or "",
-            "paid_year": str(day.year) if is_enabled(Module.BILLING) and paid_dues.exists() else "",
+            "paid_year": str(paid.year) if paid and is_enabled(Module.BILLING) else "",
+            "signatory": "".join(hook() for hook in hooks.get_hooks("get_network_signatory")),
             "day": french_date(day),
         },
     )

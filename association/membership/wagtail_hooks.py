@@ -14,12 +14,14 @@ from association.membership.confirmations.backoffice.confirmations import (
 )
 from association.membership.confirmations.backoffice.proposals import proposal_viewset
 from association.membership.dues.backoffice.dues import due_viewset, dues_rate_viewset
+from association.membership.dues.backoffice.notices import get_uncalled_work
 from association.membership.joining.backoffice import detail_sections as detail_sections
 from association.membership.joining.backoffice.applications import application_viewset
 from association.membership.joining.backoffice.campaigns import (
     signature_campaign_viewset as signature_campaigns,
 )
 from association.membership.joining.backoffice.founding_texts import founding_text_viewset
+from association.membership.models import Due
 from association.membership.representatives.backoffice.representatives import representatives
 from association.organisations.backoffice import network_identity as network_identity
 from association.organisations.backoffice import vocabularies
@@ -49,6 +51,11 @@ def register_viewsets():
         *vocabularies.VIEWSETS,
         *PEOPLE_VOCABULARIES,
     ]
+
+
+@hooks.register("get_work_before_closing")
+def get_uncalled_dues(year: int) -> list[tuple[str, str]]:
+    return get_uncalled_work(Due.objects.filter(year__lte=year))
 
 
 reports.register(TerritoryReport, "adherents-par-college")

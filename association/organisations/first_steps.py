@@ -12,7 +12,7 @@ from cms.site.pages.models import NetworkSettings
     lambda: reverse("wagtailsettings:edit", args=["pages", "networksettings"]),
     rank=10,
     permission="pages.change_networksettings",
-    description="Nom, région et adresse. Le logo et la couleur se choisissent dans « Apparence ».",
+    description="Nom, région, adresse et SIREN. Le logo et la couleur se choisissent dans « Apparence ».",
 )
 def has_network_identity() -> bool:
     default_name = NetworkSettings._meta.get_field("name").default

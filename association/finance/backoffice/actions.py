@@ -109,7 +109,8 @@ class InvoiceTransition(TransitionView):
 
     def describe_delivery(self) -> str:
         recipient = get_invoice_recipient(self.object)
-        return f"Le document sera envoyé à {recipient.address}." if recipient else sending.NO_ADDRESS
+        sent = "Un e-mail sans pièce jointe" if self.object.is_imported else "Le document"
+        return f"{sent} sera envoyé à {recipient.address}." if recipient else sending.NO_ADDRESS
 
 
 class RecordPaymentView(InvoiceTransition):

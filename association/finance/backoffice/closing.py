@@ -8,6 +8,7 @@ from django.http import Http404
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
+from wagtail import hooks
 from wagtail.admin import messages
 
 from association.finance.backoffice.actions import ReasonForm
@@ -50,7 +51,7 @@ class YearMixin:
         return euros(sum((item.amount for item in self.items), ZERO_EUROS))
 
     def get_pending_work(self) -> list[tuple[str, str]]:
-        """Return what should be done before closing, as (sentence, URL)."""
+        """Return what should be done before closing, as (sentence, URL). Other apps add theirs by a hook."""
         counts = [
             (
                 "Lignes de relevé à rapprocher",
@@ -63,7 +64,10 @@ class YearMixin:
                 "finance_journal",
             ),
         ]
-        return [(f"{label} : {count}", reverse(url_name)) for label, count, url_name in counts if count]
+        return [
+            *(work for hook in hooks.get_hooks("get_work_before_closing") for work in hook(self.year)),
+            *((f"{label} : {count}", reverse(url_name)) for label, count, url_name in counts if count),
+        ]
 
 
 class ClosingView(YearMixin, ReportView):
@@ -94,7 +98,10 @@ class ClosingView(YearMixin, ReportView):
                 [*ages, ["Solde du compte clients (411)", self.balance]],
             ),
             TableSection(
-                "Détail par client", ["Client et pièce", "Retard", "Solde"], rows, "Rien n’était dû."
+                "Détail par client",
+                ["Client et pièce", "Retard", "Solde"],
+                rows,
+                "Aucune facture n’était due.",
             ),
         ]
 
@@ -162,7 +169,7 @@ class CloseYearView(YearActionView):
             f"ne changeront plus. Le solde du compte clients est arrêté à {self.balance}.",
             f"Une opération de {self.year} saisie plus tard sera passée le 1er janvier {self.year + 1}.",
             "Les factures impayées restent dues : vous pourrez toujours les relancer et les encaisser.",
-            *(f"{sentence}." for sentence, _ in self.get_pending_work()),
+            *(link(f"{sentence}.", url) for sentence, url in self.get_pending_work()),
         ]
 
 

@@ -7,9 +7,12 @@ from django.utils.functional import cached_property
 from wagtail.admin.utils import get_valid_next_url_from_request
 
 from association.finance.services import chorus_pro
+from association.finance.services.invoices import check_seller
+from association.finance.services.sending import check_payment_instructions
 from association.organisations.models import Organisation
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.transitions import ActionView
+from cms.core.errors import get_refusal
 
 
 def link_to_billing_details(organisation: Organisation, label: str, back_url: str) -> str:
@@ -32,6 +35,19 @@ def get_billing_warnings(organisation: Organisation) -> list[str]:
         if missing
         else []
     )
+
+
+def get_seller_warnings() -> list[str]:
+    """Return what the network must enter before it can invoice, as links to the settings concerned."""
+    guards = {
+        check_payment_instructions: ["finance", "financesettings"],
+        check_seller: ["pages", "networksettings"],
+    }
+    return [
+        link_if_allowed(reverse("wagtailsettings:edit", args=args), refusal)
+        for guard, args in guards.items()
+        if (refusal := get_refusal(guard))
+    ]
 
 
 class BillingDetailsForm(forms.ModelForm):

@@ -11,7 +11,7 @@ from wagtail.admin import messages
 
 from association.finance.backoffice.actions import amount_field
 from association.finance.backoffice.chorus_pro import SiretField
-from association.finance.backoffice.customers import get_billing_warnings
+from association.finance.backoffice.customers import get_billing_warnings, get_seller_warnings
 from association.finance.documents import get_amounts_data
 from association.finance.models import MAX_AMOUNT, FinanceSettings, InvoiceLine
 from association.finance.recipients import get_invoice_recipient
@@ -25,7 +25,6 @@ from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.bulk import SUBMISSION_SECONDS
 from cms.core.dated import today
-from cms.core.errors import get_refusal
 from cms.core.french import ONE_CENT
 
 LINE_COUNT = 4
@@ -132,7 +131,7 @@ class FreeInvoiceView(ActionView):
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
-            "refusal": get_refusal(check_can_invoice),
+            "refusals": get_seller_warnings(),
             "has_vat_number": bool(FinanceSettings.current().vat_number.strip()),
             "digest": "",
         }

@@ -5,21 +5,20 @@ from django.db import transaction
 
 from association.finance.documents import render_invoice
 from association.finance.models import Invoice
-from association.finance.seller import awaits_seller, get_seller
+from association.finance.seller import get_seller
 
 
 @transaction.atomic
 def store_invoice_pdf(*, invoice: Invoice) -> bytes:
     """Return the stored PDF of an invoice. The first call renders it, once even if two calls race.
 
-    An imported invoice is only rendered, and not stored, until the network has given its own details.
+    The statement of an imported call is never stored, because it was not issued.
     """
     invoice = Invoice.objects.select_for_update(of=("self",)).get(pk=invoice.pk)
     if stored := invoice.files.filter(replaced_on=None).first():
         return stored.read()
     content = _render(invoice)
-    if not awaits_seller(invoice):
-        invoice.save(update_fields=["seller"])
+    if not invoice.is_imported:
         invoice.files.create(file=ContentFile(content, f"{invoice.number}.pdf"))
     return content
 
@@ -27,8 +26,8 @@ def store_invoice_pdf(*, invoice: Invoice) -> bytes:
 def get_invoice_pdf(invoice: Invoice) -> bytes:
     """Return the PDF of an invoice for a download, without writing anything.
 
-    An invoice that was imported, or issued by version 1.0, has no file until the worker has stored it. It
-    is meanwhile rendered from the same data.
+    An invoice issued by version 1.0 has no file until the worker has stored it. It is meanwhile rendered
+    from the same data. An imported call is always rendered.
     """
     stored = invoice.files.filter(replaced_on=None).first()
     return stored.read() if stored else _render(invoice)

@@ -13,7 +13,7 @@ from django.db import transaction
 from association.finance.journal import posting
 from association.finance.models import FinanceSettings, Invoice, InvoiceLine, WriteOff
 from association.finance.rules import Series, Source, VatRegime, compute_vat, spread
-from association.finance.seller import describe_invoice_seller, get_seller
+from association.finance.seller import describe_invoice_seller, get_network, get_seller
 from association.finance.services.files import store_invoice_pdf
 from association.finance.services.numbering import take_number
 from association.finance.services.sending import check_payment_instructions, send_invoice, send_invoice_later
@@ -21,7 +21,6 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ONE_CENT, ZERO_EUROS, euros
-from cms.site.pages.models import NetworkSettings
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -119,10 +118,11 @@ def issue_invoice(
 
 def check_seller() -> None:
     """Raise BusinessRuleError if the network's SIREN or address is missing: an invoice never changes."""
-    network = NetworkSettings.current()
-    if not (network.siren and network.address.strip()):
+    network = get_network(FinanceSettings.current())
+    details = {"le SIREN": network.siren, "l’adresse": network.address.strip()}
+    if missing := [name for name, value in details.items() if not value]:
         raise BusinessRuleError(
-            "Le SIREN et l’adresse du réseau doivent figurer sur les devis et factures. Renseignez-les dans "
+            f"Pour établir un devis ou une facture, il manque {' et '.join(missing)} du réseau : complétez "
             "Paramètres › Identité du réseau."
         )
 

@@ -31,11 +31,14 @@ BACKGROUND_DELAY = timedelta(seconds=10)
 
 
 def send_invoice(invoice: Invoice, template: str = "invoice", key: str | None = None) -> Message | None:
-    """Queue an e-mail with an invoice loaded by `with_balance()`. Return None if no address is known."""
+    """Queue an e-mail with an invoice loaded by `with_balance()`. Return None if no address is known.
+
+    An imported call has no attachment: the customer had another document, and could book this one too.
+    """
     recipient = get_invoice_recipient(invoice)
     if recipient is None:
         return None
-    document = store_invoice_pdf(invoice=invoice)
+    documents = [] if invoice.is_imported else [store_invoice_pdf(invoice=invoice)]
     is_billing_contact = invoice.organisation and recipient.address == invoice.organisation.billing_email
     return queue_email(
         kind=f"finance.{template}",
@@ -52,7 +55,7 @@ def send_invoice(invoice: Invoice, template: str = "invoice", key: str | None = 
         },
         recipient=recipient.record,
         related_record=invoice,
-        attachments=[AttachmentFile(f"{invoice.number}.pdf", "application/pdf", document)],
+        attachments=[AttachmentFile(f"{invoice.number}.pdf", "application/pdf", pdf) for pdf in documents],
         reply_to=invoice.reply_to,
     )
 

@@ -129,7 +129,7 @@ class DueResource(resources.Resource):
         "called_on",
         widget=DateCellWidget(),
         help="jj/mm/aaaa. Date d’envoi de l’appel, par courrier ou par e-mail. Il ne sera pas renvoyé. "
-        "Par défaut, la date du paiement.",
+        "Par défaut, la date du paiement. Sans cette colonne, un impayé est réputé appelé le 1er janvier.",
         example="15/01/2024",
         aliases=("date d’appel", "appel"),
     )
@@ -187,7 +187,7 @@ class DuesFormat(RecordFormat):
     record_noun = "la cotisation"
     locked_relations = ("membership",)
     prefetched_relations = ("membership__organisation",)
-    non_field_names = frozenset({"received", "is_new_call"})
+    non_field_names = frozenset({"received", "is_new_call", "is_assumed_call"})
     related_fields = frozenset({"called_on", "due_on", "paid", "paid_on", "means", "payment_reference"})
 
     def can_import(self, user):
@@ -240,6 +240,12 @@ def describe_imported_dues(dues: list[dict]) -> list[str]:
         sentences.append(
             f"Pour les cotisations, cet import crée {format_list(created)}, avec une numérotation à part. "
             "Aucun e-mail n’est envoyé."
+        )
+    if assumed := [Decimal(due["amount"]) for due in dues if due.get("is_assumed_call")]:
+        sentences.append(
+            f"{format_count(len(assumed), 'cotisation impayée')} ({euros(sum(assumed))}) : l’appel est "
+            "réputé envoyé le 1er janvier de l’année, ou à l’admission, et vous pourrez relancer. S’il reste "
+            "à envoyer, ajoutez au fichier une colonne « Appelée le » vide."
         )
     if count := sum(not due["called_on"] and Decimal(due["amount"]) > 0 for due in dues):
         sentences.append(
@@ -350,6 +356,8 @@ class DueReader(LineReader):
             return
         due, college = dues.get((membership.pk, year)), periods[-1].college_id
         rate = self.rates.get((college, year))
+        if is_assumed := due is None and self._is_assumed_called(cells, year):
+            cells["called_on"] = min(max(date(year, 1, 1), membership.active_from), self.today)
         outcome = compare_imported_due(
             due and get_account(due),
             parse_imported_due(cells),
@@ -365,9 +373,22 @@ class DueReader(LineReader):
             line_result.values |= {name: to_json_value(getattr(outcome, name)) for name in DUE_FIELDS}
             line_result.values |= self._get_payment_values(cells, outcome)
             line_result.values["is_new_call"] = bool(outcome.called_on and not (due and due.called_on))
+            line_result.values["is_assumed_call"] = bool(is_assumed and outcome.called_on)
             if is_exempt(cells):
                 line_result.values["reduction_reason"] = EXEMPTION_REASON
             self._set_state(line_result, due, outcome)
+
+    def _is_assumed_called(self, cells: dict, year: int) -> bool:
+        """Return whether an unpaid due counts as called, in a file that has no column for the calls.
+
+        Those of a past year do. So do those of this year, if the file keeps track of payments.
+        """
+        tracks_payments = "paid" in self.present_columns or "paid_on" in self.present_columns
+        return (
+            "called_on" not in self.present_columns
+            and not (cells.get("paid") or cells.get("paid_on"))
+            and (year < self.today.year or (year == self.today.year and tracks_payments))
+        )
 
     def _get_payment_values(self, cells: dict, outcome: DueImportResult) -> dict[str, object]:
         if not outcome.received:

@@ -72,7 +72,7 @@ def test_worker_stores_once_with_the_ways_to_pay_of_the_day_of_issue(hospital):
     assert IBAN in read(get_invoice_pdf(invoice)).words
 
 
-def test_call_imported_on_an_empty_site_is_stored_once_the_network_can_invoice():
+def test_call_imported_on_an_empty_site_shows_the_network_of_today_and_is_never_stored():
     invoice = make_invoice(imported=True)
     store_missing_files()
     assert store_invoice_pdf(invoice=invoice) and not invoice.files.exists()
@@ -81,7 +81,7 @@ def test_call_imported_on_an_empty_site_is_stored_once_the_network_can_invoice()
     assert issue_credit_note(invoice=invoice, reason="Erreur", send=False).seller["siren"] == SIRET[:9]
     store_missing_files()
     set_finance_settings(iban=NEW_IBAN)
-    assert IBAN in read(invoice.files.get().read()).words and reload(invoice).seller["iban"] == IBAN
+    assert NEW_IBAN in read(get_invoice_pdf(reload(invoice))).words and not invoice.files.exists()
 
 
 def test_upgrade_fixes_the_ways_to_pay_and_the_siret_that_version_1_0_read_at_each_download(hospital):

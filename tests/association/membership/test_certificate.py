@@ -5,7 +5,11 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from association.governance.bodies.signatories import Signatory
+from association.governance.models import Seat
 from association.membership.documents import render_certificate
+from association.membership.dues.services.dues import call_due
+from association.membership.models import Due
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.finance.factories import pay
@@ -33,10 +37,21 @@ def test_certificate_mentions_the_dues_only_once_they_are_paid_in_full():
     assert f"cotisation de l’année {today().year} est réglée" in read_certificate(organisation)
 
 
-def test_dues_of_another_year_are_not_certified():
+def test_certificate_states_the_latest_year_paid_in_full():
     due = dues.called(amount="120", year=2025, on=date(2025, 1, 6))
     pay(due.invoice, amount="120")
-    assert "cotisation" not in read_certificate(due.membership.organisation)
+    for year, amount in ((2024, 120), (2026, 100)):
+        other = Due.objects.create(membership=due.membership, college=due.college, year=year, amount=120)
+        pay(call_due(due=other, send=False).invoice, amount=amount)
+    assert "cotisation de l’année 2025 est réglée" in read_certificate(due.membership.organisation)
+
+
+def test_certificate_has_a_space_for_the_signature_of_the_president(monkeypatch):
+    member, president = factories.member().organisation, factories.person(last_name="Kermarec")
+    assert "cachet et signature" in read_certificate(member)
+    signatories = {president.pk: Signatory(president, next(iter(Seat.Office)))}
+    monkeypatch.setattr("association.governance.wagtail_hooks.get_signatories", lambda: signatories)
+    assert "Kermarec, présidence du réseau" in read_certificate(member)
 
 
 def test_candidate_has_no_certificate():

@@ -84,11 +84,15 @@ def test_call_states_the_number_of_the_last_preparation_and_skips_unknown_number
 
 def test_previews_name_the_member_whose_number_is_unknown(rate, admin_client):
     add_member(rate, "80")
-    add_member(rate, "", display_name="Clinique muette")
+    url = add_member(rate, "", display_name="Clinique muette").organisation.get_backoffice_url()
+    link = f'<a href="{url}">« Clinique muette »</a>'
     dues.prepare_dues(year=YEAR)
     for name in ("due:prepare", "due:call_all"):
         page = shown(admin_client.get(reverse(name, args=[YEAR])))
-        assert "ni d’appel, faute de « Lits » : « Clinique muette »" in page
+        assert f"ni d’appel, faute de « Lits » : {link}" in page
+    assert f"Sans cotisation pour {YEAR}&nbsp;: {link}." in shown(
+        admin_client.get(reverse("due:year", args=[YEAR]))
+    )
 
 
 def test_brackets_are_copied_to_the_next_year(rate):

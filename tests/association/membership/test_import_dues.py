@@ -13,8 +13,9 @@ from openpyxl import Workbook
 
 from association.finance.journal.closing import get_open_items
 from association.finance.models import Invoice, Payment
+from association.finance.services.files import get_invoice_pdf
 from association.finance.services.payments import cancel_payment
-from association.finance.services.sending import get_invoices_to_remind
+from association.finance.services.sending import get_invoices_to_remind, resend_invoice, send_reminder
 from association.membership.dues.imports import DueResource, describe_imported_dues, suggest_year
 from association.membership.dues.rules import DueAccount, ImportedDue, compare_imported_due
 from association.membership.dues.services import dues
@@ -25,11 +26,12 @@ from cms.imports.columns import FileLabels
 from cms.imports.formats import get_format
 from cms.imports.undo import ImportUndoBlockedError, undo
 from cms.imports.uploads import save_column_mapping
-from cms.mail.models import Message
+from cms.mail.models import Attachment, Message
 from tests import factories
-from tests.association.finance.factories import pay
+from tests.association.finance.factories import IBAN, pay, set_finance_settings
 from tests.association.membership.dues import called, owing, rate, read
 from tests.cms.backoffice.forms import shown
+from tests.cms.documents.reading import read as read_pdf
 from tests.cms.imports.files import imported, join_row_messages, staged, states, upload
 
 pytestmark = pytest.mark.django_db
@@ -147,10 +149,47 @@ def test_undone_import_leaves_nothing_owed_in_the_journal(clinic):
 
 
 def test_unpaid_dues_without_call_date_are_reported_as_uncalled(staffer, clinic):
-    for cells, warned in (({}, True), ({"Payé": "oui"}, False), ({"Appelée le": "15/01/2026"}, False)):
+    for cells, warned in (
+        ({"Appelée le": ""}, True),
+        ({"Payé": "oui"}, False),
+        ({"Appelée le": "15/01/2026"}, False),
+    ):
         batch = staged("memberships", line(clinic, Moyen="mandat", **cells))
         page = shown(staffer.get(reverse("imports:batch", args=[batch.pk])))
         assert ("1 cotisation reste à appeler" in page) == warned
+
+
+@pytest.mark.parametrize(
+    ("offset", "cells", "is_called"),
+    [
+        (-1, {}, True),
+        (-1, {"Appelée le": ""}, False),
+        (0, {"Payé le": ""}, True),
+        (0, {}, False),
+        (1, {"Payé le": ""}, False),
+    ],
+)
+def test_unpaid_dues_of_a_year_already_begun_count_as_called(clinic, offset, cells, is_called):
+    year = today().year + offset
+    batch = imported("memberships", line(clinic, Montant="90", **cells, **{"Année de cotisation": str(year)}))
+    assert read(Due.objects.get()).called_on == (date(year, 1, 1) if is_called else None)
+    sentences = describe_imported_dues(batch.rows.get().values["dues"])
+    assert ("réputé envoyé" in "".join(sentences)) == is_called
+
+
+def test_imported_call_is_never_handed_out_as_an_invoice(clinic):
+    set_finance_settings()
+    imported("memberships", line(clinic, **{"Appelée le": "15/01/2026", "À payer avant le": "31/03/2026"}))
+    invoice = Invoice.objects.get()
+    send_reminder(invoice=invoice)
+    resend_invoice(invoice=invoice)
+    assert Message.objects.count() == 2 and not Attachment.objects.exists()
+    for message in Message.objects.all():
+        text = " ".join(message.text.split())
+        assert all(words in text for words in ("Cotisation 2026", "120,00 €", "31 mars 2026", IBAN))
+        assert "joint" not in text
+    statement = get_invoice_pdf(invoice)
+    assert "pas une facture" in read_pdf(statement).words and b"factur-x.xml" not in statement
 
 
 def test_due_overdue_since_postal_call_can_be_reminded(clinic):

@@ -6,7 +6,7 @@ from django import forms
 from django.utils import timezone
 
 from association.finance.backoffice.actions import ReasonForm, amount_field
-from association.finance.backoffice.customers import get_billing_warnings
+from association.finance.backoffice.customers import get_billing_warnings, get_seller_warnings
 from association.finance.models import FinanceSettings, clean_iban
 from association.membership.dues.services import dues
 from association.membership.representatives.services import get_billing_addresses
@@ -109,6 +109,7 @@ class CallDueView(PaymentInstructionsMixin, DueTransitionView):
         return [
             f"Montant demandé : {euros(self.object.outstanding)}.",
             self.describe_delivery("l’appel"),
+            *get_seller_warnings(),
             *get_billing_warnings(self.object.membership.organisation),
             *dues.describe_advance_call(self.object.year),
         ]

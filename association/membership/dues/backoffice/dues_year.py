@@ -15,13 +15,17 @@ from wagtail.admin import messages
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
 from association.finance.backoffice.actions import RemindView
-from association.finance.backoffice.customers import describe_missing_details, link_to_billing_details
+from association.finance.backoffice.customers import (
+    describe_missing_details,
+    get_seller_warnings,
+    link_to_billing_details,
+)
 from association.finance.backoffice.invoices import get_reminder_url
 from association.finance.journal.closing import get_working_year
 from association.finance.models import FinanceSettings
 from association.finance.rules import Source
-from association.finance.services.invoices import check_can_invoice
 from association.membership.dues.backoffice import dues_actions as forms
+from association.membership.dues.backoffice import notices
 from association.membership.dues.models import FIRST_YEAR, LAST_YEAR
 from association.membership.dues.rules import DueState, prorate
 from association.membership.dues.services import dues
@@ -31,8 +35,8 @@ from association.organisations.models import Organisation
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.inspection import ActionButton, arrange_actions, build_action_button
-from cms.core.errors import BusinessRuleError, get_refusal
-from cms.core.french import ZERO_EUROS, euros, format_count, format_list
+from cms.core.errors import BusinessRuleError
+from cms.core.french import ZERO_EUROS, euros, format_count
 from cms.documents import exports
 from cms.mail.counts import describe_email_count
 
@@ -141,6 +145,10 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
 
     def export(self, export_format: str) -> HttpResponseBase:
         rows = [[str(name), *get_export_values(line)] for name, line in [*self.rows, ("Total", self.total)]]
+        rows += [
+            [f"« Reste dû » comprend {sentence}"]
+            for sentence, _ in notices.get_uncalled_work(Due.objects.filter(year=self.year))
+        ]
         name = f"Cotisations {self.year} par collège {timezone.localdate():%Y-%m-%d}"
         return exports.spreadsheet_response(
             export_format, name, COLUMN_HEADINGS, rows, in_memory=True, title=f"Cotisations {self.year}"
@@ -158,6 +166,8 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
             "late": self.total.late_number,
             "late_url": self.list_url(state=DueState.LATE),
             "rates": self.has_rates,
+            "uncalled": notices.get_uncalled_work(Due.objects.filter(year=self.year)),
+            "without_due": self.rows and notices.link_to_members(dues.get_members_without_due(self.year)),
             **arrange_actions(self.get_action_buttons() if self.user_has_permission("manage") else []),
         }
 
@@ -268,22 +278,6 @@ def describe_new_rate(current: DuesRate | None, previous: DuesRate | None) -> st
     return previous.describe_amounts() if previous is not None else "à fixer à la main"
 
 
-def describe_missing_numbers(plan: dues.DuesPreparationPlan) -> list[str]:
-    """Return French sentences that name the members whose bracket cannot be found."""
-    prepared = set(Due.objects.filter(year=plan.year).values_list("membership", flat=True))
-    members: dict[tuple[str, str], list[str]] = {}
-    for membership, name in plan.without_number.items():
-        outcome = (
-            "Montant déjà préparé conservé" if membership.pk in prepared else "Pas de cotisation ni d’appel"
-        )
-        members.setdefault((outcome, name), []).append(f"« {membership} »")
-    return [
-        f"{outcome}, faute de « {name} » : {format_list(names)}. Complétez ce champ, puis "
-        "préparez de nouveau l’année."
-        for (outcome, name), names in members.items()
-    ]
-
-
 class PrepareDuesView(DuesYearActionView):
     name, label, icon = "prepare", "Préparer l’année", "list-ul"
     headings = ("Adhérent", "Collège", "Montant")
@@ -344,7 +338,12 @@ class PrepareDuesView(DuesYearActionView):
             for item in plan.colleges_without_rate
         ]
         sentences += [f"Adhérent ignoré, sans collège : {item}." for item in plan.without_college[:10]]
-        return sentences + describe_missing_numbers(plan)
+        members = [membership for group in plan.colleges_with_rate for membership in group.members]
+        return [
+            *sentences,
+            *notices.describe_missing_numbers(plan),
+            *notices.describe_former_reductions(self.year, members),
+        ]
 
     def perform(self, data):
         done = dues.prepare_dues(year=self.year, user=self.request.user, **data)
@@ -383,7 +382,7 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
     def get_rejection_warnings(self) -> list[str]:
         """Return the sentences about what would stop the calls, or get them rejected by a public body."""
         organisations = [due.membership.organisation for due in self.selected_dues]
-        warnings = [get_refusal(check_can_invoice)]
+        warnings = get_seller_warnings()
         if count := sum(bool(describe_missing_details(organisation)) for organisation in organisations):
             warnings.append(
                 f"{format_count(count, 'adhérent')} à compléter, en tête de liste : un établissement public "
@@ -395,7 +394,7 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
             warnings.append(
                 "Chorus Pro exige le SIRET du réseau : saisissez-le dans les réglages des factures."
             )
-        return list(filter(None, warnings))
+        return warnings
 
     @cached_property
     def selected_dues(self) -> list[Due]:
@@ -416,7 +415,7 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
 
     def get_consequences(self):
         plan = dues.plan_dues_preparation(year=self.year)
-        plan_warnings = describe_missing_numbers(plan)
+        plan_warnings = notices.describe_missing_numbers(plan)
         if plan.changed:
             plan_warnings.append(
                 f"Cotisations qui ne suivent plus leur tarif ou leur tranche : {len(plan.changed)}. Pour les "
@@ -437,6 +436,7 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
                 "PDF."
             ),
             *plan_warnings,
+            *notices.describe_former_reductions(self.year),
             *self.get_missing_email_warnings(),
             *self.get_rejection_warnings(),
             *dues.describe_advance_call(self.year),

@@ -143,6 +143,16 @@ def get_rates(year: int) -> dict[int, DuesRate]:
     }
 
 
+def _get_reference_day(year: int) -> date:
+    return min(max(timezone.localdate(), date(year, 1, 1)), date(year, 12, 31))
+
+
+def get_members_without_due(year: int) -> QuerySet[Membership]:
+    """Return the members that have no due for a year, on the day of that year that is closest to today."""
+    members = Membership.objects.active(_get_reference_day(year)).exclude(dues__year=year)
+    return members.select_related("organisation").order_by("organisation__search_text", "pk")
+
+
 def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparationPlan:
     """Compute what prepare_dues() would do, without writing anything.
 
@@ -150,7 +160,7 @@ def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparati
         on: The date on which members and their colleges are read. It defaults to the day of that year that is
             closest to today.
     """
-    on = on or min(max(timezone.localdate(), date(year, 1, 1)), date(year, 12, 31))
+    on = on or _get_reference_day(year)
     rates = get_rates(year)
     members = Membership.objects.active(on).with_college(on).select_related("organisation")
     updatable_dues = {

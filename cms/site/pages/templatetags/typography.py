@@ -4,7 +4,7 @@ import re
 
 from django import template
 from django.utils.html import conditional_escape
-from django.utils.safestring import mark_safe
+from django.utils.safestring import SafeString, mark_safe
 
 register = template.Library()
 
@@ -22,8 +22,11 @@ SPACE_BEFORE_PUNCTUATION_PATTERN = re.compile(
 def typographic(text: object, autoescape: bool = True) -> str:
     """Apply French typography: curly apostrophes, and no-break spaces with « » ; : ! ? and units.
 
-    This runs before escaping, so that the semicolon of an HTML entity is not taken for punctuation.
+    This runs before escaping, so that the semicolon of an HTML entity is not taken for punctuation. For
+    the same reason, safe HTML that holds a link is returned as it is.
     """
+    if isinstance(text, SafeString) and "</a>" in text:
+        return text
     text = str(text)
     text = re.sub(r"(?<=\w)'(?=\w)", "’", text)
     text = SPACE_BEFORE_PUNCTUATION_PATTERN.sub(NARROW_NBSP + r"\1", text)

@@ -9,6 +9,7 @@
 #if data.service_code != "" [Code service~: *#data.service_code* \ ]
 #if data.order_number != "" [Votre n° de commande ou d’engagement~: *#data.order_number* \ ]
 #data.corrects
+#if data.is_statement [*Ce relevé n’est pas une facture.* Il reprend un appel de cotisation antérieur, à ne pas comptabiliser une seconde fois.]
 
 == #data.subject
 #lines(data.notes)

@@ -23,5 +23,12 @@ est membre du réseau#since#if data.college != "" [, dans le collège «~#data.c
 #v(14pt)
 Fait le #data.day, pour servir et valoir ce que de droit.
 
+#align(right, block(width: 85mm, inset: 8pt, stroke: 0.5pt + soft, breakable: false, align(left)[
+  #text(size: 9pt, fill: soft)[Pour le réseau, cachet et signature]
+
+  #data.signatory
+  #v(24mm)
+]))
+
 #v(16pt)
 #text(fill: soft, size: 9pt)[Cette attestation décrit la situation inscrite ce jour au registre des membres. Pour la vérifier, contactez le réseau aux coordonnées ci-dessous.]
