@@ -44,7 +44,7 @@ def test_invalid_licence_date_rejects_only_that_licence(day):
 def test_site_with_invalid_closing_date_stays_open():
     site = known(1)
     batch = structures(pmej(1, ege(1, dateFermeture="2025-02-31")))
-    assert "Cette valeur n’est pas reprise." in str(texts(batch.rows.get()))
+    assert "Cette valeur n’est pas importée." in str(texts(batch.rows.get()))
     applied(batch)
     site.refresh_from_db()
     assert site.closed_on is None

@@ -155,7 +155,7 @@ def test_invalid_site_rejects_only_that_site():
     assert states(batch) == {"refused": 1, "new": 1}
     batch = read(with_phone_number("12", ege(3, siret="123")))
     assert states(batch) == {"new": 1}
-    assert "vérifiez ses 14 chiffres. Cette valeur n’est pas reprise." in str(texts(batch.rows.get()))
+    assert "vérifiez ses 14 chiffres. Cette valeur n’est pas importée." in str(texts(batch.rows.get()))
     batch = read(ege(1), ege(1))
     assert states(batch) == {"refused": 1, "new": 1}
     assert "Même identifiant que la ligne 2" in str(texts(batch.rows.get(line=3)))

@@ -57,6 +57,7 @@ CONTEXT = {
     "role": "Communication",
     "last_day": date(2027, 3, 2),
     "by": "Hugo Petit",
+    "provider": SimpleNamespace(name="Compte professionnel"),
     "purpose": "Droit à l’image",
     "account": "autre@chu.invalid",
     "name": "Éva Durand",

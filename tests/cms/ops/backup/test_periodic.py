@@ -25,7 +25,7 @@ from tests.cms.backoffice.forms import shown
 def backed_up_to(db, monkeypatch):
     """Replace the backup with a stub, and return the list of destinations that it is called with."""
     destinations = []
-    monkeypatch.setattr(tasks, "back_up", lambda to: destinations.append(to) or SimpleNamespace(path=to))
+    monkeypatch.setattr(tasks, "back_up", lambda to: destinations.append(to) or SimpleNamespace(path=to, is_demonstration=False))
     return destinations
 
 
@@ -77,7 +77,7 @@ def test_backup_command_keeps_only_latest_archives_in_default_folder(settings, t
     (tmp_path / "backups").mkdir()
     for day in range(1, 7):
         (tmp_path / "backups" / f"maillage-2026-11-{day:02}-030000.tar").touch()
-    monkeypatch.setattr(backup, "back_up", lambda to: SimpleNamespace(path=to))
+    monkeypatch.setattr(backup, "back_up", lambda to: SimpleNamespace(path=to, is_demonstration=False))
     call_command("backup", "--to", "before-an-upgrade")
     assert not get_last_result(Operation.BACKUP).is_working
     call_command("backup")
