@@ -114,6 +114,15 @@ set_setting() {
 
 set_default() { grep -q "^$1=" "$SETTINGS" || set_setting "$1" "$2"; }
 
+# Usage: list_unknown_settings FILE REFERENCE
+# Prints the names that the reference of the settings does not have. A mistyped one would turn a feature off in silence.
+list_unknown_settings() {
+    local name
+    for name in $(read_settings "$1" | cut -d= -f1); do
+        [[ $name == *_PROXY ]] || grep -qE "\`${name}[\`=]" "$2" || echo "$name"
+    done
+}
+
 get_host() { get_setting SITE_URL | cut -d/ -f3; }
 
 # Usage: manage_release FOLDER [NAME=value…] COMMAND…

@@ -205,7 +205,10 @@ class SmtpTransport:
 
     def _drop_as_unreachable(self, error: Exception) -> ServerUnreachableError:
         self.drop()
-        return ServerUnreachableError(_describe_smtp_error(error))
+        reason = _describe_smtp_error(error)
+        if isinstance(error, OSError) and not isinstance(error, smtplib.SMTPException | oauth.TokenError):
+            reason += f" ({settings.SMTP_HOST}:{settings.SMTP_PORT})"  # With OAuth, there are two hosts.
+        return ServerUnreachableError(reason)
 
     def _connect(self) -> None:
         uses_tls = settings.SMTP_USE_SSL or settings.SMTP_USE_TLS

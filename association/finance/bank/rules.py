@@ -12,7 +12,6 @@ from enum import StrEnum
 from functools import cached_property
 
 from association.finance.rules import Series
-from cms.core.cleaners import fold_text
 from cms.core.french import ZERO_EUROS
 from cms.core.words import STOP_WORDS, tokenize_text
 
@@ -116,7 +115,8 @@ def find_invoice_numbers(label: str) -> set[str]:
 
 def get_means(label: str) -> str:
     """Return the means of payment that a label states, or ""."""
-    return next((means for means, words in MEANS_PATTERNS.items() if re.search(words, fold_text(label))), "")
+    text = " ".join(tokenize_text(label))
+    return next((means for means, words in MEANS_PATTERNS.items() if re.search(words, text)), "")
 
 
 def get_words(text: str) -> frozenset[str]:

@@ -89,6 +89,10 @@ def _get_payments_without_credit() -> QuerySet[Payment]:
     ).exclude(pk__in=links.filter(bankline__amount__gt=0))
 
 
+def _join_labels(payment: Payment) -> str:
+    return " ".join(line.label for line in payment.bank_lines.all())
+
+
 def _describe_payments(payments: QuerySet[Payment]) -> list[Candidate]:
     return [
         Candidate(
@@ -99,8 +103,8 @@ def _describe_payments(payments: QuerySet[Payment]) -> list[Candidate]:
             names=_get_names(row),
             invoice_numbers=frozenset(allocation.invoice.number for allocation in row.allocations.all()),
             is_payment=True,
-            label=(label := " ".join(line.label for line in row.bank_lines.all())),
-            means=rules.get_means(label) or row.means,
+            label=_join_labels(row),
+            means=rules.get_means(_join_labels(row)) or row.means,
             returned_on=row.cancelled_on,
         )
         for row in payments.select_related("organisation").prefetch_related(

@@ -41,11 +41,10 @@ def test_invalid_licence_date_rejects_only_that_licence(day):
     assert other.licences.exists()
 
 
-def test_site_with_invalid_closing_date_stays_open():
+def test_site_with_invalid_closing_date_is_refused():
     site = known(1)
     batch = structures(pmej(1, ege(1, dateFermeture="2025-02-31")))
-    assert "Cette valeur n’est pas importée." in str(texts(batch.rows.get()))
-    applied(batch)
+    assert (batch.rows.get().state, texts(batch.rows.get())) == ("refused", ["Cette date n’existe pas."])
     site.refresh_from_db()
     assert site.closed_on is None
 

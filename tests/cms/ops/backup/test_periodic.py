@@ -25,7 +25,7 @@ from tests.cms.backoffice.forms import shown
 def backed_up_to(db, monkeypatch):
     """Replace the backup with a stub, and return the list of destinations that it is called with."""
     destinations = []
-    monkeypatch.setattr(tasks, "back_up", lambda to: destinations.append(to) or SimpleNamespace(path=to, is_demonstration=False))
+    monkeypatch.setattr(tasks, "back_up", lambda to: destinations.append(to) or SimpleNamespace(path=to))
     return destinations
 
 

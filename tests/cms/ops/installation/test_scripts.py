@@ -103,3 +103,12 @@ def test_space_needed_on_one_disk_is_added_up(needs, is_refused):
     process = run(f". deploy/common.sh; get_disk() {{ echo / 100; }}; require_space {needs}")
     assert ("Il faut 101 Mo libres sur le disque /" in process.stderr) == is_refused
     assert process.returncode == is_refused
+
+
+def test_mistyped_setting_is_named_and_none_of_the_installer(tmp_path):
+    scripts = "".join((settings.BASE_DIR / "deploy" / name).read_text() for name in ("install", "maillage"))
+    names = {*re.findall(r"set_(?:setting|default) ([A-Z_]+)", scripts), "NGINX_OPTIONS", "HTTPS_PROXY"}
+    file = tmp_path / "maillage.env"
+    file.write_text("".join(f"{name}=1\n" for name in [*names, "BACKUP_OFSITE_URL", "OIDC_CLIENT"]))
+    process = run(f". deploy/common.sh; list_unknown_settings {file} docs/settings.md")
+    assert process.stdout.split() == ["BACKUP_OFSITE_URL", "OIDC_CLIENT"]

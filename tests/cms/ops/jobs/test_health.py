@@ -67,7 +67,7 @@ def test_health_command_prints_last_results_and_fails_only_if_somebody_must_act(
     call_command("health")
     output = capsys.readouterr().out
     assert "Sauvegarde : dernière réussite le" in output
-    assert "Copie hors site : aucun résultat" in output
+    assert "Copie hors site : AUCUNE" in output
     record_result(Operation.MAIL, "535 5.7.3 Authentication unsuccessful")
     heartbeat.unregister_worker(worker)
     with pytest.raises(SystemExit, match="1"):

@@ -115,7 +115,7 @@ def test_test_email_is_sent_at_once_and_its_result_recorded(db, inbox, settings)
         call_command("send_test_email", "faute@chu.invalid")
     assert get_last_result(Operation.MAIL).is_working
     settings.SMTP_PORT = free_port()
-    with pytest.raises(CommandError, match="Connection refused.*injoignable"):
+    with pytest.raises(CommandError, match=f"Connection refused.*:{settings.SMTP_PORT}.*injoignable"):
         call_command("send_test_email")
     assert "Connection refused" in get_last_result(Operation.MAIL).error
 

@@ -2,6 +2,7 @@
 
 import sys
 
+from django.conf import settings
 from django.core.management.base import BaseCommand
 
 from cms.mail.refusals import explain_refusal
@@ -21,6 +22,9 @@ class Command(BaseCommand):
         blocking = [name for name in ("database", "migrations") if name in failures][:1]
         if not blocking:
             for operation in Operation:
+                if operation == Operation.OFFSITE_COPY and not settings.BACKUP_OFFSITE_URL:
+                    self.stdout.write(f"{operation.label} : AUCUNE, BACKUP_OFFSITE_URL n’est pas réglé")
+                    continue
                 result = get_last_result(operation)
                 self.stdout.write(f"{operation.label} : {result}")
                 if result.error:
