@@ -158,7 +158,7 @@ def news(site):
     return [
         site.news.url,
         f"{site.news.url}?categorie={category.slug}",
-        f"{site.news.url}?annee=2019",
+        f"{site.news.url}?annee=2024",
         f"{site.news.url}nouvelle-0/",
         f"{site.news.url}nouvelle-14/",
         long.url,

@@ -63,8 +63,8 @@ def test_invalid_date_does_not_default_to_today(staffer, moved):
     page = staffer.get("/admin/person/", {"on": "31/02/2025"})
     assert names(page) == set()
     assert "Saisissez une date valide" in page.text
-    lines = staffer.get("/admin/person/", {"on": "31/02/2025", "export": "csv"}).getvalue().splitlines()
-    assert len(lines) == 1
+    export = staffer.get("/admin/person/", {"on": "31/02/2025", "export": "csv"})
+    assert (export.status_code, export.url.partition("?")[0]) == (302, "/admin/person/")
 
 
 def test_list_on_past_date_includes_all_affiliated_people(staffer):

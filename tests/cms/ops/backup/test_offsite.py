@@ -101,8 +101,9 @@ def test_latest_archives_are_kept_off_site_and_can_be_downloaded(remote, request
 
 
 def test_failed_copy_needs_attention_until_a_copy_succeeds(db, s3_folder, archives, settings, monkeypatch):
+    summary = SimpleNamespace(path=archives[0], is_demonstration=False)
     for module in (backup, tasks):
-        monkeypatch.setattr(module, "back_up", lambda to: SimpleNamespace(path=archives[0]))
+        monkeypatch.setattr(module, "back_up", lambda to: summary)
     url = settings.BACKUP_OFFSITE_URL
     settings.BACKUP_OFFSITE_URL = url.replace(SECRET_KEY, "wrong-secret")
     with pytest.raises(BackupError, match="hors site"):
