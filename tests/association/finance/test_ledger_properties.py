@@ -195,7 +195,8 @@ class TestRaces(TransactionTestCase):
             invoice = make_invoice()
             # The receipts are in two series, whose locks therefore do not put the payments in turn.
             actions = [partial(pay, invoice, amount=100, imported=imported) for imported in (False, True)]
-            with locks:
+            # Nor must the journal: without its lock, one payment would fail on the number of its entry.
+            with locks, mock.patch.object(posting, "post_payment"):
                 run_race(*actions, before=[(payments, "_save_numbered")])
             assert reload(invoice).outstanding == outstanding
 
