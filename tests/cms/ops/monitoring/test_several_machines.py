@@ -167,7 +167,7 @@ def test_site_survives_loss_of_worker_cache_and_one_node(site, cluster, inbox):
     assert versions.get_current_version() is None
     rename(site.home, "Pendant la panne", cluster)
     assert sign_in_across_nodes(*cluster.ports) == 200
-    eventually(lambda: any("shared cache does not answer" in message["Subject"] for message in inbox))
+    eventually(lambda: any("cache partagé ne répond pas" in message["Subject"] for message in inbox))
     cluster.cache.send_signal(signal.SIGCONT)
     assert eventually(versions.get_current_version) != version
     assert all("Pendant la panne" in request(port).text for port in cluster.ports)
