@@ -5,7 +5,8 @@ from wagtail import blocks
 from wagtail.documents.blocks import DocumentChooserBlock
 from wagtail.images.blocks import ImageChooserBlock
 
-from cms.site.pages.blocks import INLINE_FEATURES
+from cms.site.pages.blocks import BODY_BLOCKS, INLINE_FEATURES
+from cms.site.pages.blocks.groups import TEXT_BLOCK_GROUP
 
 
 class SourceLevel(TextChoices):
@@ -86,6 +87,25 @@ class AttachmentBlock(blocks.StructBlock):
         icon = "doc-full"
 
 
+def _make_entries_block(label: str, anchor: str) -> blocks.RichTextBlock:
+    """Return a block of paragraphs that begin with their number (see sections.py)."""
+    return blocks.RichTextBlock(
+        label=label,
+        features=["h2", "h3", *INLINE_FEATURES],
+        icon="list-ol",
+        group=TEXT_BLOCK_GROUP,
+        template="knowledge/guidelines/blocks/entries.html",
+        description="Une liste numérotée à laquelle le texte renvoie par des liens.",
+        help_text="Un paragraphe par entrée, commençant par son numéro. Pour renvoyer à la troisième, faites "
+        f"dans le texte un lien vers l’ancre « {anchor}-3 ».",
+    )
+
+
+GUIDELINE_BLOCKS = [
+    *BODY_BLOCKS,
+    ("references", _make_entries_block("Références", "ref")),
+    ("notes", _make_entries_block("Notes", "note")),
+]
 SOURCE_BLOCKS = [("source", SourceBlock())]
 SITUATION_BLOCKS = [("situation", SituationBlock())]
 DECISION_TREE_BLOCKS = [("tree", DecisionTreeBlock())]

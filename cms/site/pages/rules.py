@@ -1,7 +1,7 @@
 """Pure functions for the site: chart axes, colours, titles, maps, pasted tables and display periods."""
 
 import re
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable
 from datetime import datetime
 from decimal import Decimal
 from math import ceil, cos, floor, radians
@@ -185,13 +185,6 @@ def parse_number(text: str) -> Decimal | None:
     if not _NUMBER_PATTERN.fullmatch(bare):
         return None
     return Decimal(bare.replace(",", ".").replace("−", "-"))
-
-
-def detect_numeric_columns(rows: Sequence[Sequence[str]]) -> list[bool]:
-    """Return, for each column, whether it has at least one non-empty cell and all such cells are numbers."""
-    columns = zip(*rows, strict=True)
-    return [bool(filled := [c for c in column if c]) and all(parse_number(c) is not None for c in filled)
-            for column in columns]  # fmt: skip
 
 
 def _get_row_width(row: list[str]) -> int:

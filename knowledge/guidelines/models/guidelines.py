@@ -88,7 +88,7 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
     source_title = models.CharField("texte d’origine", max_length=250, blank=True)
     source_url = models.URLField("adresse du texte d’origine", max_length=MAX_URL_LENGTH, blank=True)
     introduction = models.TextField("chapeau", max_length=400, blank=True)
-    body = BodyField(verbose_name="recommandations", blank=True)
+    body = BodyField(blocks.GUIDELINE_BLOCKS, verbose_name="recommandations", blank=True)
     situations = BodyField(blocks.SITUATION_BLOCKS, verbose_name="situations cliniques", blank=True)
     trees = BodyField(blocks.DECISION_TREE_BLOCKS, verbose_name="arbres décisionnels", blank=True)
     patient_summary = RichTextField("résumé pour les patients", features=blocks.TEXT_FEATURES, blank=True)

@@ -4,7 +4,7 @@ BODY_BLOCKS lists them all. TEXT_FEATURES and INLINE_FEATURES are the allowed ri
 """
 
 from cms.site.pages.blocks.charts import ChartBlock
-from cms.site.pages.blocks.figures import KeyFiguresBlock, PastedTableBlock
+from cms.site.pages.blocks.figures import KeyFiguresBlock, TableBlock
 from cms.site.pages.blocks.files import DocumentsBlock, VideoBlock
 from cms.site.pages.blocks.forms import FormBlock
 from cms.site.pages.blocks.links import ButtonBlock, LinkBlock
@@ -33,7 +33,7 @@ BODY_BLOCKS = [
     ("video", VideoBlock()),
     ("document", DocumentsBlock()),
     ("figures", KeyFiguresBlock()),
-    ("table", PastedTableBlock()),
+    ("table", TableBlock()),
     ("chart", ChartBlock()),
     ("button", ButtonBlock()),
     ("form", FormBlock()),

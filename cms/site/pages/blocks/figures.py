@@ -1,11 +1,16 @@
-"""Blocks for key figures and for tables pasted from a spreadsheet."""
+"""Blocks for key figures and for tables."""
 
+from django import forms
+from django.utils.safestring import mark_safe
 from wagtail import blocks
+from wagtail.admin.compare import BlockComparison, diff_text
 
-from cms.site.pages import rules
+from cms.core.rich_text import html_to_text
+from cms.site.pages import rules, tables
 from cms.site.pages.blocks.groups import FIGURES_BLOCK_GROUP
 from cms.site.pages.blocks.links import make_block_error
 from cms.site.pages.rules import MAX_TABLE_COLUMNS, MAX_TABLE_ROWS
+from cms.site.pages.templatetags.typography import typographic
 
 PASTE_HELP = (
     "Copiez les cellules dans votre tableur et collez-les ici (ou séparez-les par des points-virgules)."
@@ -62,11 +67,42 @@ def clean_pasted_table(text: str, field: str) -> list[list[str]]:
     return rows
 
 
-class PastedTableBlock(blocks.StructBlock):
-    caption = blocks.CharBlock(label="titre du tableau", max_length=160)
-    cells = blocks.TextBlock(
-        label="données", rows=8, help_text=f"{PASTE_HELP} La première ligne contient les titres."
-    )
+class GridComparison(BlockComparison):
+    """The comparison of two revisions of a table, with a line for each row."""
+
+    def htmlvalue(self, val):
+        return self._compare(val, val)
+
+    def htmldiff(self):
+        return self._compare(self.val_a, self.val_b)
+
+    def _compare(self, *values: str | None) -> str:
+        diff = diff_text(*(tables.table_to_text(value or "", " | ") for value in values))
+        return mark_safe(diff.to_html().replace("\n", "<br>"))  # noqa: S308
+
+
+class GridBlock(blocks.FieldBlock):
+    """The cells of a table, as HTML. static/cms/site/pages/table-grid.js turns its field into a grid."""
+
+    def __init__(self, **kwargs):
+        self.field = forms.CharField(widget=forms.Textarea(attrs={"data-controller": "table-grid"}))
+        super().__init__(**kwargs)
+
+    def value_for_form(self, value):
+        return tables.clean_table(value or "")
+
+    value_from_form = value_for_form
+
+    def get_searchable_content(self, value):
+        return [html_to_text(tables.clean_table(value or ""))]
+
+    def get_comparison_class(self):
+        return GridComparison
+
+
+class TableBlock(blocks.StructBlock):
+    caption = blocks.CharBlock(label="titre du tableau", required=False, max_length=500)
+    cells = GridBlock(label="données")
     row_titles = blocks.BooleanBlock(
         label="la première colonne contient les titres des lignes", required=False, default=True
     )
@@ -77,7 +113,7 @@ class PastedTableBlock(blocks.StructBlock):
         icon = "table"
         group = FIGURES_BLOCK_GROUP
         template = "cms/site/pages/blocks/table.html"
-        description = "Un tableau collé depuis un tableur ; les nombres sont alignés automatiquement."
+        description = "Un tableau à saisir, ou à coller depuis Word ou un tableur."
         preview_value = {
             "caption": "Adhérents et sièges par collège",
             "cells": "Collège\tAdhérents\tSièges\nÉtablissements autorisés\t47\t24\nUsagers\t22\t6",
@@ -87,21 +123,28 @@ class PastedTableBlock(blocks.StructBlock):
 
     def clean(self, value):
         value = super().clean(value)
-        if not value["cells"].strip():
-            return value  # A draft may be empty. The required field blocks publication.
-        rows = clean_pasted_table(value["cells"], "cells")
-        if not all(rows[0]):
+        rows, _ = tables.read_table(value["cells"])
+        if len(rows) > tables.MAX_ROWS or tables.get_width(rows) > tables.MAX_COLUMNS:
             raise make_block_error(
-                cells="Chaque colonne doit avoir un titre : la première ligne a une cellule vide."
+                cells=f"Pas plus de {tables.MAX_ROWS} lignes et {tables.MAX_COLUMNS} colonnes : "
+                "au-delà, joignez un document."
             )
-        if value["row_titles"] and not all(row[0] for row in rows):
-            raise make_block_error(cells="Chaque ligne doit avoir un titre dans la première colonne.")
         return value
 
+    def get_api_representation(self, value, context=None):
+        """Give the cells both as tab-separated text and as HTML, which alone has merged cells and links."""
+        return super().get_api_representation(value, context) | {
+            "cells": tables.table_to_text(value["cells"] or "", "\t"),
+            "html": tables.clean_table(value["cells"] or ""),
+        }
+
     def get_context(self, value, parent_context=None):
-        rows = rules.parse_table(value["cells"] or "") or [[]]
-        numeric = rules.detect_numeric_columns(rows[1:]) or [False] * len(rows[0])
+        rows, header_rows = tables.read_table(value["cells"] or "", typographic)
+        cells = [cell for row in rows[header_rows:] for cell in row if cell.html and cell.colspan == 1]
+        text_columns = {cell.column for cell in cells if rules.parse_number(cell.html) is None}
         return super().get_context(value, parent_context) | {
-            "heads": list(zip(rows[0], numeric, strict=True)),
-            "lines": [list(zip(row, numeric, strict=True)) for row in rows[1:]],
+            "head": rows[:header_rows],
+            "body": rows[header_rows:],
+            "numeric_columns": {cell.column for cell in cells} - text_columns,
+            "has_merged_cells": any(cell.colspan * cell.rowspan > 1 for row in rows for cell in row),
         }

@@ -29,7 +29,7 @@ class SiteImageBlock(ImageBlock):
 
 class PictureBlock(blocks.StructBlock):
     image = SiteImageBlock(label="image")
-    caption = blocks.CharBlock(label="légende", required=False, max_length=250)
+    caption = blocks.CharBlock(label="légende", required=False, max_length=500)
 
     class Meta:
         label = "Image"

@@ -4,7 +4,7 @@ from wagtail import blocks
 
 from cms.site.pages.blocks.groups import TEXT_BLOCK_GROUP
 
-TEXT_FEATURES = ["h2", "h3", "bold", "italic", "link", "ol", "ul", "document-link"]
+TEXT_FEATURES = ["h2", "h3", "h4", "h5", "bold", "italic", "link", "ol", "ul", "document-link"]
 INLINE_FEATURES = ["bold", "italic", "link", "document-link"]
 
 

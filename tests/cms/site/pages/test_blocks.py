@@ -45,11 +45,11 @@ def get_block_errors(name, value):
 @pytest.mark.parametrize(
     ("cells", "message"),
     [
-        ("Un seul mot", "au moins deux lignes et deux colonnes"),
-        ("a\tb\n" + "1\t2\n" * 60, "Pas plus de 60 lignes"),
-        ("Collège\t\tSièges\nUsagers\t1\t2", "une cellule vide"),
-        ("Collège\tSièges\n\t2", "première colonne"),
+        ("<table><tr><td><br></td></tr></table>", "requis"),
+        ("<table>" + "<tr><td>1</td></tr>" * 501, "Pas plus de 500 lignes"),
+        ("<table><tr><td colspan=30>1</td><td>2</td></tr>", "30 colonnes"),
     ],
+    ids=["empty", "long", "wide"],
 )
 def test_invalid_table_is_rejected(cells, message):
     value = {"caption": "Sièges", "cells": cells, "row_titles": True, "source": ""}

@@ -7,7 +7,7 @@ from django.core.exceptions import BadRequest
 from wagtail.blocks import RichTextBlock, StructBlockValidationError
 
 from cms.site.pages import rules
-from cms.site.pages.blocks.figures import PastedTableBlock
+from cms.site.pages.blocks.figures import TableBlock
 from cms.site.pages.editing.rich_text_editor import MAX_LIST_DEPTH
 
 ITEM = {"type": "unordered-list-item", "text": "Un point", "key": "a"}
@@ -45,6 +45,7 @@ def test_malformed_editor_content_is_rejected(content):
 def test_huge_table_is_rejected_without_rendering():
     pasted = ";" * 12_000 + "x" + "\na" * 12_000
     assert sum(map(len, rules.parse_table(pasted))) < 1_000
-    block = PastedTableBlock()
+    merged = "<table><tr>" + "<td colspan=999 rowspan=999>x" * 1_000 + "<tr><td>a" * 1_000
+    block = TableBlock()
     with pytest.raises(StructBlockValidationError):
-        block.clean(block.to_python({"caption": "Grand", "cells": pasted}))
+        block.clean(block.to_python({"caption": "Grand", "cells": merged}))

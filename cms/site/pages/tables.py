@@ -1,0 +1,143 @@
+"""Tables with merged cells and header rows, which are stored as HTML.
+
+Every function also accepts the former format, which old revisions keep: lines of tab-separated cells, the
+first of which is the header.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from html import escape
+from typing import TYPE_CHECKING
+
+from wagtail.whitelist import check_url
+
+from cms.core.rich_text import BLOCK_TAGS, html_to_text
+from cms.site.pages.rules import parse_table
+
+if TYPE_CHECKING:
+    from lxml.html import HtmlElement
+
+MAX_ROWS, MAX_COLUMNS = 500, 30
+INLINE_TAGS = {"b": "b", "strong": "b", "i": "i", "em": "i", "sup": "sup", "sub": "sub"}
+#: What plain text says of a place that a merged cell covers. Repeating its text could double a dose.
+MERGED_CELL = "(cellule fusionnée)"
+
+
+@dataclass
+class Cell:
+    """A cell, whose `html` is safe to display and whose `column` counts from 0."""
+
+    html: str
+    column: int
+    colspan: int = 1
+    rowspan: int = 1
+
+    @property
+    def spans(self) -> str:
+        """The HTML attributes of a merged cell, each after a space."""
+        spans = {"colspan": self.colspan, "rowspan": self.rowspan}
+        return "".join(f' {name}="{span}"' for name, span in spans.items() if span > 1)
+
+
+def read_table(source: str, format_text: Callable[[str], str] = escape) -> tuple[list[list[Cell]], int]:
+    """Return the rows of a table, with the short ones padded, and the number of header rows.
+
+    The header is the first rows that are in a <thead> or hold only <th>, and those merged with them.
+
+    Args:
+        format_text: Escapes each piece of text.
+    """
+    from lxml import html
+
+    if not source.lstrip().lower().startswith("<table"):
+        lines = parse_table(source)
+        return [[Cell(format_text(text), left) for left, text in enumerate(line)] for line in lines], 1
+    root = html.document_fromstring(source.encode(), parser=html.HTMLParser(encoding="utf-8"))
+    elements = root.xpath("//tr[count(ancestor::table) = 1]")
+    rows: list[list[Cell]] = [[] for _ in elements]
+    free_from: dict[int, int] = {}  # For each column, the first row that no cell covers yet.
+    holes, header_rows = [], 0
+    for top, element in enumerate(elements):
+        left = 0
+        for child in element.iterchildren("td", "th"):
+            while left <= MAX_COLUMNS and free_from.get(left, 0) > top:
+                left += 1
+            spans = _get_span(child, "colspan", MAX_COLUMNS), _get_span(child, "rowspan", len(rows) - top)
+            cell = Cell(_read_cell(child, format_text), left, *spans)
+            rows[top].append(cell)
+            left += cell.colspan
+            free_from |= dict.fromkeys(range(cell.column, left), top + cell.rowspan)
+        holes += [(top, column) for column in range(left, MAX_COLUMNS) if free_from.get(column, 0) <= top]
+        if top < header_rows or (top == header_rows and element.xpath("parent::thead or not(td)")):
+            header_rows = max([header_rows, top + 1, *(top + cell.rowspan for cell in rows[top])])
+    for top, column in holes:
+        if column in free_from:
+            rows[top].append(Cell("", column))
+    return rows, header_rows if header_rows < len(rows) else 0
+
+
+def _get_span(cell: HtmlElement, name: str, limit: int) -> int:
+    value = cell.get(name, "").strip()[:5]
+    return max(1, min(int(value), limit)) if value.isdecimal() else 1
+
+
+def _read_cell(cell: HtmlElement, format_text: Callable[[str], str]) -> str:
+    lines = (line.strip() for line in _read_content(cell, format_text).split("\n"))
+    return "<br>".join(line for line in lines if line)
+
+
+def _read_content(element: HtmlElement, format_text: Callable[[str], str]) -> str:
+    """Rebuild the content of an element from bare tags and escaped text, with newlines between its lines."""
+    spaces = str.maketrans("\t\r\n", "   ")
+    content = format_text((element.text or "").translate(spaces))
+    for child in element:
+        is_text = isinstance(child.tag, str) and child.tag not in ("script", "style")
+        content += _wrap(child, _read_content(child, format_text)) if is_text else ""
+        content += format_text((child.tail or "").translate(spaces))
+    return content
+
+
+def _wrap(element: HtmlElement, content: str) -> str:
+    if (tag := INLINE_TAGS.get(element.tag)) and content.strip():
+        return f"<{tag}>{content}</{tag}>"
+    if element.tag == "a" and (url := check_url(element.get("href", ""))):
+        return f'<a href="{escape("".join(url.splitlines()))}">{content}</a>'
+    if element.tag == "li":
+        number = int(element.xpath("count(preceding-sibling::li)")) + 1
+        return f"\n{f'{number}.' if element.xpath('parent::ol') else '•'} {content.strip()}\n"
+    return f"\n{content}\n" if element.tag in BLOCK_TAGS else content
+
+
+def clean_table(source: str) -> str:
+    """Return any HTML table in the stored format, or "" if it has no text.
+
+    It keeps merged cells, header rows, bold, italics, superscripts, subscripts and links. The paragraphs,
+    list items and nested cells of a cell become its lines. Pictures and the caption are left out.
+    """
+    rows, header_rows = read_table(source, lambda text: escape(text, quote=False))
+    if not any(cell.html for row in rows for cell in row):
+        return ""
+    head = f"<thead>{_write_rows(rows[:header_rows], 'th')}</thead>" if header_rows else ""
+    return f"<table>{head}<tbody>{_write_rows(rows[header_rows:], 'td')}</tbody></table>"
+
+
+def _write_rows(rows: list[list[Cell]], tag: str) -> str:
+    lines = ("".join(f"<{tag}{cell.spans}>{cell.html}</{tag}>" for cell in row) for row in rows)
+    return "".join(f"<tr>{line}</tr>" for line in lines)
+
+
+def get_width(rows: list[list[Cell]]) -> int:
+    """Return the number of columns of these rows."""
+    return max((cell.column + cell.colspan for row in rows for cell in row), default=0)
+
+
+def table_to_text(source: str, separator: str) -> str:
+    """Return a table as plain text: a line for each row, with `separator` between its cells."""
+    rows, _ = read_table(source)
+    texts = [
+        {cell.column: html_to_text(cell.html.replace("<br>", "\u00a0; ")) for cell in row} for row in rows
+    ]
+    columns = range(min(get_width(rows), MAX_COLUMNS))
+    return "\n".join(separator.join(row.get(column, MERGED_CELL) for column in columns) for row in texts)

@@ -1,0 +1,92 @@
+"""The sections of a guideline's text, and the addresses of its headings, references and notes.
+
+Numbers are part of the text, as the authors wrote them: nothing is renumbered. Addresses are computed when
+the text is shown, so the editor cannot lose them. The functions take the raw blocks of a StreamField.
+"""
+
+import re
+from collections import Counter
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from django.utils.text import slugify
+
+from cms.core.rich_text import html_to_text
+
+#: The blocks whose headings open a section.
+TEXT_BLOCKS = ("paragraph", "references", "notes")
+#: The start of the address of each entry, by block.
+ENTRY_PREFIXES = {"references": "ref", "notes": "note"}
+#: The keys of a raw block that hold no text for the reader.
+TECHNICAL_KEYS = {"id", "type", "tone", "kind"}
+HEADING_PATTERN = re.compile(r"<h([2-5])\b[^<>]*>(.*?)</h\1>", re.DOTALL)
+#: « 3 », « 3.1. », « IV. » or « b) » before a title.
+HEADING_NUMBER_PATTERN = re.compile(r"^(?:[0-9]+|[IVX]+|[A-Za-z])(?:\.\w+)*[.)]?\s+")
+#: The start of a paragraph that begins with a number, even in brackets or in bold.
+ENTRY_PATTERN = re.compile(r"<p\b[^<>]*>(?=(?:<\w+>|[\[(\s])*([0-9]+))")
+
+
+@dataclass
+class Section:
+    """A heading, from level 2 to 5, with the plain text that follows it up to the next one."""
+
+    anchor: str = ""
+    level: int = 1
+    title: str = ""
+    text: str = ""
+
+
+def get_raw_text(value: object) -> str:
+    """Return the plain text of a field or a block as it is stored, however deep its texts are nested."""
+    if isinstance(value, dict):
+        value = [child for key, child in value.items() if key not in TECHNICAL_KEYS]
+    if isinstance(value, list):
+        return " ".join(filter(None, map(get_raw_text, value)))
+    text = value if isinstance(value, str) else ""
+    return html_to_text(text) if re.search(r"</\w+>", text) else text
+
+
+def get_sections(blocks: Iterable[dict]) -> list[Section]:
+    """Return the sections in order. The first one, without title or anchor, is what precedes any heading."""
+    sections = [Section()]
+    for block in blocks:
+        is_text = block["type"] in TEXT_BLOCKS
+        start, *rest = HEADING_PATTERN.split(block["value"] or "") if is_text else [block["value"]]
+        sections[-1].text = f"{sections[-1].text} {get_raw_text(start)}".strip()
+        sections += [
+            Section(level=int(level), title=html_to_text(title), text=html_to_text(text))
+            for level, title, text in zip(rest[::3], rest[1::3], rest[2::3], strict=True)
+        ]
+    _set_anchors(sections[1:])
+    return sections
+
+
+def _set_anchors(sections: list[Section]) -> None:
+    """Name each section after its title without its number, under its parent's name if the title recurs."""
+    slugs = [slugify(HEADING_NUMBER_PATTERN.sub("", section.title))[:60] for section in sections]
+    uses, parents = Counter(slugs), {1: "s"}
+    taken: Counter[str] = Counter()
+    for section, slug in zip(sections, slugs, strict=True):
+        parents = {level: anchor for level, anchor in parents.items() if level < section.level}
+        anchor = f"{parents[max(parents)] if uses[slug] > 1 else 's'}-{slug}"
+        taken[anchor] += 1
+        section.anchor = parents[section.level] = anchor + (f".{taken[anchor]}" if taken[anchor] > 1 else "")
+
+
+def add_anchors(blocks: Iterable[dict], sections: list[Section]) -> list[dict]:
+    """Return a copy of the blocks in which each heading, reference and note has its `id`.
+
+    Args:
+        sections: The result of `get_sections` for these blocks.
+    """
+    anchors = (section.anchor for section in sections[1:])
+    copies = [dict(block) for block in blocks]
+    for block in copies:
+        if block["type"] in TEXT_BLOCKS:
+            block["value"] = HEADING_PATTERN.sub(
+                lambda match: f'<h{match[1]} id="{next(anchors)}">{match[2]}</h{match[1]}>',
+                block["value"] or "",
+            )
+        if prefix := ENTRY_PREFIXES.get(block["type"]):
+            block["value"] = ENTRY_PATTERN.sub(rf'<p id="{prefix}-\1">', block["value"])
+    return copies
