@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from itertools import count
 from typing import TYPE_CHECKING
 
 from django.db.models import F
@@ -11,6 +10,7 @@ from django.utils.dateparse import parse_datetime
 from wagtail.models import Page
 
 from cms.core.errors import BusinessRuleError
+from cms.core.page_addresses import find_free_slug
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -52,7 +52,7 @@ def place_in_tree(
     pages = {row["pk"]: row["fields"] for row in rows if row["model"] == PAGE_MODEL_LABEL}
     page = pages[page_id]
     path, url_path, depth = page["path"], page["url_path"], page["depth"]
-    page["slug"] = _find_available_slug(parent, page["slug"])
+    page["slug"] = find_free_slug(parent, page["slug"])
     new_path, new_url_path = _find_available_path(parent, path), f"{parent.url_path}{page['slug']}/"
     publishes = can_restore_as_live(parent, ancestor_ids, user, rows)
     for fields in pages.values():
@@ -94,12 +94,6 @@ def find_restore_parent(model: type[Page], ancestor_ids: list[int]) -> Page:
         if parent and model.can_create_at(parent):
             return parent
     raise BusinessRuleError(NO_PARENT_MESSAGE)
-
-
-def _find_available_slug(parent: Page, slug: str) -> str:
-    taken = set(parent.get_children().values_list("slug", flat=True))
-    numbered = (f"{slug}-{number}" for number in count(2))
-    return slug if slug not in taken else next(candidate for candidate in numbered if candidate not in taken)
 
 
 def _find_available_path(parent: Page, old_path: str) -> str:

@@ -7,15 +7,14 @@ from django.apps import apps
 from django.conf import settings
 from django.contrib.contenttypes.models import ContentType
 from django.db.models import Exists, OuterRef
-from django.urls import Resolver404, resolve
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.contrib.routable_page.models import RoutablePageMixin
 from wagtail.documents.models import Document
-from wagtail.models import Page, Site
-from wagtail.views import serve
+from wagtail.models import Page, PageLogEntry, Site
 
 from cms.core.absolute_urls import get_original_host
 from cms.core.modules import filter_available_pages
+from cms.core.page_addresses import is_view_path
 from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import FormPage
 
@@ -64,7 +63,8 @@ class InternalLinkChecker:
         """Return a label for the link's target and a French error message, which is "" if the link works."""
         if kind in ("page", "form"):
             if target not in self.pages:
-                return f"Page n° {target}", DELETED_PAGE
+                titles = PageLogEntry.objects.filter(page_id=target).values_list("label", flat=True)
+                return titles.first() or f"Page n° {target}", DELETED_PAGE
             title, live = self.pages[target]
             problem = RESTRICTED_FORM if kind == "form" and target not in self.open_forms else ""
             return title, problem if live else UNPUBLISHED_PAGE_MESSAGE
@@ -84,8 +84,8 @@ class InternalLinkChecker:
             or path.rstrip("/") in self.redirected
             or with_slash.startswith(self.routed)
             or path.startswith((settings.MEDIA_URL, settings.STATIC_URL))
-            or _matches_django_view(with_slash)
-            or _matches_django_view(path)
+            or is_view_path(with_slash)
+            or is_view_path(path)
         )
         return "" if served else UNKNOWN_URL
 
@@ -97,11 +97,3 @@ def _get_routable_models() -> list[type[Page]]:
         for model in apps.get_models()
         if issubclass(model, Page) and issubclass(model, RoutablePageMixin)
     ]
-
-
-def _matches_django_view(path: str) -> bool:
-    """Return whether a path resolves to a view other than Wagtail's catch-all page view."""
-    try:
-        return resolve(path).func is not serve
-    except Resolver404:
-        return False

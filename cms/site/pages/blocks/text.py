@@ -9,8 +9,10 @@ INLINE_FEATURES = ["bold", "italic", "link", "document-link"]
 
 
 class ParagraphBlock(blocks.RichTextBlock):
+    """A text. It may stay empty, because a new page starts with one that its author may not need."""
+
     def __init__(self, **kwargs):
-        super().__init__(**{"features": TEXT_FEATURES, **kwargs})
+        super().__init__(**{"features": TEXT_FEATURES, "required": False, **kwargs})
 
     class Meta:
         label = "Texte"

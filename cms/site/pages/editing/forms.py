@@ -1,18 +1,24 @@
 """The base form for editing a page in the back office."""
 
+from threading import RLock
+
 from django.contrib.auth import get_user_model
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
+from django.utils.text import slugify
 from wagtail.admin.forms import WagtailAdminPageForm
 from wagtail.blocks import StreamValue
 from wagtail.blocks.stream_block import StreamBlockValidationError
 from wagtail.models import Page
 
+from cms.core.cleaners import fold_text
+from cms.core.page_addresses import find_free_slug, is_slug_reserved
 from cms.site.pages.editing.placeholders import get_placeholder_errors
 
 #: The page fields that publishing updates.
 PUBLICATION_FIELDS = ("live", "expired", "first_published_at", "last_published_at", "live_revision")
+VALIDATION_LOCK = RLock()
 
 
 class PageForm(WagtailAdminPageForm):
@@ -33,6 +39,30 @@ class PageForm(WagtailAdminPageForm):
             current_owner = Q(pk=self.instance.owner_id)
             self.fields["owner"].queryset = get_user_model().objects.filter(staff | current_owner).distinct()
             self.fields["owner"].label = "Responsable de la page"
+
+    def full_clean(self) -> None:
+        """Validate one page at a time in each process.
+
+        For a draft, Wagtail makes the blocks optional, then restores them, and all threads share these
+        blocks. A preview at the same instant would make a draft fail, or let an empty block be published.
+        """
+        with VALIDATION_LOCK:
+            super().full_clean()
+
+    def clean_slug(self) -> str:
+        """Give a new page a free address if the one made from its title is taken.
+
+        An address that was typed, or that a published page had, is never changed in silence.
+        """
+        slug, page = self.cleaned_data["slug"], self.instance
+        if not (slug and self.parent_page):
+            return slug
+        from_title = slugify(fold_text(self.cleaned_data.get("title", "")))
+        if not page.first_published_at and slug.replace("-", "") == from_title.replace("-", ""):
+            return find_free_slug(self.parent_page, slug, page)
+        if slug != page.slug and is_slug_reserved(self.parent_page, slug):
+            raise ValidationError("Un écran du site a déjà cette adresse : choisissez-en une autre.")
+        return slug
 
     def clean(self):
         cleaned = super().clean()

@@ -20,6 +20,7 @@ from cms.core.french import french_date
 from cms.core.modules import filter_available_pages, is_available
 from cms.core.rich_text import BASELINE_SUPERSCRIPT_PATTERN, SCRIPT_CHARACTERS
 from cms.core.symbol_fonts import SYMBOL_FONT_TO_UNICODE, UNKNOWN_FONT, WINGDINGS_TO_UNICODE
+from cms.site.pages.editing.page_templates import ChoosePageTypeView, NewPageView
 
 
 class PublishButton(PublishMenuItem):
@@ -167,4 +168,8 @@ class NewPagePreviewView(PreviewOnCreateView):
 
 @hooks.register("register_admin_viewset")
 def register_page_viewset():
-    return PageViewSet(preview_on_add_view_class=NewPagePreviewView)
+    return PageViewSet(
+        add_subpage_view_class=ChoosePageTypeView,
+        add_view_class=NewPageView,
+        preview_on_add_view_class=NewPagePreviewView,
+    )

@@ -16,6 +16,10 @@ HONORIFICS = {"Dr", "Pr", "Me", "M", "Mme"}
 SPACE_BEFORE_PUNCTUATION_PATTERN = re.compile(
     r"(?:(?<![ \u00a0\u202f])[ \u00a0\u202f]+|(?<![ \u00a0\u202f;!?]))([;!?]+)(?=\s|$)"
 )
+#: Matches a link or a tag, to skip it, or else a phone number (group 1) that is not part of a longer number.
+PHONE_OUTSIDE_LINKS_PATTERN = re.compile(
+    r"<a\b.*?</a>|<[^<>]*>|(?<![\w,.])(?<!\d\s)(0[1-9](?:[\s.]\d\d){4})(?![\s.,]?\d)", re.DOTALL
+)
 
 
 @register.filter(needs_autoescape=True)
@@ -42,6 +46,15 @@ def initials(name: object) -> str:
     """Return the initials of the first and last names, ignoring titles: "FD" for Dr Florence Delmas."""
     words = [word for word in str(name).split() if word[0].isupper() and word.rstrip(".") not in HONORIFICS]
     return "".join(word[0] for word in dict.fromkeys((*words[:1], *words[-1:])))
+
+
+@register.filter(is_safe=True)
+def link_phones(html: SafeString) -> str:
+    """Turn the French phone numbers of an HTML text, written in pairs, into links that a telephone dials."""
+    return PHONE_OUTSIDE_LINKS_PATTERN.sub(
+        lambda match: f'<a href="tel:{tel(match[1])}">{match[1]}</a>' if match[1] else match[0],
+        conditional_escape(html),
+    )
 
 
 def _digits(number: str) -> str:

@@ -77,12 +77,12 @@ def test_a_link_to_a_page_unpublished_or_deleted_is_dead(site):
     collect_page_links()
     assert get_broken_links() == set()
     unpublished.unpublish()
-    deleted_id = deleted.pk
+    title = deleted.title
     deleted.delete()
     collect_page_links()
     assert get_broken_links() == {
         ("Retirée", "Cette page n’est plus publiée."),
-        (f"Page n° {deleted_id}", "Cette page a été supprimée."),
+        (title, "Cette page a été supprimée."),
     }
 
 

@@ -1,8 +1,9 @@
 """Tests of French typography, phone number formatting and initials."""
 
 import pytest
+from django.utils.safestring import SafeString
 
-from cms.site.pages.templatetags.typography import initials, phone, tel, typographic
+from cms.site.pages.templatetags.typography import initials, link_phones, phone, tel, typographic
 
 
 @pytest.mark.parametrize(
@@ -42,3 +43,17 @@ def test_other_numbers_are_unchanged():
 )
 def test_person_without_photo_gets_initials(name, seen):
     assert initials(name) == seen
+
+
+@pytest.mark.parametrize(
+    ("html", "links"),
+    [
+        ("<p>Appelez le 05 36 49 10 01, du lundi au vendredi.</p>", 1),
+        ("<p>05.36.49.10.01 ou 05\u00a036\u00a049\u00a010\u00a001.</p>", 2),
+        ('<a href="/contact/">05 36 49 10 01</a><img alt="05 36 49 10 01">', 0),
+        ("<p>Jours 01 08 15 22 29 36 ; RIB 12 05 36 49 10 01</p>", 0),
+    ],
+)
+def test_phone_number_in_a_text_can_be_dialled(html, links):
+    linked = link_phones(SafeString(html))
+    assert linked.count('<a href="tel:+33536491001">') == linked.count("tel:") == links
