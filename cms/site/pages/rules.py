@@ -35,6 +35,8 @@ DEFAULT_ACCENT_COLOUR = "#0b6e6e"
 WHITE, BLACK = (255, 255, 255), (0, 0, 0)
 #: The darkest background on which the accent colour is used for text (--sand-deep).
 DARKEST_BACKGROUND_RGB = (242, 236, 223)
+#: The colour of text on a bright accent colour.
+BRIGHT_LABEL_RGB = (20, 20, 24)
 #: The contrast ratio that WCAG level AA (1.4.3) requires for text of any size.
 MIN_CONTRAST_RATIO = 4.5
 
@@ -42,9 +44,10 @@ MIN_CONTRAST_RATIO = 4.5
 def get_colour_tokens(colour: str) -> dict[str, str]:
     """Return the colour tokens of static/cms/site/tokens.css, by name, for an accent colour given as #rrggbb.
 
-    A colour that is too light is darkened just enough to reach MIN_CONTRAST_RATIO.
+    A colour that is too light is darkened just enough to reach MIN_CONTRAST_RATIO. Since that turns
+    orange into brown, buttons and bands keep the chosen colour (`brand`), with dark text on it (`on-brand`).
     """
-    accent = _parse_hex(colour)
+    accent = chosen = _parse_hex(colour)
     while (
         min(
             get_contrast_ratio(accent, DARKEST_BACKGROUND_RGB),
@@ -53,7 +56,10 @@ def get_colour_tokens(colour: str) -> dict[str, str]:
         < MIN_CONTRAST_RATIO
     ):
         accent = _mix(accent, BLACK, 0.04)
+    is_bright = get_contrast_ratio(chosen, BRIGHT_LABEL_RGB) >= MIN_CONTRAST_RATIO and accent != chosen
     return {
+        "brand": _format_hex(chosen if is_bright else accent),
+        "on-brand": _format_hex(BRIGHT_LABEL_RGB if is_bright else WHITE),
         "teal": _format_hex(accent),
         "teal-deep": _format_hex(_mix(accent, BLACK, 0.28)),
         "teal-pale": _format_hex(_mix(accent, WHITE, 0.9)),

@@ -25,6 +25,11 @@ def test_any_colour_has_enough_contrast(colour):
     for foreground in (rgb_shades["teal"], rgb_shades["teal-deep"]):
         for background in (WHITE, DARKEST_BACKGROUND_RGB, rgb_shades["teal-pale"]):
             assert get_contrast_ratio(foreground, background) >= MIN_CONTRAST_RATIO
+    assert get_contrast_ratio(rgb_shades["brand"], rgb_shades["on-brand"]) >= MIN_CONTRAST_RATIO
+
+
+def test_orange_stays_orange_on_buttons():
+    assert get_colour_tokens("#f08a00")["brand"] == "#f08a00"
 
 
 def test_readable_colour_is_unchanged():
