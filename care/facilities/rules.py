@@ -56,7 +56,7 @@ LICENCES_BY_ORGAN = {
 LICENCES_BY_TREATMENT = {
     Treatment.SURGERY: {"2007-chirurgie", "MO008", "ME031", "ME037"}.union(*LICENCES_BY_ORGAN.values()),
     Treatment.RADIOTHERAPY: {"2007-radiotherapie", "MO009", "ME038", "ME040"},
-    Treatment.BRACHYTHERAPY: {"ME039", "ME041"},
+    Treatment.BRACHYTHERAPY: {"2007-curietherapie", "ME039", "ME041"},
     Treatment.DRUGS: {"2007-chimiotherapie", "MO010", "ME042", "ME043", "ME044"},
 }
 ADULT_DRUG_LICENCE = "ME042"

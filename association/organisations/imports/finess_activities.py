@@ -3,16 +3,26 @@
 An activity that a site carries out (activitesExercees) refers to a licence of its legal entity
 (activitesAutorisees) through identifiantAutorisation → activiteAeId. That licence supplies any missing
 values.
+
+An activity is in service when its state is « A » and its latest event put it into service (ANS, repository
+ansforge/finess, use-cases/finess-activites-json-to-table/mapping.md). As in that rule, the licence's term
+(dateFinActiviteAutorisee) and its deadline for starting (dateCaduciteAutorisation) end nothing by themselves.
 """
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from association.organisations.imports.finess_columns import LicenceResource
 from association.organisations.imports.finess_json import JsonNode, iter_legal_entities, read_generation_date
-from association.organisations.imports.finess_values import format_file_date_suffix, get_finess_department
+from association.organisations.imports.finess_values import (
+    ACTIVE_STATE,
+    INACTIVE_STATE,
+    format_file_date_suffix,
+    get_finess_department,
+)
 from association.organisations.imports.site_filter import FinessSiteFilter
 from association.organisations.models import TreatmentLicence
 from cms.core.dated import today
@@ -25,9 +35,29 @@ if TYPE_CHECKING:
 
 
 ACTIVITIES_SOURCE = "FINESS+, activités (Agence du numérique en santé)"
-#: The codes for « Traitement du cancer », an activity licensed under the public health code (nature AMM).
-LICENSED_NATURE_CODE, CANCER_ACTIVITY_CODE = "AMM", "QA018"
-STOPPED_EVENT_CODE = "15"
+#: The codes for « Traitement du cancer » under the regulations of 2022 (nature AMM) and of 2007 (nature AMF).
+CANCER_ACTIVITY_CODE, FORMER_CANCER_ACTIVITY_CODE = "QA018", "18"
+#: Modality of 2007 (ANS table TRE_R275) → code in cancer_activities.csv. Nuclear medicine (71) is not listed.
+FORMER_MODALITIES = {
+    "67": "2007-chimiotherapie",
+    "68": "2007-radiotherapie",
+    "69": "2007-chirurgie",
+    "70": "2007-curietherapie",
+    "71": "",
+    "89": "2007-radiotherapie",
+    "90": "2007-digestif",
+    "91": "2007-sein",
+    "92": "2007-urologie",
+    "93": "2007-thorax",
+    "94": "2007-gynecologie",
+    "95": "2007-orl-cmf",
+}
+#: The events (ANS table TRE_R376) that put an activity into service, or back into it.
+STARTING_EVENTS = {"012", "027", "041"}
+#: The events that stop, withdraw, close or suspend it.
+STOPPING_EVENTS = {"013", "015", "023", "025", "026", "028", "029", "032", "040"}
+#: The events that only grant the licence or change its holder.
+NEUTRAL_EVENTS = {"010", "021", "022", "024", "030", "031", "033", "037"}
 NO_PRACTICE_CODE = "PTS00"
 WRONG_FILE_MESSAGE = (
     "Ce fichier JSON n’est pas celui des activités de FINESS+ (« finess-activites ») : aucune activité n’y "
@@ -45,9 +75,7 @@ class FinessActivitiesStream:
         self._day = read_generation_date(file, WRONG_FILE_MESSAGE) or today().isoformat()
         site_count, numbers = 0, set()
         for _, entity in iter_legal_entities(file, WRONG_FILE_MESSAGE):
-            if not {"numFiness", "ege", "activitesAutorisees"} & set(
-                filter(entity.__contains__, EXPECTED_ENTITY_KEYS)
-            ):
+            if not any(key in entity for key in ("numFiness", "ege", "activitesAutorisees")):
                 raise BusinessRuleError(WRONG_FILE_MESSAGE)
             entity_licences = get_entity_licences(entity)
             for site in entity.nodes("ege"):
@@ -62,7 +90,7 @@ class FinessActivitiesStream:
             )
         )
         self.rows = len(numbers) + len(self._unlicensed)
-        if not numbers:
+        if not self.rows:
             raise BusinessRuleError(
                 f"Aucun site autorisé en cancérologie dans ces départements : {self._filter.description}."
             )
@@ -70,7 +98,8 @@ class FinessActivitiesStream:
             f"Fichier FINESS+{format_file_date_suffix(self._day)} : "
             f"{format_large_count(site_count, 'site lu', 'sites lus')}, "
             f"{format_large_count(len(numbers), 'autorisé', 'autorisés')} "
-            "en cancérologie dans les départements choisis."
+            "en cancérologie dans les départements choisis. Les activités arrêtées, suspendues ou pas "
+            "encore mises en œuvre ne sont pas retenues."
         ]
 
     def lines(self) -> Iterator[FileLine]:
@@ -103,9 +132,6 @@ class FinessActivitiesStream:
         return {column.column_name: cells[name] for name, column in LicenceResource.fields.items()}
 
 
-EXPECTED_ENTITY_KEYS = ("numFiness", "ege", "activitesAutorisees")
-
-
 def get_entity_licences(entity: JsonNode) -> dict[str, JsonNode]:
     """Return the licences of a legal entity, by their activiteAeId."""
     pairs = (
@@ -118,33 +144,45 @@ def get_entity_licences(entity: JsonNode) -> dict[str, JsonNode]:
 def get_site_licences(
     site: JsonNode, entity_licences: dict[str, JsonNode], day: str
 ) -> list[tuple[str, str, str, str]]:
-    """Return the sorted (code, number, start, end) of a site's cancer activities that have not ended.
+    """Return the sorted (code, number, start, end) of a site's cancer activities that are in service.
+
+    An unknown state or event is added to the code, so that the import reports it instead of publishing it.
 
     Args:
         entity_licences: The result of get_entity_licences() for the site's legal entity.
-        day: The ISO date on which the activities must not have ended.
+        day: The ISO date on which the activities must be in service.
     """
     site_licences = set()
     for activity in site.nodes("activitesExercees"):
         general = activity.node("caracteristiquesGeneriques")
-        licence = entity_licences.get(general.text("identifiantAutorisation"))
-        code = _get_cancer_activity_code(activity) or (licence and _get_cancer_activity_code(licence))
-        if not code or not _is_ongoing(activity, day) or (licence and not _is_ongoing(licence, day)):
+        licence = entity_licences.get(general.text("identifiantAutorisation"), activity)
+        granted = licence.node("caracteristiquesGeneriques")
+        code = _get_cancer_activity_code(activity) or _get_cancer_activity_code(licence)
+        if not code:
             continue
-        licence_general = licence.node("caracteristiquesGeneriques") if licence else general
-        number = general.text("numAutorisationArhgos") or licence_general.text("numAutorisationArhgos")
-        start = general.first_day("dateDebut") or licence_general.first_day("dateDebut")
-        end = general.day("dateFinEffectiveActivite") or licence_general.day("dateFinEffectiveActivite")
-        site_licences.add((code, number.replace(",", " ").replace("|", " ")[:60], start, end))
+        states = {general.text("etatObjet"), granted.text("etatObjet")}
+        events = _get_events(activity)
+        latest = next((event for on, event in reversed(events) if on <= day), None)
+        ends = [node.day("dateFinEffectiveActivite") for node in (general, granted)]
+        ends += [on for on, event in events if on > day and event in STOPPING_EVENTS]
+        end = min(filter(None, ends), default="")
+        if INACTIVE_STATE in states or latest is None or latest in STOPPING_EVENTS or (end and end <= day):
+            continue
+        if states != {ACTIVE_STATE} or latest not in STARTING_EVENTS:
+            code = f"{code} (état {'/'.join(sorted(states))} ; événement {latest})"
+        number = general.text("numAutorisationArhgos") or granted.text("numAutorisationArhgos")
+        start = general.day("dateDebutActiviteAutorisee") or granted.day("dateDebutActiviteAutorisee")
+        site_licences.add((re.sub("[,|]", " ", code), re.sub("[,|]", " ", number)[:60], start, end))
     return sorted(site_licences)
 
 
 def _get_cancer_activity_code(activity: JsonNode) -> str:
     """Return the most specific code (practice, mention, then modality) of a cancer activity, or ""."""
-    nature = activity.node("nature")
-    if nature.text("codeNature") != LICENSED_NATURE_CODE:
-        return ""
-    kind = nature.node("caracteristiquesSpecifiques").node("typeActiviteAMM")
+    specific = activity.node("nature").node("caracteristiquesSpecifiques")
+    kind, former = specific.node("typeActiviteAMM"), specific.node("typeActiviteAMF")
+    if former.text("activiteAMF") == FORMER_CANCER_ACTIVITY_CODE:
+        modality = former.text("modaliteActivite")
+        return FORMER_MODALITIES.get(modality, f"AMF-{FORMER_CANCER_ACTIVITY_CODE}-{modality}")
     if kind.text("activiteAMM") != CANCER_ACTIVITY_CODE:
         return ""
     practice = kind.text("ptsAMM")
@@ -156,11 +194,13 @@ def _get_cancer_activity_code(activity: JsonNode) -> str:
     )
 
 
-def _is_ongoing(activity: JsonNode, day: str) -> bool:
-    """Return whether an activity is active, not past its end date, and not stopped by its latest event."""
-    general = activity.node("caracteristiquesGeneriques")
-    end = general.day("dateFinEffectiveActivite")
-    if general.inactive or (end and end <= day):
-        return False
-    events = [(node.first_day("date"), node.text("codeEvenement")) for node in activity.nodes("evenement")]
-    return not events or max(events, key=lambda event: event[0])[1] != STOPPED_EVENT_CODE
+def _get_events(activity: JsonNode) -> list[tuple[str, str]]:
+    """Return the (ISO date, code) of the events that are not neutral, in the order in which they happened.
+
+    The file's own order means nothing, and the time of recording only separates the events of one day.
+    """
+    events = sorted(
+        (node.day("dateEvenement"), node.text("dateEnregistrement"), node.text("codeEvenement").zfill(3))
+        for node in activity.nodes("evenement")
+    )
+    return [(on, code) for on, _, code in events if code not in NEUTRAL_EVENTS]

@@ -13,7 +13,6 @@ from typing import TYPE_CHECKING
 
 import ijson
 
-from association.organisations.imports.finess_values import is_inactive
 from cms.backoffice.fields import parse_plausible_date
 from cms.core.errors import BusinessRuleError
 from cms.imports.streams import LimitedGzipReader
@@ -70,15 +69,6 @@ class JsonNode:
         """Return the ISO date part of a value, or "". The caller must check that the date exists."""
         match = ISO_DATE_PATTERN.match(self.text(key))
         return match[0] if match and match[0] > "1900-01-01" else ""
-
-    def first_day(self, prefix: str) -> str:
-        """Return the first date found under a key that starts with a prefix, for keys whose ending varies."""
-        keys = sorted(key for key in self._values if key.startswith(prefix.lower()))
-        return next(filter(None, map(self.day, keys)), "")
-
-    @property
-    def inactive(self) -> bool:
-        return is_inactive(self.text("etatObjet"))
 
 
 class LimitedJsonReader(LimitedGzipReader):

@@ -10,6 +10,8 @@ from association.organisations import registers
 from association.organisations.imports.finess_columns import FinessStructuresResource
 from association.organisations.imports.finess_json import JsonNode, iter_legal_entities, read_generation_date
 from association.organisations.imports.finess_values import (
+    ACTIVE_STATE,
+    INACTIVE_STATE,
     format_file_date_suffix,
     get_finess_department,
     get_town_department,
@@ -105,7 +107,7 @@ def _build_entity_cells(general: JsonNode, entity: JsonNode) -> dict[str, str]:
         "nature": LEGAL_ENTITY_CELL,
         "name": (general.text("denominationLonguePmSmsse") or general.text("denominationPm"))[:200],
         "closed_on": closed_on,
-        "state": INACTIVE_CELL if entity.inactive else "",
+        "state": _get_state_cell(entity),
     }
 
 
@@ -133,7 +135,7 @@ class FinessSite:
 
     def is_selected(self, site_filter: FinessSiteFilter) -> bool:
         """Return whether the site is selected for import."""
-        closed = bool(self.closed_on) or self.node.inactive
+        closed = bool(self.closed_on) or self.node.text("etatObjet") == INACTIVE_STATE
         return site_filter.accepts_site(self.finess, self.siret, self.department, self.category, closed)
 
     def cells(self, entity: JsonNode) -> dict[str, str]:
@@ -149,7 +151,7 @@ class FinessSite:
             "department": self.department,
             "category": self.category,
             "closed_on": self.closed_on,
-            "state": INACTIVE_CELL if self.node.inactive else "",
+            "state": _get_state_cell(self.node),
         }
         if telecom is not None:
             cells |= {"phone": telecom.text("telephone"), "email": telecom.text("courriel")}
@@ -157,23 +159,22 @@ class FinessSite:
 
     def _address_cells(self, address: JsonNode) -> dict[str, str]:
         coordinates = address.node("coordonneesGeographique")
+        # Despite their names, the « directions » are the degrees, and overseas the only usable position.
+        x, y = coordinates.text("directionLongitude"), coordinates.text("directionLatitude")
+        if not (x.strip("0.") and y.strip("0.")):
+            x, y = coordinates.text("coordonneeX"), coordinates.text("coordonneeY")
         postcode, line = address.text("codePostal"), address.text("ligneAcheminement")
         return {
             "number": address.text("numeroVoie"),
             "street_type": address.text("typeVoie"),
             "street": address.text("libelleVoie"),
             "postal_line": line if line.startswith(postcode) else f"{postcode} {line}".strip(),
-            "x": _apply_direction_sign(
-                coordinates.text("coordonneeX"), coordinates.text("directionLongitude"), "WO"
-            ),
-            "y": _apply_direction_sign(
-                coordinates.text("coordonneeY"), coordinates.text("directionLatitude"), "S"
-            ),
+            "x": x,
+            "y": y,
         }
 
 
-def _apply_direction_sign(number: str, direction: str, negative_letters: str) -> str:
-    """Return a signed coordinate. Some records mark south or west with a letter, not a minus sign."""
-    if direction[:1].upper() in negative_letters and direction and number and not number.startswith("-"):
-        return f"-{number}"
-    return number
+def _get_state_cell(node: JsonNode) -> str:
+    """Return "" for an active structure, INACTIVE_CELL for an inactive one, or else the unknown code."""
+    state = node.text("etatObjet")
+    return {ACTIVE_STATE: "", INACTIVE_STATE: INACTIVE_CELL}.get(state, state)

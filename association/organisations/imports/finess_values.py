@@ -4,8 +4,15 @@ import re
 
 from association.organisations.rules.lambert93 import is_lambert93, lambert93_to_degrees
 
-#: FINESS numbers identify overseas departments with a letter.
-OVERSEAS_DEPARTMENTS = {"9A": "971", "9B": "972", "9C": "973", "9D": "974", "9E": "975", "9F": "976"}
+#: Overseas, the first four characters of a FINESS number name the department.
+OVERSEAS_DEPARTMENTS = {
+    "9701": "971",
+    "9702": "972",
+    "9703": "973",
+    "9704": "974",
+    "9705": "975",
+    "9805": "976",
+}
 #: The bounding boxes of French territories, in degrees: ((south, north), (west, east)).
 FRANCE_BOUNDING_BOXES = (
     ((41.0, 51.5), (-5.5, 10.0)),  # metropolitan France
@@ -28,15 +35,15 @@ STREET_TYPES = {
     "RTE": "ROUTE",
     "SQ": "SQUARE",
 }
-#: The state codes of a facility that is no longer active.
-INACTIVE_STATE_CODES = frozenset({"I", "INACTIF", "F"})
+#: The two states (etatObjet) of a structure or an activity: ANS table TRE_R386.
+ACTIVE_STATE, INACTIVE_STATE = "A", "I"
 POSTAL_LINE_PATTERN = re.compile(r"([0-9]{5})\s+(.+)")
 CEDEX_PATTERN = re.compile(r"\sCEDEX(\s+[0-9]{1,2})?$", re.IGNORECASE)
 
 
 def get_finess_department(finess: str) -> str:
-    """Return the department that issued a FINESS number, from its first two characters: 31 → 31, 9A → 971."""
-    return OVERSEAS_DEPARTMENTS.get(finess[:2], finess[:2])
+    """Return the department that issued a FINESS number: 310781406 → 31, 970466728 → 974."""
+    return OVERSEAS_DEPARTMENTS.get(finess[:4], finess[:2])
 
 
 def get_town_department(insee_code: str) -> str:
@@ -72,11 +79,6 @@ def resolve_coordinates(x: float, y: float) -> tuple[float, float] | None:
 def expand_street_type(word: str) -> str:
     """Expand an abbreviated street type, such as « AV » to « AVENUE ». Other words are returned unchanged."""
     return STREET_TYPES.get(word.upper(), word)
-
-
-def is_inactive(code: str) -> bool:
-    """Return whether a state code (etatObjet) means that the facility is closed."""
-    return code.upper() in INACTIVE_STATE_CODES
 
 
 def format_file_date_suffix(day: str) -> str:

@@ -19,13 +19,17 @@ from association.organisations.services.licences import (
     undo_licence_sync,
 )
 from cms.backoffice.fields import parse_plausible_date
+from cms.core.french import format_count
 from cms.imports.columns import Column
+from cms.imports.confirmation import get_rows_to_import
+from cms.imports.formats import FileWarning
 from cms.imports.keyed_records import KeyedReader
 from cms.imports.streams import StreamedFormat
 from cms.imports.widgets import CellWidget, DateCellWidget
 
 if TYPE_CHECKING:
     from cms.imports.formats import LineResult
+    from cms.imports.models import ImportBatch
 
 
 Status = Organisation.CancerStatus
@@ -55,6 +59,17 @@ class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
 
     def record_columns(self):
         return OrganisationResource().fields | {"licences": Column(LICENCES_LABEL, widget=LicencesWidget())}
+
+    def get_confirmation_question(self, batch: ImportBatch) -> FileWarning | None:
+        """Require a review of the licences that change, because the directory shows them at once."""
+        count = get_rows_to_import(batch).filter(changes__has_key="licences").count()
+        review = FileWarning(
+            f"Les autorisations changent pour {format_count(count, 'établissement')}, et l’annuaire public "
+            "les affichera aussitôt. Comparez chaque ligne aux décisions de l’ARS, et ignorez celles dont "
+            "vous doutez.",
+            "J’ai vérifié ces changements d’autorisation",
+        )
+        return review if count else None
 
     def get_field_values(self, line, cells, line_result, reader):
         lines = reader.parse_licences(cells.get("licences") or "", line_result)
@@ -141,7 +156,8 @@ class LicenceReader(KeyedReader):
                 lines[code, number] = [self.activities[code], number, start, end]
             else:
                 line_result.add_warning(
-                    "Activité absente de la liste de valeurs : ajoutez-la, puis importez de nouveau le "
+                    "Code inconnu : cette autorisation n’est pas publiée. Renseignez-vous auprès de l’ARS. "
+                    "Si l’activité manque dans la liste de valeurs, ajoutez-la, puis importez de nouveau le "
                     "fichier.",
                     "",
                     code,
@@ -169,7 +185,9 @@ class LicencesWidget(CellWidget):
         if self._labels is None:
             self._labels = dict(CancerActivity.objects.values_list("pk", "label"))
         labels = [
-            self._labels.get(activity, "") + (f" (n° {number})" if number else "")
-            for activity, number, *_ in value or ()
+            self._labels.get(activity, "")
+            + (f" (n° {number})" if number else "")
+            + (f", fin le {'/'.join(end.split('-')[::-1])}" if end else "")
+            for activity, number, _, end in value or ()
         ]
         return " ; ".join(labels)

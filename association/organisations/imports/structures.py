@@ -64,6 +64,10 @@ class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
             line_result.add_warning(
                 "Inactif dans le fichier, sans date de fermeture : ignorez la ligne s’il est fermé.", "Statut"
             )
+        if cells.get("state") not in (None, "", INACTIVE_CELL):
+            line_result.add_error(
+                "État inconnu : videz cette cellule si la structure est ouverte.", "Statut", cells["state"]
+            )
         if values["kind"] == Kind.SITE:
             self._set_address(cells, values)
             self._set_location(cells, values, line_result, reader)

@@ -84,7 +84,7 @@ def licence(key, code="ME030", modality="MO008", practice="PTS00", **general):
             "activiteAeId": key,
             "etatObjet": "A",
             "numAutorisationArhgos": f"76-{key}",
-            "dateDebutActivite": "2024-06-01",
+            "dateDebutActiviteAutorisee": "2024-06-01",
         }
         | general,
         "nature": {
@@ -102,14 +102,19 @@ def licence(key, code="ME030", modality="MO008", practice="PTS00", **general):
     }
 
 
-def exercised(key, events=("12",), **general):
+def exercised(key, events=("010", "012"), **general):
     """Return an activity that a site carries out under a licence, an item of `activitesExercees`."""
     return {
         "caracteristiquesGeneriques": {"identifiantAutorisation": key, "etatObjet": "A"} | general,
         "nature": {"codeNature": "AMM", "caracteristiquesSpecifiques": {}},
+        # As in the agency's examples, neither the order nor the time of recording follows the events.
         "evenement": [
-            {"codeEvenement": code, "dateEvenement": f"2024-06-{day:02d}"}
-            for day, code in enumerate(events, start=1)
+            {
+                "codeEvenement": code,
+                "dateEvenement": f"2024-06-{day:02d}",
+                "dateEnregistrement": f"2025-10-{30 - day} 19:37:03",
+            }
+            for day, code in reversed(list(enumerate(events, start=1)))
         ],
     }
 

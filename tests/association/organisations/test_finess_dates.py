@@ -13,7 +13,9 @@ pytestmark = pytest.mark.django_db
 
 def test_future_licence_is_not_imported_twice():
     site = known(1)
-    future_licence = licence("A", dateDebutActivite="2090-01-01", dateFinEffectiveActivite="2097-01-01")
+    future_licence = licence(
+        "A", dateDebutActiviteAutorisee="2090-01-01", dateFinEffectiveActivite="2097-01-01"
+    )
     applied(activities(holder(1, (1, [exercised("A")]), licences=[future_licence])))
     second_batch = activities(holder(1, (1, [exercised("A")]), licences=[future_licence]))
     assert states(second_batch) == {"unchanged": 1}
@@ -31,7 +33,7 @@ def test_invalid_licence_date_rejects_only_that_licence(day):
         1,
         (1, [exercised("A")]),
         (2, [exercised("B")]),
-        licences=[licence("A", dateDebutActivite=day), licence("B", dateFinEffectiveActivite=None)],
+        licences=[licence("A", dateDebutActiviteAutorisee=day), licence("B", dateFinEffectiveActivite=None)],
     )
     batch = activities(entity)
     assert states(batch) == {"changed": 1, "refused": 1}

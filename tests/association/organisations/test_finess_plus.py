@@ -8,6 +8,7 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
+from association.organisations.imports.finess_values import get_finess_department
 from association.organisations.models import CancerActivity, Organisation, TreatmentLicence
 from cms.imports import analysis, streams
 from cms.imports.confirmation import confirm
@@ -42,7 +43,7 @@ def activities(*entities, departments=("31",), name="a.json", content=None, **ro
 
 def applied(batch):
     assert batch.error == ""
-    confirm(batch=batch, user=UserFactory())
+    confirm(batch=batch, user=UserFactory(), is_question_accepted=True)
     return batch
 
 
@@ -90,14 +91,27 @@ def test_swapped_coordinates_are_fixed_and_zeros_ignored(place, expected):
     assert position == (expected and pytest.approx(tuple(map(Decimal, expected)), abs=Decimal("0.0005")))
 
 
-def test_coordinates_accept_south_and_west_letters():
-    site = ege(1, "9A")
+def test_overseas_position_is_read_from_the_degrees_not_from_the_local_projection():
+    site = ege(1)
     site["adresse"][1] |= {"cogCommune": "97105", "codePostal": "97100"}
     site["adresse"][1]["coordonneesGeographique"] = {
-        "coordonneeX": "61.73", "coordonneeY": "16.0", "directionLatitude": "N", "directionLongitude": "W",
+        "coordonneeX": "635900.5", "coordonneeY": "1769300.5",
+        "directionLatitude": "16.0", "directionLongitude": "-61.73",
     }  # fmt: skip
     applied(structures(pmej(1, site), departments=["971"]))
     assert Organisation.objects.get().longitude == Decimal("-61.73000")
+
+
+@pytest.mark.parametrize(
+    ("number", "code"), [("970400001", "974"), ("980500001", "976"), ("2A0000001", "2A")]
+)
+def test_finess_number_gives_its_department(number, code):
+    assert get_finess_department(number) == code
+
+
+def test_site_in_an_unknown_state_is_reported():
+    row = structures(pmej(1, ege(1) | {"etatObjet": "S"})).rows.get()
+    assert row.state == "refused" and "État inconnu" in str(texts(row))
 
 
 def test_non_geographical_address_is_ignored():
@@ -277,6 +291,8 @@ def test_authorised_sites_get_their_status_and_their_licences(staffer):
     assert "Autorisé" in preview
     assert "A6 – Mammaire (n° 76-A)" in preview
     staffer.post(reverse("imports:confirm", args=[batch.pk]))
+    assert not site.licences.exists(), "the changes must be reviewed first"
+    staffer.post(reverse("imports:confirm", args=[batch.pk]), {"answered": "on"})
     site.refresh_from_db()
     assert site.cancer_status == "authorised"
     licences = site.licences.order_by("number")
@@ -299,7 +315,11 @@ def test_authorised_sites_get_their_status_and_their_licences(staffer):
     ("what", "granted"),
     [
         (exercised("A", etatObjet="I"), licence("A")),
-        (exercised("A", events=("12", "15")), licence("A")),
+        (exercised("A", events=("010", "012", "015")), licence("A")),
+        (exercised("A", events=("012", "015", "031")), licence("A")),
+        (exercised("A", events=("012", "026")), licence("A")),
+        (exercised("A", events=("010",)), licence("A")),
+        (exercised("A", events=()), licence("A")),
         (exercised("A", dateFinEffectiveActivite="2026-05-19"), licence("A")),
         (exercised("A"), licence("A", etatObjet="I")),
         (exercised("A"), licence("A", dateFinEffectiveActivite="2025-12-31")),
@@ -316,7 +336,7 @@ def test_non_cancer_activities_are_ignored():
     known(1)
     other, equipment = licence("A"), licence("B")
     other["nature"]["caracteristiquesSpecifiques"]["typeActiviteAMM"]["activiteAMM"] = "QA001"
-    equipment["nature"]["codeNature"] = "EML"
+    equipment["nature"] = {"codeNature": "EML", "caracteristiquesSpecifiques": {"typeActiviteEML": {}}}
     batch = activities(holder(1, (1, [exercised("A"), exercised("B")]), licences=[other, equipment]))
     assert "Aucun site autorisé en cancérologie" in batch.error
 
@@ -370,10 +390,39 @@ def test_manual_status_is_kept_and_licences_are_recorded():
     assert site.licences.get().activity == CancerActivity.objects.get(code="ME030")
 
 
-def test_unknown_code_gives_warning():
+@pytest.mark.parametrize(
+    ("what", "granted"),
+    [
+        (exercised("B"), licence("B", code="ME999")),
+        (exercised("B", events=("012", "099")), licence("B", code="ME042")),
+        (exercised("B", etatObjet="S"), licence("B", code="ME042")),
+        (exercised("B"), licence("B", code="ME042", etatObjet=None)),
+    ],
+)
+def test_unknown_code_is_reported_and_not_published(what, granted):
     known(1)
-    both = [exercised("A"), exercised("B")]
-    batch = activities(holder(1, (1, both), licences=[licence("A"), licence("B", code="ME999")]))
-    assert "Activité absente de la liste de valeurs" in str(texts(batch.rows.get()))
+    batch = activities(holder(1, (1, [exercised("A"), what]), licences=[licence("A"), granted]))
+    assert "Code inconnu" in str(texts(batch.rows.get()))
     applied(batch)
-    assert TreatmentLicence.objects.count() == 1
+    assert TreatmentLicence.objects.get().activity == CancerActivity.objects.get(code="ME030")
+
+
+def test_stopped_activity_ends_and_comes_back_when_it_starts_again():
+    site = known(1)
+    for events, count in [(("012",), 1), (("012", "015"), 0), (("012", "015", "012"), 1)]:
+        applied(activities(holder(1, (1, [exercised("A", events)]), licences=[licence("A")])))
+        assert site.licences.open().count() == count, events
+
+
+def test_announced_stop_is_the_end_of_the_licence():
+    site, activity = known(1), exercised("A")
+    activity["evenement"].append({"codeEvenement": "015", "dateEvenement": "2090-01-01"})
+    applied(activities(holder(1, (1, [activity]), licences=[licence("A")])))
+    assert site.licences.get().end_on == date(2090, 1, 1)
+
+
+def test_licence_of_2007_that_is_still_in_service_is_read():
+    site, kind = known(1), {"activiteAMF": "18", "modaliteActivite": "91", "formeActivite": "00"}
+    nature = {"codeNature": "AMF", "caracteristiquesSpecifiques": {"typeActiviteAMF": kind}}
+    applied(activities(holder(1, (1, [exercised("A")]), licences=[licence("A") | {"nature": nature}])))
+    assert site.licences.get().activity.code == "2007-sein"
