@@ -340,8 +340,10 @@ SECURE_REFERRER_POLICY = "strict-origin-when-cross-origin"
 SESSION_COOKIE_HTTPONLY = True
 MESSAGE_STORAGE = "cms.security.cookies.MessageStorage"
 CSRF_FAILURE_VIEW = "cms.site.views.csrf_failure"
-# The size of a form without its files. Django's defaults apply to the rest: 1,000 fields and 100 files.
+# The size of a form without its files. Django's default of 100 files applies.
 DATA_UPLOAD_MAX_MEMORY_SIZE = 6 * 1024 * 1024
+# Each block of a page is 5 to 9 fields, and a long guideline has several hundred blocks.
+DATA_UPLOAD_MAX_NUMBER_FIELDS = 10_000
 
 WAGTAIL_SITE_NAME = "Maillage"
 WAGTAILADMIN_BASE_URL = SITE_URL

@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NewsPage
+from cms.site.pages.tables import table_to_text
 from tests.browser.conftest import fill_page_title
 
 pytestmark = pytest.mark.browser
@@ -21,7 +22,8 @@ WORD_CLIPBOARD_HTML = """<html xmlns:o="urn:schemas-microsoft-com:office:office"
 <tr><td><p class=MsoNormal>Département<o:p></o:p></p></td><td><p>Invités</p></td></tr>
 <tr><td><p>Gard</p></td><td><p>1 024</p></td></tr>
 <tr><td><p>Hérault</p></td><td><p>4 133</p></td></tr></table>
-<h2>Ensuite</h2><p class=MsoNormal>Une campagne en mars.</p><!--EndFragment--></body></html>"""
+<h2>Ensuite</h2><h3>Trois</h3><h4>Quatre</h4><h5>Cinq</h5>
+<p class=MsoNormal>Une campagne en mars.</p><!--EndFragment--></body></html>"""
 PASTE = """(text, html) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData("text/html", html);
@@ -136,8 +138,40 @@ def test_word_paste_keeps_table_and_headings(news_editor):
     before, table, after = save_body(news_editor, "Une campagne en mars.")
     assert "<h2" in before.value.source
     assert "Le dépistage en 2025" in before.value.source
-    assert table.value["cells"].splitlines() == ["Département\tInvités", "Gard\t1 024", "Hérault\t4 133"]
-    assert "<h3" in after.value.source
+    assert table_to_text(table.value["cells"], "|") == "Département|Invités\nGard|1 024\nHérault|4 133"
+    assert re.findall("<h(.)", after.value.source) == ["3", "4", "5", "5"]
+
+
+def test_table_is_edited_as_a_grid(news_editor):
+    news_editor.locator(".public-DraftEditor-content").evaluate(PASTE, WORD_CLIPBOARD_HTML)
+    expect(news_editor.locator(".bo-paste-notice")).to_contain_text("Vérifiez le niveau de : « Cinq »")
+    news_editor.get_by_role("button", name="Fermer").click()
+    grid = news_editor.locator(".bo-grid")
+
+    def press(group, name):
+        grid.get_by_role("group", name=group).get_by_role("button", name=name).click()
+
+    grid.get_by_text("Gard").click()
+    press("Cellule", "Fusionner en bas")
+    press("Cellule", "Fusionner à droite")
+    expect(grid).to_contain_text("une cellule voisine de même taille")
+    grid.get_by_text("1 024").click()
+    press("Ligne", "Insérer après")
+    press("Colonne", "Supprimer")
+    grid.get_by_role("button", name="Annuler").click()
+    grid.locator("tbody tr:nth-child(2) td").click()
+    news_editor.keyboard.type("J1\n10")
+    press("Texte", "Exposant")
+    news_editor.keyboard.type("9")
+    press("Texte", "Exposant")
+    paste(news_editor, WORD % f"<p>{in_font('Symbol', 'm')}g</p>")
+    news_editor.once("dialog", lambda dialog: dialog.accept("12"))
+    press("Texte", "Lien")
+    _, table, _ = save_body(news_editor, "Une campagne en mars.")
+    assert table.value["cells"].endswith(
+        '<tbody><tr><td rowspan="3">Gard<br>Hérault</td><td>1 024</td></tr><tr><td>J1<br>10<sup>9</sup>µg'
+        '<a href="#ref-12">[12]</a></td></tr><tr><td>4 133</td></tr></tbody></table>'
+    )
 
 
 def test_word_paste_keeps_doses_and_reports_changes(news_editor):
@@ -149,12 +183,15 @@ def test_word_paste_keeps_doses_and_reports_changes(news_editor):
     notice = news_editor.locator(".bo-paste-notice")
     for message in [*(message for _, _, message in PARAGRAPHS), "Vérifiez les renvois à : « 3. »"]:
         expect(notice).to_contain_text(message)
-    expect(notice).to_contain_text("Des cellules fusionnées ont été séparées")
-    expect(news_editor.get_by_role("textbox", name="données")).to_be_visible()
+    expect(notice).not_to_contain_text("cellules fusionnées")
+    expect(news_editor.locator(".bo-grid")).to_be_visible()
     notice.get_by_role("button", name="Fermer").click()
     text, table, lists = save_body(news_editor, "Quatre")
     assert re.findall("<p>(.*?)</p>", get_html(text)) == [saved for _, saved, _ in PARAGRAPHS]
-    assert with_plain_spaces(table.value["cells"]).splitlines() == TABLE_CELLS.splitlines()
+    assert table.value["cells"] == (
+        "<table><thead><tr><th>Jour</th><th>Seuil</th></tr></thead><tbody><tr><td>J1<br>5 mg</td>"
+        '<td>10<sup>9</sup>/L<br>2 µg</td></tr><tr><td colspan="2">2400 mg</td></tr></tbody></table>'
+    )
     assert get_html(lists).startswith("<ol><li>Un<ul><li>Deux<ul><li>Trois<ul><li>Quatre")
 
 
@@ -168,7 +205,7 @@ def test_paste_inside_a_sentence_keeps_surrounding_text(news_editor):
     expect(news_editor.locator(".public-DraftEditor-content")).to_have_text("Seuil 109 fin")
     expect(news_editor.locator(".bo-paste-notice")).to_have_count(0)
     paste(news_editor, WORD % TABLE)
-    expect(news_editor.get_by_role("textbox", name="données")).to_be_visible()
+    expect(news_editor.locator(".bo-grid")).to_be_visible()
     expect(news_editor.locator("input[type=hidden][value*='⟦']")).to_have_count(0)
     before, table, after = save_body(news_editor, "Seuil 109")
     assert get_html(before).replace(" <", "<") == "<p>Seuil 10<sup>9</sup></p>"

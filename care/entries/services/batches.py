@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 
 State = Change.State
-#: Each line is a field of a single form, and Django accepts at most 1,000 fields per request.
+#: Each line is a field of a single form, which must stay short enough to read.
 MAX_BATCH_LINES = 900
 VALIDATION_LINK_MAX_AGE = timedelta(days=90)
 

@@ -64,7 +64,8 @@ def read_table(source: str, format_text: Callable[[str], str] = escape) -> tuple
         for child in element.iterchildren("td", "th"):
             while left <= MAX_COLUMNS and free_from.get(left, 0) > top:
                 left += 1
-            spans = _get_span(child, "colspan", MAX_COLUMNS), _get_span(child, "rowspan", len(rows) - top)
+            room = next((n for n in range(MAX_COLUMNS) if free_from.get(left + n, 0) > top), MAX_COLUMNS)
+            spans = _get_span(child, "colspan", room), _get_span(child, "rowspan", len(rows) - top)
             cell = Cell(_read_cell(child, format_text), left, *spans)
             rows[top].append(cell)
             left += cell.colspan

@@ -126,7 +126,7 @@ def load_image_crops_script():
 
 @hooks.register("insert_global_admin_js")
 def load_paste_scripts():
-    """Load the scripts that keep the meaning of what is pasted into any field of the back office."""
+    """Load the scripts that keep the meaning of what is pasted into any field, and the grid of tables."""
     characters = {
         "fonts": {
             "symbol": SYMBOL_FONT_TO_UNICODE,
@@ -137,10 +137,11 @@ def load_paste_scripts():
         "baseline": BASELINE_SUPERSCRIPT_PATTERN.pattern,
     }
     return format_html(
-        '<script src="{}" data-characters="{}" defer></script><script src="{}" defer></script>',
+        '<script src="{}" data-characters="{}" defer></script>' + '<script src="{}" defer></script>' * 2,
         static("cms/site/pages/clipboard-reader.js"),
         json.dumps(characters, ensure_ascii=False, separators=(",", ":")),
         static("cms/site/pages/pasted-text.js"),
+        static("cms/site/pages/table-grid.js"),
     )
 
 

@@ -1,7 +1,8 @@
 // Reads the HTML that Word, Excel, LibreOffice or a browser puts on the clipboard, as its author sees it.
 //
 // read(html) returns { blocks, changes }:
-// - a block is a paragraph { runs, heading, list, isCaption } or a table { rows } of plain texts;
+// - a block is a paragraph { runs, heading, list, isCaption } or a table { rows, html }, whose rows hold plain
+//   texts and whose HTML keeps merged cells and the format of their text;
 // - a run is { text, bold, italic, underline, script, link }, where script is "sup" or "sub";
 // - changes maps each kind of change (see MESSAGES in pasted-text.js) to the passages it concerns.
 
@@ -110,7 +111,8 @@ window.clipboardReader = (() => {
     format.removal = parent.removal || getRemoval(element, style);
     if (style["white-space"] || element.matches("pre")) format.keepsLines = /^pre/.test(style["white-space"] ?? "pre");
     if (element.matches("a") && /^(https?|mailto|tel):/i.test(element.getAttribute("href"))) {
-      format.link = element.getAttribute("href");
+      // The browser completes the links to references that are copied from a cell of the grid.
+      format.link = element.getAttribute("href").replace(`${location.origin}${location.pathname}#`, "#");
     }
     if (decoration.startsWith("none")) format.underline = false;
     // Excel gives a cell the format of its first word, then cancels it in a <font> for the others.
@@ -292,8 +294,8 @@ window.clipboardReader = (() => {
       paragraph = describeParagraph(node, style);
       if (isDataTable(node)) {
         if (node.caption) readNode(node.caption, format);
-        const rows = readRows(node, format, source);
-        if (rows.length) blocks.push({ rows });
+        const table = readTable(node, format, source);
+        if (table.rows.length) blocks.push(table);
       } else {
         if (node.matches("tr") && node.cells.length > 1) note(changes, "nestedTable");
         readChildren(node, format);
@@ -325,27 +327,68 @@ window.clipboardReader = (() => {
   const isDataTable = (element) =>
     element.matches("table") && !element.querySelector("table") && [...element.rows].some((row) => row.cells.length > 1);
 
-  // Returns the cells of a table as plain texts. The text of a merged cell is not repeated: it may be a total dose.
-  const readRows = (table, tableFormat, source) => {
+  // Returns each cell of a matrix once, with its place and size. A merged cell fills every place that it covers.
+  const listCells = (matrix) => {
+    const places = new Map();
+    matrix.forEach((row, top) => {
+      row.forEach((cell, left) => {
+        const place = places.get(cell) || { cell, top, left };
+        places.set(cell, Object.assign(place, { rowSpan: top - place.top + 1, colSpan: left - place.left + 1 }));
+      });
+    });
+    return [...places.values()];
+  };
+
+  const toTableHtml = (matrix, headerRows) => {
+    const rows = matrix.map(() => "<tr>");
+    for (const { cell, top, colSpan, rowSpan } of listCells(matrix)) {
+      rows[top] += `<td colspan="${colSpan}" rowspan="${rowSpan}">${cell.innerHTML}</td>`;
+    }
+    return `<table><thead>${rows.slice(0, headerRows).join("")}<tbody>${rows.slice(headerRows).join("")}</table>`;
+  };
+
+  // Returns paragraphs as the HTML of a cell.
+  const toHtml = (blocks) => {
+    const quote = (text) => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+    const writeRun = ({ text, bold, italic, script, link }) => {
+      const tags = [script, italic && "i", bold && "b"].filter(Boolean);
+      const html = tags.reduce((inner, tag) => `<${tag}>${inner}</${tag}>`, quote(text).replaceAll("\n", "<br>"));
+      return link ? `<a href="${quote(link)}">${html}</a>` : html;
+    };
+    return blocks
+      .map(({ list, runs }) => (list ? `${quote(list.marker)}\u00a0` : "") + runs.map(writeRun).join(""))
+      .join("<br>");
+  };
+
+  // Leaves out empty rows and columns. In plain text a merged cell is not repeated: it may be a total dose.
+  const readTable = (table, tableFormat, source) => {
     const rows = [...table.rows].map(() => []);
     const inherit = (format, element) => getFormat(element, source.getStyle(element), format);
     [...table.rows].forEach((row, top) => {
       let left = 0;
       for (const cell of row.cells) {
         const blocks = readBlocks(cell, [row.parentElement, row, cell].reduce(inherit, tableFormat), source);
-        const text = toLine(blocks);
-        if (blocks.flatMap(toLines).length > 1) note(source.changes, "cellLines", text);
-        while (rows[top][left] !== undefined) left += 1;
+        const content = { text: toLine(blocks), innerHTML: toHtml(blocks) };
+        if (blocks.flatMap(toLines).length > 1) note(source.changes, "cellLines", content.text);
+        while (rows[top][left]) left += 1;
         for (const covered of rows.slice(top, top + (cell.rowSpan || rows.length))) {
-          for (let column = left; column < left + cell.colSpan; column += 1) covered[column] = text && MERGED_CELL;
+          for (let column = left; column < left + cell.colSpan; column += 1) covered[column] = content;
         }
-        rows[top][left] = text;
-        if (text && (cell.colSpan > 1 || cell.rowSpan !== 1)) note(source.changes, "mergedCell", text);
+        if (content.text && (cell.colSpan > 1 || cell.rowSpan !== 1)) note(source.changes, "mergedCell", content.text);
       }
     });
     const columns = [...Array(Math.max(...rows.map((row) => row.length))).keys()];
-    const filled = columns.filter((column) => rows.some((row) => row[column]));
-    return rows.filter((row) => row.some(Boolean)).map((row) => filled.map((column) => row[column] || ""));
+    const filled = columns.filter((column) => rows.some((row) => row[column]?.text));
+    const matrix = rows
+      .filter((row) => row.some((cell) => cell.text))
+      .map((row) => filled.map((column) => row[column] || { text: "", innerHTML: "" }));
+    const texts = matrix.map((row) => row.map((cell) => cell.text && MERGED_CELL));
+    let headerRows = table.tHead?.rows.length || 1;
+    for (const { cell, top, left, rowSpan } of listCells(matrix)) {
+      texts[top][left] = cell.text;
+      if (top < headerRows) headerRows = Math.max(headerRows, top + rowSpan);
+    }
+    return { rows: texts, html: toTableHtml(matrix, headerRows) };
   };
 
   const read = (html) => {
@@ -362,5 +405,5 @@ window.clipboardReader = (() => {
     return { blocks: lines.map((line) => ({ runs: [{ text: line }] })), changes };
   };
 
-  return { read, readText, note, toLine, toLines, toPlainText };
+  return { read, readText, note, listCells, toHtml, toLine, toLines, toPlainText, toTableHtml };
 })();

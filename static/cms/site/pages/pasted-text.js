@@ -1,7 +1,7 @@
 // Pastes what clipboard-reader.js read into a rich text or a plain field, and tells the author what was changed.
 // A table becomes a « Tableau » block next to the text or, where the page has no such block, one line per row.
 
-(() => {
+window.pastedText = (() => {
   const { read, readText, note, toLine, toLines, toPlainText } = window.clipboardReader;
 
   // The kinds of change, the gravest first. Each message is followed by the passages concerned, if any.
@@ -18,6 +18,8 @@
     comment: "Les commentaires n’ont pas été collés",
     image: "Les images, les dessins et les zones de texte n’ont pas été collés",
     numbering: "La numérotation d’une liste a changé. Vérifiez les renvois à",
+    headingLevel: "Ce champ a moins de niveaux de titre que le texte collé. Vérifiez le niveau de",
+    aroundTable: "Seul le premier tableau a été collé, sans le texte qui l’entoure",
     bullet: "Ces puces ont été remplacées par des puces ordinaires",
     nestedTable: "Un tableau qui en contient un autre a été collé sous forme de paragraphes",
     flatTable: "Un tableau a été collé sous forme de texte, avec le signe | entre les colonnes",
@@ -34,7 +36,7 @@
   const TABLE_MARK = "⟦tableau⟧";
   // The editor puts this attribute on what is copied from it, and reads it back without loss.
   const EDITOR_COPY = "data-draftjs-conductor-fragment";
-  const HEADING_TYPES = ["header-two", "header-three", "header-four"];
+  const HEADING_TYPES = ["header-two", "header-three", "header-four", "header-five"];
   const PLAIN_FIELDS = "textarea, input[type=text], input:not([type])";
   // The editor would turn a paragraph that starts like this into a list item, and number it from 1.
   const LIST_LIKE_START = /^(\d+\.|[a-z]+\.|o|§) /;
@@ -92,6 +94,12 @@
       .flatMap((group) => group.items || [])
       .find((item) => item.type === "table" && item.addSibling);
 
+  // Forgets the changes that only a table flattened into text undergoes.
+  const keepGrids = (changes) => {
+    changes.delete("mergedCell");
+    changes.delete("cellLines");
+  };
+
   // Returns the paragraphs, with a mark in place of each table that gets a block, and the values of those blocks.
   const extractTables = (blocks, canAddTable, changes) => {
     const paragraphs = [];
@@ -99,15 +107,16 @@
     for (const block of blocks) {
       if (!block.rows) {
         paragraphs.push(block);
-      } else if (canAddTable && block.rows.length > 1 && block.rows[0].length > 1) {
+      } else if (canAddTable) {
         const caption = paragraphs.at(-1)?.isCaption ? toLine([paragraphs.pop()]) : "";
-        tables.push({ caption, cells: block.rows.map((row) => row.join("\t")).join("\n") });
+        tables.push({ caption, cells: block.html });
         paragraphs.push({ runs: [{ text: TABLE_MARK }] });
       } else {
         paragraphs.push(...block.rows.map((row) => ({ runs: [{ text: row.join(" | ") }] })));
         note(changes, "flatTable");
       }
     }
+    if (canAddTable) keepGrids(changes);
     return { paragraphs, tables };
   };
 
@@ -127,14 +136,16 @@
   };
 
   // Gives each paragraph a block type that the editor accepts. The highest headings take its highest level.
-  const assignTypes = (paragraphs, editor) => {
+  const assignTypes = (paragraphs, editor, changes) => {
     const accepted = editor.props.blockTypes.map(({ type }) => type);
     const headingTypes = HEADING_TYPES.filter((type) => accepted.includes(type));
-    const highest = Math.min(...paragraphs.map(({ heading }) => heading || Infinity));
+    const levels = [...new Set(paragraphs.map(({ heading }) => heading).filter(Boolean))].sort();
     return paragraphs.map(({ heading, list, runs }) => {
       const paragraph = { type: "unstyled", depth: 0, runs };
       if (heading) {
-        const type = headingTypes[heading > highest ? 1 : 0] || headingTypes[0];
+        const rank = levels.indexOf(heading);
+        const type = headingTypes[rank] || headingTypes.at(-1);
+        if (rank && !headingTypes[rank]) note(changes, "headingLevel", toPlainText(runs));
         return { ...paragraph, type: type || "unstyled", runs: runs.map((run) => ({ ...run, bold: !type })) };
       }
       if (!list) return paragraph;
@@ -188,7 +199,7 @@
       const [before, after] = pad("|").split("|");
       paragraphs[0].runs = [{ text: before }, ...paragraphs[0].runs, { text: after }];
     }
-    const typed = assignTypes(paragraphs, editor);
+    const typed = assignTypes(paragraphs, editor, changes);
     noteListChanges(typed, changes);
     const acceptsLinks = editor.props.entityTypes.some(({ type }) => type === "LINK");
     const fragment = convertFromRaw(toRawContent(typed, acceptsLinks, changes)).getBlockMap();
@@ -229,8 +240,7 @@
     for (const [name, value] of Object.entries(table)) {
       const field = block.querySelector(`[name$="-value-${name}"]`);
       field.value = value;
-      field.dispatchEvent(new Event("input", { bubbles: true }));
-      field.dispatchEvent(new Event("change", { bubbles: true }));
+      for (const type of ["table-grid:fill", "input", "change"]) field.dispatchEvent(new Event(type, { bubbles: true }));
     }
   };
 
@@ -277,4 +287,6 @@
 
   document.addEventListener("paste", handlePaste, true);
   document.addEventListener("drop", refuseAlteredDrop, true);
+
+  return { create, keepGrids, showChanges };
 })();

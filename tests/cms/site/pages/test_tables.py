@@ -43,6 +43,11 @@ def test_header_takes_the_rows_merged_with_it_and_short_rows_are_padded():
     ]
 
 
+def test_merged_cells_never_overlap():
+    rows, _ = read_table("<table><tr><td>a<td rowspan=2>b<tr><td colspan=3>c")
+    assert [cell.colspan for cell in rows[1]] == [1]
+
+
 @given(
     st.lists(st.lists(st.tuples(st.integers(0, 3), st.integers(0, 9)), min_size=1, max_size=3), max_size=4)
 )
