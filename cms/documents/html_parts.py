@@ -17,12 +17,12 @@ if TYPE_CHECKING:
 NODE_TYPES = {"b": "strong", "strong": "strong", "i": "emph", "em": "emph"} | dict.fromkeys(
     ("p", "div", "section", "figure", "blockquote", "details", "dl", "dd", "header", "aside"), "par"
 )
-INLINE_NODE_TYPES = {"strong", "emph", "break", "aside", "sup", "sub"}
+INLINE_NODE_TYPES = {"strong", "emph", "break", "aside", "sup", "sub", "link"}
 #: These elements only make sense on screen. The text next to them, or a replacement note, gives their
 #: content.
 SKIPPED_TAGS = {"svg", "script", "video", "button", "noscript"}
 REPLACEMENT_NOTES = {
-    "img": "Image : voir à la fin du document, ou sur le site.",
+    "img": "Image : voir sur le site.",
     "form": "Formulaire à remplir sur le site.",
 }
 
@@ -30,19 +30,26 @@ REPLACEMENT_NOTES = {
 def html_to_parts(html: str) -> list[str | dict]:
     """Convert HTML to a list of strings and {"tag", "children"} nodes.
 
-    The tags are par, line, strong, emph, sup, sub, aside, break, heading, list, enum, table and box. Headings
-    are renumbered so that no level is skipped (PDF/UA-1). An external link is followed by its URL.
+    The tags are par, line, strong, emph, sup, sub, aside, break, link, heading, list, enum, table, box,
+    picture (an <img> with `data-file`) and contents (an element with `data-contents`). Headings are
+    renumbered so that no level is skipped (PDF/UA-1). An external link is followed by its URL. A link to the
+    `id` of a heading or a paragraph stays a link, except in what is repeated: headings and table headers.
     """
     from lxml.html import fragment_fromstring
 
     root = fragment_fromstring(html, create_parent="div")
-    for link in root.xpath(".//a[starts-with(@href, 'http')]"):
+    for link in root.xpath(".//a[starts-with(@href, 'http')][not(contains(., @href))]"):
         link.tail = f" ({link.get('href')}){link.tail or ''}"
-    level = 1
-    for heading in root.iter("h2", "h3", "h4"):
+    ranks: list[str] = []
+    for heading in root.iter("h2", "h3", "h4", "h5"):
         if to_template_value(heading.text_content()).strip():
-            level = min(int(heading.tag[1]), level + 1)
-            heading.set("level", str(level))
+            ranks = [*(rank for rank in ranks if rank < heading.tag), heading.tag]
+            heading.set("level", str(len(ranks) + 1))
+    targets = {target.get("id"): target for target in reversed(root.xpath(".//*[@id][@level or self::p]"))}
+    for link in root.xpath(".//a[starts-with(@href, '#')][not(ancestor::thead or ancestor::*[@level])]"):
+        if (label := link.get("href")[1:]) in targets and link.text_content().strip():
+            link.set("to", label)
+            targets[label].set("label", label)
     return _convert_children(root)
 
 
@@ -71,7 +78,9 @@ def _is_inline(part: str | dict) -> bool:
 def _has_content(part: str | dict) -> bool:
     if isinstance(part, str):
         return bool(part.strip())
-    return part["tag"] in ("table", "list", "enum") or any(map(_has_content, part["children"]))
+    return part["tag"] in ("table", "list", "enum", "picture", "contents") or any(
+        map(_has_content, part["children"])
+    )
 
 
 def _collapse_whitespace(text: str | None) -> str:
@@ -82,18 +91,31 @@ def _node(tag: str, children: list, **attributes: object) -> list[str | dict]:
     return [{"tag": tag, "children": children, **attributes}]
 
 
+def _convert_marked_element(element: HtmlElement) -> list[str | dict]:
+    """Return the node of an element whose role an attribute gives, or else an empty list."""
+    if file := element.get("data-file"):
+        return _node("picture", [], file=file, alt=element.get("alt"), width=int(element.get("width")))
+    if element.get("data-contents") is not None:
+        return _node("contents", [])
+    if element.get("to"):
+        return _node("link", _convert_children(element), to=element.get("to"))
+    if level := element.get("level"):
+        return _node("heading", _convert_children(element), level=int(level), label=element.get("label"))
+    return _node("par", _convert_children(element), label=label) if (label := element.get("label")) else []
+
+
 def _convert_element(element: HtmlElement) -> list[str | dict]:
     tag, classes = element.tag, element.get("class", "").split()
     if not isinstance(tag, str) or tag in SKIPPED_TAGS:
         return []
+    if nodes := _convert_marked_element(element):
+        return nodes
     if tag in REPLACEMENT_NOTES:
         return _node("par", _node("emph", [REPLACEMENT_NOTES[tag]]))
     if tag == "br":
         return _node("break", [])
     if tag in SCRIPT_CHARACTERS:
         return _convert_script(element)
-    if element.get("level"):
-        return _node("heading", _convert_children(element), level=int(element.get("level")))
     if tag in ("ul", "ol"):
         return _node(
             "list" if tag == "ul" else "enum", [_convert_children(item) for item in element.findall("li")]
@@ -111,15 +133,19 @@ def _convert_element(element: HtmlElement) -> list[str | dict]:
 def _convert_script(element: HtmlElement) -> list[str | dict]:
     """Return a superscript or subscript, in Unicode where possible: copied or read aloud, 10⁹ stays 10⁹."""
     text = _collapse_whitespace(element.text_content())
-    if set(text.strip()) <= SCRIPT_CHARACTERS[element.tag].keys():
+    if set(text.strip()) <= SCRIPT_CHARACTERS[element.tag].keys() and element.find(".//a[@to]") is None:
         return [format_script(text, element.tag)]
     return _node(element.tag, _convert_children(element))
 
 
 def _convert_table(element: HtmlElement) -> list[str | dict]:
-    rows = [[_convert_children(cell) for cell in row.iterchildren("th", "td")] for row in element.iter("tr")]
-    width = max(map(len, rows), default=0)
-    caption = [
-        _node("par", _node("strong", _convert_children(child)))[0] for child in element.findall("caption")
-    ]
-    return caption + (_node("table", [row + [[]] * (width - len(row)) for row in rows]) if width else [])
+    """Return a table whose children are its rows of cells. Every row must fill the width of the table."""
+    rows = [[_convert_cell(cell) for cell in row.iterchildren("th", "td")] for row in element.iter("tr")]
+    caption = [_convert_children(child) for child in element.findall("caption")]
+    header_rows = len(element.findall("thead/tr"))
+    return _node("table", rows, header_rows=header_rows, caption=caption) if any(rows) else []
+
+
+def _convert_cell(cell: HtmlElement) -> dict:
+    spans = {name: int(cell.get(name, 1)) for name in ("colspan", "rowspan")}
+    return {"children": _convert_children(cell), "is_title": cell.tag == "th", **spans}

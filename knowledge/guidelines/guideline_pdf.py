@@ -12,6 +12,7 @@ from django.template.loader import render_to_string
 from cms.core.french import french_date
 from cms.documents import pdf
 from cms.documents.html_parts import html_to_parts
+from cms.documents.stored_pdfs import read_file
 from cms.site.pages.images.image_serving import is_public_image
 
 if TYPE_CHECKING:
@@ -33,16 +34,12 @@ def has_brief(text: GuidelinePage) -> bool:
 
 
 def _get_public_images(displayed: DisplayedText) -> list[tuple[str, Model]]:
-    """Return the (title, image) pairs of the body, then of the decision trees, to print at the end.
+    """Return the (title, image) pairs of the decision trees, to print at the end.
 
     Anyone can download the PDF, so restricted images are left out.
     """
-    blocks = [
-        block.value for block in displayed.text.body if block.block_type == "picture" and block.value["image"]
-    ]
     trees = [(tree.title, tree.rendition.image) for tree in displayed.trees if tree.rendition]
-    images = [(picture["caption"] or picture["image"].title, picture["image"]) for picture in blocks] + trees
-    return [(title, image) for title, image in images if is_public_image(image)]
+    return [(title, image) for title, image in trees if is_public_image(image)]
 
 
 def _get_warning(displayed: DisplayedText) -> str:
@@ -55,7 +52,10 @@ def _get_warning(displayed: DisplayedText) -> str:
 def build_pdf(displayed: DisplayedText, request: HttpRequest, *, brief: bool) -> bytes:
     """Build the PDF of a published guideline, or of its one-page summary if `brief` is true."""
     text, version = displayed.text, displayed.version
-    context = {"displayed": displayed, "page": text, "callouts": get_callouts(text) if brief else ()}
+    pictures = [block.value["image"] for block in displayed.blocks if block.block_type == "picture"]
+    images = {image.pk: image for image in pictures if not brief and image and is_public_image(image)}
+    callouts = get_callouts(text) if brief else ()
+    context = {"displayed": displayed, "page": text, "callouts": callouts, "printed_images": images}
     name = "summary" if brief else "full_text"
     html = render_to_string(f"knowledge/guidelines/pdf/{name}.html", context, request)
     data = {
@@ -71,6 +71,8 @@ def build_pdf(displayed: DisplayedText, request: HttpRequest, *, brief: bool) ->
         "brief": brief,
     }
     with pdf.temporary_template_folder() as folder:
+        for pk, image in images.items():
+            (folder / f"image-{pk}.png").write_bytes(read_file(image.get_rendition(PDF_IMAGE_SPEC).file))
         for index, (title, image) in enumerate(() if brief else _get_public_images(displayed)):
             with image.get_rendition(PDF_IMAGE_SPEC).open_file() as picture:
                 (folder / f"{index}.png").write_bytes(picture.read())

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.utils import timezone
+from django.utils.text import slugify
 from wagtail.images import get_image_model
 from wagtail.rich_text import RichText
 
@@ -16,6 +17,7 @@ from knowledge.guidelines import authors_and_reviewers
 from knowledge.guidelines.blocks import CaseClass
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import PublicStatus
+from knowledge.guidelines.sections import add_anchors, get_sections
 
 if TYPE_CHECKING:
     from wagtail.blocks import StructValue
@@ -86,6 +88,10 @@ class DisplayedText:
     withdrawn_on: object = None
     withdrawal_reason: str = ""
     people: AuthorsAndReviewers | None = None
+    #: The headings of the text, the box « L’essentiel » if it has exactly one, and its other blocks.
+    sections: list = field(default_factory=list)
+    essential: object = None
+    blocks: list = field(default_factory=list)
     cases: list = field(default_factory=list)
     trees: list = field(default_factory=list)
     attachments: list = field(default_factory=list)
@@ -171,9 +177,18 @@ def _build_displayed_text(text, lifecycle, version, people, versions, groups_pag
     )
 
 
-def load_stream_fields(text: GuidelinePage) -> dict[str, list]:
-    """Load the clinical situations, decision trees and attachments, as arguments for DisplayedText."""
+def load_stream_fields(text: GuidelinePage) -> dict[str, Any]:
+    """Load the text, clinical situations, decision trees and attachments, as arguments for DisplayedText."""
+    sections = get_sections(text.body.raw_data)
+    blocks = list(text.body.stream_block.to_python(add_anchors(text.body.raw_data, sections)))
+    callouts = [block for block in blocks if block.block_type == "callout"]
+    essentials = [block for block in callouts if slugify(block.value["title"]) == "lessentiel"]
+    # Several such boxes each sum up their own chapter, and would mislead away from it.
+    essential = essentials[0] if len(essentials) == 1 else None
     return {
+        "sections": [section for section in sections if section.title],
+        "essential": essential,
+        "blocks": [block for block in blocks if block is not essential],
         "cases": group_situations(text),
         "trees": get_decision_trees(text),
         "attachments": get_public_attachments(text),

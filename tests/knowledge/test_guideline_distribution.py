@@ -53,11 +53,13 @@ def test_both_pdfs_contain_published_text_not_draft(site, client):
 def test_every_kind_of_block_prints(site, client, media):
     status = making.published(site, body=every_block(pages=[site.news]))
     full_pdf = read(client.get(f"{status.page.url}a-imprimer/").content)
-    assert full_pdf.tagged and "En image" in full_pdf.words
+    assert full_pdf.tagged and "Image : voir sur le site" not in full_pdf.words
     CollectionViewRestriction.objects.create(
         collection=Collection.get_first_root_node(), restriction_type="login"
     )
-    assert "En image" not in read(client.get(f"{status.page.url}a-imprimer/").content).words
+    restricted_pdf = client.get(f"{status.page.url}a-imprimer/").content
+    assert "Image : voir sur le site" in read(restricted_pdf).words
+    assert b"/Figure" not in restricted_pdf
 
 
 def test_long_summary_shrinks_then_overflows_without_loss(site, client):
@@ -77,7 +79,12 @@ def test_pdf_flags_withdrawal_and_empty_summary_is_not_offered(site, client):
 
 
 def test_pdf_headings_skip_no_level():
-    assert [part["level"] for part in html_to_parts("<h4>a</h4><h4>b</h4><h2>c</h2>")] == [2, 3, 2]
+    assert [part["level"] for part in html_to_parts("<h4>a</h4><h2>b</h2><h5>c</h5><h5>d</h5>")] == [
+        2,
+        2,
+        3,
+        3,
+    ]
 
 
 def test_dispatch_reaches_general_practitioners_and_partners_once(site, editor):

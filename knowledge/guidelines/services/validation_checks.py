@@ -13,6 +13,8 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from django.utils.html import strip_tags
+from django.utils.text import capfirst
+from wagtail.fields import StreamField
 from wagtail.models import Revision
 
 from association.people.models import Person, Specialty
@@ -28,7 +30,8 @@ from knowledge.guidelines.rules import (
     ValidationRequirement,
     get_unmet_requirements,
 )
-from knowledge.models import GuidelineReview
+from knowledge.guidelines.sections import get_raw_text, get_sections
+from knowledge.models import GuidelinePage, GuidelineReview
 
 if TYPE_CHECKING:
     from knowledge.guidelines.models.versions import GuidelineLifecycle
@@ -106,10 +109,21 @@ def get_validation_errors(
             declarations=tuple((str(person), status) for person, status in own_authors),
         )
     )
-    prose = f"{get_block_values(content, 'body')} {content.get('method', '')}"
     return [
         REQUIREMENT_MESSAGES[item.requirement].format(subject=item.subject) for item in unmet
-    ] + get_placeholder_errors(prose)
+    ] + get_draft_marks(content)
+
+
+def get_draft_marks(content: dict) -> list[str]:
+    """Return a message for each section or field of a revision's content that holds a draft mark."""
+    sections = get_sections(json.loads(content.get("body") or "[]"))
+    places = [(section.title or "Début du texte", f"{section.title} {section.text}") for section in sections]
+    for name in ("title", *GuidelinePage.searched_fields):
+        if name != "body" and content.get(name):
+            field = GuidelinePage._meta.get_field(name)
+            value = get_block_values(content, name) if isinstance(field, StreamField) else content[name]
+            places.append((capfirst(field.verbose_name), get_raw_text(value)))
+    return [f"« {place} » – {error}" for place, text in places for error in get_placeholder_errors(text)]
 
 
 def get_block_values(content: dict, field_name: str) -> list:

@@ -5,18 +5,44 @@
   if type(part) == str {
     part
   } else if part.tag == "table" {
-    let rows = part.children.map(row => row.map(drawn))
-    let columns = rows.first().len()
-    let cells = table(columns: columns, table.header(..rows.first().map(strong)), ..rows.slice(1).flatten())
+    let columns = part.children.first().map(cell => cell.colspan).sum()
+    let cells(rows, ..style) = rows.flatten().map(cell => table.cell(
+      colspan: cell.colspan,
+      rowspan: cell.rowspan,
+      ..style,
+      if cell.is_title { strong[#drawn(cell.children)] } else [#drawn(cell.children)],
+    ))
+    let head = cells(part.children.slice(0, part.header_rows), fill: line-colour.lighten(60%))
+    for caption in part.caption { block(sticky: true, above: 14pt, strong[#drawn(caption)]) }
     // Smaller as it gets wider, and a word longer than its cell may break anywhere: none runs over its neighbour.
-    show regex("\\p{L}{9,}"): word => if columns > 5 { word.text.clusters().join(sym.zws) } else { word }
-    text(size: calc.min(1, 7 / columns) * 0.5em + 0.4em, cells)
+    show regex("\\p{L}{9,}"): word => if columns > 7 { word.text.clusters().join(sym.zws) } else { word }
+    set text(size: calc.min(1, 7 / columns) * 0.5em + 0.4em, hyphenate: columns > 4)
+    table(
+      columns: columns,
+      stroke: 0.5pt + line-colour,
+      ..if head.len() > 0 { (table.header(..head),) },
+      ..cells(part.children.slice(part.header_rows)),
+    )
+  } else if part.tag == "picture" {
+    // At most the size it has on a screen, and never more than a page.
+    layout(room => {
+      let wide = image(part.file, alt: part.alt, width: calc.min(room.width, part.width * 0.75pt))
+      block(sticky: true, if measure(wide).height > 20cm { image(part.file, alt: part.alt, height: 20cm) } else { wide })
+    })
+  } else if part.tag == "contents" {
+    context if query(heading).len() > 12 {
+      block(sticky: true, above: 18pt, text(size: 13pt, weight: "bold")[Sommaire])
+      show outline.entry.where(level: 2): set text(weight: "bold")
+      outline(title: none, indent: level => calc.max(level - 1, 0) * 1em, target: heading.where(level: 2).or(..(3, 4, 5).map(level => heading.where(level: level))))
+    }
+  } else if part.tag == "link" {
+    link(label(part.to), drawn(part.children))
   } else if part.tag == "list" {
     list(..part.children.map(drawn))
   } else if part.tag == "enum" {
     enum(..part.children.map(drawn))
   } else if part.tag == "heading" {
-    heading(level: part.level, drawn(part.children))
+    [#heading(level: part.level, drawn(part.children))#if part.label != none { label(part.label) }]
   } else if part.tag == "box" {
     block(width: 100%, inset: 8pt, stroke: 1pt + if part.warns { madder } else { line-colour }, radius: 3pt, {
       if part.warns { par(text(fill: madder, weight: "bold")[Attention]) }
@@ -38,6 +64,7 @@
     linebreak()
   } else {
     parbreak()
+    if "label" in part [#metadata(none)#label(part.label)]
     drawn(part.children)
     parbreak()
   }

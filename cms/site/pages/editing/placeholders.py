@@ -2,7 +2,8 @@
 
 An identity placeholder, such as « [téléphone du réseau] », is replaced at render time with the value from the
 « Identité du réseau » settings, which keeps legal notices up to date. Editors must replace « [à compléter…] »
-and « [à vérifier…] » themselves: a page that contains one cannot be published.
+and « [à vérifier…] » themselves, as well as « (cellule fusionnée) », which a table pasted as plain text
+leaves: a page that contains one cannot be published.
 """
 
 import re
@@ -22,7 +23,9 @@ IDENTITY_PLACEHOLDERS = {
     "adresse e-mail du réseau": "email",
 }
 IDENTITY_PLACEHOLDER_PATTERN = re.compile(rf"\[({'|'.join(IDENTITY_PLACEHOLDERS)})\]")
-UNFILLED_PLACEHOLDER_PATTERN = re.compile(r"\[à (?:compléter|vérifier)[^\[\]]*\]", re.IGNORECASE)
+UNFILLED_PLACEHOLDER_PATTERN = re.compile(
+    r"\[à\s(?:compléter|vérifier)[^\[\]]*\]|\(cellule\sfusionnée\)", re.IGNORECASE
+)
 
 
 def fill_identity_placeholders(text: str) -> str:

@@ -1,0 +1,84 @@
+"""A long guideline: its contents, its references, its draft marks and its PDF."""
+
+import json
+import re
+
+import pytest
+
+from cms.core.errors import BusinessRuleError
+from cms.documents.html_parts import html_to_parts
+from cms.site.pages.editing.rich_text_editor import RichTextEditor
+from knowledge.guidelines import public_page
+from knowledge.guidelines.blocks import GUIDELINE_BLOCKS
+from knowledge.guidelines.services.validation_checks import get_draft_marks
+from knowledge.models import GuidelinePage
+from tests.cms.documents.reading import read
+from tests.knowledge import making
+
+ESSENTIAL = ("callout", {"tone": "info", "title": "L'essentiel", "text": "<p>Opérer tôt.</p>"})
+CITATION = '<a href="#ref-7">[7]</a>'
+ROWS = f'<tr><td rowspan="2">FOLFOX {CITATION}</td><td>85</td></tr><tr><td>400</td></tr>' * 40
+BODY = [
+    ("paragraph", "".join(f"<h2>{n} Stade {n}</h2><h3>{n}.1 Suivi</h3><p>Voir.</p>" for n in range(1, 7))),
+    ESSENTIAL,
+    ("table", {"cells": f'<table><tr><th colspan="2">Posologie {CITATION}</th></tr>{ROWS}</table>'}),
+    ("references", '<p>7. Essai MOSAIC. <a href="#ref-99">[99]</a></p><p>7. Doublon.</p>'),
+]
+
+
+def test_page_opens_on_the_essential_and_the_contents_and_every_link_has_its_target(site, client):
+    html = client.get(making.published(site, body=BODY).page.url).text
+    assert html.count("Opérer tôt.") == 1
+    assert html.index("Opérer tôt.") < html.index('id="sommaire"') < html.index('id="patients"')
+    links = set(re.findall('href="#([^"]+)"', html))
+    assert links > {"s-stade-2-suivi", "ref-7", "sommaire", "sources"}
+    assert links - set(re.findall('id="([^"]+)"', html)) == {"ref-99"}
+
+
+def test_essentials_of_several_chapters_stay_in_their_place():
+    displayed = public_page.load_stream_fields(GuidelinePage(body=[ESSENTIAL, ESSENTIAL]))
+    assert (displayed["essential"], len(displayed["blocks"])) == (None, 2)
+
+
+def test_pdf_has_contents_and_repeats_the_header_of_a_table(site, client):
+    pdf = read(client.get(f"{making.published(site, body=BODY).page.url}a-imprimer/").content)
+    assert pdf.words.count("6.1 Suivi") == 2
+    assert pdf.words.count("Posologie") > 1
+    assert (pdf.tagged, pdf.words.count("FOLFOX")) == (True, 40)
+
+
+def test_pdf_links_a_citation_only_if_it_has_a_reference():
+    text, entry = html_to_parts(f'<p>{CITATION}<a href="#ref-8">[8]</a></p><p id="ref-7">7. Essai</p>')
+    assert text["children"] == [{"tag": "link", "children": ["[7]"], "to": "ref-7"}, "[8]"]
+    assert entry["label"] == "ref-7"
+
+
+def test_editor_keeps_heading_levels_and_citations():
+    editor = RichTextEditor(features=dict(GUIDELINE_BLOCKS)["paragraph"].features)
+    html = f'<h5>1.1.1.1 Dose</h5><p>Oui {CITATION}<a href="#note-1"><sup>(1)</sup></a></p>'
+    saved = editor.value_from_datadict({"text": editor.format_value(html)}, {}, "text")
+    assert re.sub(r' data-block-key="\w+"', "", saved) == html
+
+
+def test_draft_marks_are_listed_with_their_place():
+    body = [
+        {"type": "paragraph", "value": "<p>[à vérifier]</p><h2>2 Doses</h2><p>[à <b>compléter</b>]</p>"},
+        {"type": "table", "value": {"cells": "A\tB\nFOLFOX\t(cellule fusionnée)"}},
+    ]
+    situations = [{"type": "situation", "value": {"situation": "[À vérifier]"}}]
+    content = {
+        "body": json.dumps(body),
+        "situations": json.dumps(situations),
+        "introduction": "[à compléter]",
+    }
+    assert [message.replace("\u00a0", " ") for message in get_draft_marks(content)] == [
+        "« Début du texte » – Avant de publier, complétez : [à vérifier].",
+        "« 2 Doses » – Avant de publier, complétez : [à compléter], (cellule fusionnée).",
+        "« Chapeau » – Avant de publier, complétez : [à compléter].",
+        "« Situations cliniques » – Avant de publier, complétez : [À vérifier].",
+    ]
+
+
+def test_draft_mark_outside_the_recommendations_prevents_validation(site):
+    with pytest.raises(BusinessRuleError, match=r"Résumé pour les patients.*cellule fusionnée"):
+        making.validated(making.draft(site, patient_summary="<p>(cellule fusionnée)</p>"))
