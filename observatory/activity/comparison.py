@@ -9,7 +9,8 @@ from typing import Any, NamedTuple
 from association.records.working_days import is_working_day
 from cms.core.french import french_date
 from observatory.activity import rules
-from observatory.uploads.models import FortnightTotal, MeetingCount
+from observatory.activity.centres import get_meetings_with_centre
+from observatory.uploads.models import FortnightTotal
 from observatory.uploads.rules.counts import Counts
 
 #: Months, quarters and years differ by up to this many days, and still count as equally long. Other periods
@@ -74,8 +75,8 @@ class PeriodActivity:
                 (rules.first_day(number) - first).days,
             )
             self.submitted[board] |= (days << offset if offset > 0 else days >> -offset) & self.mask
-        rows = MeetingCount.objects.overlapping(first, last)
-        for row in rows.values_list("board", "on", "until", *Counts._fields, named=True):
+        rows = get_meetings_with_centre().overlapping(first, last)
+        for row in rows.values_list("board", "centre", "on", "until", *Counts._fields, named=True):
             if row.on >= first:
                 self.meetings[row.board].append(row)
             if row.until:
@@ -83,10 +84,6 @@ class PeriodActivity:
                 self.spans[row.board].append(span & self.mask)
                 if row.on < first or row.until > last:
                     self.submitted[row.board] &= ~span
-
-    def compute_total(self, measure: Measure, boards: Iterable[int]) -> float | None:
-        """Return a measure over everything that these boards submitted, whether or not it can be compared."""
-        return measure.compute(row for board in boards for row in self.meetings[board])
 
 
 class ComparedMeasure(NamedTuple):
@@ -128,6 +125,12 @@ class PeriodComparison:
                 missing |= split
             if now & before & ~missing and not (self.is_weekly and missing):
                 self.missing[board] = missing
+
+    def describe_coverage(self, compared: Iterable[int], listed: Collection[int]) -> str:
+        """Return the share of the listed boards' days that are compared, as a percentage."""
+        days = self.periods[0].mask & ~self.surplus
+        received = sum((days & ~self.missing[board]).bit_count() for board in compared)
+        return rules.format_coverage(received, days.bit_count() * len(listed))
 
     def is_compared(self, period: PeriodActivity, board: int, day: date) -> bool:
         return board in self.missing and not self.missing[board] >> (day - period.first).days & 1

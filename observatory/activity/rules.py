@@ -342,6 +342,11 @@ def format_figure(number: float) -> str:
     return f"{round(number):,}".replace(",", "\u202f")
 
 
+def format_coverage(received: int, expected: int) -> str:
+    """Format a share as « 28,6 % », rounded down so that only a complete one reads « 100 % »."""
+    return f"{1000 * received // expected / 10:g} %".replace(".", ",") if expected else "–"
+
+
 def format_percent_change(now: float, before: float | None, digits: int = 1) -> str:
     """Format a change as « +15,3 % », « −21 % » or « stable ». Return "" if `before` is 0 or None."""
     if not before:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date
 from typing import TYPE_CHECKING
@@ -15,6 +15,7 @@ from association.records.names import normalize_for_search
 from care.models import TumorBoard
 from cms.core.dated import today
 from observatory.activity import rules
+from observatory.activity.centres import CentreHistory, get_centre_on, load_centre_histories
 from observatory.activity.models import ExcludedPeriod
 from observatory.activity.rules import FORTNIGHTS_PER_YEAR, FortnightComparison
 from observatory.configuration import ObservatorySettings
@@ -26,7 +27,7 @@ if TYPE_CHECKING:
 
 #: The number of fortnights that screens and bulletins list individually.
 RECENT_FORTNIGHT_COUNT = 6
-REGION_SCOPE_KEY = "region"
+REGION_SCOPE_KEY, OTHER_CENTRES_SCOPE_KEY = "region", "3c-autres"
 SCOPE_KINDS = {
     "departement": "Par département",
     "3c": "Par 3C",
@@ -40,7 +41,7 @@ ALERT_SCOPE_KINDS = ("3c", "localisation")
 
 @dataclass(frozen=True)
 class BoardScope:
-    """A group of boards, according to the current directory.
+    """A group of boards.
 
     Attributes:
         key: "region", "3c-12", "localisation-thorax", "departement-33", "rcp-7"…
@@ -56,13 +57,24 @@ class BoardScope:
         return self.key.partition("-")[0]
 
 
-def build_scopes(boards: Collection[TumorBoard], kinds: Collection[str]) -> dict[str, BoardScope]:
-    """Group boards into scopes, by key: the region first, then the scopes of these kinds, sorted by label."""
-    parts = defaultdict(set)
+def build_scopes(
+    boards: Collection[TumorBoard],
+    kinds: Collection[str],
+    histories: Mapping[int, CentreHistory],
+    days: Collection[date],
+) -> dict[str, BoardScope]:
+    """Group boards into scopes, by key: the region first, then the scopes of these kinds, sorted by label.
+
+    A 3C has the boards that belonged to it on all these `days`. The keys do not depend on the days.
+    """
+    others = OTHER_CENTRES_SCOPE_KEY, "Sans 3C, ou ayant changé de 3C"
+    past = {centre for board in boards for _, centre in histories[board.pk] if centre}
+    names = {centre: (f"3c-{centre.pk}", str(centre)) for centre in past}
+    parts: dict[tuple[str, str], set] = defaultdict(set, {name: set() for name in (*names.values(), others)})
     for board in boards:
         parts[f"rcp-{board.pk}", f"{board.title}, {board.organisation}"].add(board.pk)
-        if board.centre:
-            parts[f"3c-{board.centre_id}", str(board.centre)].add(board.pk)
+        centre, *later = {get_centre_on(histories[board.pk], day) for day in days}
+        parts[names[centre] if centre and not later else others].add(board.pk)
         if department := board.organisation.department:
             parts[f"departement-{department.code}", department.name].add(board.pk)
         for site in board.sites.all():
@@ -138,10 +150,12 @@ class FortnightlySeries:
 
     @cached_property
     def scopes(self) -> dict[str, BoardScope]:
-        """Scopes by key: the region first, then those that have counts, sorted by label."""
-        return build_scopes(
-            [self.boards[key] for key in set().union(*self.counts.values())], ALERT_SCOPE_KINDS
+        """Scopes by key, with the 3Cs as they were in the last fortnight: the region, then by label."""
+        boards = [self.boards[key] for key in set().union(*self.counts.values())]
+        scopes = build_scopes(
+            boards, ALERT_SCOPE_KINDS, load_centre_histories(boards), [rules.last_day(self.last)]
         )
+        return {key: scope for key, scope in scopes.items() if key != OTHER_CENTRES_SCOPE_KEY}
 
     def get_counts(self, scope: BoardScope, fortnight: int) -> dict[int, int]:
         """Return the count of each board (by id) of a scope that submitted a fortnight."""

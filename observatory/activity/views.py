@@ -1,6 +1,8 @@
 """The back-office screen of tumour board activity: two periods compared, and the recent fortnights."""
 
 from datetime import date, timedelta
+from types import SimpleNamespace
+from typing import Any
 
 from django import forms
 from django.urls import reverse
@@ -15,8 +17,10 @@ from cms.backoffice.fields import DateField
 from cms.backoffice.views.inspection import CollapsedTableSection, TableSection
 from cms.core.dated import today
 from observatory.activity import rules, services
+from observatory.activity.centres import load_centre_histories
 from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison, format_value
 from observatory.activity.series import (
+    OTHER_CENTRES_SCOPE_KEY,
     REGION_SCOPE_KEY,
     SCOPE_KINDS,
     BoardScope,
@@ -26,7 +30,8 @@ from observatory.activity.series import (
     list_submitter_names,
     load_boards,
 )
-from observatory.indicators.sources.boards import get_meetings_with_centre
+from observatory.indicators.sources.boards import DECLARED_GAP_LABEL, get_declared_gaps
+from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Alert, Bulletin, ExcludedPeriod, Extract, ObservatoryPage, ObservatorySettings
 
 #: Maps each exported field of a meeting to its heading.
@@ -135,7 +140,8 @@ class ActivityView(reports.ReportView):
 
     def get(self, request, *args, **kwargs):
         self.boards = load_boards()
-        self.scopes = build_scopes(self.boards.values(), SCOPE_KINDS)
+        histories = load_centre_histories(self.boards.values())
+        self.scopes = build_scopes(self.boards.values(), SCOPE_KINDS, histories, [today()])
         self.settled = rules.get_last_ended_fortnight(
             today(), ObservatorySettings.current().settling_days + 1
         )
@@ -143,6 +149,8 @@ class ActivityView(reports.ReportView):
         if not self.form.is_valid():
             return self.render_to_response(super().get_context_data(form=self.form))
         data = self.form.cleaned_data
+        days = [data[name] for name in ("du", "au", "reference_du", "reference_au")]
+        self.scopes = build_scopes(self.boards.values(), SCOPE_KINDS, histories, days)
         self.scope, self.measure = self.scopes[data["perimetre"]], MEASURES[data["mesure"]]
         self.comparison = PeriodComparison(
             PeriodActivity(data["du"], data["au"]), PeriodActivity(data["reference_du"], data["reference_au"])
@@ -178,8 +186,25 @@ class ActivityView(reports.ReportView):
             compared.change or "–",
             format_value(compared.now),
             format_value(compared.before),
-            f"{len(compared.boards)} sur {len(boards & self.listed)}",
+            self.comparison.describe_coverage(compared.boards, boards & self.listed),
         ]
+
+    def list_rows(self, period: PeriodActivity) -> list[Any]:
+        """Return the scope's rows of a period, compared or not. A 3C has the meetings of its time.
+
+        For a calendar year, rows without a board add what the 3Cs declared, as the yearly figures do.
+        """
+        rows = [row for meetings in period.meetings.values() for row in meetings]
+        rows.sort(key=lambda row: (row.on, row.board))
+        if (period.first, period.last) == (date(period.first.year, 1, 1), date(period.first.year, 12, 31)):
+            blank = dict.fromkeys(COUNT_HEADINGS) | {"board": None, "on": period.first, "until": period.last}
+            gaps = get_declared_gaps(ReportingYear(period.first.year))
+            rows += [
+                SimpleNamespace(**blank | gap, centre=key) for key, gap in gaps.items() if any(gap.values())
+            ]
+        if self.scope.kind == "3c" and self.scope.key != OTHER_CENTRES_SCOPE_KEY:
+            return [row for row in rows if f"3c-{row.centre}" == self.scope.key]
+        return [row for row in rows if self.scope.key == REGION_SCOPE_KEY or row.board in self.scope.boards]
 
     @cached_property
     def listed(self) -> set[int]:
@@ -200,7 +225,7 @@ class ActivityView(reports.ReportView):
         parts = [
             CollapsedTableSection(
                 f"{self.measure.label} : détail par {heading.removeprefix('Par ')}",
-                [capfirst(heading.removeprefix("Par ")), "Évolution", *headings, "RCP comparées"],
+                [capfirst(heading.removeprefix("Par ")), "Évolution", *headings, "Couverture"],
                 [
                     self.build_row(scope)
                     for scope in self.scopes.values()
@@ -210,13 +235,17 @@ class ActivityView(reports.ReportView):
             for kind, heading in SCOPE_KINDS.items()
             if self.scope.kind not in (kind, "rcp")
         ]
+        sides = [self.list_rows(side) for side in comparison.periods]
         totals = CollapsedTableSection(
             "Tous les chiffres transmis, comparables ou non",
             ["Mesure", *headings],
             [
                 [
                     measure.label,
-                    *(format_value(side.compute_total(measure, boards)) for side in (period, reference)),
+                    *(
+                        format_value(measure.compute(row for row in rows if row.board or not measure.is_mean))
+                        for rows in sides
+                    ),
                 ]
                 for measure in MEASURES.values()
             ],
@@ -228,6 +257,7 @@ class ActivityView(reports.ReportView):
                 "period": period,
                 "reference": reference,
                 "compared_count": len(compared),
+                "coverage": comparison.describe_coverage(compared, self.listed),
                 "partial_count": sum(comparison.missing[board] != comparison.surplus for board in compared),
                 "is_provisional": max(period.last, reference.last) > rules.last_day(self.settled),
                 "unusual_periods": [
@@ -249,10 +279,8 @@ class ActivityView(reports.ReportView):
 
     def get_export_table(self):
         """Return one row per meeting of each period, with whether the comparison counts it."""
-        centres = {
-            centre.pk: str(centre)
-            for centre in Organisation.objects.filter(attached_facilities__isnull=False).distinct()
-        }
+        sides = [self.list_rows(period) for period in self.comparison.periods]
+        centres = Organisation.objects.in_bulk({row.centre for rows in sides for row in rows if row.centre})
         descriptions = {
             key: [
                 board.reference,
@@ -260,31 +288,30 @@ class ActivityView(reports.ReportView):
                 str(board.organisation),
                 board.organisation.department_id,
                 ", ".join(site.label for site in board.sites.all()),
-                str(board.centre or ""),
             ]
             for key, board in self.boards.items()
-        }
+        } | {None: ["", DECLARED_GAP_LABEL, "", "", ""]}
         compared = set(self.comparison.compare(self.measure, self.scope.boards).boards)
         rows = [
             [
                 name,
                 meeting.on,
-                *descriptions[meeting.board_id],
-                centres.get(meeting.centre, descriptions[meeting.board_id][-1]),
+                *descriptions[meeting.board],
+                str(centres.get(meeting.centre, "")),
                 *(getattr(meeting, field) for field in COUNT_HEADINGS),
                 meeting.until,
-                meeting.board_id in compared
+                meeting.board in compared
                 and getattr(meeting, self.measure.field) is not None
-                and self.comparison.is_compared(period, meeting.board_id, meeting.on),
+                and self.comparison.is_compared(period, meeting.board, meeting.on),
             ]
-            for name, period in zip(("Étudiée", "Référence"), self.comparison.periods, strict=True)
-            for meeting in get_meetings_with_centre()
-            .filter(on__range=(period.first, period.last), board__in=self.scope.boards)
-            .order_by("on", "board_id", "rank")
+            for name, period, meetings in zip(
+                ("Étudiée", "Référence"), self.comparison.periods, sides, strict=True
+            )
+            for meeting in meetings
         ]
         headings = [
             "Période", "Date", "Identifiant de la RCP", "RCP", "Établissement", "Département",
-            "Localisations", "3C actuel", "3C à la date de la séance", *COUNT_HEADINGS.values(),
+            "Localisations", "3C à la date de la séance", *COUNT_HEADINGS.values(),
             "Total jusqu’au", f"Comparée ({self.measure.label.lower()})",
         ]  # fmt: skip
         return f"Séances de RCP {self.comparison.periods[0].label}", headings, rows

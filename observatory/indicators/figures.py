@@ -3,48 +3,32 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Mapping
+from dataclasses import dataclass
 from decimal import Decimal
 
 from dateutil.relativedelta import relativedelta
+from django.urls import reverse
 from django.utils.functional import cached_property
 
 from cms.core.french import format_count
 from observatory.indicators import rules
+from observatory.indicators.measurements import Measurement, build_reading, get_whole_year_values
 from observatory.indicators.models import Indicator, IndicatorValue, Target
 from observatory.indicators.rules import (
     WHOLE_YEAR,
     Coverage,
     ExpectedResponse,
-    Parts,
     Value,
     YearOnYearComparison,
     compare_parts,
     describe_response_rate,
 )
 from observatory.indicators.sources import INDICATOR_SOURCES, boards, get_first_recorded_year
-from observatory.indicators.sources.year import ReportingYear
+from observatory.indicators.sources.year import ReportingYear, get_recorded_lines
 from observatory.submissions.models import Submission
 
 Status = IndicatorValue.Status
-
-
-@dataclass(frozen=True)
-class Measurement:
-    """The value of an indicator for one year, or None, with its coverage.
-
-    Attributes:
-        parts: The recorded values that it adds up.
-        is_counted: Whether a Source computed it, as opposed to a user recording it.
-    """
-
-    value: Value | None = None
-    source: str = ""
-    coverage: Coverage = field(default_factory=Coverage)
-    provisional: bool = False
-    parts: Parts = field(default_factory=dict)
-    is_counted: bool = False
 
 
 def as_value(total: int | Decimal | tuple | None) -> Value | None:
@@ -63,26 +47,6 @@ def apply_submitted_values(
     return rules.pool_values([total, *negative, *submitted.values()])
 
 
-def build_reading(lines: Sequence[IndicatorValue]) -> Measurement:
-    """Build a Measurement from one organisation's current rows: the yearly one, or the pooled quarters."""
-    place = lines[-1].organisation_id
-    periods = {line.quarter: line.value for line in lines if line.value}
-    if yearly_rows := [row for row in lines if not row.quarter]:
-        line = yearly_rows[-1]
-        return Measurement(
-            line.value, line.source, provisional=line.status == Status.PROVISIONAL, parts={place: periods}
-        )
-    total, has_gaps = rules.pool_values(list(periods.values())), len(periods) < 4
-    text = f"{format_count(len(periods), 'trimestre')} sur 4"
-    return Measurement(
-        total,
-        lines[-1].source,
-        Coverage(text, text if has_gaps else "", has_gaps),
-        has_gaps or any(line.status == Status.PROVISIONAL for line in lines),
-        {place: periods if has_gaps else periods | {WHOLE_YEAR: total}},
-    )
-
-
 class YearMeasurements:
     """The values of all indicators for one year, loaded lazily.
 
@@ -96,12 +60,7 @@ class YearMeasurements:
     @cached_property
     def lines(self) -> dict[int, dict[int | None, list[IndicatorValue]]]:
         """The current recorded values, by indicator id and then organisation id (None for the region)."""
-        rows = defaultdict(lambda: defaultdict(list))
-        for row in (
-            IndicatorValue.objects.current().filter(year=self.year.number).exclude(status=Status.WITHDRAWN)
-        ):
-            rows[row.indicator_id][row.organisation_id].append(row)
-        return rows
+        return self.year.cached(get_recorded_lines)
 
     @cached_property
     def year_earlier(self) -> ReportingYear:
@@ -129,7 +88,20 @@ class YearMeasurements:
             for key, total in totals.items()
         }
         recorded = {key: build_reading(lines) for key, lines in self.lines[indicator.pk].items() if key}
-        return readings | {key: reading for key, reading in recorded.items() if reading.value}
+        return readings | {
+            key: reading
+            for key, reading in recorded.items()
+            if reading.value and not (reading.coverage.has_gaps and key in readings)
+        }
+
+    def get_unallocated(self, indicator: Indicator) -> Decimal | None:
+        """Return what a regional count exceeds its organisations' by, such as the boards without a 3C."""
+        total = self.for_indicator(indicator).value
+        if total is None or total.denominator is not None:
+            return None
+        return total.numerator - sum(
+            item.value.numerator for item in self.by_organisation(indicator).values()
+        )
 
     def get_complete_values(self, indicator: Indicator) -> dict[int, Value]:
         """Return the values that cover all the boards of their organisation for the whole year."""
@@ -156,14 +128,8 @@ class YearMeasurements:
                 indicator, lines, "Données transmises" if source and lines else source_name
             )
         coverage = source.coverage(self.year) if source.coverage else Coverage()
-        if source.by_centre and (
-            submitted := {
-                key: centre_value
-                for key in lines
-                if key and (centre_value := build_reading(lines[key]).value)
-            }
-        ):
-            value = apply_submitted_values(value, source.by_centre(self.year), submitted)
+        if source.by_centre and (submitted := get_whole_year_values(lines)):
+            value = apply_submitted_values(value, source.by_centre(self.year, min_share=0), submitted)
             coverage = boards.get_coverage(self.year, returned_by=submitted)
         return Measurement(value, source_name, coverage, provisional=not self.year.is_over, is_counted=True)
 
@@ -243,6 +209,15 @@ class IndicatorFigure:
     @property
     def terms(self) -> str:
         return rules.format_terms(self.reading.value, self.indicator.unit)
+
+    @property
+    def source_url(self) -> str:
+        """The screen where a computed figure can be checked, or "" for a recorded one."""
+        if not self.reading.is_counted:
+            return ""
+        source = INDICATOR_SOURCES[self.indicator.code]
+        days = {"du": f"{self.year}-01-01", "au": f"{self.year}-12-31"}
+        return reverse(source.screen, query=days if source.screen == "observatory_activity" else None)
 
     def _is_previous_year_partial(self) -> bool:
         """Tell whether the register began during the previous year and its count has more than doubled.

@@ -19,6 +19,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from observatory.activity import rules
 from observatory.activity.backoffice import PublishBulletinView
+from observatory.activity.centres import get_centre_on, load_centre_histories
 from observatory.activity.series import RECENT_FORTNIGHT_COUNT, get_submitter
 from observatory.activity.services import get_due_fortnight, get_submission_status
 from observatory.models import Extract
@@ -71,7 +72,10 @@ class ExtractDetailView(RecordInspectView):
 
     def get_sections(self):
         boards = self.object.boards.select_related("organisation", "centre")
-        rows = [[str(board), board.centre or ""] for board in boards]
+        histories = load_centre_histories(boards)
+        rows = [
+            [str(board), get_centre_on(histories[board.pk], self.object.last_on) or ""] for board in boards
+        ]
         return [*super().get_sections(), CollapsedTableSection(f"{len(rows)} RCP", ["RCP", "3C"], rows)]
 
 

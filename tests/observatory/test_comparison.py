@@ -76,9 +76,9 @@ def test_screen_states_the_coverage_and_narrows_to_a_scope(manager):
     a, b, _ = making.three_centres()
     making.deliver({NOW: {a: 980, b: 690}})
     page = read(manager, reverse("observatory_activity"))
-    assert "2 RCP sur 3 ont transmis" in page
+    assert "Couverture : 66,6 % des jours attendus de 3 RCP" in page
     assert "Dossiers −1,8 % 1 670 contre 1 700, dans 2 RCP" in page
-    assert "3C B −1,4 % 690 700 1 sur 1" in page
+    assert "3C B −1,4 % 690 700 100 %" in page
     for scope in (f"3c-{a.centre_id}", f"rcp-{a.pk}"):
         assert "980 contre 1 000" in read(manager, reverse("observatory_activity"), {"perimetre": scope})
 
@@ -113,7 +113,7 @@ def test_export_gives_the_totals_and_the_evolution_of_the_yearly_report(manager)
 
 def test_screen_explains_missing_counts_and_invalid_parameters(manager):
     for query, message in [
-        ({}, "0 RCP sur 0"),
+        ({}, "comparées sur 0 RCP"),
         ({"du": "2026-02-01", "au": "2026-01-01", "export": "csv"}, "La date de fin doit être postérieure"),
         ({"du": "hier", "perimetre": "3c-0"}, "Saisissez une date valide"),
     ]:

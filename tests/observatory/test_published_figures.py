@@ -78,11 +78,14 @@ def test_report_prints_coverage_and_compared_values_in_text_pdf_and_csv():
     assert content.get_chapter_problems(content.chapters[0]) == []
     data = content.serialize()
     assert plain(data["chapters"][0]["text"]).startswith(
-        "24 843 dossiers (1 RCP sur 3). Une hausse de 1,4 % (23 322 contre 23 000, pour la même RCP"
+        "24 843 dossiers (32 % des quinzaines reçues). Une hausse de 1,4 % (23 322 contre 23 000"
     )
     words = plain(read_pdf(render_pdf(rendering.build_document(data, "Essai"))).words)
-    assert "Dossiers présentés en RCP 1 RCP sur 3, provisoire +1,4 % : 23 322 contre 23 000" in words
-    assert "26 000 1 RCP sur 3 +1,4 % 23 322 contre 23 000 (1)" in words
+    assert (
+        "Dossiers présentés en RCP 32 % des quinzaines reçues, provisoire +1,4 % : 23 322 contre 23 000"
+        in words
+    )
+    assert "26 000 33,3 % des quinzaines reçues +1,4 % 23 322 contre 23 000 (1)" in words
     assert words.count("(1) Pour la même RCP et les mêmes quinzaines") == 1
     (row,) = [row for row in rendering.get_figure_rows(data) if row[0] == "rcp.dossiers"]
     assert "23 322 contre 23 000" in plain(row[-1])
@@ -186,7 +189,7 @@ def test_partial_board_counts_are_not_used_as_centre_total():
     submission = making.collection("rcp.dossiers").submissions.get()
     (line,) = get_submission_lines(submission)
     assert line.typed == (None, None)
-    assert "520 (1 RCP sur 2)" in read(Client(), making.get_submission_link(submission))
+    assert "520 (50 % des quinzaines reçues)" in read(Client(), making.get_submission_link(submission))
     assert "3C Sud" not in str(EditionContent("tableau", 2026).serialize())
     making.deliver_2026({other: 520})
     assert get_submission_lines(submission)[0].typed == (1040, None)
@@ -262,10 +265,10 @@ def test_activity_by_centre_states_its_coverage_and_masks_small_counts():
     chapters = EditionContent("rapport", 2026).serialize()["chapters"]
     table = next(table for chapter in chapters for table in chapter["tables"] if "par 3C" in table["title"])
     assert {row[0]: (plain(row[1]), row[3]) for row in table["rows"]} == {
-        "3C A": ("1 sur 2", "520"),
-        "3C B": ("1 sur 1", "masqué"),
-        "3C C": ("1 sur 1", "masqué"),
-        "3C D": ("0 sur 1", "–"),
+        "3C A": ("50 %", "520"),
+        "3C B": ("100 %", "masqué"),
+        "3C C": ("100 %", "masqué"),
+        "3C D": ("0 %", "–"),
     }
 
 
@@ -290,7 +293,10 @@ def test_number_of_boards_and_coverage_agree_for_a_past_year():
     listed, counted, _ = (making.board() for _ in range(3))
     TumorBoard.objects.filter(pk=listed.pk).update(opened_on=date(2025, 1, 1))
     making.deliver_2026({counted: 520})
-    assert (printed("rcp.nombre")["value"], printed("rcp.dossiers")["limit"]) == ("2", "1 RCP sur 2")
+    assert (printed("rcp.nombre")["value"], printed("rcp.dossiers")["limit"]) == (
+        "2",
+        "50 % des quinzaines reçues",
+    )
 
 
 def test_chart_by_site_states_the_coverage_of_each_bar_and_the_omitted_sites():
@@ -299,8 +305,8 @@ def test_chart_by_site_states_the_coverage_of_each_bar_and_the_omitted_sites():
     counted.sites.add(site), silent.sites.add(site)
     making.deliver_2026({counted: 520})
     _, _, rows, _, note = get_board_tables(ReportingYear(2026))[1]
-    assert [(plain(label), cases) for label, cases in rows] == [("Digestif (1 RCP sur 2)", 520)]
-    assert plain(note).endswith("Hors graphique (nombre inconnu ou masqué) : Plusieurs localisations.")
+    assert [(plain(label), cases) for label, cases in rows] == [("Digestif (couverture : 50 %)", 520)]
+    assert plain(note).endswith("Hors graphique : Plusieurs localisations.")
 
 
 def test_figures_of_meetings_are_not_compared_with_a_partial_first_year(monkeypatch):

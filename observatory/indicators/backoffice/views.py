@@ -44,9 +44,9 @@ def _with_notes(text: str, *notes: str) -> str:
 
 
 def render_source(figure: IndicatorFigure) -> str:
-    source, reading = INDICATOR_SOURCES.get(figure.indicator.code), figure.reading
+    url, reading = figure.source_url, figure.reading
     text = ". ".join(filter(None, (reading.source, reading.coverage.text)))
-    return link_permissions.link_if_allowed(reverse(source.screen), text) if source and text else text
+    return link_permissions.link_if_allowed(url, text) if url and text else text
 
 
 def format_target(figure: IndicatorFigure) -> str:
@@ -189,6 +189,11 @@ class IndicatorDetailView(RecordInspectView):
             [str(organisation), shown(now.get(organisation.pk)), shown(before.get(organisation.pk))]
             for organisation in Organisation.objects.filter(pk__in={*now, *before})
         ]
+        gaps = [self.readings[period].get_unallocated(self.object) for period in (year, year - 1)]
+        if rows and any(gaps):
+            rows.append(
+                ["Écart avec le total régional", *(rules.format_indicator_value(gap, unit) for gap in gaps)]
+            )
         return (
             [
                 CollapsedTableSection(

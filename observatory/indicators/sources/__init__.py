@@ -55,7 +55,7 @@ def _meeting_source(name: str) -> IndicatorSource:
     return IndicatorSource(
         boards.make_region_reader(name),
         "observatory_activity",
-        boards.make_centre_reader(name),
+        partial(boards.get_grouped_totals, name=name),
         boards.get_coverage,
         compare=partial(boards.compare_fortnights, name),
     )

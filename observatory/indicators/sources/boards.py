@@ -6,21 +6,23 @@ from decimal import Decimal
 from typing import cast
 
 from django.db import models
-from django.db.models import Case, Count, Min, OuterRef, Q, QuerySet, Subquery, Sum, When
+from django.db.models import Case, Count, Min, Q, Sum, When
 from django.db.models.functions import Coalesce
 from django.utils.text import capfirst
 
 from association.organisations.models import Organisation
-from care.models import CentreAttachment, TumorBoard
-from cms.core.dated import ends_after_q, today
+from care.models import TumorBoard
+from cms.core.dated import today
 from observatory.activity import rules
+from observatory.activity.centres import get_centre_on, get_meetings_with_centre, load_centre_histories
 from observatory.activity.rules import MIN_COVERAGE, describe_same_boards
 from observatory.configuration import ObservatorySettings
+from observatory.indicators.measurements import get_whole_year_values
 from observatory.indicators.models import Indicator, IndicatorValue
-from observatory.indicators.rules import Coverage, Unit, Value, YearOnYearComparison, format_terms
+from observatory.indicators.rules import Coverage, Value, YearOnYearComparison
 from observatory.indicators.small_counts import MASKED_LABEL, get_suppressed_cells
-from observatory.indicators.sources.year import ReportingYear
-from observatory.uploads.models import FortnightTotal, MeetingCount
+from observatory.indicators.sources.year import ReportingYear, get_recorded_lines
+from observatory.uploads.models import FortnightTotal
 from observatory.uploads.rules.counts import Counts
 
 #: Maps the name of a figure to its MeetingCount field and, for a ratio, the field of its denominator.
@@ -34,22 +36,10 @@ COUNT_FIELDS_BY_FIGURE = {
     "quorum": ("quorums", "meetings"),
     "recorded": ("recorded", "cases"),
 }
+#: The counts for which a 3C may declare a yearly total: the name of each figure, by indicator code.
+DECLARED_FIGURES = {"rcp.seances": "meetings", "rcp.dossiers": "cases", "rcp.premieres": "first"}
+DECLARED_GAP_LABEL = "Écart avec les totaux annuels déclarés par les 3C"
 INCIDENCE_CODE = "cancers.incidence"
-
-
-def get_meetings_with_centre() -> QuerySet[MeetingCount]:
-    """Return the current counts, each with `centre`: the id of its board's 3C on the day of the meeting."""
-    attachments = CentreAttachment.objects.filter(
-        Q(facility=OuterRef("board__organisation")) | Q(facility=OuterRef("board__organisation__parent")),
-        ends_after_q(OuterRef("on")),
-        start_on__lte=OuterRef("on"),
-    )
-    centre = Coalesce(
-        Subquery(attachments.order_by("-start_on").values("centre")[:1]),
-        "board__centre",
-        output_field=CentreAttachment._meta.pk,
-    )
-    return MeetingCount.objects.current().annotate(centre=centre)
 
 
 def _get_board_sums(year: ReportingYear) -> list[dict]:
@@ -63,13 +53,15 @@ def _get_board_sums(year: ReportingYear) -> list[dict]:
     return list(rows.values("board", "board__organisation", "centre").annotate(**sums).order_by())
 
 
-def _compute_total(rows: list[dict], name: str) -> int | tuple[int, int] | None:
-    """Return a sum, or None if over a tenth of the meetings lack it. A ratio skips those meetings."""
+def _compute_total(
+    rows: list[dict], name: str, min_share: float = MIN_COVERAGE
+) -> int | tuple[int, int] | None:
+    """Return a sum, or None if under `min_share` of the meetings have it. A ratio skips the others."""
     known = sum(row[f"with_{name}"] for row in rows)
     total = sum(row[f"n_{name}"] or 0 for row in rows)
     if COUNT_FIELDS_BY_FIGURE[name][1]:
         return (total, sum(row[f"d_{name}"] or 0 for row in rows)) if known else None
-    return total if known and known >= MIN_COVERAGE * sum(row["lines"] for row in rows) else None
+    return total if known and known >= min_share * sum(row["lines"] for row in rows) else None
 
 
 def make_region_reader(name: str) -> Callable[[ReportingYear], int | tuple[int, int] | None]:
@@ -77,7 +69,7 @@ def make_region_reader(name: str) -> Callable[[ReportingYear], int | tuple[int, 
 
 
 def get_grouped_totals(
-    year: ReportingYear, name: str, by: str = "centre"
+    year: ReportingYear, name: str, by: str = "centre", min_share: float = MIN_COVERAGE
 ) -> dict[int, int | tuple[int, int]]:
     """Return the known totals of a figure, by id of "centre" (3C), "board" or "board__organisation"."""
     groups = defaultdict(list)
@@ -86,12 +78,24 @@ def get_grouped_totals(
     return {
         key: total
         for key, rows in groups.items()
-        if key and (total := _compute_total(rows, name)) is not None
+        if key and (total := _compute_total(rows, name, min_share)) is not None
     }
 
 
-def make_centre_reader(name: str) -> Callable[[ReportingYear], dict[int, int | tuple[int, int]]]:
-    return lambda year: get_grouped_totals(year, name)
+def get_declared_gaps(year: ReportingYear) -> dict[int, dict[str, int]]:
+    """Return what each 3C's declared yearly totals add to its meetings, by 3C id and MeetingCount field.
+
+    The yearly figures include these gaps, which may be negative. So must whatever breaks them down.
+    """
+    gaps: dict[int, dict[str, int]] = defaultdict(dict)
+    for key, code in Indicator.objects.filter(code__in=DECLARED_FIGURES).values_list("pk", "code"):
+        name = DECLARED_FIGURES[code]
+        counted = cast(dict[int, int], get_grouped_totals(year, name, min_share=0))
+        for centre, value in get_whole_year_values(year.cached(get_recorded_lines)[key]).items():
+            gaps[centre][cast(str, COUNT_FIELDS_BY_FIGURE[name][0])] = int(value.numerator) - counted.get(
+                centre, 0
+            )
+    return dict(gaps)
 
 
 def _fortnights(year: ReportingYear) -> range:
@@ -113,57 +117,64 @@ def _settled_until(year: ReportingYear) -> int:
     return rules.get_last_ended_fortnight(today(), ObservatorySettings.current().settling_days + 1)
 
 
-def count_fortnights(year: ReportingYear) -> dict[TumorBoard, tuple[int, int]]:
-    """Map each board to the numbers of fortnights that it submitted and that were expected of it.
+def count_fortnights(year: ReportingYear) -> dict[tuple[int, int | None], list[bool]]:
+    """Say whether each expected fortnight was received, by (board id, id of its 3C at the time).
 
     Boards that never submitted are included, unless they were closed or suspended all year, or joined the
     directory later. For a year before the directory began, all its boards are expected.
     """
-    deliveries, counted = (
-        year.cached(_get_submitted_totals),
-        {row["board"] for row in year.cached(_get_board_sums)},
-    )
+    deliveries = year.cached(_get_submitted_totals)
+    counts: dict = {(row["board"], row["centre"]): [] for row in year.cached(_get_board_sums)}
+    known = deliveries.keys() | {board for board, _ in counts}
     ends = {number: rules.last_day(number) for number in _fortnights(year)}
-    counts = {}
-    boards = TumorBoard.objects.validated().select_related("organisation")
+    boards = TumorBoard.objects.validated().select_related("organisation", "centre")
+    histories = load_centre_histories(boards)
     has_directory = any(board.opened_on <= year.day for board in boards)
     for board in boards:
-        if (
-            has_directory
-            and board.opened_on > year.day
-            and not (board.pk in deliveries or board.pk in counted)
-        ):
+        if has_directory and board.opened_on > year.day and board.pk not in known:
             continue
-        delivered = deliveries.get(board.pk, {})
-        expected = sum(number in delivered or not board.is_paused(end) for number, end in ends.items())
-        if expected or board.pk in counted or not board.is_paused(year.day):
-            counts[board] = len(delivered), expected
+        for number, end in ends.items():
+            if (is_received := number in deliveries.get(board.pk, ())) or not board.is_paused(end):
+                centre = get_centre_on(histories[board.pk], min(end, year.day))
+                counts.setdefault((board.pk, centre and centre.pk), []).append(is_received)
     return counts
 
 
 def _describe_coverage(
-    year: ReportingYear, boards: Collection[TumorBoard], returned_by: Collection[int] = ()
+    year: ReportingYear, keys: Collection[tuple[int, int | None]], returned_by: Collection[int] = ()
 ) -> Coverage:
+    """Describe the fortnights received from some keys of `count_fortnights`."""
     counts = year.cached(count_fortnights)
-    known = {row["board"] for row in year.cached(_get_board_sums)} | year.cached(_get_submitted_totals).keys()
-    returned = {board for board in boards if board.centre_id in returned_by}
-    counted = {board for board in boards if board.pk in known} - returned
-    delivered, expected = (sum(counts[board][rank] for board in counted) for rank in (0, 1))
-    covered = counted | returned
-    text = share = f"{len(covered)} RCP sur {len(boards)}"
-    if returned:
-        text += f", dont {len(returned)} d’après le total annuel de leur 3C"
-    if delivered < expected:
-        text += f", quinzaines transmises : {format_terms(Value(delivered, expected), Unit.PERCENT)}"
-    has_gaps = delivered < expected or rules.get_fortnight(year.day) > year.cached(_settled_until)
-    if len(covered) < len(boards):
-        return Coverage(text, share, has_gaps, frozenset(covered))
-    is_whole_year = year.is_over and delivered == expected
-    return Coverage(text, "" if is_whole_year else f"{share}, année incomplète", has_gaps)
+    fortnights = [
+        (key[0], is_received or key[1] in returned_by) for key in keys for is_received in counts[key]
+    ]
+    received, expected = sum(is_received for _, is_received in fortnights), len(fortnights)
+    boards, covered = (
+        {board for board, _ in keys},
+        {board for board, is_received in fortnights if is_received},
+    )
+    share = rules.format_coverage(received, expected)
+    text = (
+        f"Quinzaines reçues : {rules.format_figure(received)} sur {rules.format_figure(expected)} "
+        f"({share}), pour {len(boards)} RCP"
+    )
+    if returned_by:
+        text += f", total annuel de {len(returned_by)} 3C compris"
+    has_gaps = any(
+        board in covered and not is_received for board, is_received in fortnights
+    ) or rules.get_fortnight(year.day) > year.cached(_settled_until)
+    limit = (
+        f"{share} des quinzaines reçues"
+        if received < expected
+        else ""
+        if year.is_over
+        else "année incomplète"
+    )
+    return Coverage(text, limit, has_gaps or not covered, frozenset(() if covered == boards else covered))
 
 
 def get_coverage(year: ReportingYear, returned_by: Collection[int] = ()) -> Coverage:
-    """Say how many boards of the directory a total covers.
+    """Say how many of the fortnights expected from the boards of the directory a total covers.
 
     Args:
         returned_by: The 3Cs whose own yearly total replaces the counts of their boards.
@@ -171,14 +182,12 @@ def get_coverage(year: ReportingYear, returned_by: Collection[int] = ()) -> Cove
     return _describe_coverage(year, year.cached(count_fortnights), returned_by)
 
 
-def get_coverage_by_centre(year: ReportingYear) -> dict[int, Coverage]:
-    """Say, for each 3C, how many of its boards its total covers."""
-    by_key, by_centre = {board.pk: board for board in year.cached(count_fortnights)}, defaultdict(set)
-    for board in by_key.values():
-        by_centre[board.centre_id].add(board)
-    for row in year.cached(_get_board_sums):
-        by_centre[row["centre"]].add(by_key[row["board"]])
-    return {centre: _describe_coverage(year, boards) for centre, boards in by_centre.items()}
+def get_coverage_by_centre(year: ReportingYear) -> dict[int | None, Coverage]:
+    """Say, for each 3C, how many fortnights of the boards that it had at the time its total covers."""
+    by_centre = defaultdict(list)
+    for key in year.cached(count_fortnights):
+        by_centre[key[1]].append(key)
+    return {centre: _describe_coverage(year, keys) for centre, keys in by_centre.items()}
 
 
 def compare_fortnights(
@@ -219,41 +228,59 @@ def compare_fortnights(
     return YearOnYearComparison(*totals, f"{same_boards} et les mêmes quinzaines, {period}")
 
 
-def _break_down_activity(
-    year: ReportingYear, name_by_board: dict[int, str], name_by_centre: dict[int, str]
-) -> list[tuple]:
-    """Return (name, boards counted, meetings, cases) for each group of boards, the most cases first.
+def _break_down_activity(year: ReportingYear, get_name: Callable[[int, int | None], str]) -> list[tuple]:
+    """Return (name, coverage, meetings, cases) for each group of boards, the most cases first.
 
     Args:
-        name_by_centre: If not empty, meetings are grouped by the 3C of their day instead.
+        get_name: Gives the group of a board id and a 3C id. The board is 0 for the gap of a declared total.
     """
-    groups, members = defaultdict(list), set(name_by_board.items())
+    groups = defaultdict(list)
+    fortnights: dict[str, list[bool]] = defaultdict(list)
+    gaps: dict[str, Counter] = defaultdict(Counter)
     for row in year.cached(_get_board_sums):
-        name = name_by_centre.get(row["centre"], name_by_board[row["board"]])
-        groups[name].append(row)
-        members.add((row["board"], name))
-    cases = {name: cast(int | None, _compute_total(rows, "cases")) for name, rows in groups.items()}
-    hidden = get_suppressed_cells({name: count for name, count in cases.items() if count})
-    listed = Counter(name for _, name in members)
+        groups[get_name(row["board"], row["centre"])].append(row)
+    declared = year.cached(get_declared_gaps)
+    for (board, centre), received in year.cached(count_fortnights).items():
+        is_declared = "cases" in declared.get(centre, ()) and get_name(0, centre) == get_name(board, centre)
+        fortnights[get_name(board, centre)] += [is_declared or is_received for is_received in received]
+    for centre, gap in declared.items():
+        gaps[get_name(0, centre)].update(gap)
+    totals = {
+        name: {
+            field: cast(int, _compute_total(groups[name], field, 0) or 0) + gaps[name][field]
+            if field in gaps[name]
+            else cast(int | None, _compute_total(groups[name], field, 0))
+            for field in ("meetings", "cases")
+        }
+        for name in [*fortnights, *(name for name, gap in gaps.items() if any(gap.values()))]
+    }
+    hidden = get_suppressed_cells({name: abs(row["cases"]) for name, row in totals.items() if row["cases"]})
     return [
         (
             name,
-            f"{len({row['board'] for row in groups[name]})} sur {listed[name]}",
-            _compute_total(groups[name], "meetings"),
-            MASKED_LABEL if name in hidden else cases.get(name),
+            rules.format_coverage(sum(fortnights[name]), len(fortnights[name])),
+            totals[name]["meetings"],
+            MASKED_LABEL if name in hidden else totals[name]["cases"],
         )
-        for name in sorted(listed, key=lambda name: (name in hidden, -(cases.get(name) or 0), name))
+        for name in sorted(
+            totals,
+            key=lambda name: (
+                name == DECLARED_GAP_LABEL,
+                name in hidden,
+                -(totals[name]["cases"] or 0),
+                name,
+            ),
+        )
     ]
 
 
 def get_board_tables(year: ReportingYear) -> list[tuple]:
     """Return the map of the boards, and their activity by cancer site, department and 3C."""
-    boards = TumorBoard.objects.filter(pk__in=[board.pk for board in year.cached(count_fortnights)])
+    boards = TumorBoard.objects.filter(pk__in=[board for board, _ in year.cached(count_fortnights)])
     names = boards.annotate(site_count=Count("sites"), site=Min("sites__label")).values_list(
         "pk",
         Case(When(site_count=1, then="site"), default=models.Value("Plusieurs localisations")),
         Coalesce("organisation__department__name", models.Value("Non précisé")),
-        Coalesce("centre__display_name", models.Value("Sans 3C")),
     )
     by_department = Counter(department for _, department in year.cached(_get_running_boards))
     tables: list[tuple] = [
@@ -264,29 +291,31 @@ def get_board_tables(year: ReportingYear) -> list[tuple]:
         or Indicator.objects.filter(code="rcp.dossiers", public=False).exists()
     ):
         return tables
-    note = f"D’après l’activité transmise par séance, hors totaux annuels des 3C : {get_coverage(year).text}."
-    centres = Organisation.objects.filter(pk__in={row["centre"] for row in year.cached(_get_board_sums)})
+    declared = year.cached(get_declared_gaps)
+    note = f"{get_coverage(year, [key for key, gap in declared.items() if 'cases' in gap]).text}."
+    centres = Organisation.objects.filter(
+        pk__in={*declared, *(key[1] for key in year.cached(count_fortnights))}
+    )
     name_by_centre = dict(centres.values_list("pk", "display_name"))
+    name_by_board = {0: [DECLARED_GAP_LABEL] * 2} | {row[0]: list(row[1:]) for row in names}
     activity = {
-        heading: _break_down_activity(
-            year, {row[0]: row[column] for row in names}, name_by_centre if heading == "3C" else {}
-        )
-        for column, heading in enumerate(("localisation", "département", "3C"), start=1)
+        "localisation": _break_down_activity(year, lambda board, _: name_by_board[board][0]),
+        "département": _break_down_activity(year, lambda board, _: name_by_board[board][1]),
+        "3C": _break_down_activity(year, lambda _, centre: name_by_centre.get(centre, "Sans 3C")),
     }
-    bars = [
-        (f"{site} ({counted.replace('sur', 'RCP sur')})", cases)
-        for site, counted, _, cases in activity["localisation"]
-        if isinstance(cases, int)
+    drawn = [
+        row for row in activity["localisation"] if isinstance(row[-1], int) and row[0] != DECLARED_GAP_LABEL
     ]
-    omitted = " ; ".join(site for site, *_, cases in activity["localisation"] if not isinstance(cases, int))
-    bars_note = f"{note} Hors graphique (nombre inconnu ou masqué) : {omitted}." if omitted else note
+    bars = [(f"{site} (couverture : {coverage})", cases) for site, coverage, _, cases in drawn]
+    omitted = " ; ".join(row[0] for row in activity["localisation"] if row not in drawn)
+    bars_note = f"{note} Hors graphique : {omitted}." if omitted else note
     return [
         *tables,
         ("Dossiers présentés, par localisation", ["Localisation", "Dossiers"], bars, "bars", bars_note),
         *(
             (
                 f"Activité des RCP par {heading}",
-                [capfirst(heading), "RCP comptées", "Séances", "Dossiers"],
+                [capfirst(heading), "Quinzaines reçues", "Séances", "Dossiers"],
                 rows,
                 "table",
                 note,
@@ -329,9 +358,10 @@ def get_computerised_ratio(year: ReportingYear) -> tuple[int, int] | None:
 
 def get_exhaustiveness_ratio(year: ReportingYear) -> tuple[int, Decimal] | None:
     """Return (new patients, regional incidence) for a past year with nearly all fortnights submitted."""
-    counts = year.cached(count_fortnights).values()
-    delivered, expected = (sum(count[rank] for count in counts) for rank in (0, 1))
-    if not year.is_over or delivered < MIN_COVERAGE * expected:
+    fortnights = [
+        is_received for received in year.cached(count_fortnights).values() for is_received in received
+    ]
+    if not year.is_over or sum(fortnights) < MIN_COVERAGE * len(fortnights):
         return None
     incidence = IndicatorValue.objects.current().filter(
         indicator__code=INCIDENCE_CODE, year=year.number, organisation=None, quarter=0

@@ -1,11 +1,13 @@
 """The year that figures are counted for."""
 
+from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any, Self
 
 from cms.core.dated import today
+from observatory.indicators.models import IndicatorValue
 
 
 @dataclass
@@ -36,3 +38,12 @@ class ReportingYear:
         if read not in self._read:
             self._read[read] = read(self)
         return self._read[read]
+
+
+def get_recorded_lines(year: ReportingYear) -> dict[int, dict[int | None, list[IndicatorValue]]]:
+    """Return the current recorded values, by indicator id and then organisation id (None for the region)."""
+    rows: dict = defaultdict(lambda: defaultdict(list))
+    current = IndicatorValue.objects.current().filter(year=year.number)
+    for row in current.exclude(status=IndicatorValue.Status.WITHDRAWN):
+        rows[row.indicator_id][row.organisation_id].append(row)
+    return rows

@@ -1,0 +1,127 @@
+"""Tests that every screen, table and export gives a figure of the boards on the same basis."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.test import RequestFactory
+
+from association.people.models import User
+from care.models import CentreAttachment
+from observatory.activity import rules
+from observatory.activity.series import FortnightlySeries
+from observatory.activity.views import ActivityView
+from observatory.indicators import inca_grid, services
+from observatory.indicators.figures import YearlyFigures
+from observatory.indicators.sources.boards import get_board_tables
+from observatory.indicators.sources.year import ReportingYear
+from observatory.models import Indicator
+from observatory.reports.content import EditionContent
+from tests.care import making as care
+from tests.observatory import making
+from tests.observatory.test_assessments import plain
+from tests.observatory.test_indicators import figure
+
+FIRST, LAST, MOVE = date(2024, 12, 30), date(2027, 1, 10), date(2026, 7, 1)
+
+
+@pytest.fixture
+def centres(site):
+    """Create 3Cs A, B and C. One board moves from A to B in 2026, one has no 3C, and C's sent one fortnight.
+
+    The attachment that ended starts after the first counts, as in a directory that was filled later.
+    """
+    services.install_default_indicators()
+    a, b, c = (care.centre(display_name=f"3C {letter}") for letter in "ABC")
+    stable, moved, alone = making.board(centre=a), making.board(centre=b), making.board()
+    CentreAttachment.objects.create(
+        facility=moved.organisation, centre=a, start_on=date(2026, 3, 1), end_on=MOVE
+    )
+    CentreAttachment.objects.create(facility=moved.organisation, centre=b, start_on=MOVE)
+    days = [FIRST + timedelta(3 + 28 * rank) for rank in range(26)]
+    meetings = [
+        (board, day, cases) for board, cases in ((stable, 10), (moved, 20), (alone, 7)) for day in days
+    ]
+    making.deposit(meetings, FIRST, LAST)
+    making.deliver({rules.get_fortnight(date(2026, 11, 4)): {making.board(centre=c): 9}})
+    return a, b, c
+
+
+def open_activity(url):
+    """Return the context of the activity screen, and its export as a list of dictionaries."""
+    request, view = RequestFactory().get(url), ActivityView()
+    request.user = User(is_superuser=True)
+    view.setup(request)
+    context = view.get(request).context_data
+    _, headings, rows = view.get_export_table()
+    return context, [dict(zip(headings, row, strict=True)) for row in rows]
+
+
+def add_up(cells):
+    return sum(
+        int(plain(str(cell)).replace(" ", "").replace("−", "-")) for cell in cells if cell not in (None, "–")
+    )
+
+
+@pytest.mark.parametrize(
+    ("declared", "quarter", "expected"),
+    [({}, 0, 490), ({2: 4300}, 0, 4781), ({0: 200, 2: 300}, 0, 711), ({0: 60}, 1, 490)],
+    ids=["counted", "declared by one 3C", "declared below the count", "one quarter declared"],
+)
+def test_yearly_total_is_the_sum_of_every_table_and_export(centres, declared, quarter, expected):
+    for rank, number in declared.items():
+        making.value("rcp.dossiers", 2026, number, organisation=centres[rank], quarter=quarter)
+    cases, figures = figure("rcp.dossiers"), YearlyFigures(2026)
+    context, rows = open_activity(cases.source_url)
+    parts = figures.now.by_organisation(cases.indicator)
+    totals = {
+        "headline": cases.number,
+        "report": add_up([EditionContent("tableau", 2026).by_code["rcp.dossiers"]["value"]]),
+        "grid": next(row[10] for row in inca_grid.get_export_rows(figures) if row[0] == "rcp.dossiers"),
+        "screen": add_up(row[1] for row in context["sections"][-1].rows if row[0] == "Dossiers"),
+        "export": add_up(row["Dossiers"] for row in rows if row["Période"] == "Étudiée"),
+        "by organisation": sum(part.value.numerator for part in parts.values()) + 13 * 7,
+        **{
+            table[0]: add_up(row[-1] for row in table[2])
+            for table in get_board_tables(ReportingYear(2026))[-3:]
+        },
+    }
+    assert totals == dict.fromkeys(totals, expected)
+    assert figures.now.get_unallocated(cases.indicator) == 13 * 7
+    for centre in centres:
+        _, rows = open_activity(f"{cases.source_url}&perimetre=3c-{centre.pk}")
+        exported = add_up(row["Dossiers"] for row in rows if row["Période"] == "Étudiée")
+        assert exported == parts[centre.pk].value.numerator
+
+
+@pytest.mark.usefixtures("centres")
+def test_compared_total_is_the_sum_of_its_export_and_of_its_parts():
+    context, rows = open_activity("/?du=2026-01-01&au=2026-12-31")
+    (compared,) = [result for key, _, result, *_ in context["results"] if key == "dossiers"]
+    parts = [part.rows for part in context["sections"] if part.heading.endswith(("3C", "RCP"))]
+    for column, period, total in ((2, "Étudiée", compared.now), (3, "Référence", compared.before)):
+        exported = [
+            row["Dossiers"] for row in rows if row["Période"] == period and row["Comparée (dossiers)"]
+        ]
+        assert [add_up(exported), *(add_up(row[column] for row in part) for part in parts)] == [total] * 3
+
+
+def test_past_activity_belongs_to_the_centre_of_its_time(centres):
+    a, b, _ = centres
+    by_centre = YearlyFigures(2025).now.by_organisation(Indicator.objects.get(code="rcp.dossiers"))
+    assert {key: (item.value.numerator, item.coverage.limit) for key, item in by_centre.items()} == {
+        a.pk: (390, "")
+    }
+    query = "/?du=2025-07-01&au=2025-12-31&reference_du=2025-01-01&reference_au=2025-06-30&perimetre=3c-"
+    assert [open_activity(f"{query}{centre.pk}")[0]["compared_count"] for centre in (a, b)] == [2, 0]
+    for day, expected in ((MOVE - timedelta(30), [2, 0]), (MOVE, [1, 1])):
+        scopes = FortnightlySeries(rules.get_fortnight(day)).scopes
+        assert [len(scopes[f"3c-{centre.pk}"].boards) for centre in (a, b)] == expected
+
+
+def test_coverage_counts_the_fortnights_received(centres):
+    cases = figure("rcp.dossiers")
+    assert plain(cases.reading.coverage.text) == "Quinzaines reçues : 82 sur 108 (75,9 %), pour 4 RCP"
+    late = cases.current.by_organisation(cases.indicator)[centres[2].pk]
+    assert plain(late.coverage.limit) == "3,7 % des quinzaines reçues"
+    making.value("rcp.dossiers", 2026, 300, organisation=centres[2])
+    assert figure("rcp.dossiers").reading.coverage.limit == ""
