@@ -58,13 +58,6 @@ EFFECTS = {
         "Repos de trois jours puis reprise.",
     ),
 }
-HEADINGS = {
-    "purpose": "À quoi sert ce médicament",
-    "taking": "Comment le prendre",
-    "side_effects": "Effets indésirables et conduite à tenir",
-    "interactions": "Interactions",
-    "monitoring": "Surveillance",
-}
 
 
 def get_sheet_summary(drug, variant):
@@ -74,9 +67,8 @@ def get_sheet_summary(drug, variant):
 
 
 def get_sheet_sections(drug, variant):
-    """Return (kind, heading, HTML) for each section of a drug sheet, in order."""
-    texts = _for_patients(drug) if variant == "patients" else _for_professionals(drug)
-    return [(kind, HEADINGS[kind], html) for kind, html in texts]
+    """Return (kind, HTML) for each section of a drug sheet, in order."""
+    return _for_patients(drug) if variant == "patients" else _for_professionals(drug)
 
 
 def _for_patients(drug):

@@ -11,7 +11,7 @@ from cms.documents import pdf
 from cms.site.pages.models import Theme
 from demo.drug_texts import get_sheet_sections, get_sheet_summary
 from demo.moments import local_datetime
-from demo.writing import NOT_FOR_CARE, add_page, apply_typography, medical_warning
+from demo.writing import add_page, apply_typography, medical_warning
 from knowledge.models import Drug, DrugIndexPage, DrugSheetPage
 
 INTRODUCTION = "Pour chaque médicament, une fiche pour les patients et une fiche pour les professionnels."
@@ -67,7 +67,7 @@ DEMO_DRUGS = [
 
 
 def make(parent, author):
-    """Create the drugs, their index page, and their drug sheets with a PDF each."""
+    """Create the drugs, their index page, and their drug sheets."""
     index = add_page(parent, author, DrugIndexPage, "Fiches médicament", "medicaments", INTRODUCTION)
     themes = Theme.objects.in_bulk(field_name="slug")
     for spec in DEMO_DRUGS:
@@ -87,7 +87,6 @@ def make(parent, author):
 def _create_drug_sheet(index, drug, spec, variant, author):
     public = "patients" if variant == "patients" else "professionnels"
     published = local_datetime(spec.issued_on)
-    sections = get_sheet_sections(spec, variant)
     page = DrugSheetPage(
         title=apply_typography(f"{spec.name} : fiche {public}"),
         slug=slugify(f"{spec.name} {public}"),
@@ -103,9 +102,8 @@ def _create_drug_sheet(index, drug, spec, variant, author):
         search_description=apply_typography(get_sheet_summary(spec, variant))[:160],
         sections=[
             medical_warning(),
-            *((kind, apply_typography(html)) for kind, _, html in sections),
+            *((kind, apply_typography(html)) for kind, html in get_sheet_sections(spec, variant)),
         ],
-        pdf=_create_sheet_pdf(spec, variant, sections, author),
         owner=author,
         first_published_at=published,
         last_published_at=published,
@@ -116,25 +114,6 @@ def _create_drug_sheet(index, drug, spec, variant, author):
         contact("Infirmière de coordination", email="coordination@demo.invalid"),
     ]  # fmt: skip
     index.add_child(instance=page)
-
-
-def _create_sheet_pdf(spec, variant, sections, author):
-    """Create the PDF document of a drug sheet, with the same content and warning as the page."""
-    public = "patients" if variant == "patients" else "professionnels"
-    content = pdf.compile(
-        "demo/documents/drug_sheet.typ",
-        {
-            "title": apply_typography(f"{spec.name} : fiche {public}"),
-            "reference": f"Fiche {public}",
-            "warning": apply_typography(NOT_FOR_CARE),
-            "validated_on": spec.issued_on,
-            "review_due": spec.review_due,
-            "sections": [
-                {"heading": heading, "html": apply_typography(html)} for _, heading, html in sections
-            ],
-        },
-    )
-    return document(f"{spec.name} : fiche {public}", slugify(f"fiche {spec.name} {public}"), content, author)
 
 
 def contact(label, **values):

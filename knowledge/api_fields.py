@@ -66,9 +66,12 @@ def _make_drug_reader(name: str) -> Callable[[Page], object]:
 
 
 class PublicFile(OptionalAttributeField):
-    """A serializer field for the PDF of a drug sheet, which is null unless the file is public."""
+    """A serializer field for the PDF of a drug sheet: the one made from its page, or else its public file."""
 
     def to_representation(self, value):
+        if value.has_generated_pdf:
+            url = f"{value.get_full_url(self.context['request'])}a-imprimer/"
+            return {"id": None, "title": value.title, "download_url": url}
         document = value.public_pdf
         if document is None:
             return None

@@ -184,6 +184,7 @@ def find_new_content(
     new = Q(first_published_at__gt=since) & ~Q(pk__in=pages)
     revised = _get_revised_guideline_ids(since, received) - draft.pages
     fresh = filter_public_pages(Page.objects.type(*ANNOUNCED_PAGE_TYPES)).filter(new | Q(pk__in=revised))
+    fresh = fresh.filter(guidelinepage__lifecycle__withdrawn_on=None)
     online = Course.objects.online().filter(charters__published_at__gt=since).distinct()
     courses = online.exclude(pk__in=draft.courses.union(*(other.courses for other in received)))
     new_content = NewContent(

@@ -17,6 +17,7 @@ from cms.mail.models import Message
 from cms.site.pages.models import StandardPage
 from knowledge.drugs.cis_codes import parse_cis_codes
 from knowledge.models import Drug, DrugIndexPage, DrugSheetPage
+from tests.cms.documents import reading
 from tests.knowledge.sheets import contact, document, drug, drug_index, read, sheet
 from tests.public_site import publish
 
@@ -38,10 +39,38 @@ def test_drug_sheet_shows_sections_file_and_other_audience_variant(client, index
     for expected in ("À quoi sert ce médicament", "soigne une maladie inventée", "Fatigue", "Démocta",
                   "Inhibiteur inventé", "60001234", "Thorax", "Groupe d’essai"):  # fmt: skip
         assert expected in page
-    assert f'href="{patient_sheet.pdf.url}"' in page
+    assert f'href="{patient_sheet.url}a-imprimer/"' in page
+    assert page.index("il peut être plus ancien") < page.index(f'href="{patient_sheet.pdf.url}"')
     assert "PDF, 14" in page
     assert f'href="{professional_sheet.url}"' in page
     assert read(client, patient_sheet.pdf.url).startswith(b"%PDF")
+
+
+def test_pdf_follows_the_published_corrections(client, index):
+    drug_sheet = sheet(
+        index, drug(), pdf=document("Fiche"), contacts=[contact()], review_due=timezone.localdate() - timedelta(1)
+    )
+    drug_sheet.sections = [("taking", "<p>Un comprimé de 50 mg.</p>")]
+    drug_sheet.save_revision().publish()
+    drug_sheet.sections = [("taking", "<p>Brouillon</p>")]
+    drug_sheet.save_revision()
+    text = " ".join(reading.read(read(client, f"{drug_sheet.url}a-imprimer/")).words.split())
+    for expected in ("Un comprimé de 50 mg", "05 61 00 00 00", "Fiche à réviser"):
+        assert expected in text
+    assert "Brouillon" not in text
+    listing = client.get(index.url).text
+    assert f"{drug_sheet.url}a-imprimer/" in listing
+    assert drug_sheet.pdf.url not in listing
+
+
+def test_sheet_without_sections_is_its_uploaded_file(client, index):
+    drug_sheet = sheet(index, drug(), sections=[], pdf=document("Fiche"))
+    for url in (drug_sheet.url, index.url):
+        page = client.get(url).text
+        assert f'href="{drug_sheet.pdf.url}"' in page
+        assert "a-imprimer" not in page
+        assert "plus ancien" not in page
+    assert client.get(f"{drug_sheet.url}a-imprimer/").status_code == 404
 
 
 def test_drug_sheet_shows_contacts_and_only_published_linked_pages(client, site, index):
@@ -70,7 +99,7 @@ def test_overdue_drug_sheet_is_flagged_on_page_and_list(client, index):
 
 
 def test_file_in_restricted_collection_is_hidden(client, index):
-    drug_sheet = sheet(index, drug(), pdf=document("Interne", "interne.pdf", reserved=True))
+    drug_sheet = sheet(index, drug(), sections=[], pdf=document("Interne", "interne.pdf", reserved=True))
     assert "interne.pdf" not in client.get(drug_sheet.url).text
     assert "interne.pdf" not in client.get(index.url).text
 

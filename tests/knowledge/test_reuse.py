@@ -65,19 +65,21 @@ def test_api_returns_drug_sheet_with_drug_version_and_public_file(site, read):
     medicine = drug(brand_names="Démocta", drug_class="Inhibiteur inventé")
     fields = {"version": "3", "validated_on": date(2026, 1, 2), "review_due": date(2026, 2, 2)}
     page = sheet(index, medicine, pdf=document("Fiche à emporter"), **fields)
-    hidden = sheet(index, medicine, "professionals", pdf=document("Interne", reserved=True))
+    hidden = sheet(index, medicine, "professionals", sections=[], pdf=document("Interne", reserved=True))
     data = read(f"pages/{page.pk}/")
     assert (data["drug"], data["brand_names"], data["variant"]) == ("Démotinib", "Démocta", "patients")
     assert (data["version"], data["validated_on"], data["overdue"]) == ("3", "2026-01-02", True)
     assert data["sections"][0]["type"] == "purpose"
-    assert data["pdf"]["title"] == "Fiche à emporter"
-    assert "/documents/" in data["pdf"]["download_url"]
+    assert data["pdf"] == {"id": None, "title": page.title, "download_url": f"{page.full_url}a-imprimer/"}
+    uploaded = sheet(index, drug("Autre"), sections=[], pdf=page.pdf)
+    assert "/documents/" in read(f"pages/{uploaded.pk}/")["pdf"]["download_url"]
     data = read(f"pages/{hidden.pk}/")
     assert data["pdf"] is None
     assert "Interne" not in str(data)
     listed = read("pages/", type="knowledge.DrugSheetPage", fields="pdf,drug")["items"]
     assert {item["meta"]["slug"]: item["pdf"] and item["pdf"]["title"] for item in listed} == {
-        page.slug: "Fiche à emporter",
+        page.slug: page.title,
+        uploaded.slug: "Fiche à emporter",
         hidden.slug: None,
     }
 

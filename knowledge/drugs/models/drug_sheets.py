@@ -6,13 +6,20 @@ from typing import TYPE_CHECKING, Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
+from django.http import Http404, HttpRequest, HttpResponse
+from django.template.loader import render_to_string
 from django.utils import timezone
 from django.utils.functional import cached_property
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
+from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from wagtail.models import Page, PageManager
 from wagtail.query import PageQuerySet
 from wagtail.search import index
 
+from cms.backoffice.private_files import generated_file_response
+from cms.documents import pdf as pdf_files
+from cms.documents.html_parts import html_to_parts
+from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 from cms.site.pages.fields import BodyField, optional_foreign_key
 from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import ThemedPage
@@ -43,8 +50,8 @@ class DrugSheetQuerySet(PageQuerySet):
         )
 
     def for_listing(self) -> Self:
-        """Select the sheets that anyone may read, with their drug and PDF and without their StreamFields."""
-        return filter_public_pages(self).filter(drug__isnull=False).defer_streamfields().with_file()
+        """Select the sheets that anyone may read, with their drug and their PDF."""
+        return filter_public_pages(self).filter(drug__isnull=False).with_file()
 
     def get_by_slug_with_counterpart(self, slug: str) -> DrugSheetPage | None:
         """Return the sheet with this slug, and load its `other` sheet in the same query."""
@@ -59,7 +66,7 @@ class DrugSheetQuerySet(PageQuerySet):
         return sheet
 
 
-class DrugSheetPage(ThemedPage):
+class DrugSheetPage(RoutablePageMixin, ThemedPage):
     class Variant(models.TextChoices):
         PATIENTS = "patients", "Fiche patients"
         PROFESSIONALS = "professionals", "Fiche professionnels"
@@ -118,7 +125,6 @@ class DrugSheetPage(ThemedPage):
             [FieldPanel("drug", required_on_save=True), FieldPanel("variant", required_on_save=True)]
         ),
         "summary",
-        "pdf",
         MultiFieldPanel(
             [FieldRowPanel(["version", "validated_on"]), FieldRowPanel(["validator", "issued_on"])],
             heading="Validation",
@@ -126,6 +132,12 @@ class DrugSheetPage(ThemedPage):
         "sections",
         "contacts",
         "guidelines",
+        FieldPanel(
+            "pdf",
+            heading="Fichier PDF",
+            help_text="Seulement pour une fiche sans rubriques. Sinon, le PDF est fabriqué à partir de la "
+            "page, et ce fichier est signalé comme une copie qui peut être plus ancienne.",
+        ),
     ]
     search_fields = [
         *ThemedPage.search_fields,
@@ -230,6 +242,29 @@ class DrugSheetPage(ThemedPage):
         if not hasattr(self, "pdf_reserved"):  # A preview has no such annotation.
             return get_public_documents().filter(pk=self.pdf_id).first() if self.pdf_id else None
         return None if self.pdf_reserved else self.pdf
+
+    @property
+    def has_generated_pdf(self) -> bool:
+        """Whether readers download a PDF made from the page. If not, the uploaded file is the whole sheet."""
+        return not self.pdf_id or any(block["type"] != "callout" for block in self.sections.raw_data)
+
+    @path("a-imprimer/", name="pdf")
+    def serve_pdf(self, request: HttpRequest) -> HttpResponse:
+        """Serve the published text as a PDF."""
+        if not self.has_generated_pdf:
+            raise Http404
+        if is_rate_limited(request, "guideline_pdf", key=get_ip_key(request)):
+            return too_many_requests(request)
+        context = {"page": self, "linked": self.linked_guidelines()}
+        html = render_to_string("knowledge/drugs/documents/drug_sheet.html", context, request)
+        data = {
+            "title": self.title,
+            "reference": self.get_variant_display(),
+            "parts": html_to_parts(html),
+            "address": self.full_url,
+        }
+        content = pdf_files.compile("knowledge/drugs/documents/drug_sheet.typ", data)
+        return generated_file_response(content, f"{self.slug}.pdf")
 
     def get_context(self, request, *args, **kwargs):
         return super().get_context(request, *args, **kwargs) | {

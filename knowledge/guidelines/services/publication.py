@@ -32,6 +32,9 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
+WITHDRAWN_SUFFIX = " (texte retiré)"
+
+
 def check_can_validate(lifecycle: GuidelineLifecycle) -> date:
     """Return the day when the reviews were closed. Raise BusinessRuleError unless validation comes next."""
     check_action_allowed(lifecycle, GuidelineAction.VALIDATE)
@@ -171,6 +174,9 @@ def withdraw(
 ) -> GuidelineLifecycle:
     """Withdraw a published guideline. Its page stays online and says that it must no longer be used.
 
+    The title of the live page says it too, so that every list, card, menu and link preview does. The
+    revisions keep the authors' title, which the next publication restores.
+
     Raises:
         BusinessRuleError: The reason is blank, or the state does not allow it.
     """
@@ -179,6 +185,11 @@ def withdraw(
     lifecycle = lock_guideline(lifecycle)
     lifecycle.withdrawn_on = lifecycle.withdrawn_on or on or today()
     lifecycle.withdrawal_reason = check_length(reason, 300)
+    page = lifecycle.page
+    page.title = page.title.removesuffix(WITHDRAWN_SUFFIX)[: 255 - len(WITHDRAWN_SUFFIX)] + WITHDRAWN_SUFFIX
+    # With unpublished changes, the editor starts from the latest revision and not from the live page.
+    page.seo_title, page.has_unpublished_changes = "", True
+    page.save(update_fields=["title", "seo_title", "has_unpublished_changes"], clean=False)
     reset_validation(lifecycle)
     apply_guideline_action(
         lifecycle, GuidelineAction.WITHDRAW, on=on, user=user, changes={"reason": ["", reason.strip()]}

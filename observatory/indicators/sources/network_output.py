@@ -40,9 +40,7 @@ def _get_review_dates(year: ReportingYear) -> dict[tuple[int, str], date]:
     versions = GuidelineVersion.objects.filter(
         validated_on__lte=year.day, published_at__isnull=False, page__live=True, page__family="referentiel"
     )
-    versions = versions.exclude(
-        page__lifecycle__state=State.WITHDRAWN, page__lifecycle__state_since__lte=year.day
-    )
+    versions = versions.exclude(page__lifecycle__withdrawn_on__lte=year.day)
     return {
         row[:2]: row[2]
         for row in versions.order_by("number").values_list("page", "page__title", "review_due")

@@ -137,6 +137,7 @@ def test_issues_are_numbered_per_newsletter(site, newsletter, issue):
 
 def test_new_content_is_added_to_draft_and_suggested_once(site, newsletter, issue):
     fresh = add_news(site, "Un nouveau scanner")
+    knowledge.publication.withdraw(lifecycle=knowledge.published(site), reason="Publié par erreur")
     issue = services.create_issue(newsletter=newsletter, title="Avril")
     new_content = whats_new.find_new_content(issue)
     assert [page.title for page in new_content.pages] == ["Un nouveau scanner"]

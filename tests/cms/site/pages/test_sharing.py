@@ -2,6 +2,7 @@
 
 import json
 import re
+from datetime import timedelta
 from io import BytesIO
 
 import pytest
@@ -85,6 +86,15 @@ def test_public_versions_link_to_each_other(client, site):
     assert get_version_links(client, easy) == [("fr", "Version complète"), ("en", "English")]
     assert re.search('<main[^>]* lang="en"', client.get(english.url).text)
     assert '<link rel="alternate" hreflang="en"' in client.get(site.missions.url).text
+
+
+def test_version_says_that_its_original_changed_later(site, client):
+    english = add_version(site, "en")
+    assert "plus ancienne" not in client.get(english.url).text
+    site.missions.last_published_at = english.last_published_at + timedelta(days=2)
+    site.missions.save()
+    assert "Cette version est plus ancienne" in client.get(english.url).text
+    assert "plus ancienne" not in client.get(site.missions.url).text
 
 
 def test_translation_of_a_translation_joins_the_original(site):

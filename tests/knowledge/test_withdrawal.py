@@ -1,0 +1,40 @@
+"""Tests that a withdrawn guideline is not shown as in force outside its own page."""
+
+import pytest
+from wagtail.models import Page
+
+from cms.site.pages.models import StandardPage
+from knowledge.guidelines.services import publication
+from observatory.indicators.sources.network_output import count_guidelines
+from observatory.indicators.sources.year import ReportingYear
+from tests.factories import today
+from tests.knowledge import making
+from tests.public_site import publish
+
+TITLE = "Cancer du côlon (texte retiré)"
+
+
+@pytest.fixture
+def withdrawn(site):
+    return publication.withdraw(lifecycle=making.published(site, seo_title="Côlon"), reason="Dépassé")
+
+
+def test_cards_and_link_previews_say_that_it_is_withdrawn(site, client, withdrawn):
+    body = [("related", {"title": "À lire", "pages": [withdrawn.page]})]
+    assert TITLE in client.get(publish(site.about, StandardPage(title="Liens", body=body)).url).text
+    assert f'property="og:title" content="{TITLE}"' in client.get(withdrawn.page.url).text
+
+
+def test_title_is_marked_once_and_until_the_next_version(withdrawn):
+    publication.revise(lifecycle=withdrawn, trigger="other", reason="Le reprendre")
+    publication.withdraw(lifecycle=withdrawn, reason="Abandonné")
+    assert Page.objects.get(pk=withdrawn.page_id).title == TITLE
+    page = making.next_version(withdrawn).page
+    assert (page.title, page.seo_title) == ("Cancer du côlon", "Côlon")
+
+
+def test_report_does_not_count_it_while_it_is_rewritten(withdrawn):
+    publication.revise(lifecycle=withdrawn, trigger="other", reason="Le reprendre")
+    assert count_guidelines(ReportingYear(today().year)) == 0
+    publication.publish(lifecycle=making.validated(making.get_guideline_status(withdrawn.page)))
+    assert count_guidelines(ReportingYear(today().year)) == 1
