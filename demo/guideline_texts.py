@@ -1,6 +1,6 @@
 """The text of eleven fictitious guidelines, one per tumour site.
 
-They only show what a guideline looks like, and contain no medical facts.
+They only show what a guideline looks like: none is medical advice.
 """
 
 from dataclasses import dataclass
@@ -17,6 +17,7 @@ class Text:
     Attributes:
         group: The code of both the working group and the tumour site.
         cases: A standard case, a case to discuss and a referral case.
+        tree: The title of a decision tree, then the lines of its outline.
     """
 
     group: str
@@ -32,8 +33,6 @@ class Text:
     earlier: date | None = None
 
 
-#: (question, if yes, if no). The font of the drawing has no accented characters.
-STEPS = ("Le bilan est-il complet ?", "Dossier standard", "Finir le bilan, puis y revenir")
 TEXTS = [
     Text("digestif", "Bilan avant chirurgie du rectum", "adapted",
          "Les examens à réunir avant la réunion de concertation, et qui les demande.",
@@ -47,8 +46,13 @@ TEXTS = [
           "Reprise après une première opération"),
          "Avant de vous proposer un traitement, plusieurs médecins examinent ensemble votre dossier. Ce "
          "texte dit quels examens ils attendent, pour que vous ne les passiez pas deux fois.",
-         tree=("Quand présenter le dossier ?", STEPS), validated_on=date(2026, 2, 10),
-         earlier=date(2024, 1, 16)),
+         tree=("Quand présenter le dossier ?",
+               "La biopsie confirme-t-elle un cancer ?",
+               "- Non -> Refaire les biopsies sous quinze jours.",
+               "- Oui -> L’IRM pelvienne et le scanner sont-ils faits ?",
+               "-- Oui -> Inscrire le dossier à la prochaine RCP.",
+               "-- Non -> Les demander, et réserver la RCP qui les suit."),
+         validated_on=date(2026, 2, 10), earlier=date(2024, 1, 16)),
     Text("gynecologie", "Délais de prise en charge après un dépistage", "regional",
          "Les délais que les établissements du réseau se fixent, et comment les mesurer.",
          (("Les délais",
@@ -72,9 +76,12 @@ TEXTS = [
          ("Surveillance sans signe", "Deux signes orange la même semaine", "Inclusion dans un essai"),
          "Entre deux cures, une infirmière suit vos symptômes avec vous. Ce texte explique ce qu’elle note "
          "et ce qui doit vous faire appeler sans attendre.",
-         tree=("Que faire devant un signe ?",
-               ("Est-ce un signe rouge ?", "Appeler le service sans attendre",
-                "Le noter, en parler lors de la visite")),
+         tree=("Que faire devant un signe ?",
+               "Le patient a-t-il de la fièvre, ou saigne-t-il ?",
+               "- Oui -> Appeler le service sans attendre.",
+               "- Non -> Peut-il boire et s’alimenter ?",
+               "-- Oui -> Noter le signe, et en parler lors de la visite.",
+               "-- Non -> Appeler le service dans la journée."),
          validated_on=date(2025, 11, 4)),
     Text("dermatologie", "Photographies transmises pour avis", "regional",
          "Comment transmettre une photographie pour un avis, et ce qu’elle ne remplace pas.",
@@ -94,7 +101,12 @@ TEXTS = [
          ("Demande programmée", "Demande de nuit", "Situation sans précédent dans la région"),
          "Quand l’avis d’un neurochirurgien est nécessaire, votre médecin le demande pour vous. Ce texte "
          "organise cette demande.",
-         tree=("À qui s’adresser ?", ("Est-ce urgent ?", "Appeler la garde", "Attendre la prochaine RCP")),
+         tree=("À qui s’adresser ?",
+               "La conscience ou un déficit s’aggravent-ils ?",
+               "- Oui -> Appeler le 15, puis la garde.",
+               "- Non -> L’IRM est-elle faite ?",
+               "-- Oui -> Inscrire le dossier à la prochaine RCP.",
+               "-- Non -> La demander sous huit jours."),
          state="external_review"),
     Text("orl-cmf", "Consultation d’annonce et orthophonie", "adapted",
          "La place de l’orthophoniste dès la consultation d’annonce.",
@@ -111,8 +123,12 @@ TEXTS = [
          ("Doute levé par l’imagerie", "Doute qui persiste", "Tout dossier confirmé"),
          "Certaines maladies sont rares : un centre spécialisé donne alors son avis. Ce texte dit comment "
          "votre dossier y parvient, et qui vous répond.",
-         tree=("Faut-il adresser le dossier ?",
-               ("Un doute persiste-t-il ?", "Adresser le dossier avant tout geste", "Le suivre sur place")),
+         tree=("Faut-il adresser le dossier ?",
+               "La masse est-elle profonde, ou de plus de 5 cm ?",
+               "- Oui -> IRM, puis avis du centre avant tout geste.",
+               "- Non -> A-t-elle grossi ?",
+               "-- Oui -> IRM, puis avis du centre avant tout geste.",
+               "-- Non -> Échographie de contrôle à trois mois."),
          validated_on=date(2025, 3, 18)),
     Text("senologie", "Surveillance alternée après un cancer du sein", "adopted",
          "Qui voit la patiente, à quel rythme, et comment l’information circule.",
@@ -120,8 +136,13 @@ TEXTS = [
          ("Suivi sans événement", "Signe nouveau entre deux visites", "Demande d’un deuxième avis"),
          "Après le traitement, votre médecin et l’hôpital vous suivent chacun à leur tour. Ce texte donne le "
          "calendrier et dit à qui parler de ce qui change.",
-         tree=("Qui appeler entre deux visites ?",
-               ("Le signe est-il nouveau ?", "Appeler le service", "Attendre la prochaine visite")),
+         tree=("Qui appeler entre deux visites ?",
+               "Que signale la patiente ?",
+               "- Une masse ou une rougeur du sein -> Consultation du sénologue sous huit jours.",
+               "- Une douleur osseuse -> Dure-t-elle depuis plus de trois semaines ?",
+               "-- Oui -> Appeler l’oncologue, qui choisit l’imagerie.",
+               "-- Non -> Traiter, et revoir dans quinze jours.",
+               "- Un gros bras -> Écho-doppler, puis kinésithérapie."),
          validated_on=date(2026, 5, 12)),
     Text("thorax", "Parcours du nodule découvert par hasard", "adapted",
          "De l’image fortuite à la décision : qui fait quoi, et dans quel ordre.",
@@ -133,8 +154,12 @@ TEXTS = [
          ("Nodule stable", "Nodule qui change", "Nodules multiples chez un patient fragile"),
          "Une image a été découverte par hasard, lors d’un examen fait pour autre chose. Le plus souvent ce "
          "n’est rien ; ce texte dit comment elle est surveillée.",
-         tree=("Faut-il un avis ?",
-               ("Une image nouvelle ?", "En discuter en RCP", "Simple suivi, comme convenu")),
+         tree=("Faut-il un avis ?",
+               "Le nodule figure-t-il sur un examen antérieur ?",
+               "- Non -> Avis du pneumologue sous quinze jours.",
+               "- Oui -> A-t-il changé ?",
+               "-- Oui -> En discuter en RCP.",
+               "-- Non -> Poursuivre le suivi convenu."),
          validated_on=date(2025, 10, 15), state="under_revision"),
     Text("thyroide", "Information avant un traitement par iode", "adopted",
          "Ce qui est expliqué au patient, par qui, et ce qu’il emporte.",
@@ -155,19 +180,23 @@ TEXTS = [
          ("Un seul choix raisonnable", "Plusieurs choix équivalents", "Patient qui demande un deuxième avis"),
          "Il arrive que plusieurs traitements se valent. Vous avez alors le temps de choisir : ce texte dit "
          "quels documents vous aident, et qui répond à vos questions.",
-         tree=("Y a-t-il un choix à faire ?",
-               ("Plusieurs choix se valent-ils ?", "Remettre le tableau, revoir le patient",
-                "Expliquer la proposition")),
+         tree=("Y a-t-il un choix à faire ?",
+               "La RCP propose-t-elle plusieurs traitements ?",
+               "- Non -> Expliquer la proposition.",
+               "- Oui -> Le patient souhaite-t-il choisir ?",
+               "-- Oui -> Remettre le tableau, et le revoir sous quinze jours.",
+               "-- Non -> Lui en recommander un, en disant pourquoi."),
          validated_on=date(2026, 6, 23)),
 ]  # fmt: skip
 
 
 def get_showcase_blocks(pictures):
-    """Return the recommendations of the breast guideline, the only one that is written in full."""
+    """Return the recommendations of the breast guideline."""
     return [
         tip(
             "L’essentiel",
-            "Après les traitements, le médecin traitant et l’équipe de cancérologie reçoivent la patiente à "
+            "Un examen clinique tous les six mois et une mammographie par an, pendant cinq ans. Le médecin "
+            "traitant et l’équipe de cancérologie reçoivent la patiente à "
             "tour de rôle. Elle connaît son calendrier et le numéro à appeler. Au moindre doute, "
             "l’établissement la revoit sans attendre la date prévue.",
         ),
@@ -186,11 +215,11 @@ def get_showcase_blocks(pictures):
             "oncologue.</p>"
         ),
         body.table(
-            "Les rendez-vous de la première année", ("Quand", "Avec qui", "Ce qui est transmis"),
-            ("Fin des traitements", "L’oncologue et l’infirmière", "Le calendrier et la lettre de liaison"),
-            ("Première visite", "Le médecin traitant", "Une fiche de suivi d’une page"),
-            ("Visite suivante", "L’équipe de cancérologie", "Le compte rendu et le calendrier mis à jour"),
-            ("Entre deux visites", "L’infirmière, par téléphone", "Une note dans le dossier partagé"),
+            "Le calendrier, à compter de la fin des traitements", ("Quand", "Avec qui", "Examens"),
+            ("À 6 mois", "L’oncologue", "Examen clinique, mammographie et échographie de référence"),
+            ("À 12 mois, puis tous les ans", "Le médecin traitant", "Examen des seins et des aisselles"),
+            ("À 18 mois, puis tous les ans", "L’équipe de cancérologie", "Examen clinique, mammographie"),
+            ("Après 5 ans", "Le médecin traitant", "Examen clinique et mammographie, une fois par an"),
         ),
         paragraph(
             "<h2>Prendre des nouvelles de tout le reste</h2><p>La fatigue, le sommeil, le moral, la vie "

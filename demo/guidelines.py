@@ -4,14 +4,9 @@ Past publications are written directly to the database. Guidelines in preparatio
 """
 
 from datetime import timedelta
-from io import BytesIO
 
-from django.core.files.base import ContentFile
 from django.utils.text import slugify
-from PIL import Image as Canvas
-from PIL import ImageDraw, ImageFont
 from wagtail.actions.publish_page_revision import PublishPageRevisionAction
-from wagtail.images import get_image_model
 
 from association.groups.models import GroupRole, WorkingGroup
 from cms.core.french import french_date
@@ -36,7 +31,6 @@ FAMILIES = {
     "Surveillance à distance entre deux cures": "protocole",
     "Décision partagée : les documents à remettre": "procedure",
 }
-INK, TEAL, PALE, PAPER = "#12303B", "#0B6E6E", "#E6F1EF", "#FFFFFF"
 
 
 def make(author, pictures):
@@ -75,13 +69,13 @@ def _page(index, text, theme, group, author, pictures):
         body=[
             *(() if text.sections else get_showcase_blocks(pictures)),
             *(paragraph(f"<h2>{title}</h2><p>{wording}</p>") for title, wording in text.sections),
+            *([_tree(*text.tree)] if text.tree else []),
             ("callout", {"tone": "info", "title": "En ville", "text": apply_typography(IN_TOWN)}),
         ],
         situations=[
             ("situation", {"situation": apply_typography(wording), "case_class": kind, "note": ""})
             for kind, wording in zip(CASES, text.cases, strict=True)
         ],
-        trees=[_tree(text, author)] if text.tree else [],
         attachments=create_attachments(text.title, author),
         patient_summary=f"<p>{apply_typography(text.patient)}</p>" if text.patient else "",
         criteria=[
@@ -186,44 +180,5 @@ def _advance_draft(page, status, text, author):
             reviews.close_review(lifecycle=status, user=author)
 
 
-def _tree(text, author):
-    title, (question, yes, no) = text.tree
-    file = ContentFile(_draw_tree(question, yes, no), name=f"arbre-{text.group}.png")
-    image = get_image_model()(
-        title=apply_typography(f"Arbre : {title}"),
-        description=apply_typography(title),
-        file=file,
-        uploaded_by_user=author,
-    )
-    image.save()
-    description = f"<p>{question}</p><ul><li>Oui : {yes}.</li><li>Non : {no}.</li></ul>"
-    return ("tree", {"title": apply_typography(title), "image": image, "text": apply_typography(description)})
-
-
-def _draw_tree(question, yes, no):
-    """Return a PNG of a question and two answers, in boxes joined by lines."""
-    canvas = Canvas.new("RGB", (1200, 560), PAPER)
-    pen = ImageDraw.Draw(canvas)
-    font = ImageFont.load_default(30)
-    for side, word in ((300, "Oui"), (900, "Non")):
-        pen.line([(600, 170), (600, 240), (side, 240), (side, 360)], fill=TEAL, width=4)
-        pen.text((side + 16, 280), word, fill=TEAL, font=font)
-    for middle, top, label in ((600, 50, question), (300, 360, yes), (900, 360, no)):
-        box = (middle - 260, top, middle + 260, top + 120)
-        pen.rounded_rectangle(box, radius=10, fill=PALE, outline=TEAL, width=3)
-        pen.multiline_text(
-            (middle, top + 60), _wrap_text(label), fill=INK, font=font, anchor="mm", align="center", spacing=8
-        )
-    stream = BytesIO()
-    canvas.save(stream, "PNG")
-    return stream.getvalue()
-
-
-def _wrap_text(words, width=32):
-    """Wrap a text into lines of at most `width` characters."""
-    lines = [""]
-    for word in words.split():
-        if lines[-1] and len(lines[-1]) + 1 + len(word) > width:
-            lines.append("")
-        lines[-1] = f"{lines[-1]} {word}".strip()
-    return "\n".join(lines)
+def _tree(title, *lines):
+    return ("tree", {"title": apply_typography(title), "outline": "\n".join(lines)})

@@ -65,6 +65,29 @@ WATCH = (
     ("Une recommandation nationale sur les soins de support", "Institut de l’Exemple", 3),
     ("Un décret modifie les seuils d’activité", "Journal de l’Exemple", 12),
 )
+#: (heading, text, list items)
+AGREEMENT_ARTICLES = (
+    ("Article 1. Objet", "Les parties s’associent pour améliorer le parcours des patients de la région.", ()),
+    ("Article 2. Suivi", "Un comité se réunit deux fois par an. Le réseau lui remet un bilan écrit.", ()),
+    ("Article 3. Fin", "Chaque partie peut se retirer par écrit, avec un préavis de trois mois.", ()),
+)
+FOUNDING_ARTICLES = (
+    ("Article 1. Objet", "Le réseau veille à ce que chacun soit bien soigné, où qu’il habite.", ()),
+    (
+        "Article 2. Droits des patients",
+        "Chaque patient choisit librement son médecin et son établissement.",
+        (),
+    ),
+    (
+        "Article 3. Engagements des membres",
+        "Chaque membre s’engage à :",
+        (
+            "présenter les dossiers en réunion de concertation ;",
+            "suivre les référentiels, ou dire pourquoi il s’en écarte ;",
+            "déclarer ses liens d’intérêts.",
+        ),
+    ),
+)
 
 
 def day(days):
@@ -80,9 +103,7 @@ def make(director, officer):
         role.person
         for role in GroupRole.objects.active().filter(role="lead").select_related("person").order_by("pk")
     ]
-    content = render_demo_pdf(
-        "Texte de démonstration", "Démonstration", INVENTED, ("Objet", "Ce texte tient lieu du vrai.", ())
-    )
+    content = render_demo_pdf("Texte de démonstration", "Démonstration", INVENTED, *AGREEMENT_ARTICLES)
     projects = _projects(leads, content)
     _agreements(projects["projet"], leads, director, content)
     _funders(director, officer, content)
@@ -92,7 +113,7 @@ def make(director, officer):
         owner=director,
         submitted_on=day(-604), requested_amount=30_000, decided_on=day(-530), granted_amount=24_000,
     )  # fmt: skip
-    _founding_texts(director, content)
+    _founding_texts(director)
     PublicationSchedule.objects.create(
         kind="page", page=NewsIndexPage.objects.get(), frequency="fortnightly", owner=officer
     )
@@ -178,8 +199,9 @@ def _funders(director, officer, content):
         grant.attachments.create(title="Texte signé", file=ContentFile(content, "subvention.pdf"))
 
 
-def _founding_texts(director, content):
+def _founding_texts(director):
     for text in FoundingText.objects.filter(document=None):
+        content = render_demo_pdf(str(text), "Démonstration", INVENTED, *FOUNDING_ARTICLES)
         text.document = document(str(text), slugify(str(text)), content, director)
         text.save(update_fields=["document"])
     rules = FoundingText.objects.get(kind="internal_rules")

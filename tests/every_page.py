@@ -240,11 +240,12 @@ def listings(site):
 def guidelines(site):
     """Create an overlong two-version guideline, an overdue one and a withdrawn one; return their URLs."""
     trees = [("tree", making.TREE[1] | {"image": picture("Arbre"), "title": LONG[:160]})] * 2
+    trees.append(("tree", {"title": "Arbre", "outline": f"{LONG} ?\n- {LONG} -> {LONG}\n- Non -> Fin"}))
     attachments = [making.attachment(LONG[:120], LONG), *[making.attachment("Score", "")] * 6]
     current = making.published(
-        site, title=LONG[:120], introduction=LONG, trees=trees, group=factories.working_group(),
+        site, title=LONG[:120], introduction=LONG, group=factories.working_group(),
         authors=[making.author() for _ in range(7)], attachments=attachments, audience="professionals",
-        body=every_block(TOO_LONG, pages=[site.about])[:8],
+        body=every_block(TOO_LONG, pages=[site.about])[:8] + trees,
         criteria=[("criterion", {"criterion": LONG, "target": "30 jours", "source": LONG[:160]})] * 3,
         situations=[("situation", {"situation": LONG, "case_class": kind, "note": LONG})
                     for kind in ("standard", "discussed", "recourse")],
@@ -253,7 +254,7 @@ def guidelines(site):
     making.next_version(current)
     overdue = factories.today() - timedelta(days=10)
     overdue_guideline = making.published(
-        site, title="Texte à revoir", on=overdue - timedelta(days=90), review_due=overdue, trees=[],
+        site, title="Texte à revoir", on=overdue - timedelta(days=90), review_due=overdue,
         criteria=[], authors=[making.author(ago=200)],
     )  # fmt: skip
     withdrawn = making.published(site, title="Autre texte")

@@ -116,7 +116,7 @@ def _convert_element(element: HtmlElement) -> list[str | dict]:
         return _node("break", [])
     if tag in SCRIPT_CHARACTERS:
         return _convert_script(element)
-    if tag in ("ul", "ol"):
+    if tag in ("ul", "ol") and not element.get("data-part"):
         return _node(
             "list" if tag == "ul" else "enum", [_convert_children(item) for item in element.findall("li")]
         )
@@ -127,6 +127,7 @@ def _convert_element(element: HtmlElement) -> list[str | dict]:
     if "alert" in classes:
         return _node("box", _convert_children(element), warns="alert--warning" in classes)
     kind = "aside" if tag == "span" and {"meta", "tag"} & set(classes) else NODE_TYPES.get(tag)
+    kind = element.get("data-part", kind)  # The parts of a decision tree name themselves.
     return _node(kind, _convert_children(element)) if kind else _convert_children(element)
 
 

@@ -1,12 +1,21 @@
 """StreamField blocks of a guideline: sources, clinical situations, decision trees, criteria, attachments."""
 
 from django.db.models import TextChoices
+from django.template.defaultfilters import linebreaksbr
+from django.utils.html import format_html
 from wagtail import blocks
 from wagtail.documents.blocks import DocumentChooserBlock
-from wagtail.images.blocks import ImageChooserBlock
 
 from cms.site.pages.blocks import BODY_BLOCKS, INLINE_FEATURES
 from cms.site.pages.blocks.groups import TEXT_BLOCK_GROUP
+from cms.site.pages.blocks.pictures import SiteImageChooserBlock
+from knowledge.guidelines.tree_outline import parse_outline
+
+OUTLINE_EXAMPLE = """Le bilan est-il complet ?
+- Non -> Compléter le bilan.
+- Oui -> La tumeur est-elle opérable ?
+-- Oui -> Chirurgie.
+-- Non -> Discussion en RCP."""
 
 
 class SourceLevel(TextChoices):
@@ -49,19 +58,37 @@ class SituationBlock(blocks.StructBlock):
 
 
 class DecisionTreeBlock(blocks.StructBlock):
+    """A tree written as an outline (tree_outline.py), or a picture of a tree with its description."""
+
     title = blocks.CharBlock(label="titre", max_length=160)
-    image = ImageChooserBlock(label="image", required=False)
+    outline = blocks.TextBlock(
+        label="questions et réponses",
+        required=False,
+        rows=6,
+        validators=[parse_outline],
+        help_text=format_html(
+            "La question, puis une réponse par ligne. Un tiret de plus à chaque niveau. Exemple :<br>{}",
+            linebreaksbr(OUTLINE_EXAMPLE),
+        ),
+    )
+    image = SiteImageChooserBlock(label="ou image de l’arbre", required=False)
     text = blocks.RichTextBlock(
-        label="description textuelle de l’arbre",
+        label="description ou remarques",
         features=["bold", "italic", "ul", "ol"],
         required=False,
-        help_text="Obligatoire pour les personnes qui ne peuvent pas voir l’image.",
+        help_text="Obligatoire si l’arbre n’est qu’une image, pour les personnes qui ne peuvent pas la voir.",
     )
 
     class Meta:
         label = "Arbre décisionnel"
-        description = "Une image et sa description textuelle."
+        description = "Des questions que le lecteur parcourt pas à pas, ou l’image d’un arbre."
         icon = "site"
+        group = TEXT_BLOCK_GROUP
+        template = "knowledge/guidelines/blocks/tree.html"
+
+    def get_context(self, value, parent_context=None):
+        root = parse_outline(value["outline"]) if value["outline"] else None
+        return super().get_context(value, parent_context) | {"root": root}
 
 
 class CriterionBlock(blocks.StructBlock):
@@ -103,12 +130,12 @@ def _make_entries_block(label: str, anchor: str) -> blocks.RichTextBlock:
 
 GUIDELINE_BLOCKS = [
     *BODY_BLOCKS,
+    ("tree", DecisionTreeBlock()),
     ("references", _make_entries_block("Références", "ref")),
     ("notes", _make_entries_block("Notes", "note")),
 ]
 SOURCE_BLOCKS = [("source", SourceBlock())]
 SITUATION_BLOCKS = [("situation", SituationBlock())]
-DECISION_TREE_BLOCKS = [("tree", DecisionTreeBlock())]
 CRITERION_BLOCKS = [("criterion", CriterionBlock())]
 ATTACHMENT_BLOCKS = [("document", AttachmentBlock())]
 #: The rich text features of the fields that accompany the recommendations.

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from django.conf import settings
-from django.db.models import Model
 from django.http import HttpRequest
 from django.template.loader import render_to_string
 
@@ -33,15 +32,6 @@ def has_brief(text: GuidelinePage) -> bool:
     return bool(has_callout or text.situations.raw_data or text.patient_summary)
 
 
-def _get_public_images(displayed: DisplayedText) -> list[tuple[str, Model]]:
-    """Return the (title, image) pairs of the decision trees, to print at the end.
-
-    Anyone can download the PDF, so restricted images are left out.
-    """
-    trees = [(tree.title, tree.rendition.image) for tree in displayed.trees if tree.rendition]
-    return [(title, image) for title, image in trees if is_public_image(image)]
-
-
 def _get_warning(displayed: DisplayedText) -> str:
     if displayed.withdrawn:
         return f"Texte retiré le {french_date(displayed.withdrawn_on)} : il ne doit plus être suivi."
@@ -52,7 +42,8 @@ def _get_warning(displayed: DisplayedText) -> str:
 def build_pdf(displayed: DisplayedText, request: HttpRequest, *, brief: bool) -> bytes:
     """Build the PDF of a published guideline, or of its one-page summary if `brief` is true."""
     text, version = displayed.text, displayed.version
-    pictures = [block.value["image"] for block in displayed.blocks if block.block_type == "picture"]
+    pictures = [block.value["image"] for block in displayed.blocks if block.block_type in ("picture", "tree")]
+    # Anyone can download the PDF, so restricted images are left out.
     images = {image.pk: image for image in pictures if not brief and image and is_public_image(image)}
     callouts = get_callouts(text) if brief else ()
     context = {"displayed": displayed, "page": text, "callouts": callouts, "printed_images": images}
@@ -66,15 +57,11 @@ def build_pdf(displayed: DisplayedText, request: HttpRequest, *, brief: bool) ->
         "facts": f"Texte validé le {french_date(version.validated_on)}. À réviser "
         f"avant le {french_date(version.review_due)}.",
         "parts": html_to_parts(html),
-        "pictures": [],
+        "withdrawn": displayed.withdrawn,
         "address": text.full_url,
         "brief": brief,
     }
     with pdf.temporary_template_folder() as folder:
         for pk, image in images.items():
             (folder / f"image-{pk}.png").write_bytes(read_file(image.get_rendition(PDF_IMAGE_SPEC).file))
-        for index, (title, image) in enumerate(() if brief else _get_public_images(displayed)):
-            with image.get_rendition(PDF_IMAGE_SPEC).open_file() as picture:
-                (folder / f"{index}.png").write_bytes(picture.read())
-            data["pictures"].append({"title": f"En image : {title}", "file": f"/{index}.png"})
         return pdf.compile("knowledge/guidelines/documents/guideline.typ", data, folder=folder)

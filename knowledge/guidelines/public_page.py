@@ -8,8 +8,6 @@ from typing import TYPE_CHECKING, Any
 
 from django.utils import timezone
 from django.utils.text import slugify
-from wagtail.images import get_image_model
-from wagtail.rich_text import RichText
 
 from association.groups import public_pages
 from cms.site.pages.restrictions.public_documents import get_public_documents
@@ -23,22 +21,6 @@ if TYPE_CHECKING:
     from wagtail.blocks import StructValue
 
     from knowledge.guidelines.models.guidelines import GuidelinePage
-
-
-TREE_SPEC = "width-960|format-webp"
-#: The full-size image, for readers who cannot make out the one in the page. Larger images are scaled down to
-#: this size.
-FULL_TREE_SPEC = "max-2400x2400|format-webp"
-TREE_SPECS = (TREE_SPEC, FULL_TREE_SPEC)
-
-
-@dataclass(frozen=True)
-class DecisionTree:
-    title: str
-    text: object
-    rendition: object = None
-    #: The full-size rendition.
-    full_rendition: object = None
 
 
 @dataclass(frozen=True)
@@ -93,7 +75,6 @@ class DisplayedText:
     essential: object = None
     blocks: list = field(default_factory=list)
     cases: list = field(default_factory=list)
-    trees: list = field(default_factory=list)
     attachments: list = field(default_factory=list)
     #: The public page of the working groups, if it lists the group that wrote this guideline.
     groups_page: object = None
@@ -178,7 +159,7 @@ def _build_displayed_text(text, lifecycle, version, people, versions, groups_pag
 
 
 def load_stream_fields(text: GuidelinePage) -> dict[str, Any]:
-    """Load the text, clinical situations, decision trees and attachments, as arguments for DisplayedText."""
+    """Load the text, clinical situations and attachments, as arguments for DisplayedText."""
     sections = get_sections(text.body.raw_data)
     blocks = list(text.body.stream_block.to_python(add_anchors(text.body.raw_data, sections)))
     callouts = [block for block in blocks if block.block_type == "callout"]
@@ -190,7 +171,6 @@ def load_stream_fields(text: GuidelinePage) -> dict[str, Any]:
         "essential": essential,
         "blocks": [block for block in blocks if block is not essential],
         "cases": group_situations(text),
-        "trees": get_decision_trees(text),
         "attachments": get_public_attachments(text),
     }
 
@@ -202,33 +182,6 @@ def group_situations(text: GuidelinePage) -> list[tuple[CaseClass, list[StructVa
         (case_class, [row for row in rows if row["case_class"] == case_class]) for case_class in CaseClass
     ]
     return [(case_class, situations) for case_class, situations in grouped if situations]
-
-
-def get_decision_trees(text: GuidelinePage) -> list[DecisionTree]:
-    """Return the decision trees, loading the existing renditions of all their images in one query.
-
-    It reads the raw StreamField data, because the field would query the images and then their renditions.
-    """
-    trees = [block["value"] for block in text.trees.raw_data]
-    images = get_image_model()
-    image_ids = {tree["image"] for tree in trees if tree["image"]}
-    rows = images.get_rendition_model().objects.filter(image__in=image_ids, filter_spec__in=TREE_SPECS)
-    renditions = (
-        {(row.image_id, row.filter_spec): row for row in rows.select_related("image")} if image_ids else {}
-    )
-    if missing := {
-        image_id for image_id in image_ids for spec in TREE_SPECS if (image_id, spec) not in renditions
-    }:
-        for image in images.objects.filter(pk__in=missing):
-            renditions |= {(image.pk, spec): image.get_rendition(spec) for spec in TREE_SPECS}
-    return [
-        DecisionTree(
-            tree["title"],
-            RichText(tree["text"] or ""),
-            *(renditions.get((tree["image"], spec)) for spec in TREE_SPECS),
-        )
-        for tree in trees
-    ]
 
 
 def get_public_attachments(text: GuidelinePage) -> list[Attachment]:

@@ -3,7 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
+from knowledge.guidelines.blocks import OUTLINE_EXAMPLE
 from tests.browser.conftest import NARROW
+from tests.knowledge import making
 from tests.knowledge.sheets import document, drug, drug_index, many_drugs, sheet
 from tests.public_site import make_site
 from tests.shared_data import built_once
@@ -62,3 +64,19 @@ def test_facets_work_by_keyboard(open_page, site):
     expect(page.get_by_role("heading", name="1 médicament")).to_be_visible()
     page.goto("/medicaments/?lettre=V")
     expect(page.locator(".alphabet [aria-current=true]")).to_have_text("V")
+
+
+def test_reader_steps_through_a_tree_without_javascript(open_page, site):
+    guideline = making.published(site, body=[("tree", {"title": "Arbre", "outline": OUTLINE_EXAMPLE})])
+    page = open_page(NARROW, javascript=False)
+    page.goto(guideline.page.url)
+    steps = page.locator(".decision-tree__steps")
+    answers = steps.locator("summary:visible")
+    answers.get_by_text("Oui").click()
+    expect(steps.get_by_text("Chirurgie.")).to_be_hidden()
+    answers.get_by_text("Non").click()
+    expect(steps.locator(".tree-conclusion:visible")).to_have_text(["Discussion en RCP."])
+    answers.first.click()
+    expect(steps.locator(".tree-conclusion:visible")).to_have_count(0)
+    page.get_by_text("Voir l’arbre entier").click()
+    expect(page.locator(".tree-conclusion:visible")).to_have_count(3)

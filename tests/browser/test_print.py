@@ -31,7 +31,7 @@ def test_faq_answers_personal_data_details_and_decision_trees_are_printed(page, 
     assert_print_only(page, "Réponses à un formulaire du site (douze mois)")
 
     trees = [("tree", making.TREE[1] | {"image": picture("Arbre")})]
-    guideline = making.published(site, trees=trees)
+    guideline = making.published(site, body=trees)
     page.goto(guideline.page.url)
     assert_print_only(page, "Si A, alors B.")
 

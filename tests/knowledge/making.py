@@ -15,7 +15,7 @@ SOURCE = (
     "source",
     {"title": "Cancers du côlon", "level": "national", "publisher": "INCa", "year": 2024, "url": ""},
 )
-TREE = ("tree", {"title": "Bilan", "image": None, "text": "<p>Si A, alors B.</p>"})
+TREE = ("tree", {"title": "Bilan", "outline": "", "image": None, "text": "<p>Si A, alors B.</p>"})
 SITUATIONS = [
     ("situation", {"situation": "Stade I", "case_class": "standard", "note": ""}),
     ("situation", {"situation": "Récidive", "case_class": "recourse", "note": "Avec l’imagerie"}),
@@ -49,9 +49,8 @@ def draft(site, *, authors=None, title="Cancer du côlon", slug=None, **fields):
         "source_title": "Recommandation nationale",
         "source_url": "https://exemple.invalid/texte",
         "introduction": "Prise en charge du cancer du côlon.",
-        "body": [("paragraph", "<h2>Bilan</h2><p>Faire le bilan.</p>")],
+        "body": [("paragraph", "<h2>Bilan</h2><p>Faire le bilan.</p>"), TREE],
         "situations": SITUATIONS,
-        "trees": [TREE],
         "criteria": [("criterion", {"criterion": "Délai", "target": "30 jours", "source": ""})],
         "attachments": [attachment()],
         "sources": [SOURCE],

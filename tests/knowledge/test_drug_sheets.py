@@ -48,7 +48,11 @@ def test_drug_sheet_shows_sections_file_and_other_audience_variant(client, index
 
 def test_pdf_follows_the_published_corrections(client, index):
     drug_sheet = sheet(
-        index, drug(), pdf=document("Fiche"), contacts=[contact()], review_due=timezone.localdate() - timedelta(1)
+        index,
+        drug(),
+        pdf=document("Fiche"),
+        contacts=[contact()],
+        review_due=timezone.localdate() - timedelta(1),
     )
     drug_sheet.sections = [("taking", "<p>Un comprimé de 50 mg.</p>")]
     drug_sheet.save_revision().publish()

@@ -24,7 +24,7 @@ TABLE = (
 
 def test_both_pdfs_contain_published_text_not_draft(site, client):
     body = [("paragraph", "<h3>Bilan</h3><ol><li>Scanner<ul><li>injecté</li></ul></li></ol>"), CALLOUT, TABLE]
-    status = making.published(site, body=body)
+    status = making.published(site, body=[*body, making.TREE])
     publication.revise(lifecycle=status, trigger="due", reason="Échéance")
     status.page.introduction = "Brouillon secret"
     status.page.save_revision()

@@ -116,8 +116,8 @@ def test_publication_is_refused_when_a_declaration_expired_since_the_validation(
         ({"sources": [("source", making.SOURCE[1] | {"level": "article"})]}, "Aucune source nationale"),
         ({"method": "<p></p>"}, "La méthode"),
         (
-            {"trees": [("tree", making.TREE[1] | {"text": "<p>&nbsp;</p>"})]},
-            "n’a pas de description textuelle",
+            {"body": [("tree", making.TREE[1] | {"text": "<p>&nbsp;</p>"})]},
+            "ni description textuelle",
         ),
         ({"localisation": None}, "La localisation"),
         ({"derivation": ""}, "L’origine"),

@@ -32,7 +32,7 @@ def form(**values):
     """Return the POST data of the page editor: empty streams and formsets, plus `values`."""
     data = {"audience": "everyone", "derivation": "", "method": "null", "update_procedure": "null",
             "patient_summary": "null", "introduction": "", "source_title": "", "source_url": ""}  # fmt: skip
-    for name in ("body", "situations", "trees", "criteria", "attachments", "sources"):
+    for name in ("body", "situations", "criteria", "attachments", "sources"):
         data[f"{name}-count"] = "0"
     for name in ("authors", "comments"):
         data |= {f"{name}-TOTAL_FORMS": "0", f"{name}-INITIAL_FORMS": "0", f"{name}-MIN_NUM_FORMS": "0",

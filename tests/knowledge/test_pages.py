@@ -77,7 +77,7 @@ def test_page_shows_guideline_metadata(site, client):
     page = client.get(status.page.url).text
     for expected in (
         "Recommandation adaptée à la région", 'href="https://exemple.invalid/texte"', "Anne Martin",
-        "Recours régional", "Récidive", "Lire la description de l’arbre", "Si A, alors B.", "30 jours",
+        "Recours régional", "Récidive", "Si A, alors B.", "Si A, alors B.", "30 jours",
         "Cancers du côlon", "Groupe de travail, puis relectures.", "Tous les deux ans.",
         "Ce que ce texte veut dire pour vous.", "1 représentant des patients", "Donner votre avis",
     ):  # fmt: skip
@@ -106,7 +106,7 @@ def test_closed_or_private_groups_are_named_without_link(site, client):
 
 def test_decision_tree_opens_at_full_size(site, client):
     image = Image.objects.create(title="Arbre", file=ImageFile(ContentFile(png(1400, 700)), name="arbre.png"))
-    status = making.published(site, trees=[("tree", making.TREE[1] | {"image": image})])
+    status = making.published(site, body=[("tree", making.TREE[1] | {"image": image})])
     page = client.get(status.page.url).text
     sizes = {row.filter_spec: row for row in image.renditions.all()}
     inline, full = sizes["width-960|format-webp"], sizes["max-2400x2400|format-webp"]
@@ -114,6 +114,7 @@ def test_decision_tree_opens_at_full_size(site, client):
     assert f'<a class="decision-tree__full" href="{full.url}"><img' in page
     assert full.url.startswith("/")
     assert "Voir l’image en grand" in page
+    assert "Lire la description de l’arbre" in page
 
 
 def test_list_query_count_is_constant(site, client):

@@ -34,7 +34,7 @@ def replace(client, name, row, file):
 def test_published_decision_tree_cannot_be_replaced_or_deleted(site, editor):
     image = picture("Arbre")
     tree = ("tree", {"title": "Bilan", "image": image, "text": "<p>Si A, alors B.</p>"})
-    making.published(site, title="Cancer du côlon", trees=[tree])
+    making.published(site, title="Cancer du côlon", body=[tree])
     other = SimpleUploadedFile("autre.png", png(300, 200), "image/png")
     assert "Cancer du côlon », déjà relu ou validé" in replace(editor, "wagtailimages", image, other).text
     page = editor.post(reverse("wagtailimages:delete", args=[image.pk]), follow=True)
@@ -83,11 +83,11 @@ def test_decision_tree_is_locked_during_review(site, editor, published_before):
         status = making.published(site)
         publication.revise(lifecycle=status, trigger="evidence", reason="Nouvelle recommandation")
         page = status.page.get_latest_revision_as_object()
-        page.trees = [tree]
+        page.body = [tree]
         page.save_revision()
         status = making.get_guideline_status(page)
     else:
-        status = making.draft(site, trees=[tree])
+        status = making.draft(site, body=[tree])
     other = SimpleUploadedFile("autre.png", png(300, 200), "image/png")
     making.reviewed(status)
     assert (

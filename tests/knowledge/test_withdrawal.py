@@ -7,6 +7,7 @@ from cms.site.pages.models import StandardPage
 from knowledge.guidelines.services import publication
 from observatory.indicators.sources.network_output import count_guidelines
 from observatory.indicators.sources.year import ReportingYear
+from tests.cms.documents.reading import read
 from tests.factories import today
 from tests.knowledge import making
 from tests.public_site import publish
@@ -23,6 +24,13 @@ def test_cards_and_link_previews_say_that_it_is_withdrawn(site, client, withdraw
     body = [("related", {"title": "À lire", "pages": [withdrawn.page]})]
     assert TITLE in client.get(publish(site.about, StandardPage(title="Liens", body=body)).url).text
     assert f'property="og:title" content="{TITLE}"' in client.get(withdrawn.page.url).text
+
+
+def test_each_page_of_its_pdf_says_so(site, client):
+    lifecycle = making.published(site, body=[("paragraph", "<p>Texte.</p>" * 100)])
+    publication.withdraw(lifecycle=lifecycle, reason="Dépassé")
+    printed = read(client.get(f"{lifecycle.page.url}a-imprimer/").content)
+    assert printed.words.count("il ne doit plus être suivi") == printed.pages + 1 > 2
 
 
 def test_title_is_marked_once_and_until_the_next_version(withdrawn):

@@ -90,7 +90,6 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
     introduction = models.TextField("chapeau", max_length=400, blank=True)
     body = BodyField(blocks.GUIDELINE_BLOCKS, verbose_name="recommandations", blank=True)
     situations = BodyField(blocks.SITUATION_BLOCKS, verbose_name="situations cliniques", blank=True)
-    trees = BodyField(blocks.DECISION_TREE_BLOCKS, verbose_name="arbres décisionnels", blank=True)
     patient_summary = RichTextField("résumé pour les patients", features=blocks.TEXT_FEATURES, blank=True)
     criteria = BodyField(blocks.CRITERION_BLOCKS, verbose_name="indicateurs de suivi", blank=True)
     attachments = BodyField(blocks.ATTACHMENT_BLOCKS, verbose_name="documents", blank=True)
@@ -115,7 +114,6 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         "introduction",
         "body",
         "situations",
-        "trees",
         "patient_summary",
         "criteria",
         "attachments",
@@ -130,7 +128,6 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
     searched_fields = (
         *DEFAULT_SEARCHED_FIELDS,
         "situations",
-        "trees",
         "patient_summary",
         "criteria",
         "attachments",
@@ -158,7 +155,6 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         ),
         "body",
         "situations",
-        "trees",
         "patient_summary",
         "attachments",
         "criteria",
@@ -209,6 +205,12 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         GuidelineLifecycle.objects.get_or_create(
             page_id=self.pk, defaults={"state_since": timezone.localdate()}
         )
+
+    def with_content_json(self, content):
+        """Keep the current live revision: `save` would refuse a draft made from an earlier revision."""
+        page = super().with_content_json(content)
+        page.live_revision_id = self.live_revision_id
+        return page
 
     def can_be_live(self) -> bool:
         """Return whether the page's live revision is the one that the publication service published."""

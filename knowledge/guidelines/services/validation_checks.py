@@ -43,7 +43,7 @@ REQUIREMENT_MESSAGES = {
     "interrégional ou régional.",
     ValidationRequirement.SOURCE_TEXT: "Le titre ou l’adresse du texte d’origine n’est pas renseigné.",
     ValidationRequirement.TEXT: "Les recommandations sont vides.",
-    ValidationRequirement.TREE_TEXT: "L’arbre « {subject} » n’a pas de description textuelle.",
+    ValidationRequirement.TREE_TEXT: "L’arbre « {subject} » n’a ni questions, ni description textuelle.",
     ValidationRequirement.SOURCE: "Aucune source nationale ou internationale n’est citée : "
     "il en faut une au moins.",
     ValidationRequirement.METHOD: "La méthode n’est pas décrite.",
@@ -104,7 +104,12 @@ def get_validation_errors(
             levels=tuple(source["level"] for source in get_block_values(content, "sources")),
             method=bool(get_plain_text(content.get("method", ""))),
             trees=tuple(
-                (tree["title"], get_plain_text(tree["text"])) for tree in get_block_values(content, "trees")
+                (
+                    block["value"]["title"],
+                    block["value"].get("outline") or get_plain_text(block["value"]["text"]),
+                )
+                for block in json.loads(content.get("body") or "[]")
+                if block["type"] == "tree"
             ),
             declarations=tuple((str(person), status) for person, status in own_authors),
         )

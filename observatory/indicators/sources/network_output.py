@@ -19,7 +19,7 @@ from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import NewsPage
 from cms.site.traffic.yearly_figures import get_yearly_series
 from knowledge.drugs.backoffice.drug_sheets_by_year import count_drug_sheets_by_year as drug_sheets_by_year
-from knowledge.guidelines.rules import State, is_overdue
+from knowledge.guidelines.rules import is_overdue
 from knowledge.models import GuidelineFeedback, GuidelinePage, GuidelineVersion
 from newsletter.sending.models import Campaign
 from observatory.audits.models import PracticeAudit, PracticeMeasure

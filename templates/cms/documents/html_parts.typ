@@ -1,5 +1,6 @@
 // Draws what cms/documents/html_parts.py made of the text of a page.
 #import "/cms/documents/letterhead.typ": line-colour, madder, soft
+#import "/cms/documents/decision_tree.typ": branches, question, tree
 
 #let drawn(parts) = for part in parts {
   if type(part) == str {
@@ -41,6 +42,12 @@
     list(..part.children.map(drawn))
   } else if part.tag == "enum" {
     enum(..part.children.map(drawn))
+  } else if part.tag == "tree" {
+    tree(drawn(part.children))
+  } else if part.tag == "question" {
+    question(drawn(part.children))
+  } else if part.tag == "branches" {
+    block(above: 0pt, branches(part, drawn))
   } else if part.tag == "heading" {
     [#heading(level: part.level, drawn(part.children))#if part.label != none { label(part.label) }]
   } else if part.tag == "box" {

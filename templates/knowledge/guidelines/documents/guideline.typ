@@ -1,7 +1,12 @@
-// A guideline on paper. `data`: title, reference, warning, facts, parts, pictures: (title, file), address,
+// A guideline on paper. `data`: title, reference, warning, facts, parts, withdrawn, address,
 // and brief: the summary, whose letters get smaller to hold on a page. Nothing is ever cut.
 #import "/cms/documents/letterhead.typ": data, letter, madder, soft
 #import "/cms/documents/html_parts.typ": drawn
+
+// A page that is printed alone says it too.
+#set page(background: if data.withdrawn {
+  place(top + center, dy: 8mm, text(fill: madder, weight: "bold", data.warning))
+})
 
 #show: letter.with(title: data.title, reference: data.reference)
 
@@ -11,13 +16,6 @@
   }
   par(text(fill: soft, data.facts))
   drawn(data.parts)
-  for one in data.pictures {
-    heading(level: 2, one.title)
-    layout(room => {
-      let wide = image(one.file, alt: one.title, width: room.width)
-      if measure(wide).height > 20cm { image(one.file, alt: one.title, height: 20cm) } else { wide }
-    })
-  }
   v(8pt)
   par(text(fill: soft)[
     #if data.brief [Ce résumé ne remplace pas le texte complet :] else [La version qui fait foi :]

@@ -7,6 +7,7 @@ from io import BytesIO
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 from PIL import Image
 
 from cms.site.pages.models import EventIndexPage, NetworkSettings, StandardPage
@@ -90,6 +91,8 @@ def test_public_versions_link_to_each_other(client, site):
 
 def test_version_says_that_its_original_changed_later(site, client):
     english = add_version(site, "en")
+    english.last_published_at = timezone.now()
+    english.save()
     assert "plus ancienne" not in client.get(english.url).text
     site.missions.last_published_at = english.last_published_at + timedelta(days=2)
     site.missions.save()

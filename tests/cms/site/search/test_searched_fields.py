@@ -150,7 +150,7 @@ def test_event_is_found_by_place_and_organizer(site, client, index):
 def test_guideline_is_indexed_without_author_names(site, index):
     tree = ("tree", {"title": "Bilan", "image": None, "text": "<p>Si obstruction, opérer.</p>"})
     source = {"title": "Thésaurus", "level": "national", "publisher": "INCa", "year": 2024, "url": ""}
-    published(site, title="Cancer du côlon", trees=[tree], sources=[("source", source)])
+    published(site, title="Cancer du côlon", body=[tree], sources=[("source", source)])
     index()
     queries = ["récidive", "recours régional", "obstruction", "thésaurus inca", "délai", "relectures"]
     for query in queries:

@@ -1,0 +1,37 @@
+// Draws a decision tree downwards, one row for each answer: however large, it keeps the size of its letters and
+// runs over pages. A branch holds its answer, then a conclusion, or else a question and its own branches.
+#import "/cms/documents/letterhead.typ": soft, teal
+
+#let wire = 0.8pt + soft
+
+#let question(body) = block(sticky: true, below: 0pt, inset: 6pt, radius: 3pt, stroke: 1pt + teal, strong(body))
+
+#let branches(part, drawn) = for (index, branch) in part.children.enumerate() {
+  set text(size: 9.5pt)
+  set block(above: 0pt, below: 0pt)
+  let (answer, next, ..rest) = branch.children
+  let asks = rest.len() > 0
+  let goes-on = index + 1 < part.children.len()
+  let row = block(breakable: false, sticky: asks, inset: (top: 5pt), {
+    place(dx: -4mm, dy: -5pt, curve(stroke: wire, curve.line((0pt, 14pt)), curve.line((4mm, 14pt))))
+    block(radius: 3pt, clip: true, stroke: if asks { 1pt + teal } else { wire }, grid(
+      columns: (30mm, 1fr),
+      inset: 6pt,
+      grid.vline(x: 1, stroke: 0.5pt + soft),
+      text(hyphenate: true, drawn(answer.children)),
+      if asks { strong(drawn(next.children)) } else { grid.cell(fill: teal.lighten(88%), drawn(next.children)) },
+    ))
+  })
+  pad(left: 3mm, block(width: 100%, inset: (left: 4mm), stroke: (left: if goes-on { wire }), {
+    row
+    drawn(rest)
+  }))
+}
+
+// A tree that holds on a page is not cut.
+#let tree(body) = context block(
+  above: 14pt,
+  below: 14pt,
+  breakable: measure(body, width: 166mm).height > 20cm,
+  body,
+)

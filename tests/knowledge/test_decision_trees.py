@@ -1,0 +1,96 @@
+"""Tests of the outline of a decision tree, of its PDF, and of the move of earlier trees into the text."""
+
+from importlib import import_module
+
+import pytest
+from django.core.exceptions import ValidationError
+from hypothesis import given
+from hypothesis import strategies as st
+
+from knowledge.guidelines.blocks import OUTLINE_EXAMPLE, DecisionTreeBlock
+from knowledge.guidelines.tree_outline import MAX_TREE_DEPTH, parse_outline
+from tests.cms.documents.reading import read
+from tests.knowledge import making
+from tests.public_site import picture
+
+#: A conclusion is None, and a question is the list of what follows each answer.
+SHAPES = st.recursive(st.none(), lambda shapes: st.lists(shapes, min_size=2, max_size=3), max_leaves=10)
+
+
+def write_answers(shape, depth=1):
+    for rank, child in enumerate(shape):
+        yield f"{'-' * depth} Cas {rank} -> {'Et ensuite ?' if child else 'Fin.'}"
+        yield from write_answers(child or (), depth + 1)
+
+
+def get_shape(node):
+    return [get_shape(branch) for branch in node.branches] or None
+
+
+def make_deep_outline(depth):
+    shape = None
+    for _ in range(depth):
+        shape = [shape, None]
+    return "\n".join(["Début ?", *write_answers(shape)])
+
+
+@given(SHAPES.filter(bool))
+def test_each_answer_belongs_to_the_question_it_was_written_under(shape):
+    assert get_shape(parse_outline("\r\n\r\n".join(["Début ?", *write_answers(shape)]))) == shape
+
+
+def test_signs_of_an_answer_are_kept():
+    root = parse_outline("Score ?\n- -2 DS --> A -> B\n  - > 5 ou => 3→C")
+    assert [(node.answer, node.text) for node in root.branches] == [("-2 DS", "A -> B"), ("> 5 ou => 3", "C")]
+
+
+@pytest.mark.parametrize(
+    ("outline", "message"),
+    [
+        ("Q ?", "d’abord une question"),
+        ("- Oui -> A\n- Non -> B", "d’abord une question"),
+        ("Q ?\n\nOui -> A", "Ligne 3.*un ou plusieurs tirets"),
+        ("Q ?\n- Oui : A", "Ligne 2.*réponse -> suite"),
+        ("Q ?\n- Oui ->", "Ligne 2.*réponse -> suite"),
+        ("Q ?\n-  -> A", "Ligne 2.*réponse -> suite"),
+        ("Q ?\n-- Oui -> A", "Ligne 2.*qu’un tiret de plus"),
+        ("Q ?\n- Oui -> R ?\n-- 1 -> A\n- 2 -> B", "Ligne 2.*au moins deux réponses"),
+        ("Q ?\n- Oui -> A\n-- 1 -> B\n- Non -> C", "Ligne 2.*ôtez un tiret"),
+        ("Q ?\n- Oui -> A\n- oui -> B", "Ligne 1.*deux fois la même réponse"),
+        (make_deep_outline(MAX_TREE_DEPTH + 1), "Ligne 12.*un second arbre"),
+    ],
+)
+def test_editor_names_the_malformed_line(outline, message):
+    with pytest.raises(ValidationError, match=message):
+        DecisionTreeBlock().child_blocks["outline"].clean(outline)
+
+
+def test_tree_is_in_its_place_on_the_page_and_whole_in_the_pdf(site, client):
+    long = "\n".join(f"- Réponse {rank} -> Conclusion {rank} <b> #x." for rank in range(80))
+    trees = [
+        ("tree", {"title": "Arbre", "outline": outline})
+        for outline in (OUTLINE_EXAMPLE, f"{make_deep_outline(MAX_TREE_DEPTH)}\n{long}")
+    ]
+    page = making.published(site, body=[*trees, ("paragraph", "<p>Après les arbres</p>")]).page
+    html = client.get(page.url).text
+    assert html.index("Compléter le bilan") < html.index("Après les arbres")
+    assert "79 &lt;b&gt;" in html
+    words = read(client.get(f"{page.url}a-imprimer/").content).words
+    assert [words.count(f"Conclusion {rank} <b> #x.") for rank in range(80)] == [1] * 80
+    assert words.index("Conclusion 79") < words.index("Après les arbres")
+
+
+def test_picture_of_a_tree_is_printed_with_its_description(site, client):
+    page = making.published(site, body=[("tree", making.TREE[1] | {"image": picture("Arbre")})]).page
+    content = client.get(f"{page.url}a-imprimer/").content
+    assert "Si A, alors B." in read(content).words
+    assert "voir sur le site" not in read(content).words
+
+
+def test_earlier_trees_follow_the_text_under_their_heading():
+    migration = import_module("knowledge.migrations.0005_move_trees_and_mark_withdrawn")
+    text = {"type": "paragraph", "value": "<p>Texte</p>", "id": "a"}
+    tree = {"type": "tree", "value": {"title": "Bilan", "image": 4, "text": "<p>Si A</p>"}, "id": "b"}
+    first, heading, last = migration.append_trees(1, [text], [tree])
+    assert (first, heading["value"]) == (text, "<h2>Arbre décisionnel</h2>")
+    assert last == tree | {"value": tree["value"] | {"outline": ""}}
