@@ -291,3 +291,8 @@ def test_staff_manage_drugs_and_count_drug_sheets_by_year(index, officer):
 def test_drug_pages_are_restricted_to_their_place_in_the_tree():
     assert DrugSheetPage.allowed_parent_page_models() == [DrugIndexPage]
     assert DrugIndexPage.allowed_subpage_models() == [DrugSheetPage]
+
+
+def test_callout_is_shown_as_text_and_not_as_its_markup(client, index):
+    callout = ("callout", {"tone": "warning", "title": "", "text": "<p>Appelez <b>aussitôt</b>.</p>"})
+    assert "<b>aussitôt</b>" in client.get(sheet(index, drug(), sections=[callout]).url).text

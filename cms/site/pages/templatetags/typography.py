@@ -3,6 +3,7 @@
 import re
 
 from django import template
+from django.template.defaultfilters import stringfilter
 from django.utils.html import conditional_escape
 from django.utils.safestring import SafeString, mark_safe
 
@@ -49,6 +50,7 @@ def initials(name: object) -> str:
 
 
 @register.filter(is_safe=True)
+@stringfilter
 def link_phones(html: SafeString) -> str:
     """Turn the French phone numbers of an HTML text, written in pairs, into links that a telephone dials."""
     return PHONE_OUTSIDE_LINKS_PATTERN.sub(
