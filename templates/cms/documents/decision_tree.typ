@@ -6,26 +6,28 @@
 
 #let question(body) = block(sticky: true, below: 0pt, inset: 6pt, radius: 3pt, stroke: 1pt + teal, strong(body))
 
-#let branches(part, drawn) = for (index, branch) in part.children.enumerate() {
-  set text(size: 9.5pt)
-  set block(above: 0pt, below: 0pt)
+// The rows are not nested, which Typst allows for a few levels only. `wires` says, for each level above,
+// whether its line goes on to a later answer.
+#let branches(part, drawn, wires: ()) = for (index, branch) in part.children.enumerate() {
   let (answer, next, ..rest) = branch.children
   let asks = rest.len() > 0
-  let goes-on = index + 1 < part.children.len()
-  let row = block(breakable: false, sticky: asks, inset: (top: 5pt), {
-    place(dx: -4mm, dy: -5pt, curve(stroke: wire, curve.line((0pt, 14pt)), curve.line((4mm, 14pt))))
-    block(radius: 3pt, clip: true, stroke: if asks { 1pt + teal } else { wire }, grid(
-      columns: (30mm, 1fr),
-      inset: 6pt,
-      grid.vline(x: 1, stroke: 0.5pt + soft),
-      text(hyphenate: true, drawn(answer.children)),
-      if asks { strong(drawn(next.children)) } else { grid.cell(fill: teal.lighten(88%), drawn(next.children)) },
-    ))
-  })
-  pad(left: 3mm, block(width: 100%, inset: (left: 4mm), stroke: (left: if goes-on { wire }), {
-    row
-    drawn(rest)
-  }))
+  let wires = wires + (index + 1 < part.children.len(),)
+  let row = block(radius: 3pt, clip: true, stroke: if asks { 1pt + teal } else { wire }, grid(
+    columns: (30mm, 1fr),
+    inset: 6pt,
+    grid.vline(x: 1, stroke: 0.5pt + soft),
+    text(hyphenate: true, drawn(answer.children)),
+    if asks { strong(drawn(next.children)) } else { grid.cell(fill: teal.lighten(88%), drawn(next.children)) },
+  ))
+  block(above: 0pt, below: 0pt, breakable: false, sticky: asks, text(size: 9.5pt, grid(
+    columns: (3mm, 4mm) * wires.len() + (1fr,),
+    ..wires.map(goes-on => ([], grid.cell(stroke: (left: if goes-on { wire }), []))).flatten(),
+    grid.cell(inset: (top: 5pt), {
+      place(dx: -4mm, dy: -5pt, curve(stroke: wire, curve.line((0pt, 14pt)), curve.line((4mm, 14pt))))
+      row
+    }),
+  )))
+  for below in rest { branches(below, drawn, wires: wires) }
 }
 
 // A tree that holds on a page is not cut.

@@ -47,7 +47,7 @@
   } else if part.tag == "question" {
     question(drawn(part.children))
   } else if part.tag == "branches" {
-    block(above: 0pt, branches(part, drawn))
+    branches(part, drawn)
   } else if part.tag == "heading" {
     [#heading(level: part.level, drawn(part.children))#if part.label != none { label(part.label) }]
   } else if part.tag == "box" {
