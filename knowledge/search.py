@@ -8,17 +8,22 @@ when that data changes.
 from collections.abc import Iterable
 
 from django.db.models.signals import m2m_changed, post_delete, post_save
+from django.dispatch import receiver
 
 from cms.site.search import document_source, registry
 from cms.site.search.index_updates import refresh_on_commit
-from knowledge.guidelines.models.versions import GuidelineLifecycle
+from cms.site.search.models import DocumentText
+from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.models import Drug, DrugSheetPage, Resource
 
 
 def get_document_metadata(documents: Iterable[int]) -> dict[int, document_source.DocumentMetadata]:
-    """Return the search metadata, by document id, of those of these documents that are in the library."""
+    """Return the search metadata, by document id, of those of these documents that this app knows."""
     resources = Resource.objects.filter(document__in=documents).prefetch_related("themes")
-    return {resource.document_id: _build_metadata(resource) for resource in resources}
+    # The PDF of a replaced or withdrawn version must not come back as a plain document, without its warning.
+    pdfs = GuidelineVersion.objects.filter(pdf__in=documents).values_list("pdf", flat=True)
+    metadata = {resource.document_id: _build_metadata(resource) for resource in resources}
+    return metadata | dict.fromkeys(pdfs, document_source.DocumentMetadata(has_page=True))
 
 
 def _build_metadata(resource: Resource) -> document_source.DocumentMetadata:
@@ -32,47 +37,32 @@ def _build_metadata(resource: Resource) -> document_source.DocumentMetadata:
     )
 
 
-def _drug_changed(sender, instance, raw=False, **kwargs):
+@receiver(post_save, sender=Drug)
+@receiver(m2m_changed, sender=Drug.localisations.through)
+def _drug_changed(instance, raw=False, **kwargs):
     if not raw:
-        _reindex_drug_sheets(instance)
+        sheets = DrugSheetPage.objects.filter(drug=instance).values_list("pk", flat=True)
+        refresh_on_commit(registry.get_source("pages"), sheets)
 
 
-def _drug_localisations_changed(sender, instance, action, **kwargs):
-    if action.startswith("post_"):
-        _reindex_drug_sheets(instance)
-
-
-def _reindex_drug_sheets(drug: Drug) -> None:
-    sheets = DrugSheetPage.objects.filter(drug=drug).values_list("pk", flat=True)
-    refresh_on_commit(registry.get_source("pages"), sheets)
-
-
-def _guideline_status_changed(sender, instance, raw=False, **kwargs):
+@receiver(post_save, sender=GuidelineLifecycle)
+def _guideline_status_changed(instance, raw=False, **kwargs):
     if not raw:
         refresh_on_commit(registry.get_source("pages"), [instance.page_id])
 
 
-def _resource_changed(sender, instance, raw=False, **kwargs):
+@receiver([post_save, post_delete], sender=DocumentText)
+def _document_text_changed(instance, **kwargs):
+    """Reindex the guideline whose PDF has just been read, or has become private."""
+    pages = GuidelineVersion.objects.filter(pdf=instance.pk).values_list("page", flat=True)
+    refresh_on_commit(registry.get_source("pages"), pages)
+
+
+@receiver([post_save, post_delete], sender=Resource)
+@receiver(m2m_changed, sender=Resource.themes.through)
+def _resource_changed(instance, raw=False, **kwargs):
     if not raw:
         document_source.refresh_document_entries([instance.document_id])
 
 
-def _resource_themes_changed(sender, instance, action, **kwargs):
-    if action.startswith("post_"):
-        document_source.refresh_document_entries([instance.document_id])
-
-
 document_source.register_notice_provider(get_document_metadata)
-drug_localisations, resource_themes = Drug.localisations.through, Resource.themes.through
-post_save.connect(_drug_changed, sender=Drug, dispatch_uid="search sheets of a drug")
-m2m_changed.connect(
-    _drug_localisations_changed, sender=drug_localisations, dispatch_uid="search sheets of what a drug treats"
-)
-post_save.connect(
-    _guideline_status_changed, sender=GuidelineLifecycle, dispatch_uid="search guidelines that stand"
-)
-for signal in (post_save, post_delete):
-    signal.connect(_resource_changed, sender=Resource, dispatch_uid="search notices of documents")
-m2m_changed.connect(
-    _resource_themes_changed, sender=resource_themes, dispatch_uid="search themes of documents"
-)

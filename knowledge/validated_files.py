@@ -22,7 +22,7 @@ from wagtail.models import Page, ReferenceIndex, Revision, TaskState
 from association.membership.models import FoundingText
 from cms.site.pages.images.image_uploads import ImageForm
 from knowledge.guidelines.rules import State
-from knowledge.models import DrugSheetPage, GuidelinePage
+from knowledge.models import DrugSheetPage, GuidelinePage, GuidelineVersion
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -34,6 +34,13 @@ def get_file_lock_reason(file: Model, user: User) -> str:
         return (
             f"Ce document est signé par des adhérents (« {text} ») et ne peut pas être modifié. Pour une "
             "nouvelle version, ajoutez un autre document."
+        )
+    if isinstance(file, get_document_model()) and (
+        version := GuidelineVersion.objects.filter(pdf=file).first()
+    ):
+        return (
+            f"Ce PDF est la version {version.number} de « {version.page} » et ne peut pas être modifié. Pour "
+            "une nouvelle version, cliquez sur « Publier un PDF validé » dans le suivi du référentiel."
         )
     page_ids = [
         int(key) for key in ReferenceIndex.get_references_to(file).values_list("object_id", flat=True)

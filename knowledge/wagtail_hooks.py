@@ -2,6 +2,7 @@
 
 from wagtail import hooks
 
+from cms.backoffice.bulk_actions import limit_to_filtered_list
 from knowledge.drugs.backoffice import report_hooks as report_hooks
 from knowledge.drugs.backoffice.drugs import drugs
 from knowledge.guidelines.backoffice import dashboard as dashboard
@@ -10,9 +11,12 @@ from knowledge.guidelines.backoffice.choosers import author_chooser
 from knowledge.guidelines.backoffice.feedback import feedback_viewset
 from knowledge.guidelines.backoffice.guidelines import guideline_viewset
 from knowledge.guidelines.backoffice.page_buttons import get_guideline_buttons
+from knowledge.guidelines.backoffice.pdf_guidelines import PublishPdfsBulkAction
 from knowledge.library.backoffice import document_version_viewset, resource_viewset
 from knowledge.other_networks.backoffice.networks import other_network_viewset
 from knowledge.other_networks.backoffice.shared_items import shared_item_viewset
+
+hooks.register("register_bulk_action", limit_to_filtered_list(PublishPdfsBulkAction))
 
 
 @hooks.register("register_admin_viewset")

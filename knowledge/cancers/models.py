@@ -18,6 +18,28 @@ from knowledge.drugs.models.drug_index import DrugIndexPage
 from knowledge.drugs.models.drugs import Drug
 from knowledge.guidelines.guideline_search import is_withdrawn
 
+#: The pages of the national cancer institute (INCa) for patients, as {label: end of URL} by slug of theme.
+#: They are those of an organ, whose URL changes less often than that of a chapter or a booklet.
+PATIENT_GUIDES = {
+    "senologie": {"Sein": "sein"},
+    "urologie": {"Prostate": "prostate", "Rein": "rein", "Vessie": "vessie", "Testicule": "testicule"},
+    "thorax": {"Poumon": "poumon"},
+    "digestif": {
+        "Côlon": "colon", "Rectum": "rectum", "Estomac": "estomac", "Foie": "foie", "Pancréas": "pancreas",
+    },
+    "gynecologie": {"Col de l’utérus": "col-de-l-uterus", "Endomètre": "endometre", "Ovaire": "ovaire"},
+    "hematologie": {
+        "Leucémie lymphoïde chronique": "leucemie-lymphoide-chronique",
+        "Lymphome hodgkinien": "lymphome-hodgkinien",
+        "Lymphome non hodgkinien": "lymphome-non-hodgkinien",
+        "Myélome multiple": "myelome-multiple",
+    },
+    "dermatologie": {"Mélanome": "melanome-de-la-peau"},
+    "orl-cmf": {"Cancers ORL": "oto-rhino-laryngee-orl"},
+    "thyroide": {"Thyroïde": "thyroide"},
+    "neurologie": {"Tumeurs du cerveau": "tumeurs-du-cerveau"},
+}  # fmt: skip
+
 
 class CancerIndexPage(IntroducedPage):
     template = "knowledge/cancers/cancer_index_page.html"
@@ -93,6 +115,8 @@ class CancerPage(IntroducedPage):
             "guidelines": [row for row in guidelines if row.public_status and not is_withdrawn(row)],
             "sheets": sorted(sheets, key=lambda sheet: (sheet.drug.search_text, sheet.variant)),
             "drug_index": get_section_page(request, DrugIndexPage),
+            "guides": PATIENT_GUIDES.get(self.localisation.slug, {}) if self.localisation else {},
+            "has_own_guides": "cancer.fr/" in str(list(self.body.raw_data)),
             "offer": get_care_offer(self.tumour_site, self.organ),
         }
 

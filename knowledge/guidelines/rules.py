@@ -134,6 +134,7 @@ class GuidelineAction(TextChoices):
     SEND_BACK = "send_back", "Renvoyer aux auteurs"
     VALIDATE = "validate", "Valider"
     PUBLISH = "publish", "Publier"
+    PUBLISH_PDF = "publish_pdf", "Publier un PDF validé"
     REVISE = "revise", "Ouvrir une révision"
     WITHDRAW = "withdraw", "Retirer"
 
@@ -159,6 +160,10 @@ TRANSITION_TABLE = {
     GuidelineAction.SEND_BACK: (State.review_states() | {State.VALIDATED}, State.DRAFTING),
     GuidelineAction.VALIDATE: (frozenset({State.EXTERNAL_REVIEW}), State.VALIDATED),
     GuidelineAction.PUBLISH: (frozenset({State.VALIDATED}), State.PUBLISHED),
+    GuidelineAction.PUBLISH_PDF: (
+        State.editable_states() | {State.PUBLISHED, State.WITHDRAWN},
+        State.PUBLISHED,
+    ),
     GuidelineAction.REVISE: (frozenset({State.PUBLISHED, State.WITHDRAWN}), State.UNDER_REVISION),
     GuidelineAction.WITHDRAW: (frozenset(State) - {State.WITHDRAWN}, State.WITHDRAWN),
 }

@@ -8,6 +8,7 @@ from django.utils.html import format_html
 from wagtail.documents.forms import BaseDocumentForm
 
 from cms.site.pages.rules import is_file_name
+from cms.site.search.document_texts import get_current_texts
 from knowledge.library.services import archive_current_file, delete_file_on_commit, get_replacement_file_name
 from knowledge.library.upload_validation import check_document_file, get_upload_help_text
 from knowledge.validated_files import ValidatedFileFormMixin
@@ -26,6 +27,8 @@ class DocumentForm(ValidatedFileFormMixin, BaseDocumentForm):
         super().__init__(*args, **kwargs)
         if "file" in self.fields:
             self.fields["file"].help_text = get_upload_help_text()
+            if text := get_current_texts().filter(pk=self.instance.pk).exclude(problem="").first():
+                self.fields["file"].help_text = format_html("<strong>{}</strong>", text.problem)
         if not self.instance.pk or "file" not in self.fields:
             del self.fields["replacement_note"]
         elif self.instance.versions.exists():

@@ -59,6 +59,15 @@ def test_page_gathers_its_own_cancer_from_the_modules_that_are_on(client, guidel
             assert [text in html for text in texts] == [module != off] * len(texts), (off, module)
 
 
+def test_page_links_to_the_national_guides_unless_its_text_does(client, index):
+    guide = "https://www.cancer.fr/personnes-malades/les-cancers/pancreas"
+    assert guide in client.get(URL).text
+    page = CancerPage.objects.get(localisation__slug="digestif")
+    page.body = [("paragraph", '<p><a href="https://www.cancer.fr/autre">Un guide</a></p>')]
+    page.save_revision().publish()
+    assert guide not in client.get(URL).text
+
+
 def test_full_page_meets_query_budget(client, guideline):
     assert count_page_queries(client, URL) <= MAX_PUBLIC_PAGE_QUERIES
 

@@ -61,7 +61,7 @@ def test_published_guideline_never_returns_to_first_draft(actions):
         new_state = next_state(state, action, published=published)
         if new_state is None:
             continue
-        published = published or action == GuidelineAction.PUBLISH
+        published = published or action in (GuidelineAction.PUBLISH, GuidelineAction.PUBLISH_PDF)
         state = new_state
         assert not (published and state == State.DRAFTING)
         assert state not in (State.PUBLISHED, State.UNDER_REVISION, State.WITHDRAWN) or published

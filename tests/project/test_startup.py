@@ -7,7 +7,7 @@ from tests.project.test_settings import run
 pytestmark = pytest.mark.slow
 
 #: These are slow to load and rarely used, so they are imported inside the functions that need them.
-LOADED_WHEN_USED = {"dns", "icalendar", "openpyxl", "qrcode", "typst"}
+LOADED_WHEN_USED = {"dns", "icalendar", "openpyxl", "pypdfium2", "qrcode", "typst"}
 LOADED_WHEN_USED |= {"prometheus_client", "sentry_sdk"}
 
 CHECK = """

@@ -1,7 +1,7 @@
 """The search source for public documents.
 
-The text of a PDF is not indexed. A document is found by its title, file name and tags, and by the metadata
-that apps provide through a function registered when Django starts:
+A document is found by its title, file name and tags, by its text once it is read (document_texts.py), and by
+the metadata that apps provide through a function registered when Django starts:
 
     document_source.register_notice_provider(get_metadata_by_id)
 """
@@ -9,21 +9,25 @@ that apps provide through a function registered when Django starts:
 from __future__ import annotations
 
 import datetime
+from collections import ChainMap
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import PurePath
 
-from django.db.models import prefetch_related_objects
 from wagtail.documents import get_document_model
 from wagtail.models import Collection, CollectionViewRestriction
 
 from cms.site.pages.audiences import Audience
 from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.pages.models import Theme
+from cms.site.pages.restrictions.public_documents import get_public_documents
 from cms.site.search import registry
+from cms.site.search.document_texts import delete_obsolete_texts, get_current_texts
 from cms.site.search.index_updates import refresh_on_commit
+from cms.site.search.models import DocumentText
 
-DOCUMENT_SEARCH_KIND = SearchKind("documents", "Documents", order=40)
+#: A long file has most words, so documents come after the pages and directories that match as well.
+DOCUMENT_SEARCH_KIND = SearchKind("documents", "Documents", order=76)
 
 
 @dataclass(frozen=True)
@@ -35,6 +39,8 @@ class DocumentMetadata:
     audience: str = Audience.EVERYONE
     themes: tuple[int, ...] = ()
     date: datetime.date | None = None
+    #: Whether a page stands for the document in the results, so that it has no entry of its own.
+    has_page: bool = False
 
 
 _metadata_providers: list[Callable] = []
@@ -54,21 +60,17 @@ def refresh_document_entries(ids: Iterable[int]) -> None:
 
 
 def get_document_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
-    """Yield an entry for each of these documents that is not in or below a restricted collection."""
-    model = get_document_model()
-    restricted_paths = CollectionViewRestriction.objects.values_list("collection__path", flat=True)
-    public_collections = Collection.objects.all()
-    for path in restricted_paths:
-        public_collections = public_collections.exclude(path__startswith=path)
-    documents = list(model.objects.filter(pk__in=ids, collection__in=public_collections))
-    prefetch_related_objects(documents, "tags")
-    metadata_by_id = {}
-    for provider in _metadata_providers:
-        metadata_by_id |= provider([document.pk for document in documents])
+    """Yield an entry for each of these documents that is public, and delete their obsolete texts."""
+    delete_obsolete_texts(ids)
+    documents = list(get_public_documents().filter(pk__in=ids).prefetch_related("tags"))
+    texts = get_current_texts().in_bulk(ids)
+    metadata_by_id = ChainMap(*(provider(list(ids)) for provider in _metadata_providers))
     for document in documents:
         name = PurePath(document.filename).stem.replace("-", " ").replace("_", " ")
         tags = " ".join(tag.name for tag in document.tags.all())
         metadata = metadata_by_id.get(document.pk, DocumentMetadata())
+        if metadata.has_page:
+            continue
         yield registry.Entry(
             document.pk,
             DOCUMENT_SEARCH_KIND,
@@ -79,10 +81,10 @@ def get_document_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
             audience=metadata.audience,
             themes=metadata.themes,
             date=metadata.date,
+            file_text=texts.get(document.pk),
         )
 
 
-reindex_all = lambda row: None  # noqa: E731
 registry.register(
     registry.Source(
         "documents",
@@ -90,9 +92,10 @@ registry.register(
         kinds=(DOCUMENT_SEARCH_KIND,),
         entries=get_document_entries,
         dependencies=(
-            (CollectionViewRestriction, reindex_all),
-            (Collection, reindex_all),
-            (Theme, reindex_all),
+            (DocumentText, lambda text: [text.pk]),
+            (CollectionViewRestriction, lambda row: None),
+            (Collection, lambda row: None),
+            (Theme, lambda row: None),
         ),
     )
 )

@@ -1,8 +1,7 @@
 """Full-text queries on the search index, for SQLite and PostgreSQL.
 
 On SQLite, Wagtail's SQL queries the full-text table again for each entry, both for the match (0.2 s for 1,500
-entries) and for the score (3 s). This module queries it only once. As a result, SQLite returns the newest
-entries first, whereas PostgreSQL returns the most relevant first.
+entries) and for the score (3 s). This module queries it only once, for both.
 """
 
 from __future__ import annotations
@@ -12,7 +11,6 @@ from typing import TYPE_CHECKING
 from django.contrib.contenttypes.models import ContentType
 from django.db import connection
 from django.db.models import QuerySet
-from django.db.models.expressions import RawSQL
 from wagtail.search.backends import get_search_backend
 
 from cms.site.search.models import SearchEntry
@@ -22,12 +20,15 @@ if TYPE_CHECKING:
 
 
 #: This is raw SQL because building it with the ORM for each search took longer than running it.
-SQLITE_MATCH_SQL = """SELECT object_id FROM wagtailsearch_indexentry WHERE content_type_id = %s
-AND id IN (SELECT rowid FROM wagtailsearch_indexentry_fts WHERE wagtailsearch_indexentry_fts MATCH %s)"""
+#: The unary plus makes SQLite start from the full-text table.
+SQLITE_MATCH_SQL = """wagtailsearch_indexentry_fts MATCH %s
+AND wagtailsearch_indexentry.id = +wagtailsearch_indexentry_fts.rowid
+AND +wagtailsearch_indexentry.content_type_id = %s
+AND search_searchentry.id = CAST(wagtailsearch_indexentry.object_id AS INTEGER)"""
 
 
 def search_entries(query: SearchQuery) -> QuerySet[SearchEntry]:
-    """Return the entries that match a query: most relevant first, or newest first on SQLite."""
+    """Return the entries that match a query: most relevant first."""
     backend, entries = get_search_backend(), SearchEntry.objects.all()
     if connection.vendor == "sqlite":
         return _search_sqlite(backend.query_compiler_class(entries, query))
@@ -46,8 +47,13 @@ def _search_sqlite(compiler) -> QuerySet[SearchEntry]:
     # This module is only available when the database is SQLite.
     from modelsearch.backends.database.sqlite.query import MatchExpression, normalize
 
-    entries = SearchEntry.objects.order_by("-pk")
+    entries = SearchEntry.objects.all()
     match = MatchExpression(compiler.FTS_TABLE_FIELDS, compiler.build_search_query(normalize(compiler.query)))
     _, match_params = match.as_sql(entries.query.get_compiler(connection=connection), connection)
     content_type = ContentType.objects.get_for_model(SearchEntry)
-    return entries.filter(pk__in=RawSQL(SQLITE_MATCH_SQL, [content_type.pk, *match_params]))  # noqa: S611 – the SQL is a constant
+    return entries.extra(  # noqa: S610 – the SQL is a constant
+        tables=["wagtailsearch_indexentry_fts", "wagtailsearch_indexentry"],
+        where=[SQLITE_MATCH_SQL],
+        params=[*match_params, content_type.pk],
+        order_by=["wagtailsearch_indexentry_fts.rank", "-id"],
+    )

@@ -29,8 +29,8 @@ logger = logging.getLogger(__name__)
 
 #: The number of objects read, compared and written in one transaction.
 BATCH_SIZE = 200
-#: The number of characters of a text that are indexed: ten times a long guideline.
-MAX_INDEXED_TEXT_LENGTH = 60_000
+#: The number of characters of a text that are indexed: twice a guideline of a hundred pages.
+MAX_INDEXED_TEXT_LENGTH = 500_000
 #: The PostgreSQL advisory lock that prevents concurrent writers from counting an entry's words twice. SQLite
 #: already allows only one writer at a time.
 ADVISORY_LOCK_ID = 7_310_442
@@ -120,23 +120,15 @@ def _write(
         new.pk = old.pk
     saved = [*added, *(new for _, new in changed)]
     vocabulary.update_counts([*removed, *(old for old, _ in changed)], saved)
-    _delete_entries(removed)
+    index = get_search_backend().get_index_for_model(SearchEntry)
+    for row in removed:
+        index.delete_item(row)
+    SearchEntry.objects.filter(pk__in=[row.pk for row in removed]).delete()
     SearchEntry.objects.bulk_create(added)
     columns = [field.name for field in SearchEntry._meta.concrete_fields if not field.primary_key]
     SearchEntry.objects.bulk_update([new for _, new in changed], columns)
     if saved:
-        _get_backend_index().add_items(SearchEntry, saved)
-
-
-def _delete_entries(rows: list[SearchEntry]) -> None:
-    index = _get_backend_index()
-    for row in rows:
-        index.delete_item(row)
-    SearchEntry.objects.filter(pk__in=[row.pk for row in rows]).delete()
-
-
-def _get_backend_index():
-    return get_search_backend().get_index_for_model(SearchEntry)
+        index.add_items(SearchEntry, saved)
 
 
 def _build_search_entry(source: Source, entry: Entry, themes: Mapping[int, Theme]) -> SearchEntry:
@@ -146,6 +138,7 @@ def _build_search_entry(source: Source, entry: Entry, themes: Mapping[int, Theme
         text = DEMO_NOTICE_PATTERN.sub("", text)
     theme_names = {themes[pk].slug: themes[pk].name for pk in entry.themes if pk in themes}
     title_words = tokenize_text(title)
+    other_words = tokenize_text(" ".join([text, entry.keywords, *theme_names.values()]))
     row = SearchEntry(
         source=source.name,
         record_id=entry.record_id,
@@ -153,25 +146,15 @@ def _build_search_entry(source: Source, entry: Entry, themes: Mapping[int, Theme
         title=title,
         folded_title=" ".join(title_words)[:300],
         text=text,
-        words=" ".join(
-            [*title_words, *tokenize_text(" ".join([text, entry.keywords, *theme_names.values()]))]
-        ),
+        words=" ".join([*title_words, *other_words, *([entry.file_text.words] if entry.file_text else [])]),
         url=entry.url[:MAX_URL_LENGTH],
         audience=entry.audience,
         themes=theme_names,
         date=entry.date,
         notice=entry.notice,
+        file_text=entry.file_text,
+        passages=entry.passages,
     )
-    fingerprinted = [
-        row.kind,
-        title,
-        text,
-        row.words,
-        row.url,
-        row.audience,
-        theme_names,
-        str(row.date),
-        row.notice,
-    ]
+    fingerprinted = [getattr(row, field.attname) for field in SearchEntry._meta.concrete_fields]
     row.fingerprint = sha1(repr(fingerprinted).encode(), usedforsecurity=False).hexdigest()
     return row

@@ -4,6 +4,7 @@ from django import forms
 from django.db import models
 from wagtail.admin.panels import FieldPanel, Panel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
+from wagtail.documents import get_document_model_string
 from wagtail.search import index
 
 from cms.core.cleaners import MAX_URL_LENGTH
@@ -11,6 +12,28 @@ from cms.site.pages.audiences import Audience
 from cms.site.search.synonyms import get_default_table, validate_table
 
 MAX_FAILED_SEARCHES_SHOWN = 30
+
+
+class DocumentText(models.Model):
+    """The text of a public PDF or Word document (see cms.site.search.document_texts)."""
+
+    document = models.OneToOneField(
+        get_document_model_string(), models.CASCADE, primary_key=True, related_name="file_text"
+    )
+    #: The storage name of the file that was read. A replaced file has another name.
+    file_name = models.CharField("fichier", max_length=255)
+    problem = models.CharField("problème", max_length=250, blank=True)
+    words = models.TextField("mots", blank=True)
+    #: This comes last because SQLite reads through a long column to reach the next ones.
+    text = models.TextField("texte", blank=True)
+
+    class Meta:
+        verbose_name = "texte d’un document"
+        verbose_name_plural = "textes des documents"
+        default_permissions = ()
+
+    def __str__(self):
+        return self.file_name
 
 
 class SearchEntry(index.Indexed, models.Model):
@@ -36,6 +59,9 @@ class SearchEntry(index.Indexed, models.Model):
     date = models.DateField("date", null=True, blank=True)
     notice = models.CharField("mention", max_length=40, blank=True)
     fingerprint = models.CharField("empreinte", max_length=40)
+    file_text = models.ForeignKey(DocumentText, models.SET_NULL, null=True, blank=True, related_name="+")
+    #: A list of [url, label, text].
+    passages = models.JSONField("sections", default=list, blank=True)
 
     #: Entries are written in batches, and Wagtail's index is updated once per batch instead of on each save.
     search_auto_update = False
@@ -99,7 +125,8 @@ class FailedSearchesPanel(Panel):
 
         def get_context_data(self, parent_context=None):
             searches = FailedSearch.objects.all()[:MAX_FAILED_SEARCHES_SHOWN]
-            return super().get_context_data(parent_context) | {"searches": searches}
+            unread = DocumentText.objects.exclude(problem="").values("pk", "document__title", "problem")
+            return super().get_context_data(parent_context) | {"searches": searches, "unread": unread}
 
 
 @register_setting(icon="search")

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from django.db.models import Q
 from django.db.models.signals import post_delete, post_save
+from django.dispatch import receiver
 from django.utils import timezone
 from wagtail.models import Page, PageViewRestriction, Site, get_page_models
 from wagtail.signals import page_slug_changed, post_page_move
@@ -52,6 +53,7 @@ def get_page_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
             themes=page.search_themes(),
             date=page.search_date,
             notice=page.search_notice,
+            **page.search_details(),
         )
 
 
@@ -69,19 +71,17 @@ def _on_page_saved(sender, instance, raw=False, **kwargs):
         refresh_on_commit(PAGE_SEARCH_SOURCE, [instance.pk])
 
 
+@receiver([post_save, post_delete], sender=PageViewRestriction)
 def _on_restriction_changed(sender, instance, raw=False, **kwargs):
     page = Page.objects.filter(pk=instance.page_id).first()
     if page and not raw:
         _refresh_branch(page)
 
 
-def _on_page_url_changed(sender, instance, **kwargs):
-    _refresh_branch(instance)
-
-
-def _refresh_branch(page: Page) -> None:
+@receiver([post_page_move, page_slug_changed])
+def _refresh_branch(instance: Page, **kwargs: object) -> None:
     """Reindex a page, its descendants, their aliases, and every source that is served under a page."""
-    refresh_on_commit(PAGE_SEARCH_SOURCE, get_subtree_and_alias_ids(page))
+    refresh_on_commit(PAGE_SEARCH_SOURCE, get_subtree_and_alias_ids(instance))
     for source in registry.get_sources():
         if source.page_type:
             refresh_on_commit(source, None)
@@ -91,7 +91,3 @@ registry.register(PAGE_SEARCH_SOURCE)
 for model in get_page_models():
     if model is not Page:  # post_save is sent only with the specific page class as its sender.
         post_save.connect(_on_page_saved, sender=model, dispatch_uid=f"search pages {model._meta.label}")
-for signal in (post_save, post_delete):
-    signal.connect(_on_restriction_changed, sender=PageViewRestriction, dispatch_uid="search restrictions")
-post_page_move.connect(_on_page_url_changed, dispatch_uid="search moved pages")
-page_slug_changed.connect(_on_page_url_changed, dispatch_uid="search pages with another address")

@@ -14,6 +14,16 @@ declare_table(
     export_columns={"Titre": "title", "Adresse": "url"},
 )
 declare_table(
+    "search.DocumentText",
+    "Documents publics dont le texte cite la personne",
+    purpose="Permettre de rechercher les contenus publiés",
+    retention="Aussi longtemps que la publication",
+    erasure=Erasure.KEEP,
+    reason="Ce texte est effacé dès que le document est remplacé, supprimé ou réservé.",
+    texts=("text",),
+    export_columns={"Fichier": "file_name"},
+)
+declare_table(
     "search.FailedSearch",
     "Recherches sans résultat qui citent la personne",
     purpose="Permettre de rechercher les contenus publiés",

@@ -98,6 +98,7 @@ def run_search(parameters: SearchParameters, *, persons: bool = True) -> SearchR
         return _apply_facets(SearchResults(parameters), _fetch_rows(None, include_persons=False))
     interpretation = spelling.interpret_terms(parameters.terms)
     rows = _fetch_rows(interpretation.query(), include_persons=persons) if interpretation.groups else []
+    rows = _drop_loose_matches(rows, interpretation) or rows
     matches_all_terms = not interpretation.unknown
     if not rows and len(interpretation.groups) > 1:
         rows, matches_all_terms = _fetch_rows(interpretation.query(Or), include_persons=persons), False
@@ -109,6 +110,18 @@ def run_search(parameters: SearchParameters, *, persons: bool = True) -> SearchR
         suggestion=_get_spelling_suggestion(parameters, interpretation, rows),
     )
     return _apply_facets(results, rows)
+
+
+def _drop_loose_matches(rows: list[tuple], interpretation: spelling.QueryInterpretation) -> list[tuple]:
+    """Remove the rows that match through a one-way synonym which their title does not have.
+
+    « pancréas » leads to « Cancers digestifs », but not to every text that has the word « digestif ».
+    """
+    loose = [group for group in interpretation.groups if not all(group.synonyms.values())]
+    if not (rows and loose):
+        return rows
+    exact = set(search_entries(interpretation.query(exact=True)).order_by().values_list("pk", flat=True))
+    return [row for row in rows if row[0] in exact or any(group.get_score(row[4].split()) for group in loose)]
 
 
 def _get_spelling_suggestion(
@@ -161,8 +174,8 @@ def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tu
 
     Featured types come first and archives last. The other criteria are, in order: terms in the title, a title
     with no other words, optional terms in the title, terms that follow each other in the title, the order of
-    the result types, no notice (« Retiré »), not only for professionals, then the latest date. The sort is
-    stable, so ties keep the database's relevance order.
+    the result types, no notice (« Retiré »), not only for professionals, then the latest date if the title
+    matches. The sort is stable, so ties keep the database's relevance order.
     """
     kinds, groups = registry.get_kinds(), interpretation.groups
     kind_order = {slug: rank for rank, slug in enumerate(kinds)}
@@ -175,7 +188,7 @@ def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tu
         _, kind, audience, _, title, day, notice = row
         words = [word for word in title.split() if word not in STOP_WORDS]
         title_words = set(words)
-        scores = [_get_title_score(title_words, group) for group in groups]
+        scores = [group.get_score(title_words) for group in groups]
         score = sum(scores)
         return (
             not (kind in featured and all(scores)),
@@ -187,22 +200,10 @@ def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tu
             kind_order.get(kind, len(kind_order)),
             bool(notice),
             audience == Audience.PROFESSIONALS,
-            -(day or date.min).toordinal(),
+            -(day or date.min).toordinal() if score else 0,
         )
 
     return rank
-
-
-def _get_title_score(title_words: set[str], group: spelling.TermExpansion) -> int:
-    """Return 2 if the title contains the term or an equivalent, 1 for another synonym, and 0 otherwise."""
-    if not title_words.isdisjoint(group.words):
-        return 2
-    scores = (
-        2 if is_equivalent else 1
-        for expression, is_equivalent in group.synonyms.items()
-        if not any(map(title_words.isdisjoint, expression))
-    )
-    return max(scores, default=0)
 
 
 def _kind_choices(parameters: SearchParameters, counts: Counter[str]) -> tuple[FacetChoice, ...]:

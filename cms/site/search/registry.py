@@ -23,7 +23,9 @@ from functools import cache
 
 from cms.site.pages.audiences import Audience
 from cms.site.pages.indexing.search_kinds import SearchKind
+from cms.site.pages.indexing.search_text import Passage
 from cms.site.search import index_updates
+from cms.site.search.models import DocumentText
 
 
 @dataclass(frozen=True)
@@ -35,6 +37,8 @@ class Entry:
         keywords: Searched, but never shown.
         themes: Primary keys of Theme.
         notice: A short status such as « Retiré ». An entry that has one ranks lower.
+        passages: The sections of `text`. A result leads to the one that matches.
+        file_text: The text of a file, searched too. It must come from `get_current_texts()`.
     """
 
     record_id: int
@@ -47,6 +51,8 @@ class Entry:
     themes: tuple[int, ...] = ()
     date: datetime.date | None = None
     notice: str = ""
+    passages: tuple[Passage, ...] = ()
+    file_text: DocumentText | None = None
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
@@ -48,13 +48,23 @@ class TermExpansion:
     synonyms: Mapping[Expression, bool] = field(default_factory=dict)
     corrected: str = ""
 
-    @property
-    def query(self) -> SearchQuery:
+    def get_score(self, words: Collection[str]) -> int:
+        """Return 2 if the words include the term or an equivalent, 1 for another synonym, and 0 otherwise."""
+        scores = (
+            2 if is_equivalent else 1
+            for expression, is_equivalent in [((self.words,), True), *self.synonyms.items()]
+            if all(any(form in words for form in forms) for forms in expression)
+        )
+        return max(scores, default=0)
+
+    def query(self, *, exact: bool) -> SearchQuery:
+        """Return the query for the term or its synonyms, without the one-way ones if `exact` is true."""
         synonyms = [
             _combine(And, [_combine(Or, [PlainText(word) for word in forms]) for forms in expression])
-            for expression in self.synonyms
+            for expression, is_equivalent in self.synonyms.items()
+            if is_equivalent or not exact
         ]
-        return _combine(Or, [*map(PlainText, self.words), *synonyms])
+        return _combine(Or, [*map(PlainText, self.words or [self.term]), *synonyms])
 
 
 def _combine(operator: type[And] | type[Or], queries: list[SearchQuery]) -> SearchQuery:
@@ -83,8 +93,8 @@ class QueryInterpretation:
     def is_corrected(self) -> bool:
         return any(group.corrected for group in self.groups)
 
-    def query(self, operator: type[And] | type[Or] = And) -> SearchQuery:
-        return _combine(operator, [group.query for group in self.groups])
+    def query(self, operator: type[And] | type[Or] = And, *, exact: bool = False) -> SearchQuery:
+        return _combine(operator, [group.query(exact=exact) for group in self.groups])
 
     @cached_property
     def words(self) -> frozenset[str]:

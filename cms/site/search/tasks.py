@@ -6,13 +6,18 @@ from django_tasks import task
 from cms.core.modules import modules_changed
 from cms.ops.jobs.recovery import resumable
 from cms.ops.jobs.registry import periodic
-from cms.site.search import failed_searches, index_rebuild
+from cms.site.search import document_texts, failed_searches, index_rebuild
 
 
 @periodic("rebuild_search", label="Vérification de la recherche du site", cron="0 5 * * *")
 def rebuild_search() -> None:
     index_rebuild.rebuild()
     failed_searches.delete_obsolete_searches()
+
+
+@periodic("read_documents", label="Lecture des documents pour la recherche", cron="* * * * *")
+def read_documents() -> None:
+    document_texts.read_new_documents()
 
 
 @resumable

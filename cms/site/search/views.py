@@ -23,6 +23,7 @@ from cms.site.pages.serving.cacheable import cacheable
 from cms.site.search import registry
 from cms.site.search.full_text import autocomplete_entries
 from cms.site.search.models import SearchEntry
+from cms.site.search.passages import find_passage
 from cms.site.search.persons import exclude_persons, is_person_search_limited
 from cms.site.search.ranking import SearchResults, run_search
 
@@ -66,15 +67,22 @@ def suggestions(request: HttpRequest) -> JsonResponse:
 
 
 def build_result_items(ids: Sequence[int], interpretation: QueryInterpretation) -> list[dict]:
-    """Load entries in the given order, each with its result type and its highlighted title and excerpt."""
-    entries = SearchEntry.objects.defer("words", "folded_title", "fingerprint").in_bulk(ids)
+    """Load entries in the given order, each with its result type and its highlighted title and excerpt.
+
+    `passage` is the page of a file or the section that the excerpt comes from, or None.
+    """
+    rows = SearchEntry.objects.select_related("file_text__document")
+    entries = rows.defer("words", "fingerprint", "file_text__words").in_bulk(ids)
     kinds = registry.get_kinds()
     return [
         {
             "entry": entry,
             "kind": kinds[entry.kind],
             "title": highlight_words(entry.title, interpretation.words),
-            "excerpt": make_excerpt(entry.text, interpretation.words, interpretation.rarest_words),
+            "passage": (passage := find_passage(entry, interpretation)),
+            "excerpt": make_excerpt(
+                (passage or entry).text, interpretation.words, interpretation.rarest_words
+            ),
         }
         for entry in (entries[pk] for pk in ids if pk in entries)
         if entry.kind in kinds

@@ -18,7 +18,7 @@ MAX_CANDIDATES = 3000
 
 def get_vocabulary_words(entry: SearchEntry) -> set[str]:
     """Return the distinct words of an entry that are worth suggesting."""
-    return {word for word in entry.words.split() if is_vocabulary_word(word)}
+    return {word for word in set(entry.words.split()) if is_vocabulary_word(word)}
 
 
 def update_counts(before: Iterable[SearchEntry], after: Sequence[SearchEntry]) -> None:
@@ -28,12 +28,16 @@ def update_counts(before: Iterable[SearchEntry], after: Sequence[SearchEntry]) -
         counts.update(get_vocabulary_words(entry))
     for entry in before:
         counts.subtract(get_vocabulary_words(entry))
-    counts = {word: delta for word, delta in counts.items() if delta}
+    _change_counts(counts, _get_display_spellings(after))
+
+
+def _change_counts(deltas: Mapping[str, int], spellings: Mapping[str, str]) -> int:
+    """Add a number of entries to each word, create the new words, and return how many words changed."""
+    counts = {word: delta for word, delta in deltas.items() if delta}
     existing = set()
     for batch in _split_into_batches(sorted(counts)):
         existing.update(SearchWord.objects.filter(word__in=batch).values_list("word", flat=True))
     _apply_deltas(existing, counts)
-    spellings = _get_display_spellings(after)
     new = [
         SearchWord(word=word, display=spellings.get(word, word)[:60], entry_count=delta)
         for word, delta in sorted(counts.items())
@@ -41,6 +45,7 @@ def update_counts(before: Iterable[SearchEntry], after: Sequence[SearchEntry]) -
     ]
     SearchWord.objects.bulk_create(new, batch_size=BATCH_SIZE)
     SearchWord.objects.filter(entry_count=0).delete()
+    return len(counts)
 
 
 def _apply_deltas(existing: set[str], deltas: Mapping[str, int]) -> None:
@@ -57,22 +62,8 @@ def recount_words() -> int:
     counts = Counter()
     for entry in SearchEntry.objects.only("words").iterator(BATCH_SIZE):
         counts.update(get_vocabulary_words(entry))
-    wrong = []
-    for word in SearchWord.objects.iterator(BATCH_SIZE):
-        entry_count = counts.pop(word.word, 0)
-        if word.entry_count != entry_count:
-            word.entry_count = entry_count
-            wrong.append(word)
-    SearchWord.objects.bulk_update(wrong, ["entry_count"], batch_size=BATCH_SIZE)
-    SearchWord.objects.bulk_create(
-        [
-            SearchWord(word=word, display=word, entry_count=entry_count)
-            for word, entry_count in counts.items()
-        ],
-        batch_size=BATCH_SIZE,
-    )
-    SearchWord.objects.filter(entry_count=0).delete()
-    return len(wrong) + len(counts)
+    counts.subtract(dict(SearchWord.objects.values_list("word", "entry_count")))
+    return _change_counts(counts, {})
 
 
 def get_known_words(words: Iterable[str]) -> dict[str, SearchWord]:
@@ -113,11 +104,9 @@ def get_completions(term: str, words: Mapping[str, SearchWord]) -> list[SearchWo
 
 def _get_display_spellings(entries: Iterable[SearchEntry]) -> dict[str, str]:
     """Map each normalized word of the entries' titles and texts to its lower-case, accented spelling."""
-    spellings = {}
-    for entry in entries:
-        for word in WORD_PATTERN.findall(f"{entry.title} {entry.text}"):
-            spellings.setdefault(normalize_word(word), word.lower())
-    return spellings
+    texts = (f"{row.title} {row.text} {row.file_text.text if row.file_text else ''}" for row in entries)
+    words = dict.fromkeys(word for text in texts for word in WORD_PATTERN.findall(text))
+    return {normalize_word(word): word.lower() for word in reversed(words)}  # The first spelling wins.
 
 
 def _split_into_batches(words: list[str]) -> list[list[str]]:

@@ -22,6 +22,7 @@ from cms.core.french import format_count, french_date
 from cms.site.pages.models import Theme
 from knowledge.guidelines.backoffice.guideline_actions import GUIDELINE_ACTION_VIEWS, AskDeclarationsView
 from knowledge.guidelines.backoffice.guideline_detail import GuidelineInspectView, public_status_label
+from knowledge.guidelines.backoffice.pdf_guidelines import PublishPdfView
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.rules import REMINDER_OFFSETS, PublicStatus, State
 from knowledge.guidelines.services import validation_checks
@@ -154,7 +155,7 @@ class GuidelineViewSet(RecordViewSet):
     search_detail_count = 3  # The next columns need attach_blockers().
     ordering = ("page__localisation__order", "page__title", "pk")
     select_related = ("page__localisation", "current_version")
-    transitions = GUIDELINE_ACTION_VIEWS
+    transitions = (*GUIDELINE_ACTION_VIEWS, PublishPdfView)
     extra_views = (("declarations/<int:pk>/", AskDeclarationsView, AskDeclarationsView.slug),)
     form_fields = ["state"]
     list_display = [

@@ -30,8 +30,10 @@ from cms.backoffice.private_files import generated_file_response
 from cms.core.cleaners import MAX_URL_LENGTH
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 from cms.site.pages.fields import BodyField, optional_foreign_key
-from cms.site.pages.indexing.search_text import DEFAULT_SEARCHED_FIELDS
+from cms.site.pages.indexing.search_text import DEFAULT_SEARCHED_FIELDS, Passage
 from cms.site.pages.models import Theme, ThemedPage
+from cms.site.pages.restrictions.public_documents import get_document_if_public
+from cms.site.search.document_texts import get_current_texts
 from knowledge import api_fields, search_kinds
 from knowledge.drugs.owner_notices import SCHEDULED_PUBLISH_ACTION
 from knowledge.guidelines import blocks, guideline_pdf, public_page
@@ -39,6 +41,7 @@ from knowledge.guidelines.directory_links import get_directory_links
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.page_permissions import GuidelinePagePermissions
 from knowledge.guidelines.rules import PublicStatus, State
+from knowledge.guidelines.sections import get_sections
 from knowledge.guidelines.text_lock import ReviewedTextLock
 
 if TYPE_CHECKING:
@@ -264,6 +267,17 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         public_status = lifecycle.public_status_on(timezone.localdate()) if lifecycle else None
         return public_status.label if public_status in PublicStatus.warning_statuses() else ""
 
+    def search_details(self) -> dict:
+        """Return the text of the published PDF, or else the sections of the recommendations."""
+        if pdf_id := self.versions.values_list("pdf", flat=True).first():
+            return {"file_text": get_current_texts().filter(pk=pdf_id).first()}
+        url, sections = self.get_url(), get_sections(self.body.raw_data)[1:]
+        return {
+            "passages": tuple(
+                Passage(f"{url}#{row.anchor}", row.title, f"{row.title}. {row.text}") for row in sections
+            )
+        }
+
     def search_themes(self) -> tuple[int, ...]:
         """Return the IDs of the page's themes and of its localisation (cancer site)."""
         return (*super().search_themes(), *([self.localisation_id] if self.localisation_id else []))
@@ -288,6 +302,11 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         lifecycle = public_page.get_guideline_status(self)
         if not (lifecycle and lifecycle.is_published) or (brief and not self.has_brief):
             raise Http404
+        if lifecycle.current_version.pdf_id and not brief:
+            document = get_document_if_public(lifecycle.current_version.pdf)
+            return redirect(
+                document.url if document and not lifecycle.withdrawn_on else self.get_url(request)
+            )
         if is_rate_limited(request, "guideline_pdf", key=get_ip_key(request)):
             return too_many_requests(request)
         content = guideline_pdf.build_pdf(public_page.page_context(self)["displayed"], request, brief=brief)

@@ -9,6 +9,7 @@ from django.core.serializers.json import DjangoJSONEncoder
 from django.db import models
 from django.db.models import Model
 from django.urls import reverse
+from wagtail.documents import get_document_model_string
 
 from cms.site.pages.fields import optional_foreign_key
 from knowledge.guidelines.rules import PublicStatus, State, get_public_status, is_overdue
@@ -31,6 +32,8 @@ class GuidelineVersion(models.Model):
     review_due = models.DateField("à réviser avant le")
     published_at = models.DateTimeField("publiée le")
     content = models.JSONField("texte", encoder=DjangoJSONEncoder)
+    #: The text of a version that was validated outside the site. Its page then has no recommendations.
+    pdf = optional_foreign_key(get_document_model_string(), "PDF")
 
     class Meta:
         verbose_name = "version d’un référentiel"

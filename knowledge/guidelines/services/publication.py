@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from django.db import transaction
 from django.utils import timezone
 from wagtail.actions.publish_page_revision import PublishPageRevisionAction
+from wagtail.models import Revision
 
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, check_length
@@ -113,21 +114,39 @@ def publish(*, lifecycle: GuidelineLifecycle, user: User | None = None) -> Guide
         raise BusinessRuleError("Ce référentiel ne peut pas être publié. " + " ".join(errors))
     # validate() sets both dates together with the revision.
     validated_on, review_due = cast(date, lifecycle.validated_on), cast(date, lifecycle.review_due)
-    revision.content["review_due"] = review_due.isoformat()
-    revision.save(update_fields=["content"])
-    version = GuidelineVersion.objects.create(
-        page=lifecycle.page,
+    return publish_version(
+        lifecycle,
+        revision,
+        GuidelineAction.PUBLISH,
+        user=user,
         number=lifecycle.next_number,
         validated_on=validated_on,
         validating_body=lifecycle.validating_body,
         review_due=review_due,
-        published_at=timezone.now(),
-        content=revision.content,
+    )
+
+
+def publish_version(
+    lifecycle: GuidelineLifecycle,
+    revision: Revision,
+    action: GuidelineAction,
+    *,
+    user: User | None,
+    number: int,
+    **fields: Any,
+) -> GuidelineVersion:
+    """Put a revision of a locked guideline online, as the version with this number and these fields."""
+    revision.content["review_due"] = fields["review_due"].isoformat()
+    revision.save(update_fields=["content"])
+    version, _ = GuidelineVersion.objects.update_or_create(
+        page=lifecycle.page,
+        number=number,
+        defaults={"published_at": timezone.now(), "content": revision.content, **fields},
     )
     lifecycle.current_version, lifecycle.public_revision = version, revision
     lifecycle.withdrawn_on, lifecycle.withdrawal_reason = None, ""
     reset_validation(lifecycle)
-    apply_guideline_action(lifecycle, GuidelineAction.PUBLISH, user=user, data={"version": version.pk})
+    apply_guideline_action(lifecycle, action, user=user, data={"version": version.pk})
     PublishPageRevisionAction(revision, user=user).execute(skip_permission_checks=True)
     return version
 

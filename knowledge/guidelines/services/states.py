@@ -21,6 +21,7 @@ AUDIT_ACTIONS = {
     GuidelineAction.SEND_BACK: "knowledge.send_back",
     GuidelineAction.VALIDATE: "knowledge.validate",
     GuidelineAction.PUBLISH: "knowledge.publish",
+    GuidelineAction.PUBLISH_PDF: "knowledge.publish_pdf",
     GuidelineAction.REVISE: "knowledge.revise",
     GuidelineAction.WITHDRAW: "knowledge.withdraw",
 }

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from django.core.exceptions import SuspiciousOperation
 from django.db.models import Model
@@ -17,6 +17,14 @@ if TYPE_CHECKING:
 
 #: The public fields indexed on every page type that has them. A type lists others in `searched_fields`.
 DEFAULT_SEARCHED_FIELDS = ("introduction", "intro", "summary", "body")
+
+
+class Passage(NamedTuple):
+    """A part of a long text that has its own URL: a section, or a page of a PDF."""
+
+    url: str
+    label: str
+    text: str
 
 
 def get_searchable_text(page: Page, fields: Iterable[str] = DEFAULT_SEARCHED_FIELDS) -> str:

@@ -193,6 +193,10 @@ class BasePage(EditableWhenScheduledMixin, Page):
         """
         return ""
 
+    def search_details(self) -> dict:
+        """Return the `passages` or the `file_text` of a long page (see cms.site.search.registry.Entry)."""
+        return {}
+
     def search_themes(self) -> tuple[int, ...]:
         """Return the primary keys of the themes under which the page is indexed."""
         return ()

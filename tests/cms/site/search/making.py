@@ -19,10 +19,14 @@ def entry(title):
     return SearchEntry.objects.get(title=title)
 
 
-def search_titles(**query):
-    """Search with the parameters of a query string, and return the titles of the results, in order."""
+def search_items(**query):
+    """Search with the parameters of a query string, and return the results, in order."""
     results = run_search(SearchParameters.from_query_string(QueryDict(urlencode(query, doseq=True))))
-    return [item["entry"].title for item in build_result_items(results.ids, results.interpretation)]
+    return build_result_items(results.ids, results.interpretation)
+
+
+def search_titles(**query):
+    return [item["entry"].title for item in search_items(**query)]
 
 
 class FakeSearchSource:

@@ -143,6 +143,14 @@ def test_synonyms_match_whole_expressions_in_their_direction(shelf):
         assert set(search_titles(q=asked)) == titles, asked
 
 
+def test_one_way_synonym_matches_titles_and_not_every_text(shelf):
+    shelf.put("Cancers digestifs", kind=CANCER_SEARCH_KIND)
+    shelf.put("Chirurgie du rectum", "Le groupe digestif.", kind=GUIDELINES)
+    shelf.put("Nutrition", "Après une opération du pancréas.")
+    shelf.store()
+    assert search_titles(q="cancer du pancréas") == ["Cancers digestifs", "Nutrition"]
+
+
 def test_cancer_page_comes_first_only_when_its_title_answers_the_search(shelf):
     shelf.put("Second avis, côlon")
     shelf.put("Cancers digestifs", "Demander un avis.", kind=CANCER_SEARCH_KIND)

@@ -1,0 +1,75 @@
+"""Extraction of the text of PDF and Word files. The files are untrusted: call it in the bounded reader."""
+
+import re
+from collections import Counter
+from io import BytesIO
+from typing import Any
+
+from cms.core.cleaners import normalize_text
+from cms.core.errors import BusinessRuleError
+from cms.core.words import normalize_word, tokenize_text
+from cms.site.search.french_words import is_french_word
+
+#: Separates the pages of a PDF. normalize_text() removes it from the text itself.
+PAGE_BREAK = "\f"
+#: Some 400 pages are searched, and fewer distinct words than a PostgreSQL tsvector holds.
+MAX_TEXT_LENGTH, MAX_DISTINCT_WORDS = 1_000_000, 20_000
+#: A page with fewer characters is a picture, with at most a page number or a scanner's stamp.
+MIN_PAGE_LENGTH = 30
+SCANNED_MESSAGE = (
+    "Ce document est surtout fait d’images, comme un document scanné : la recherche ne peut pas les lire. "
+    "Si vous avez le fichier d’origine, exportez-le de nouveau."
+)
+#: PDFium writes U+0002 for any hyphen that ends a line, be it that of « contre-indication ».
+HYPHENATION_PATTERN = re.compile(r"\b(\w+)\x02(\w+)")
+#: The paragraphs of a Word file, and what their visible runs hold. Deleted text is not in `w:t`.
+WORD_NODES_XPATH = (
+    "//w:p | //w:r[not(w:rPr/w:vanish)]/*[self::w:t or self::w:tab or self::w:br or self::w:sym"
+    " or self::w:noBreakHyphen or self::w:rPr[w:vertAlign/@w:val='superscript']]"
+)
+#: What stands for a node without text, other than a space: 10⁹ must not become 109.
+WORD_NODE_TEXTS = {"t": "", "noBreakHyphen": "-", "rPr": "^"}
+
+
+def read_file(content: bytes, *, is_pdf: bool) -> dict[str, str]:
+    """Return the `text`, `words` and `problem` of a DocumentText, or raise BusinessRuleError."""
+    from docx import Document
+    from pypdfium2 import PdfDocument
+
+    try:
+        if is_pdf:
+            pages = join_hyphenated_words(
+                [page.get_textpage().get_text_bounded() for page in PdfDocument(content)]
+            )
+        else:
+            pages = ["".join(map(_get_node_text, Document(BytesIO(content)).element.xpath(WORD_NODES_XPATH)))]
+    except Exception:  # noqa: BLE001  (each parser has its own errors)
+        raise BusinessRuleError("Ce fichier est illisible.") from None
+    text = PAGE_BREAK.join(" ".join(normalize_text(page).split()) for page in pages)[:MAX_TEXT_LENGTH]
+    counts = Counter(tokenize_text(text)).most_common(MAX_DISTINCT_WORDS)
+    is_scanned = 2 * sum(len(page) < MIN_PAGE_LENGTH for page in pages) > len(pages)
+    return {
+        "text": text,
+        # A word is repeated once each time its count doubles: enough for ranking, in a third of the space.
+        "words": " ".join(word for word, count in counts for _ in range(count.bit_length())),
+        "problem": SCANNED_MESSAGE if is_scanned else "",
+    }
+
+
+def join_hyphenated_words(pages: list[str]) -> list[str]:
+    """Join each word cut by a line break if the file or the dictionary has it, or else keep its hyphen."""
+    known = set(tokenize_text(" ".join(pages)))
+
+    def join(match: re.Match[str]) -> str:
+        word = normalize_word(match[1] + match[2])
+        is_word = word.isalpha() and (word in known or is_french_word(word))
+        return ("" if is_word else "-").join(match.groups())
+
+    return [HYPHENATION_PATTERN.sub(join, page) for page in pages]
+
+
+def _get_node_text(node: Any) -> str:
+    name = node.tag.rpartition("}")[2]
+    if name == "sym":  # normalize_text() translates the Symbol font, whose « m » is « µ ».
+        return chr(0xF000 | int(node.get(node.tag.replace("}sym", "}char")), 16))
+    return (name == "t" and node.text) or WORD_NODE_TEXTS.get(name, " ")

@@ -1,0 +1,98 @@
+"""Services that publish as it is a PDF that was reviewed and validated outside the site."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from django.db import transaction
+
+from cms.core.errors import BusinessRuleError
+from cms.site.pages.editing.placeholders import get_placeholder_errors
+from cms.site.pages.restrictions.public_documents import get_public_documents
+from cms.site.search.document_source import refresh_document_entries
+from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
+from knowledge.guidelines.rules import GuidelineAction, get_latest_review_date
+from knowledge.guidelines.services.publication import publish_version
+from knowledge.guidelines.services.states import lock_guideline
+from knowledge.models import GuidelineIndexPage, GuidelinePage
+
+if TYPE_CHECKING:
+    from wagtail.documents.models import AbstractDocument
+
+    from association.people.models import User
+    from cms.site.pages.models import Theme
+
+
+def check_pdf(document: AbstractDocument, corrected: GuidelineVersion | None = None) -> None:
+    """Raise BusinessRuleError unless the document is a public PDF that no version but `corrected` has."""
+    if not get_public_documents().filter(pk=document.pk, file__iendswith=".pdf").exists():
+        raise BusinessRuleError("Ce document n’est pas un PDF, ou il est dans une collection réservée.")
+    if (version := GuidelineVersion.objects.filter(pdf=document).first()) not in (None, corrected):
+        raise BusinessRuleError(f"Ce PDF est déjà la version {version.number} de « {version.page} ».")
+
+
+@transaction.atomic
+def publish_pdf(
+    *,
+    lifecycle: GuidelineLifecycle,
+    document: AbstractDocument,
+    number: int,
+    validated_on: date,
+    body: str,
+    user: User | None = None,
+) -> GuidelineVersion:
+    """Publish a PDF as a version of a guideline, in place of its recommendations.
+
+    The rest of the page comes from its latest draft. The number and the PDF of the current version correct
+    that version. Its review is due 24 months after `validated_on`, even if that day has passed.
+
+    Args:
+        body: The name of the validating body.
+
+    Raises:
+        BusinessRuleError: A review is in progress, the document is refused by `check_pdf`, the number is
+            taken, or the draft has draft marks.
+    """
+    lifecycle = lock_guideline(lifecycle)
+    current = lifecycle.current_version
+    is_correction = current is not None and (current.number, current.pdf_id) == (number, document.pk)
+    check_pdf(document, current if is_correction else None)
+    if number < lifecycle.next_number and not is_correction:
+        raise BusinessRuleError(f"Un nouveau PDF porte au moins le numéro {lifecycle.next_number}.")
+    page = lifecycle.page.get_latest_revision_as_object()
+    page.body = []
+    revision = page.save_revision(user=user)
+    if errors := get_placeholder_errors(page.search_text()):
+        raise BusinessRuleError(" ".join(errors))
+    refresh_document_entries([document.pk])
+    return publish_version(
+        lifecycle,
+        revision,
+        GuidelineAction.PUBLISH_PDF,
+        user=user,
+        number=number,
+        validated_on=validated_on,
+        validating_body=body,
+        review_due=get_latest_review_date(validated_on),
+        pdf=document,
+    )
+
+
+@transaction.atomic
+def create_pdf_guideline(
+    *, title: str, localisation: Theme | None, user: User | None = None, **version: Any
+) -> GuidelineVersion:
+    """Create a guideline and publish a PDF as its first version on the site.
+
+    Args:
+        version: The arguments of `publish_pdf`.
+
+    Raises:
+        BusinessRuleError: The site has no section for guidelines, or `publish_pdf` refuses.
+    """
+    # The lock makes a second click wait, and then find that the PDF is taken.
+    if (index := GuidelineIndexPage.objects.select_for_update().first()) is None:
+        raise BusinessRuleError("Créez d’abord la rubrique des référentiels, dans « Rubriques du site ».")
+    page = index.add_child(instance=GuidelinePage(title=title, localisation=localisation, owner=user))
+    return publish_pdf(lifecycle=page.lifecycle, user=user, **version)

@@ -1,0 +1,128 @@
+"""Tests of the search in the text of documents and in the sections of guidelines."""
+
+import pytest
+from django.core.files.base import ContentFile
+from django.urls import reverse
+from wagtail.models import Collection, CollectionViewRestriction
+
+from cms.imports.bounded_reading import ReaderBusyError
+from cms.site.search import document_texts
+from cms.site.search.file_reading import SCANNED_MESSAGE, join_hyphenated_words, read_file
+from cms.site.search.models import DocumentText, SearchWord
+from knowledge.library.services import replace_file
+from tests import factories
+from tests.cms.site.search.files import make_docx, make_pdf
+from tests.cms.site.search.making import search_items, search_titles
+from tests.knowledge.making import published
+from tests.public_site import document
+
+pytestmark = pytest.mark.both_databases
+
+PAGES = (
+    "Sommaire du guide : la neutropénie, les nausées, puis le reste.",
+    "Une neutropénie fébrile est une urgence, difficile pour l’œsophage.",
+    "Un patient fébrile, et encore fébrile, toujours fébrile le lendemain.",
+)
+
+
+@pytest.fixture
+def read(db, now):
+    def read_documents():
+        with now():
+            document_texts.read_new_documents()
+
+    return read_documents
+
+
+@pytest.fixture
+def guide(now, read):
+    with now():
+        guide = document("Guide des urgences", content=make_pdf(*PAGES))
+    assert search_titles(q="neutropénie") == []  # No file is read in the request that uploads it.
+    read()
+    return guide
+
+
+def test_result_gives_the_page_with_every_term(guide):
+    for asked in ("neutropenie febrile", "oesophage", "DIFFICILES", "neutropénie fébrille"):
+        [item] = search_items(q=asked)
+        assert item["passage"][:2] == (f"{guide.url}#page=2", "Page 2 du PDF"), asked
+        assert "<mark>" in item["excerpt"], asked
+    assert SearchWord.objects.get(word="febrile").display == "fébrile"
+    assert search_items(q="guide des urgences")[0]["passage"] is None
+
+
+def test_document_about_a_term_outranks_one_that_mentions_it(guide, read):
+    document("Programme", content=make_pdf("Un patient fébrile, un autre non. " + "Une table ronde. " * 9))
+    read()
+    assert search_titles(q="fébrile") == ["Guide des urgences", "Programme"]
+
+
+def test_replaced_file_loses_its_text_at_once_and_is_read_again(guide, now, read):
+    with now():
+        content = ContentFile(make_pdf("Une extravasation se traite sans attendre le lendemain."))
+        replace_file(document=guide, content=content, filename="fiche.pdf", user=None)
+    assert search_titles(q="neutropénie") == search_titles(q="extravasation") == []
+    read()
+    assert search_titles(q="extravasation") == ["Guide des urgences"]
+
+
+@pytest.mark.parametrize("change", ["delete", "restrict"])
+def test_private_or_deleted_document_leaves_no_word(guide, now, read, change):
+    with now():
+        if change == "delete":
+            guide.delete()
+        else:
+            CollectionViewRestriction.objects.create(
+                collection=Collection.get_first_root_node(), restriction_type="login"
+            )
+    assert search_titles(q="neutropénie") == search_titles(q="neutropéni") == []
+    assert not SearchWord.objects.filter(word="neutropenie").exists()
+    read()
+    assert not DocumentText.objects.exists()
+
+
+def test_scanned_and_damaged_files_are_reported_to_the_editor(client, read):
+    scan = document("Courrier", content=make_pdf("#rect(width: 5cm)"))
+    damaged = document("Abîmé")
+    read()
+    client.force_login(factories.UserFactory(is_superuser=True))
+    assert SCANNED_MESSAGE in client.get(reverse("wagtaildocs:edit", args=[scan.pk])).text
+    assert "endommagé" in client.get(reverse("wagtaildocs:edit", args=[damaged.pk])).text
+    assert search_titles(q="abîmé") == ["Abîmé"]
+
+
+def test_busy_reader_does_not_mark_a_file_as_damaged(read, monkeypatch):
+    def refuse(*args):
+        raise ReaderBusyError("Occupé")
+
+    document()
+    monkeypatch.setattr(document_texts, "read_with_limits", refuse)
+    read()
+    assert not DocumentText.objects.exists()
+
+
+def test_hyphen_at_a_line_end_stays_only_in_a_compound_word():
+    pages = ["com\x02mande, contre\x02indication, folfi\x02rinox, 10\x0220 mg", "Le FOLFIRINOX en 1020"]
+    assert join_hyphenated_words(pages)[0] == "commande, contre-indication, folfirinox, 10-20 mg"
+
+
+def test_word_text_keeps_doses_and_leaves_out_hidden_and_deleted_text():
+    content = make_docx(
+        '<w:r><w:t>10</w:t></w:r><w:r><w:rPr><w:vertAlign w:val="superscript"/></w:rPr><w:t>9</w:t></w:r>'
+        '<w:r><w:br/><w:t>5</w:t><w:tab/><w:sym w:font="Symbol" w:char="F06D"/></w:r>'
+        "<w:ins><w:r><w:t>g</w:t></w:r></w:ins><w:del><w:r><w:delText>ancien</w:delText></w:r></w:del>"
+        "<w:r><w:rPr><w:vanish/></w:rPr><w:t>secret</w:t></w:r>"
+    )
+    assert read_file(content, is_pdf=False)["text"] in {"10^9 5 \u00b5g", "10^9 5 \u03bcg"}
+
+
+def test_match_far_in_a_long_guideline_leads_to_its_section(client, site, now):
+    filler = "<p>Une phrase parmi beaucoup d’autres.</p>" * 2000
+    text = f"<h2>1 Bilan</h2><p>Curiethérapie, curiethérapie.</p>{filler}"
+    text += "<h2>2 Curiethérapie</h2><p>Iridium.</p>"
+    with now():
+        page = published(site, body=[("paragraph", text)]).page
+    for asked in ("iridium", "curiethérapie"):
+        assert search_items(q=asked)[0]["passage"].url == f"{page.url}#s-curietherapie", asked
+    assert f'<a href="{page.url}#s-curietherapie">Cancer du côlon' in client.get("/recherche/?q=iridium").text

@@ -1,0 +1,121 @@
+"""Tests of the guidelines whose text is a PDF that was validated outside the site."""
+
+from datetime import date
+
+import pytest
+from django.urls import reverse
+
+from cms.backoffice.roles import Role
+from cms.core.errors import BusinessRuleError
+from cms.site.search.document_texts import read_new_documents
+from knowledge.guidelines.services import publication, reviews
+from knowledge.guidelines.services.pdf_publication import create_pdf_guideline, publish_pdf
+from knowledge.models import GuidelinePage, GuidelineVersion
+from knowledge.validated_files import get_file_lock_reason
+from tests import factories
+from tests.cms.site.search.files import make_pdf
+from tests.cms.site.search.making import search_items
+from tests.knowledge.making import draft, get_guideline_status, index, published
+from tests.public_site import document, restricted_collection
+
+VALIDATION = {"validated_on": date(2021, 3, 4), "body": "Conseil scientifique"}
+
+
+def create(site, pdf):
+    index(site)
+    return create_pdf_guideline(title="Pancréas", localisation=None, document=pdf, number=4, **VALIDATION)
+
+
+def test_pdf_is_published_with_its_number_and_date_and_its_file_is_locked(site):
+    version = create(site, document())
+    lifecycle = get_guideline_status(version.page)
+    assert (lifecycle.page.live, lifecycle.state, lifecycle.next_number) == (True, "published", 5)
+    assert (version.validated_on, version.review_due) == (date(2021, 3, 4), date(2023, 3, 4))
+    assert "version 4" in get_file_lock_reason(version.pdf, factories.UserFactory(is_superuser=True))
+
+
+def test_private_foreign_or_used_file_is_refused(site):
+    used = create(site, document()).pdf
+    for pdf, message in [
+        (document(reserved=True), "collection réservée"),
+        (document(name="texte.docx"), "pas un PDF"),
+        (used, "déjà la version 4"),
+    ]:
+        with pytest.raises(BusinessRuleError, match=message):
+            create(site, pdf)
+    assert GuidelinePage.objects.count() == 1
+
+
+def test_same_pdf_and_number_correct_a_version_but_another_pdf_needs_a_new_number(site):
+    version = create(site, document())
+    lifecycle = version.page.lifecycle
+    publish_pdf(lifecycle=lifecycle, document=version.pdf, number=4, **VALIDATION | {"body": "Bureau"})
+    assert GuidelineVersion.objects.get().validating_body == "Bureau"
+    with pytest.raises(BusinessRuleError, match="au moins le numéro 5"):
+        publish_pdf(lifecycle=lifecycle, document=document(), number=4, **VALIDATION)
+
+
+def test_pdf_replaces_the_text_except_during_a_review(site):
+    lifecycle = published(site)
+    version = publish_pdf(lifecycle=lifecycle, document=document(), number=2, **VALIDATION)
+    assert not version.as_page().body
+    assert GuidelineVersion.objects.get(number=1).as_page().body
+    reviews.submit(lifecycle=(reviewed := draft(site)))
+    with pytest.raises(BusinessRuleError, match="pas possible"):
+        publish_pdf(lifecycle=reviewed, document=document(), number=1, **VALIDATION)
+
+
+@pytest.mark.search_index
+def test_only_the_current_public_pdf_is_searched_as_the_guideline(site, django_capture_on_commit_callbacks):
+    def now():
+        return django_capture_on_commit_callbacks(execute=True)
+
+    with now():
+        old, new = (document(content=make_pdf("Couverture", word)) for word in ("gemcitabine", "irinotécan"))
+        read_new_documents()
+    with now():
+        page = create(site, old).page
+    [item] = search_items(q="gemcitabine")
+    assert (item["entry"].url, item["passage"].url) == (page.url, f"{old.url}#page=2")
+    with now():
+        publish_pdf(lifecycle=page.lifecycle, document=new, number=5, **VALIDATION)
+    assert search_items(q="gemcitabine") == []
+    assert [item["entry"].url for item in search_items(q="irinotécan")] == [page.url]
+    with now():
+        new.collection = restricted_collection()
+        new.save()
+    assert search_items(q="irinotécan") == []
+
+
+def test_each_version_shows_its_pdf_and_none_is_generated(client, site):
+    old, new = document(), document()
+    page = create(site, old).page
+    publish_pdf(lifecycle=page.lifecycle, document=new, number=5, **VALIDATION)
+    html = client.get(page.url).text
+    assert new.url in html
+    assert "a-imprimer" not in html
+    assert old.url in client.get(f"{page.url}versions/4/").text
+    assert client.get(f"{page.url}a-imprimer/").url == new.url
+    publication.withdraw(lifecycle=page.lifecycle, reason="Remplacé")
+    assert client.get(f"{page.url}a-imprimer/").url == page.url
+
+
+def test_bulk_action_publishes_the_pdfs_once_every_row_is_valid(client, site, staff):
+    index(site)
+    first, second, other = document("Sein"), document("Sein"), document(name="liste.xlsx")
+    url = reverse(
+        "wagtail_bulk_action",
+        args=["wagtaildocs", "document", "guidelines"],
+        query={"id": [first.pk, second.pk, other.pk], "next": "/admin/documents/"},
+    )
+    data = {"body": "Conseil scientifique"}
+    for pdf in (first, second):
+        data |= {f"{pdf.pk}-title": "Sein", f"{pdf.pk}-number": 3, f"{pdf.pk}-validated_on": "04/03/2021"}
+    client.force_login(staff(Role.COMMUNICATION_OFFICER))
+    client.post(url, data)
+    client.force_login(staff(Role.EDITOR_IN_CHIEF))
+    assert "pas encore passée" in client.post(url, data | {f"{second.pk}-validated_on": "04/03/2999"}).text
+    assert not GuidelinePage.objects.exists()
+    for _ in range(2):
+        assert client.post(url, data).status_code == 302
+    assert set(GuidelineVersion.objects.values_list("pdf", "number")) == {(first.pk, 3), (second.pk, 3)}
