@@ -38,7 +38,7 @@ CARES = (
 )
 SERVICE_PAGES = {
     "bare": "/robots.txt",
-    "search": "/aide/?besoin=parler&commune=Mende",
+    "search": "/aide/?pour=parler&commune=Mende",
     "list": "/aide/?type=soins-de-support",
     "map": "/aide/carte/lieux/",
 }

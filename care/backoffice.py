@@ -143,10 +143,8 @@ def directory_gaps_panel(user: User) -> dashboard.DashboardPanel | None:
     return dashboard.DashboardPanel("Annuaires à compléter", len(gaps), url, lines)
 
 
-@sections.register_section
+@sections.register_section_for("care.view_tumorboard")
 def organisation_boards_section(organisation: Organisation, user: User) -> TableSection | None:
-    if not user.has_perm("care.view_tumorboard"):
-        return None
     boards = (
         TumorBoard.objects.involving(organisation).select_related("organisation").prefetch_related("changes")
     )
@@ -154,10 +152,8 @@ def organisation_boards_section(organisation: Organisation, user: User) -> Table
     return TableSection("RCP", ["RCP", "Rythme", "Statut"], rows, tab="Offre de soins") if rows else None
 
 
-@sections.register_section
+@sections.register_section_for("care.view_careservice")
 def organisation_services_section(organisation: Organisation, user: User) -> TableSection | None:
-    if not user.has_perm("care.view_careservice"):
-        return None
     services = CareService.objects.filter(organisation=organisation).select_related("organisation")
     rows = [
         [link_to_record(service, service.title), service.get_kind_display(), format_entry_status(service)]

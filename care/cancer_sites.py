@@ -13,7 +13,7 @@ from care.boards.models import TumorBoard
 from care.care_services.kinds import SERVICE_KINDS_BY_CODE, ServiceKind
 from care.care_services.models import CareService
 from care.care_services.search import ServiceSearch, get_site_condition
-from care.facilities.rules import LICENCES_BY_ORGAN
+from care.facilities.rules import LICENCES_BY_ORGAN, SEPARATELY_LICENSED_ORGANS, Organ
 
 
 @dataclass(frozen=True)
@@ -22,11 +22,13 @@ class CareOffer:
 
     Attributes:
         facility_count: The number of facilities licensed for the surgery of the organ.
+        separate_organs: The organs of this cancer site whose surgery needs another licence.
         board_departments: The (code, name) of the departments that have a board, by code.
         services: (kind, number of services), for the patients' services that are listed by tumour site.
     """
 
     facility_count: int
+    separate_organs: tuple[Organ, ...]
     board_count: int
     board_departments: list[tuple[str, str]]
     services: list[tuple[ServiceKind, int]]
@@ -52,6 +54,7 @@ def get_care_offer(site: TumourSite | None, organ: str) -> CareOffer:
     kinds = [kind for kind in SERVICE_KINDS_BY_CODE.values() if "sites" in kind.fields]
     return CareOffer(
         facility_count=counts["facility"],
+        separate_organs=SEPARATELY_LICENSED_ORGANS.get(organ, ()),
         board_count=counts["board"],
         board_departments=sorted({(code, name) for _, code, name in rows if code}),
         services=[(kind, counts[kind.code]) for kind in kinds if counts[kind.code] and kind.is_for_patients],

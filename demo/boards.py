@@ -69,6 +69,8 @@ def make(staff):
         board = _board(facility, centre, title, codes[code], quorum, kind)
         boards.append(board)
         links.append(TumorBoard.sites.through(tumorboard=board, tumoursite=sites[site]))
+        if (site, kind) == ("orl-cmf", "recours"):
+            links.append(TumorBoard.sites.through(tumorboard=board, tumoursite=sites["thyroide"]))
     TumorBoard.sites.through.objects.bulk_create(links)
     EntryConfirmation.objects.bulk_create(
         EntryConfirmation(entry=board, on=board.confirmed_on, method=EntryConfirmation.Method.ESPACE)

@@ -46,6 +46,8 @@ SUPPORTS = [
     ),
     ("Soins de socio-esthétique", "socio-esthetique", "Peau, ongles, foulards et perruques."),
     ("Consultation de sexologie", "sexualite", "Seul ou en couple."),
+    ("Kinésithérapie", "reeducation", "Drainage d’un lymphœdème, rééducation après une opération."),
+    ("Consultation de tabacologie", "sevrage", "Une aide pour arrêter le tabac ou l’alcool."),
     (
         "Équipe de soins palliatifs",
         "soins-palliatifs douleur",
@@ -244,7 +246,7 @@ def _supportive_care_services(facilities):
     for rank, (title, care_types, summary) in enumerate(SUPPORTS):
         for facility in facilities:
             rng = seeded_random(f"{title} {facility.name}")
-            if rng.random() < (0.9, 0.85, 0.8, 0.7, 0.55, 0.5, 0.25, 1)[rank] or (
+            if rng.random() < (0.9, 0.85, 0.8, 0.7, 0.55, 0.4, 0.2, 0.08, 0.07, 1)[rank] or (
                 rank == 3 and facility.city == "Mende"
             ):
                 yield (

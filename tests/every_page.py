@@ -357,7 +357,7 @@ def directories(site):
     *_, service = [caring.service(f"{LONG[:110]} {rank}", hospital, **descriptions) for rank in range(3)]
     caring.service("Essai", hospital, "essais", sites=caring.sites("digestif"), trial_number="NCT0")
     return [
-        "/aide/", "/aide/?besoin=angoisse&commune=Albi", "/aide/?type=essais", f"/aide/{service.slug}/",
+        "/aide/", "/aide/?pour=parler&commune=Albi", "/aide/?type=essais", f"/aide/{service.slug}/",
         f"/aide/depliants/?lieu={hospital.slug}", "/aide/donnees/", "/aide/nouveautes/",
         "/rcp/", "/rcp/trouver/?localisation=digestif&departement=30", f"/rcp/{board.slug}/",
         "/etablissements/?commune=Albi", f"/etablissements/{hospital.slug}/",

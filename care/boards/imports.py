@@ -15,11 +15,9 @@ from care.boards.rules.quorum import MIN_SPECIALTIES, format_quorum, parse_quoru
 from care.boards.rules.schedule import clean_schedule, keep_as_text
 from care.boards.rules.sites import find_site_codes, propose_official_code
 from care.entries.imports import EntriesFormat, EntryReader, EntryReference
-from care.entries.services import changes
-from care.entries.values import get_entry_values
 from care.facilities.centres import get_centre_id
 from care.models import BoardCode, TumorBoard
-from cms.core.cleaners import clean_email, clean_phone
+from cms.core.cleaners import clean_email, clean_phone_with_extension
 from cms.imports.columns import SKIP_CELL_MARKER, Column, normalise_label
 from cms.imports.formats import INFO
 from cms.imports.records import to_json_value
@@ -183,12 +181,12 @@ class BoardResource(resources.Resource):
         example="oncologie médicale, radiothérapie, chirurgie, radiologie (avis écrit)",
     )
     secretariat = Column("Secrétariat", widget=TextCellWidget(120))
-    phone = Column("Téléphone public", widget=ValidatedCellWidget(clean_phone))
+    phone = Column("Téléphone public", widget=ValidatedCellWidget(clean_phone_with_extension))
     email = Column("E-mail public", widget=ValidatedCellWidget(clean_email))
     # A phone or e-mail column is treated as public only if its heading says so.
     professional_phone = Column(
         "Téléphone des professionnels",
-        widget=ValidatedCellWidget(clean_phone),
+        widget=ValidatedCellWidget(clean_phone_with_extension),
         aliases=("téléphone", "tél", "tél secrétariat", "téléphone secrétariat", "téléphone du secrétariat"),
     )
     professional_email = Column(
@@ -252,15 +250,13 @@ class BoardReader(EntryReader):
     def site_codes(self) -> dict[int, str]:
         return dict(TumourSite.objects.filter(in_use=True).values_list("pk", "code"))
 
-    def compare_one(self, line_result, cells, owner, board):
-        empty = get_entry_values(TumorBoard())
-        requested = changes.get_requested_values(board) if board else empty
+    def compare_one(self, line_result, cells, owner, board, requested):
         self._clean_schedule_cell(line_result, cells)
         self._clean_video_cell(line_result, cells, requested)
         if cells.get("coordinator"):
             self._clean_coordinator_cell(line_result, cells, owner, requested)
         values = {
-            name: empty[name] if value is None else to_json_value(value)
+            name: self.empty[name] if value is None else to_json_value(value)
             for name, value in cells.items()
             if name not in BoardsFormat.lookup_columns
         }
@@ -336,7 +332,8 @@ class BoardReader(EntryReader):
         else:
             notes = cells.get("notes", requested["notes"]) or ""
             cells["notes"] = notes if name in notes else f"{notes}\nCoordonnateur : {name}".strip()
-            line_result.add_warning(
+            line_result.add_message(
+                INFO,
                 "Cette personne n’est pas enregistrée dans l’établissement : son nom est gardé dans les "
                 "notes internes.",
                 heading,

@@ -1,4 +1,4 @@
-"""The area in which a service makes home visits, stored as text: « 48, 12100, Meyrueis (48150) »."""
+"""The area of a territory or of home visits, stored as text: « 48, 12100, Meyrueis (48150) »."""
 
 import re
 
@@ -18,6 +18,26 @@ def clean_area(text: str) -> str:
     """
     parts = dict.fromkeys(part.strip() for part in re.split(r"[,;\n]", text) if part.strip())
     return ", ".join(dict.fromkeys(map(_clean_part, parts)))
+
+
+def split_territories(text: str) -> list[tuple[str, str]]:
+    """Return the (name, area) of each line of a text such as « Nord : 12, 48 »."""
+    lines = (line.partition(":") for line in text.splitlines() if line.strip())
+    return [(" ".join(name.split()), area.strip()) for name, _, area in lines]
+
+
+def clean_territories(text: str) -> str:
+    """Normalise a list of territories, one on each line.
+
+    Raises:
+        ValueError: A name or an area is missing, repeated or not recognised. The message is in French.
+    """
+    lines = split_territories(text)
+    if len({name for name, area in lines if name and area}) < len(lines):
+        raise ValueError(
+            "Écrivez chaque territoire sur une seule ligne : son nom, deux-points, puis ses lieux."
+        )
+    return "\n".join(f"{name} : {clean_area(area)}" for name, area in lines)
 
 
 def _clean_part(text: str) -> str:

@@ -14,7 +14,6 @@ from association.people.imports.shared_columns import organisation_columns
 from care.care_services.kinds import KIND_SPECIFIC_FIELDS, SERVICE_KINDS_BY_CODE, KindChoices
 from care.entries.imports import ORGANISATION_LOOKUP_COLUMNS, EntriesFormat, EntryReader, EntryReference
 from care.entries.services import changes
-from care.entries.values import get_entry_values
 from care.models import CareService
 from cms.core.cleaners import clean_email
 from cms.imports.columns import Column
@@ -165,9 +164,7 @@ class ServiceReader(EntryReader):
     def heading(self, name: str) -> str:
         return super().heading(SERVICE_CITY_COLUMN if name == "city" else name)
 
-    def compare_one(self, line_result, cells, owner, service):
-        empty = get_entry_values(CareService())
-        requested = changes.get_requested_values(service) if service else empty
+    def compare_one(self, line_result, cells, owner, service, requested):
         kind = SERVICE_KINDS_BY_CODE.get(requested["kind"] or cells.get("kind"))
         if kind is None or (cells.get("kind") or kind.code) != kind.code:
             line_result.add_error(
@@ -184,7 +181,7 @@ class ServiceReader(EntryReader):
                         f"« {self.heading(name)} » ne concerne pas cette nature d’offre : ignoré."
                     )
             elif column not in (*ServicesFormat.lookup_columns, "kind"):
-                values[name] = empty[name] if value is None else to_json_value(value)
+                values[name] = self.empty[name] if value is None else to_json_value(value)
         if not (requested | values)["title"]:
             line_result.add_error("Indiquez le nom de l’offre.", self.heading("title"))
         self.settle(line_result, values, requested, owner, service)

@@ -9,17 +9,15 @@ from operator import attrgetter
 from django.db.models import Q, QuerySet
 
 from association.organisations.models import TumourSite
-from association.organisations.territory import network_departments
-from association.organisations.towns import Town, TownSearch, normalize_town_name
+from association.organisations.towns import Town, normalize_town_name
 from care.care_services import areas
 from care.care_services.kinds import HOME_CARE, SERVICE_KINDS_BY_CODE
 from care.care_services.models import CareService
-from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE, Need, find_needs
+from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE, Need
 from care.facilities.rules import distance_km
+from care.territories import DirectorySearch
 from cms.core.dated import today
 from cms.core.query_filters import get_chosen
-from cms.core.words import get_search_terms, tokenize_text
-from cms.site.search.spelling import find_site_synonyms
 
 #: Within this distance, being free ranks a service higher than being close.
 NEARBY_RADIUS_KM = 30
@@ -33,10 +31,10 @@ def get_public_services() -> QuerySet[CareService]:
 def get_similar_services(service: CareService) -> QuerySet[CareService]:
     """Return the public services of the same kind that share one of its cares, if it lists any.
 
-    The result is empty if the service's town is unknown.
+    Those of a service for children take children too. The result is empty if the service's town is unknown.
     """
     same_kind = (
-        get_public_services().filter(kind=service.kind)
+        get_public_services().filter(Q(for_children=True) if service.for_children else Q(), kind=service.kind)
         if service.known_town
         else get_public_services().none()
     )
@@ -105,24 +103,21 @@ def rank_services(services: Iterable[CareService], town: Town | None = None) -> 
     return sorted(results, key=lambda result: result.rank)
 
 
-class ServiceSearch(TownSearch):
+class ServiceSearch(DirectorySearch):
     """A visitor's filters: need, town, kind, department, tumour site, price, home visits."""
 
     kinds = tuple(kind for kind in SERVICE_KINDS_BY_CODE.values() if kind.is_for_patients)
     professional_kinds = tuple(kind for kind in SERVICE_KINDS_BY_CODE.values() if not kind.is_for_patients)
-    common_needs = tuple(need for need in NEEDS_BY_CODE.values() if need.is_common)
+    needs = tuple(NEEDS_BY_CODE.values())
+    common_needs = tuple(need for need in needs if need.is_common)
 
     def __init__(self, query: Mapping[str, str], *, professional: bool = False) -> None:
-        self.professional, self.is_asked = professional, bool(query)
-        self.text = query.get("besoin", "").strip()[:120]
+        # A bookmark of the text field of version 1.0 (« besoin ») leads to the choice of a need.
+        self.professional, self.is_asked = professional, bool(query) and "besoin" not in query
         code = attrgetter("code")
-        self.need = (
-            None if self.text else get_chosen("Besoin", query.get("pour"), NEEDS_BY_CODE.values(), code)
-        )
-        synonyms = find_site_synonyms(get_search_terms(self.text))
-        self.needs = [self.need] if self.need else find_needs(self.text, synonyms)
+        self.need = get_chosen("Besoin", query.get("pour"), self.needs, code)
         self.kind = get_chosen("Type", query.get("type"), SERVICE_KINDS_BY_CODE.values(), code)
-        super().__init__(query, network_departments())
+        super().__init__(query)
         self.department = get_chosen("Département", query.get("departement"), self.departments, code)
         if not self.town and (
             matching_departments := [
@@ -132,40 +127,32 @@ class ServiceSearch(TownSearch):
             ]
         ):
             self.department, self.town_query = matching_departments[0], ""
-        self.sites = list(TumourSite.objects.filter(in_use=True)) if self._is_by_site else []
-        # The form keeps its tumour site when the visitor moves to a kind that has none.
-        self.site = (
-            get_chosen("Localisation", query.get("localisation"), self.sites, code) if self.sites else None
-        )
+        kinds = [self.kind.code] if self.kind else self.need.kinds if self.need else ()
+        is_by_site = any("sites" in SERVICE_KINDS_BY_CODE[kind].fields for kind in kinds)
+        self.sites = list(TumourSite.objects.filter(in_use=True)) if is_by_site else []
+        self.site = get_chosen("Localisation", query.get("localisation"), self.sites, code)
         self.free = bool(get_chosen("Gratuit", query.get("gratuit"), ["oui"]))
         self.at_home = bool(get_chosen("À domicile", query.get("domicile"), ["oui"]))
 
-    @property
-    def _is_by_site(self):
-        return self.kind and "sites" in self.kind.fields
-
     def get_results(self) -> list[ServiceResult]:
-        """Return the ranked results. A text that names no need is searched for in names and summaries."""
+        """Return the ranked results."""
         services = list(get_public_services().filter(self._condition()))
         if self.department:
             services = [service for service in services if self.department.code in service.departments]
-        if self.text and not self.needs:
-            terms = set(get_search_terms(self.text))
+        if self.territory:
             services = [
                 service
                 for service in services
-                if terms <= set(tokenize_text(f"{service} {service.summary} {service.trial_number}"))
+                if self.area_parts & areas.split_area(service.towns_served)
+                or ((town := service.known_town) and self.is_in_territory(town.postcode, town.name))
             ]
         return rank_services(services, self.town)
 
     def _condition(self) -> Q:
-        condition = Q(
-            *(get_need_condition(need, professional=self.professional) for need in self.needs),
-            _connector=Q.OR,
-        )
+        condition = get_need_condition(self.need, professional=self.professional) if self.need else Q()
         if self.kind:
             condition &= Q(kind=self.kind.code)
-        elif not self.text:
+        else:
             condition &= ~Q(kind__in=[kind.code for kind in self.professional_kinds])
         if self.site:
             condition &= get_site_condition(self.site)
@@ -177,16 +164,14 @@ class ServiceSearch(TownSearch):
 
     @property
     def summary(self) -> str:
-        """The filters as they were understood, in French."""
-        quoted_text = f"« {self.text} »" if self.text and not self.needs else ""
+        """The filters that the title of the page does not name, in French."""
         criteria = [
-            quoted_text,
-            *(need.label for need in self.needs),
-            self.kind and self.kind.label,
+            self.need and self.kind and self.need.label,
             self.site and self.site.label,
             self.free and "gratuit",
             self.at_home and "à domicile",
             self.department and self.department.name,
+            self.territory,
             self.town and f"depuis {self.town.name}",
         ]
         return ", ".join(filter(None, criteria))

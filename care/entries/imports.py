@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from association.organisations.imports.organisation_matching import OrganisationMatcher
 from association.records.names import normalize_for_search
 from care.entries.services import changes
+from care.entries.values import get_entry_values
 from care.models import Change, Entry
 from cms.imports.analysis import find_stale_rows
 from cms.imports.audit_entries import CHANGE, CREATE, RESTORE
@@ -160,13 +161,13 @@ class EntriesFormat(ImportFormat):
 class EntryReader(LineReader):
     """The base row reader of a directory.
 
-    Subclasses define `compare_one(finding, cells, organisation, entry)`, where `entry` is None for a new
-    entry.
+    Subclasses define `compare_one(line_result, cells, organisation, entry, requested values)`, where `entry`
+    is None for a new entry.
     """
 
     def __init__(self, entries, *args):
         super().__init__(*args)
-        self.entries = entries
+        self.entries, self.empty = entries, get_entry_values(entries.model())
 
     def compare(self, line_results, cells_list):
         organisations = OrganisationMatcher(cells_list, self.columns)
@@ -194,8 +195,9 @@ class EntryReader(LineReader):
                     f"Cette fiche appartient à « {entry.organisation} ». Pour changer d’établissement, "
                     "modifiez-la directement."
                 )
+            entry = entry or by_title[owner.pk].get(normalize_for_search(title))
             self.compare_one(
-                line_result, cells, owner, entry or by_title[owner.pk].get(normalize_for_search(title))
+                line_result, cells, owner, entry, changes.get_requested_values(entry) if entry else self.empty
             )
 
     def settle(self, line_result, values, requested_values, owner, entry):

@@ -71,11 +71,9 @@ def _add_creation_link(
     return section if section.rows or section.add_link else None
 
 
-@sections.register_section
+@sections.register_section_for("care.view_centreattachment")
 def build_attachments_section(organisation: Organisation, user: User) -> TableSection | None:
     """List the 3Cs of a facility, or the facilities of a 3C."""
-    if not user.has_perm("care.view_centreattachment"):
-        return None
     attachments = CentreAttachment.objects.filter(Q(facility=organisation) | Q(centre=organisation))
     rows = [
         [
@@ -91,11 +89,9 @@ def build_attachments_section(organisation: Organisation, user: User) -> TableSe
     return _add_creation_link(section, "centreattachment", "Rattacher à un 3C", organisation, user)
 
 
-@sections.register_section
+@sections.register_section_for("care.view_associatedsite")
 def build_associated_sites_section(organisation: Organisation, user: User) -> TableSection | None:
     """List the agreements in which the organisation is the associated site or the licensed facility."""
-    if not user.has_perm("care.view_associatedsite"):
-        return None
     sites = AssociatedSite.objects.filter(Q(organisation=organisation) | Q(partner=organisation))
     sites = sites.select_related("organisation", "partner")
     rows = [
@@ -112,10 +108,8 @@ def build_associated_sites_section(organisation: Organisation, user: User) -> Ta
     return _add_creation_link(section, "associatedsite", "Ajouter un site associé", organisation, user)
 
 
-@sections.register_section
+@sections.register_section_for("care.view_declaredactivity")
 def build_declared_activity_section(organisation: Organisation, user: User) -> TableSection | None:
-    if not user.has_perm("care.view_declaredactivity"):
-        return None
     activities = DeclaredActivity.objects.filter(organisation=organisation).select_related("activity")
     rows = [
         [
@@ -131,10 +125,8 @@ def build_declared_activity_section(organisation: Organisation, user: User) -> T
     return _add_creation_link(section, "declaredactivity", "Ajouter une activité", organisation, user)
 
 
-@sections.register_section
+@sections.register_section_for("care.view_dccdeployment")
 def build_dcc_section(organisation: Organisation, user: User) -> TableSection | None:
-    if not user.has_perm("care.view_dccdeployment"):
-        return None
     rows = [
         [
             link_to_record(deployment, deployment.get_stage_display()),

@@ -11,14 +11,13 @@ from dataclasses import dataclass, field
 from django.db.models import Q, QuerySet
 
 from association.organisations.models import Organisation, TreatmentLicence
-from association.organisations.territory import network_departments
-from association.organisations.towns import TownSearch
 from care.boards.models import TumorBoard
 from care.care_services.models import CareService
 from care.entries.models.contacts import CentreAttachment
 from care.facilities import rules
 from care.facilities.models import AssociatedSite
 from care.facilities.rules import AgeGroup, Organ, Treatment, distance_km
+from care.territories import DirectorySearch
 from cms.core.query_filters import get_chosen
 
 
@@ -73,7 +72,7 @@ class FacilityRow:
         return bool(self.codes & rules.PAEDIATRIC_LICENCES)
 
 
-class FacilitySearch(TownSearch):
+class FacilitySearch(DirectorySearch):
     """A search for facilities by treatment, organ, age group and nearby town.
 
     An unknown town is reported to the visitor.
@@ -85,7 +84,8 @@ class FacilitySearch(TownSearch):
         self.treatment = get_chosen("Traitement", query.get("traitement"), Treatment)
         self.organ = get_chosen("Organe", query.get("organe"), Organ)
         self.age = get_chosen("Âge", query.get("age"), AgeGroup)
-        super().__init__(query, network_departments())
+        self.separate_organs = rules.SEPARATELY_LICENSED_ORGANS.get(self.organ, ())
+        super().__init__(query)
 
     def facilities(self) -> list[FacilityRow]:
         """Return the matching facilities, nearest first if a town is given, else by department and name."""
@@ -103,6 +103,7 @@ class FacilitySearch(TownSearch):
         by_id = {
             organisation.pk: FacilityRow(organisation)
             for organisation in organisations.filter(pk__in=ids).order_by("department", "search_text", "pk")
+            if not self.territory or self.is_in_territory(organisation.postcode, organisation.city)
         }
         for organisation_id, code in licences:
             if organisation_id in by_id:
@@ -133,4 +134,4 @@ class FacilitySearch(TownSearch):
     def summary(self) -> str:
         """The search criteria, as French text."""
         labels = [choice.label for choice in (self.treatment, self.organ, self.age) if choice]
-        return ", ".join([*labels, *([f"depuis {self.town.name}"] if self.town else [])])
+        return ", ".join(filter(None, [*labels, self.territory, self.town and f"depuis {self.town.name}"]))

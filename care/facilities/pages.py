@@ -27,7 +27,7 @@ class FacilitiesPage(MapRoutesMixin, RoutablePageMixin, BasePage):
 
     template = "care/facilities/facilities.html"
     # « commune » is left out because it is free text, which would fill the page cache.
-    cacheable_query_params = ("traitement", "organe", "age", "page", "v")
+    cacheable_query_params = ("traitement", "organe", "age", "territoire", "page", "v")
     max_count = 1
     sitemap_paths = ("centres-de-coordination/",)
     subpage_types = []

@@ -32,10 +32,16 @@ class Treatment(TextChoices):
 
 class Organ(TextChoices):
     BREAST = "sein", "Sein"
-    DIGESTIVE = "digestif", "Appareil digestif"
+    DIGESTIVE = "digestif", "Côlon, intestin grêle"
+    OESOPHAGUS = "oesophage", "Œsophage"
+    STOMACH = "estomac", "Estomac"
+    LIVER = "foie", "Foie"
+    PANCREAS = "pancreas", "Pancréas"
+    RECTUM = "rectum", "Rectum"
     THORAX = "thorax", "Poumon, thorax"
     UROLOGY = "urologie", "Prostate, rein, vessie"
-    GYNAECOLOGY = "gynecologie", "Utérus, ovaire"
+    GYNAECOLOGY = "gynecologie", "Utérus, vulve"
+    OVARY = "ovaire", "Ovaire"
     HEAD_AND_NECK = "orl", "ORL, visage, thyroïde"
 
 
@@ -44,14 +50,26 @@ class AgeGroup(TextChoices):
     CHILDREN = "enfants", "Moins de 18 ans"
 
 
-#: Only surgery is licensed per organ.
+#: Only surgery is licensed per organ. Six operations are specific practices (PTS) of the mentions B1 and B5:
+#: neither the mention alone nor a licence of 2007 shows that a facility may do them (CSP, R. 6123-87-1).
 LICENCES_BY_ORGAN = {
     Organ.BREAST: {"2007-sein", "ME030"},
     Organ.DIGESTIVE: {"2007-digestif", "ME025", "ME032", *(f"PTS0{number}" for number in range(1, 7))},
+    Organ.OESOPHAGUS: {"PTS02"},
+    Organ.STOMACH: {"PTS04"},
+    Organ.LIVER: {"PTS03"},
+    Organ.PANCREAS: {"PTS05"},
+    Organ.RECTUM: {"PTS06"},
     Organ.THORAX: {"2007-thorax", "ME026", "ME033"},
     Organ.UROLOGY: {"2007-urologie", "ME028", "ME035"},
     Organ.GYNAECOLOGY: {"2007-gynecologie", "ME029", "ME036", "PTS07", "PTS08"},
+    Organ.OVARY: {"PTS08"},
     Organ.HEAD_AND_NECK: {"2007-orl-cmf", "ME027", "ME034"},
+}
+#: The organs that a visitor may believe to be included in another choice.
+SEPARATELY_LICENSED_ORGANS: dict[str | None, tuple[Organ, ...]] = {
+    Organ.DIGESTIVE: (Organ.OESOPHAGUS, Organ.STOMACH, Organ.LIVER, Organ.PANCREAS, Organ.RECTUM),
+    Organ.GYNAECOLOGY: (Organ.OVARY,),
 }
 LICENCES_BY_TREATMENT = {
     Treatment.SURGERY: {"2007-chirurgie", "MO008", "ME031", "ME037"}.union(*LICENCES_BY_ORGAN.values()),

@@ -12,7 +12,6 @@ from association.organisations.towns import format_with_town
 from association.records.working_days import is_public_holiday
 from care.boards.rules.schedule import get_clauses, get_scheduled_days
 from care.boards.services.sessions import PLANNING_HORIZON
-from care.care_services.needs import find_needs
 from care.facilities.directory import get_organisations_with_page
 from care.models import BoardsPage, CrisisDirectory, DirectorySettings, FacilitiesPage, HelpPage
 from cms.core import shared_cache
@@ -34,14 +33,7 @@ def directory_url(context: template.Context, name: str) -> str:
     return page.get_url(context["request"]) if page else ""
 
 
-register.filter("find_needs", find_needs)
 register.filter("with_town", format_with_town)
-
-
-@register.filter
-def without_acronym(activity: object) -> str:
-    """Return the official label of a licensed activity without « TMSC », which patients do not know."""
-    return str(activity).replace(" (TMSC)", "").replace("TMSC", "traitement")
 
 
 @register.filter

@@ -219,6 +219,14 @@ def clean_phone(text: str) -> str:
     raise ValueError("Un numéro de téléphone français a 10 chiffres : 01 99 00 00 00.")
 
 
+def clean_phone_with_extension(text: str) -> str:
+    """Format a telephone number like clean_phone(), and keep its extension: « 05 61 02 24 00 poste 12 »."""
+    match = re.fullmatch(
+        r"(?i)(.*\d)[\s,(–-]*(?:poste|pste|p|ext)[\s.:]*(?:n° ?)?([0-9]{1,6})\)?", text.strip()
+    )
+    return f"{clean_phone(match[1])} poste {match[2]}" if match else clean_phone(text)
+
+
 def max_lines_validator(max_lines: int) -> Callable[[str], None]:
     """Return a validator that limits the number of lines. In a PDF, each line uses memory, however short."""
 

@@ -56,7 +56,8 @@ def test_mobile_visitor_finds_and_calls_free_psychological_help(open_page, hospi
     making.service("À Toulouse")
     page = open_page(NARROW)
     page.goto("/aide/")
-    page.get_by_label("De quoi avez-vous besoin").fill("parler à quelqu'un")
+    page.get_by_role("link", name="Parler à quelqu’un").click()
+    expect(page.locator(".offer h3").first).to_be_in_viewport()
     page.get_by_label("Votre commune").fill("Chan")
     page.get_by_role("option", name="Chanac").click()
     expect(page.get_by_label("Votre commune")).to_have_value("Chanac (48230)")
@@ -70,7 +71,7 @@ def test_mobile_visitor_finds_and_calls_free_psychological_help(open_page, hospi
 
 def test_emergency_numbers_are_on_the_first_screen_of_a_phone(open_page, hospital):
     page = open_page(NARROW)
-    for path in ("/aide/", "/aide/?besoin=psy#resultats", "/aide/?besoin=sang#resultats"):
+    for path in ("/aide/", "/aide/?pour=parler#resultats", "/aide/?pour=tabac#resultats"):
         page.goto(path)
         for number in ("15", "3114"):
             link = page.locator(f'a[href="tel:{number}"]')
@@ -82,8 +83,9 @@ def test_dietetics_search_works_by_keyboard_without_javascript(open_page, hospit
     making.service("Diététicienne", hospital, care="dietetique-nutrition", phone="04 65 71 00 02")
     page = open_page(javascript=False)
     page.goto("/aide/")
-    page.get_by_label("De quoi avez-vous besoin").press_sequentially("diététique")
-    for key in ("Tab", "Tab", "Tab", "Enter", "Tab", "Tab"):
+    page.get_by_role("link", name="Mieux manger").press("Enter")
+    page.get_by_label("Votre commune").focus()
+    for key in ("Tab", "Tab", "Enter", "Tab"):
         page.keyboard.press(key)
     page.keyboard.type("Loz")
     page.get_by_role("button", name="Chercher", exact=True).last.press("Enter")

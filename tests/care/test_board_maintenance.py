@@ -288,8 +288,10 @@ def test_secretary_requests_previews_and_withdraws_schedule_change(maryse, board
 
 def test_rhythm_without_dates_is_published_as_text_only_on_request(site, board, staff_client, client):
     staff, url = staff_client(Role.DIRECTORY_MANAGER), reverse("tumorboard:modifier", args=[board.pk])
-    assert "n’est pas reconnu" in shown(send(staff, url, schedule="à la demande"))
-    send(staff, url, schedule="à la demande", accepts_text_schedule=True)
+    assert "n’est pas reconnu" in shown(send(staff, url, schedule="variable"))
+    send(staff, url, schedule="variable", accepts_text_schedule=True)
+    assert making.fresh(board).schedule == "variable (dates auprès du secrétariat)"
+    send(staff, url, schedule="à la demande", accepts_text_schedule=False)
     send(staff, url, video_url="https://visio.invalid/rcp")
     assert not board.sessions.exists() and "visio.invalid" in shown(staff.get(f"/rcp/{board.slug}/"))
     client.logout()

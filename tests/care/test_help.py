@@ -6,14 +6,13 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from care.care_services.needs import NEEDS_BY_CODE, find_needs
+from care.care_services.needs import NEEDS_BY_CODE
 from care.entries.services import changes
 from care.models import DirectorySettings, HelpPage
 from care.sharing import leaflets
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.sections.site_sections import get_all_sections
-from cms.site.search.models import SearchSettings
 from cms.site.search.synonyms import find_synonyms, get_default_table
 from newsletter.issues.issue_content import SECTION_BUILDERS
 from tests import factories
@@ -41,7 +40,7 @@ def get_public_outputs(client, service):
     """Return {URL: text} for every public output."""
     slug = service.organisation.slug if service.organisation else ""
     paths = [
-        "/aide/?besoin=psy", "/aide/?type=domicile", "/aide/carte/lieux/", f"/aide/{service.slug}/",
+        "/aide/?pour=parler", "/aide/?type=domicile", "/aide/carte/lieux/", f"/aide/{service.slug}/",
         "/aide/nouveautes/", "/recherche/?q=psychologue",
         *map(reverse, ("care_csv", "care_json", "care_feed")),
         *([reverse("care_embedded", args=[slug]), f"/etablissements/{slug}/"] if slug else []),
@@ -62,32 +61,30 @@ def test_results_are_sorted_by_open_to_all_then_free_nearby_then_distance(client
     pause = {"suspended_from": "2027-02-01", "suspension_reason": "Congé"}
     making.service("Suspendu ici", making.facility(**MENDE), **pause)
     making.service_draft("Pas validé", making.facility(**MENDE))
-    assert search_titles(client, "besoin=parler+à+quelqu’un&commune=mende") == [
+    assert search_titles(client, "pour=parler&commune=mende") == [
         "Gratuit à côté", "Payant ici", "Loin et gratuit", "Réservé ici", "Suspendu ici",
     ]  # fmt: skip
     page = shown(client.get("/aide/?pour=parler&commune=48000"))
     assert "à vol d’oiseau" in page and re.search(r"à&nbsp;1\d&nbsp;km", page)
     assert search_titles(client, "pour=parler&departement=48&gratuit=oui")[0] == "Gratuit à côté"
     assert "Loin et gratuit" not in search_titles(client, "pour=parler&commune=lozere")
-    assert search_titles(client, "besoin=suspendu") == ["Suspendu ici"], (
-        "words that name no need are looked for"
-    )
     assert len(search_titles(client, "page=x&commune=x")) == 6
 
 
-def test_help_page_shows_emergency_numbers_and_no_advice_whatever_is_typed(client):
+def test_help_page_shows_emergency_numbers_and_no_advice_whatever_is_chosen(client):
     making.service(care="activite-physique")
-    for typed in [
-        "",
-        "essoufflée et fatiguée, douleur dans la poitrine",
-        "je crache du sang",
-        "39 de température et très fatiguée",
-        "ma mère va mourir",
-        "garder mes enfants",
-    ]:
-        page = client.get("/aide/", {"besoin": typed} if typed else {}).text
-        assert page.index('href="tel:15"') < page.index('href="tel:3114"') < page.index("<h1"), typed
-        assert page.count('href="tel:3114"') == 1 and 'class="alert' not in page[page.index("<main") :], typed
+    for code in ("", "fatigue", "palliatifs"):
+        page = client.get("/aide/", {"pour": code} if code else {}).text
+        assert page.index('href="tel:15"') < page.index('href="tel:3114"') < page.index("<h1"), code
+        assert page.count('href="tel:3114"') == 1 and 'class="alert' not in page[page.index("<main") :], code
+
+
+def test_every_need_is_offered_and_typed_words_go_to_the_site_search(client):
+    making.service()
+    page = client.get("/aide/").text
+    assert re.findall(r'href="/aide/\?pour=([\w-]+)"', page) == list(NEEDS_BY_CODE)
+    assert re.search(r'<form class="help-form" method="get" action="/recherche/"', page)
+    assert not search_titles(client, "besoin=mon+mari")
 
 
 def test_empty_result_gives_the_number_of_the_network_and_of_cancer_info(client):
@@ -97,24 +94,8 @@ def test_empty_result_gives_the_number_of_the_network_and_of_cancer_info(client)
         ({"phone": "0536490001", "helpline_number": "0536490002"}, ["+33536490002"]),
     ]:
         NetworkSettings.objects.update_or_create(defaults=contacts)
-        page = client.get("/aide/?besoin=mon+bras+a+gonflé").text
+        page = client.get("/aide/?pour=reeducation").text
         assert re.findall(r'class="button" href="tel:([^"]+)"', page) == [*numbers, "0805123124"], contacts
-
-
-@pytest.mark.parametrize(
-    ("typed", "codes"), [("un postiche", ["image"]), ("newsletter", []), ("bobo", []), ("secours", [])]
-)
-def test_synonym_selects_a_need_only_if_equivalent_to_one_of_its_phrases(typed, codes):
-    table = "postiche = perruque\nnewsletter = lettre d’information\nbobo = douleur\nsecours > écoute"
-    assert [need.code for need in find_needs(typed, find_synonyms(typed.split(), table))] == codes
-
-
-@pytest.mark.search_index
-def test_synonym_added_by_staff_links_to_help(client):
-    making.service("Coiffeuse", care="socio-esthetique")
-    SearchSettings.objects.create(synonyms="postiche = perruque")
-    assert 'href="/aide/?pour=image"' in client.get("/recherche/?q=postiche").text
-    assert search_titles(client, "besoin=postiche") == ["Coiffeuse"]
 
 
 def test_site_search_does_not_map_mourir_to_palliative_care():
@@ -122,10 +103,14 @@ def test_site_search_does_not_map_mourir_to_palliative_care():
 
 
 @pytest.mark.search_index
-def test_site_search_always_shows_emergency_numbers_and_links_to_help(client):
+def test_site_search_always_shows_emergency_numbers_and_links_to_help(
+    client, django_capture_on_commit_callbacks
+):
     page = client.get("/recherche/?q=je+crache+du+sang").text
     assert 'href="tel:15"' in page and 'href="tel:3114"' in page
-    assert 'href="/aide/?pour=image"' in client.get("/recherche/?q=je+perd+mes+cheveux").text
+    with django_capture_on_commit_callbacks(execute=True):
+        HelpPage.objects.get().save_revision().publish()
+    assert re.search(r'result__title"><a href="/aide/"', client.get("/recherche/?q=foulard").text)
 
 
 def test_misspelt_town_offers_suggestions(client):
@@ -156,10 +141,10 @@ def test_home_care_search_matches_town_and_hides_unauthorised_chemo(client):
     making.service("Formée", towns_served="48", **trained)
     making.service("Autorisée", towns_served="Mende (48000), 12", chemo_authorised_on="2026-06-01", **trained)
     assert search_titles(client, "type=domicile&commune=Marvejols") == ["Formée"]
-    assert search_titles(client, "besoin=chimio+à+domicile&commune=Mende") == ["Autorisée"]
+    assert search_titles(client, "pour=chimio-domicile&commune=Mende") == ["Autorisée"]
     assert "autorisation attendue" not in client.get("/aide/?type=domicile").text
     client.force_login(making.secretary(making.facility()))
-    assert search_titles(client, "besoin=chimio+à+domicile&commune=Mende") == ["Autorisée", "Formée"]
+    assert search_titles(client, "pour=chimio-domicile&commune=Mende") == ["Autorisée", "Formée"]
     assert "formée, autorisation attendue" in client.get("/aide/?type=domicile").text
 
 
@@ -177,7 +162,7 @@ def test_trials_are_filtered_by_tumour_site_with_open_ones_first(client):
             trial_number=f"NCT{title[0]}",
         )
     assert search_titles(client, "type=essais&localisation=thorax") == ["B ouvert", "A clos"]
-    assert search_titles(client, "besoin=nctc") == ["C"]
+    assert search_titles(client, "pour=essai&localisation=os") == ["C"]
 
 
 @pytest.mark.search_index
@@ -335,5 +320,5 @@ def test_new_help_page_says_who_can_help_until_a_search_is_made(client):
 
 def test_licence_is_named_without_its_acronym(client):
     page = client.get(f"/etablissements/{making.facility('Hôpital du Lac', 'ME042').slug}/").text
-    assert "traitement de l’adulte" in page
+    assert "Traitement médicamenteux de l’adulte" in page
     assert "TMSC" not in page

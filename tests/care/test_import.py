@@ -3,6 +3,7 @@
 from datetime import time, timedelta
 
 import pytest
+from django.template import Context, Template
 
 from care.entries.services import batches
 from care.models import TumorBoard
@@ -59,6 +60,27 @@ def test_row_creates_board_with_sessions_pending_approval(hospital):
 def test_preview_reports_errors(cells, state, expected_message):
     row = staged("boards", LINE | cells).rows.get()
     assert row.state == state and expected_message in join_row_messages(row)
+
+
+@pytest.mark.parametrize(
+    "cells",
+    [
+        {"Téléphone": "05.36.49.00.01 (poste 12)"},
+        {"Jour et heure": "A la demande"},
+        {"Jour et heure": "lundi 8h\njeudi 17h"},
+        {"Coordonnateur": "Dr Inconnu"},
+    ],
+)
+def test_line_that_needs_no_attention_has_no_warning(cells):
+    row = staged("boards", LINE | cells).rows.get()
+    assert (row.state, row.has_warning) == ("new", False), join_row_messages(row)
+
+
+def test_extension_is_kept_and_not_dialled():
+    imported("boards", LINE | {"Téléphone": "0536490001 p. 12345"})
+    number = TumorBoard.objects.get().professional_phone
+    link = Template("{% load typography %}{{ number|tel }}").render(Context({"number": number}))
+    assert (number, link) == ("05 36 49 00 01 poste 12345", "+33536490001")
 
 
 def test_room_change_is_immediate_kind_change_pending_both_undoable(hospital):

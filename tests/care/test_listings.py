@@ -154,7 +154,6 @@ class TestServices:
             ({"domicile": "oui"}, {pain, visiting}),
             ({"departement": "48"}, {pain}),
             ({"type": "tumorotheques"}, {for_professionals}),
-            ({"besoin": "zebulon"}, {visiting, for_professionals}),
         ]:
             assert self.find(**query) == services, query
 
@@ -172,8 +171,8 @@ class TestServices:
         authorised = entry(CareService, kind="domicile", chemo_authorised_on=day(0))
         trained = entry(CareService, kind="domicile", chemo_trained_on=day(0), chemo_authorised_on=day(1))
         entry(CareService, kind="domicile", chemo_trained_on=day(1))
-        assert self.find(besoin="chimio à domicile") == {authorised}
-        assert self.find(besoin="chimio à domicile", professional=True) == {authorised, trained}
+        assert self.find(pour="chimio-domicile") == {authorised}
+        assert self.find(pour="chimio-domicile", professional=True) == {authorised, trained}
 
     def test_closed_service_keeps_a_page_without_details_that_suggests_public_alternatives(self):
         page, alternative, (draft, closed) = HelpPage.objects.get(), service(), unlisted_services()

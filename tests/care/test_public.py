@@ -1,5 +1,6 @@
 """Public pages of the care directories, and the data they must not expose."""
 
+import re
 from datetime import date, timedelta
 
 import pytest
@@ -121,6 +122,24 @@ def test_list_and_map_apply_the_filters_and_finder_says_when_no_board_is_dedicat
     assert [board.title for board in client.get("/rcp/?visio=oui&page=99").context["page_obj"]] == ["De loin"]
     assert len(client.get("/rcp/carte/lieux/?visio=oui").json()["points"]) == 1
     assert "Aucune RCP dédiée" in client.get("/rcp/trouver/?situation=cancer-rare").text
+
+
+def test_no_link_leads_a_child_to_the_boards_for_adults(client):
+    making.entry(title="Adultes", sites=["urologie"])
+    closed = making.entry(sites=["urologie"], kind="pediatrique", closed_on=making.day(0))
+    url = "/rcp/trouver/?localisation=urologie&situation=enfant&commune=Rodez"
+    pages = [client.get(url).text, client.get(f"/rcp/{closed.slug}/").text]
+    making.entry(title="Enfants", sites=["pediatrie"])
+    for page in (*pages, client.get(url).text):
+        links = re.findall(r'href="([^"]*localisation=urologie[^"]*)">([^<]*)', page)
+        assert links and {label for link, label in links if "situation=" not in link} <= {"Toutes"}
+        assert "Adultes" not in page
+
+
+def test_finder_says_that_a_tumour_site_has_no_board(client):
+    making.entry(sites=["digestif"])
+    assert "?localisation=thyroide" in client.get("/rcp/trouver/").text
+    assert "Aucune RCP pour cette localisation" in client.get("/rcp/trouver/?localisation=thyroide").text
 
 
 def test_query_count_is_independent_of_board_count(client):

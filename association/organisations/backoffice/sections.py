@@ -10,6 +10,7 @@ Example:
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 from typing import TYPE_CHECKING
 
 from cms.core.modules import is_available
@@ -23,12 +24,21 @@ if TYPE_CHECKING:
 _sections = []
 
 
-def register_section(section: Callable) -> Callable:
+def register_section(section: Callable, permission: str = "") -> Callable:
     """Register a function (organisation, user) that returns a section, or None to show nothing."""
-    _sections.append(section)
+    _sections.append((section, permission))
     return section
 
 
+def register_section_for(permission: str) -> Callable[[Callable], Callable]:
+    """Return a decorator like register_section(), for a section that only users with a permission see."""
+    return partial(register_section, permission=permission)
+
+
 def get_extra_sections(organisation: Organisation, user: AbstractUser) -> list:
-    sections = filter(is_available, _sections)
+    sections = [
+        section
+        for section, permission in _sections
+        if is_available(section) and (not permission or user.has_perm(permission))
+    ]
     return [result for build_section in sections if (result := build_section(organisation, user)) is not None]

@@ -15,7 +15,7 @@ from association.membership.directory import maps
 from association.membership.directory.map_routes import MapRoutesMixin
 from care.boards.details import get_board_details
 from care.boards.models import TumorBoard
-from care.boards.public.search import BoardSearch, get_board_availabilities
+from care.boards.public.search import SITUATIONS, BoardSearch, get_board_availabilities
 from care.entries.models.changes import Change
 from care.entries.professionals import is_professional
 from cms.site.pages.layout.pagination import paginate
@@ -32,7 +32,7 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
     template = "care/boards/boards.html"
-    cacheable_query_params = ("localisation", "type", "departement", "visio", "page", "v")
+    cacheable_query_params = ("localisation", "type", "departement", "territoire", "visio", "page", "v")
     max_count = 1
     subpage_types = []
     content_panels = [*BasePage.content_panels, FieldPanel("intro")]
@@ -111,6 +111,10 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "facts": get_board_details(board, professional=professional),
             "hidden_contacts": not professional
             and bool(board.professional_phone or board.professional_email),
+            "situation": board.is_closed
+            and next(
+                (case for case in SITUATIONS if boards.filter(case.condition, pk=board.pk).exists()), None
+            ),
             "sessions": sessions[:MAX_UPCOMING_SESSIONS],
             "breadcrumbs": self.get_breadcrumbs_to(request, board.title),
         }

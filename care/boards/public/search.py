@@ -12,12 +12,13 @@ from django.db.models import Count, Exists, F, OuterRef, Q, Subquery
 from django.utils import timezone
 
 from association.groups.models import WorkingGroup
-from association.organisations.models import Department, Organisation, TumourSite
-from association.organisations.territory import network_departments
-from association.organisations.towns import Town, TownSearch
+from association.organisations.models import Organisation, TumourSite
+from association.organisations.towns import Town
 from association.records.working_days import is_working_day
 from care.boards.models import BoardSession, TumorBoard
+from care.facilities.directory import get_organisations_with_page
 from care.facilities.rules import distance_km
+from care.territories import DirectorySearch
 from cms.core import shared_cache
 from cms.core.french import french_date, french_time
 from cms.core.query_filters import get_chosen
@@ -61,40 +62,42 @@ SITUATIONS = (
 )
 
 
-def _load_filter_choices() -> tuple[list[TumourSite], list[Department]]:
-    """Return the tumour sites that have a public board, and the network's departments, in two queries.
+def _load_sites() -> list[TumourSite]:
+    """Return the tumour sites that are in use or have a board.
 
-    Each site has `count`, its number of boards, and `guidance`, a list of (working group's name, text).
+    Each site has `count`, its number of public boards, and `guidance`, a list of (group's name, text).
     """
     public = TumorBoard.objects.public().order_by().values("pk")
     # The join gives a site one row for each of its working groups.
-    rows = TumourSite.objects.filter(boards__in=public).annotate(
+    rows = TumourSite.objects.annotate(
         group_id=F("groups"),
         group_name=F("groups__name"),
         text=F("groups__referral_guidance"),
         is_running=Exists(WorkingGroup.objects.running().filter(pk=OuterRef("group_id"))),
-        count=Count("boards"),
-    )
+        count=Count("boards", filter=Q(boards__in=public)),
+    ).filter(Q(in_use=True) | Q(count__gt=0))
     sites = {}
     for row in rows.order_by("order", "label", "group_name"):
         row.guidance = []
         site = sites.setdefault(row.pk, row)
         if row.text and row.is_running:
             site.guidance.append((row.group_name, row.text))
-    return list(sites.values()), list(network_departments())
+    return list(sites.values())
 
 
-class BoardSearch(TownSearch):
+class BoardSearch(DirectorySearch):
     """A visitor's filters: tumour site, situation, kind, town, department and videoconference."""
 
     kinds, situations = tuple(TumorBoard.Kind), SITUATIONS
 
     def __init__(self, query: Mapping[str, str]) -> None:
-        self.sites, departments = shared_cache.cached("care.choices", _load_filter_choices)
-        super().__init__(query, departments)
+        sites = shared_cache.cached("care.choices", _load_sites)
+        self.sites = [site for site in sites if site.count]
+        self.other_sites = [site for site in sites if not site.count]
+        super().__init__(query)
         code = attrgetter("code")
         self.situation = get_chosen("Situation", query.get("situation"), SITUATIONS, code)
-        self.site = get_chosen("Localisation", query.get("localisation"), self.sites, code)
+        self.site = get_chosen("Localisation", query.get("localisation"), sites, code)
         self.department = get_chosen("Département", query.get("departement"), self.departments, code)
         self.kind = get_chosen("Type", query.get("type"), self.kinds)
         self.video = bool(get_chosen("Visioconférence", query.get("visio"), ["oui"]))
@@ -111,6 +114,13 @@ class BoardSearch(TownSearch):
             boards = boards.filter(sites=self.site)
         if self.kind:
             boards = boards.filter(kind=self.kind)
+        if self.territory:
+            ids = [
+                place.pk
+                for place in get_organisations_with_page().open()
+                if self.is_in_territory(place.postcode, place.city)
+            ]
+            boards = boards.filter(Q(organisation__in=ids) | Q(co_organisers__in=ids)).distinct()
         if self.video:
             boards = boards.exclude(modality=TumorBoard.Modality.ON_SITE)
         if self.department and not anywhere:
@@ -130,6 +140,7 @@ class BoardSearch(TownSearch):
             self.situation and self.situation.label,
             self.kind and self.kind.label,
             self.department and self.department.name,
+            self.territory,
         )
         return ", ".join([*map(str, filter(None, criteria)), *(["en visioconférence"] if self.video else [])])
 

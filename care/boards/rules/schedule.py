@@ -28,6 +28,15 @@ SYNONYMS = {
     r"\b[12] ?(?:x|fois)? ?(?:/|par) ?mois|\b(?:bi-?)?mensuel(?:le)?\b": "mois",
     r"\bhors\b": "sauf",
     **{rf"\b{name[:3]}\b\.?": name for name in WEEKDAY_NAMES},
+    **{rf"\b{word}\b": digit for word, digit in zip(("deux", "trois", "quatre", "six"), "2346", strict=True)},
+    r"\b(?:une?|1) (?:(\w+di|dimanche)|semaine|fois)(?: sur | ?/ ?)(\d)\b": r"\1 toutes les \2 semaines",
+    r"\btous les (?:14|15|quatorze|quinze) jours|\b(?:par|chaque) quinzaine": "toutes les 2 semaines",
+    r"\b(?:un|1) mois sur (\d)\b": r"tous les \1 mois",
+    r"\bbimestriel(?:le)?\b": "tous les 2 mois",
+    r"\btrimestriel(?:le)?\b|\b(?:tous les|chaque) trimestres?\b": "tous les 3 mois",
+    # « 1er mardi et 3e jeudi, 8 h » is two rhythms with the same time.
+    r"(\de\w* \w+di) et (?:le )?((?:\de\w*|dernier) \w+di)"
+    r"((?: du mois)?[ ,a]*\d\d? ?[h:] ?\d*)(?= *(?:;|$))": (r"\1\3 et \2\3"),
 }
 WEEK_RANK_BY_WORD = {
     "premier": 1,
@@ -51,16 +60,19 @@ START_DATE_PREFIX = "a partir du|a compter du|des le|depuis le"
 DATE_BOUND_PATTERN = re.compile(
     rf"(?:({START_DATE_PREFIX})|jusqu.? ?au) (\d{{1,2}})(?:er)?[/ ](\d{{1,2}}|[a-z]+)[/ ](20\d\d)\b"
 )
-#: The ways to say "every 14 days". The group is the weekday of « un jeudi sur deux ».
-FORTNIGHTLY_PATTERN = re.compile(
-    rf"\b(?:(?:une?|1) (?:({WEEKDAY_PATTERN})|semaine|fois)(?: sur | ?/ ?)(?:deux|2)"
-    r"|tous les (?:14|15|quatorze|quinze) jours|toutes les (?:deux|2) semaines|(?:par|chaque) quinzaine)\b"
+INTERVAL_PATTERN = re.compile(r"\btou(?:te)?s les ([2-9]) (semaines|mois)\b")
+#: The first rhythm of « lundi 8 h et jeudi 17 h », and what separates it from the next.
+FIRST_RHYTHM_PATTERN = re.compile(
+    rf"({WEEKDAY_PATTERN}.*?\d ?[h:](?: ?\d\d)?) *(?:[,/+ ]|\bet\b)+"
+    rf"(?=(?:les? |tous les |chaque )?(?:(?:\d[a-z]{{1,4}}|dernier|premier)(?: et |,? ))*"
+    rf"{WEEKDAY_PATTERN}.*\d ?[h:])"
 )
-FORTNIGHTLY_EXAMPLE = "« un jeudi sur deux, 17 h, à partir du 07/01/2027 »"
+ON_DEMAND_PATTERN = re.compile(r"\b(?:(?:a la|sur) demande|(?:selon(?: les)?|au|si) besoins?)\b")
+SEMICOLON_MESSAGE = "Séparez les rythmes par un point-virgule : « 1er lundi, 8 h ; 3e jeudi, 17 h »."
 SCHEDULE_EXAMPLE_MESSAGE = "Écrivez par exemple « tous les jeudis, 17 h 30 » ou « 1er et 3e mardi, 8 h »."
 AMBIGUOUS_FREQUENCY = (
-    f"Choisissez une seule de ces formes : {FORTNIGHTLY_EXAMPLE}, « 1er et 3e jeudi, 17 h » "
-    "ou « jeudi des semaines paires, 17 h »."
+    "Choisissez une seule de ces formes : « un jeudi sur deux, 17 h, à partir du 07/01/2027 », "
+    "« 1er et 3e jeudi, 17 h » ou « jeudi des semaines paires, 17 h »."
 )
 #: The period searched for overlaps. Two clauses that ever share a day do so within seven years of both having
 #: begun.
@@ -79,7 +91,8 @@ class ScheduleClause:
         excluded_months: The months without sessions (1 to 12).
         first: The first day on which the rule applies, or None for no limit.
         last: The last day on which the rule applies, or None for no limit.
-        fortnightly: Every 14 days from `first`, regardless of week numbers.
+        weeks: The interval in weeks, counted from `first` regardless of week numbers.
+        months: The interval in months, counted from `first`.
     """
 
     weekdays: tuple[int, ...]
@@ -90,7 +103,13 @@ class ScheduleClause:
     excluded_months: tuple[int, ...] = ()
     first: date | None = None
     last: date | None = None
-    fortnightly: bool = False
+    weeks: int = 1
+    months: int = 1
+
+    @property
+    def has_interval(self) -> bool:
+        """Whether the sessions are counted from `first`, which must then be the day of one."""
+        return self.weeks > 1 or self.months > 1
 
     def falls_on(self, day: date) -> bool:
         if not (self.first or day) <= day <= (self.last or day):
@@ -99,7 +118,10 @@ class ScheduleClause:
             return False
         if self.parity is not None and day.isocalendar().week % 2 != self.parity:
             return False
-        if self.fortnightly and self.first and ((day - self.first).days + self.first.weekday()) // 7 % 2:
+        if self.first and (
+            ((day - self.first).days + self.first.weekday()) // 7 % self.weeks
+            or (12 * (day.year - self.first.year) + day.month - self.first.month) % self.months
+        ):
             return False
         is_last = (day + timedelta(days=7)).month != day.month
         return not self.ranks or (day.day + 6) // 7 in self.ranks or (is_last and LAST_IN_MONTH in self.ranks)
@@ -110,11 +132,15 @@ class ScheduleClause:
             ranks = format_list(
                 [{1: "1er", LAST_IN_MONTH: "dernier"}.get(rank, f"{rank}e") for rank in self.ranks]
             )
-            days = f"{ranks} {format_list([WEEKDAY_NAMES[day] for day in self.weekdays])} du mois"
-        elif self.fortnightly and len(self.weekdays) == 1:
+            days = f"{ranks} {format_list([WEEKDAY_NAMES[day] for day in self.weekdays])}" + (
+                f", tous les {self.months} mois" if self.months > 1 else " du mois"
+            )
+        elif self.weeks == 2 and len(self.weekdays) == 1:
             days = f"un {WEEKDAY_NAMES[self.weekdays[0]]} sur deux"
-        elif self.fortnightly:
-            days = f"les {names}, une semaine sur deux"
+        elif self.weeks > 1:
+            days = f"les {names}, " + (
+                "une semaine sur deux" if self.weeks == 2 else f"toutes les {self.weeks} semaines"
+            )
         elif self.parity is None:
             days = f"tous les {names}"
         else:
@@ -141,7 +167,7 @@ def parse_schedule(text: str) -> list[ScheduleClause]:
     Raises:
         ValueError: The text is not understood. The message is in French.
     """
-    clauses = [_parse_clause(part) for part in _normalise(text).split(";") if part.strip()]
+    clauses = [clause for part in _normalise(text).split(";") if part.strip() for clause in _parse_part(part)]
     if not clauses:
         raise ValueError(f"Indiquez quand la RCP se réunit. {SCHEDULE_EXAMPLE_MESSAGE}")
     return clauses
@@ -158,7 +184,7 @@ def get_clauses(schedule: str) -> list[ScheduleClause]:
 def clean_schedule(text: str) -> str:
     """Validate a schedule and return its canonical wording, which parses to the same clauses.
 
-    A schedule that is kept as text is returned unchanged.
+    A schedule that is kept as text is returned unchanged, and « à la demande » becomes one.
 
     Raises:
         ValueError: The text is too long or not understood, two clauses share a day, or every clause has an
@@ -168,6 +194,8 @@ def clean_schedule(text: str) -> str:
         raise ValueError("Ce texte est trop long.")
     if text.endswith(TEXT_SCHEDULE_SUFFIX):
         return text
+    if ON_DEMAND_PATTERN.search(words := _normalise(text)) and not re.search(WEEKDAY_PATTERN, words):
+        return keep_as_text(text)
     clauses = parse_schedule(text)
     for begins in {clause.first or OVERLAP_CHECK_START for clause in clauses}:
         days = [
@@ -194,17 +222,17 @@ def switch_schedule(current: str, new: str, first: date) -> str:
         ValueError: The new schedule is kept as text or has dates of its own. The message is in French.
     """
     clauses, eve = get_clauses(new), first - timedelta(days=1)
-    if not clauses or any(clause.last or (clause.first and not clause.fortnightly) for clause in clauses):
+    if not clauses or any(clause.last or (clause.first and not clause.has_interval) for clause in clauses):
         raise ValueError("Avec cette date, indiquez seulement les nouveaux jours et l’heure dans « Rythme ».")
     ending = [
         replace(clause, last=min(clause.last or eve, eve))
         for clause in get_clauses(current)
         if (clause.first or eve) <= eve
     ]
-    # A fortnightly clause counts from its first day, which must therefore be the day of a session.
+    # A clause with an interval counts from its first day, which must therefore be the day of a session.
     starting = [
         replace(clause, first=min(get_scheduled_days([clause], first, first + YEAR), default=clause.first))
-        if clause.fortnightly
+        if clause.has_interval
         else replace(clause, first=first)
         for clause in clauses
     ]
@@ -214,7 +242,7 @@ def switch_schedule(current: str, new: str, first: date) -> str:
 def drop_past_dates(schedule: str, on: date) -> str:
     """Remove from a schedule the clauses that ended before a day, and the start dates that have passed."""
     clauses = [
-        replace(clause, first=None) if (clause.first or on) <= on and not clause.fortnightly else clause
+        replace(clause, first=None) if (clause.first or on) <= on and not clause.has_interval else clause
         for clause in get_clauses(schedule)
         if (clause.last or on) >= on
     ]
@@ -249,31 +277,49 @@ def suggest_fortnightly_schedule(text: str, on: date) -> str:
         # The 14 days before December hold a session to count from.
         days = get_scheduled_days([replace(clause, excluded_months=())], date(year, 11, 17), year_end)
         if clause.parity is not None and days and (clause.last or date.max) > year_end:
-            rewritten.append(replace(clause, parity=None, fortnightly=True, first=min(days)))
+            rewritten.append(replace(clause, parity=None, weeks=2, first=min(days)))
         else:
             rewritten.append(clause)
     return "" if rewritten == clauses else " ; ".join(map(str, rewritten))
 
 
+def _parse_part(text: str) -> list[ScheduleClause]:
+    """Parse the rhythms that no semicolon separates.
+
+    They must have the same form. In « semaines paires, lundi 8 h et jeudi 17 h », nothing says whether the
+    Thursdays are those of even weeks.
+    """
+    clauses = [_parse_clause(part) for part in FIRST_RHYTHM_PATTERN.sub(r"\1;", text).split(";")]
+    forms = {
+        (bool(clause.ranks), clause.parity is None, clause.excluded_months, clause.first, clause.last)
+        for clause in clauses
+    }
+    if len(forms) > 1:
+        raise ValueError(SEMICOLON_MESSAGE)
+    return clauses
+
+
 def _parse_clause(text: str) -> ScheduleClause:
-    if not FORTNIGHTLY_PATTERN.search(text):
+    intervals = {(unit, int(count)) for count, unit in INTERVAL_PATTERN.findall(text)}
+    if not intervals:
         return _parse_dated_clause(text)
     # In « tous les 15 jours à partir du jeudi 7 janvier 2027 », only the date names the weekday.
     text = re.sub(rf"({START_DATE_PREFIX}) ({WEEKDAY_PATTERN})", r"\2 \1", text)
-    clause = _parse_dated_clause(FORTNIGHTLY_PATTERN.sub(r" \1 ", text))
-    if clause.ranks or clause.parity is not None:
+    unit, count = intervals.pop()
+    # What is left of « tous les 2 mois » asks for the week of the month.
+    clause = _parse_dated_clause(INTERVAL_PATTERN.sub(f" {unit} ", text))
+    if intervals or clause.parity is not None or (clause.ranks and unit == "semaines"):
         raise ValueError(AMBIGUOUS_FREQUENCY)
     if clause.first is None:
         raise ValueError(
-            "Ajoutez la date d’une séance pour calculer les suivantes, tous les 14 jours. Exemple : "
-            f"{FORTNIGHTLY_EXAMPLE}."
+            "Ajoutez la date d’une séance pour calculer les suivantes. Exemple : « à partir du 07/01/2027 »."
         )
-    if clause.first.weekday() not in clause.weekdays:
+    if not replace(clause, excluded_months=()).falls_on(clause.first):
         raise ValueError(
-            f"Le {clause.first:%d/%m/%Y} est un {WEEKDAY_NAMES[clause.first.weekday()]} : indiquez la date "
-            "d’une séance."
+            f"Le {clause.first:%d/%m/%Y} est un {WEEKDAY_NAMES[clause.first.weekday()]} qui ne suit pas ce "
+            "rythme : indiquez la date d’une séance."
         )
-    return replace(clause, fortnightly=True)
+    return replace(clause, months=count) if unit == "mois" else replace(clause, weeks=count)
 
 
 def _parse_dated_clause(text: str) -> ScheduleClause:
@@ -296,8 +342,6 @@ def _parse_date(day: str, month: str, year: str) -> date:
 
 
 def _parse_days_and_times(text: str) -> ScheduleClause:
-    if re.search(r"sur (deux|2)|quinz|15 jours|(deux|2) semaines", text):
-        raise ValueError(AMBIGUOUS_FREQUENCY)
     hours = [_parse_time(*match) for match in TIME_PATTERN.findall(text)]
     included, _, excluded = TIME_PATTERN.sub(" ", text).partition("sauf")
     if re.search(r"(di|che)s?( a | au |\s*[-–]\s*)[a-z]+(di|che)", included):
@@ -325,7 +369,7 @@ def _parse_days_and_times(text: str) -> ScheduleClause:
         or mixed
         or len(parities) + bool(ranks) > 1
     ):
-        raise ValueError("Séparez les rythmes par un point-virgule : « 1er lundi, 8 h ; 3e jeudi, 17 h ».")
+        raise ValueError(SEMICOLON_MESSAGE)
     if len(hours) == 2 and hours[1] <= hours[0]:
         raise ValueError("L’heure de fin doit être postérieure à l’heure de début.")
     return ScheduleClause(

@@ -61,14 +61,18 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
 
     template = "care/care_services/help.html"
     searched_fields = ("intro", "body", "also_holds")
-    also_holds = (
-        "Dépliants et affiches à imprimer pour une salle d’attente, liste à intégrer, données ouvertes."
+    also_holds = " ".join(
+        [
+            *(f"{need.label}. {need.examples}." for need in ServiceSearch.needs),
+            "Dépliants et affiches à imprimer pour une salle d’attente, liste à intégrer, données ouvertes.",
+        ]
     )
-    # « besoin » and « commune » are left out because they are free text, which would fill the page cache.
+    # « commune » is left out because it is free text, which would fill the page cache.
     cacheable_query_params = (
         "pour",
         "type",
         "departement",
+        "territoire",
         "localisation",
         "gratuit",
         "domicile",

@@ -3,6 +3,7 @@
 from datetime import date
 from typing import TypeVar
 
+from django import forms
 from django.db import models
 from django.urls import reverse
 from wagtail.admin.panels import FieldPanel
@@ -10,11 +11,12 @@ from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
 from association.organisations.models import Organisation
 from association.organisations.rules.suspensions import Suspension
+from care.care_services.areas import clean_territories
 from care.entries import rules
 from care.entries.querysets import EntryQuerySet
 from cms.backoffice.fields import validate_plausible_date
 from cms.core.account_field import account_field
-from cms.core.cleaners import MAX_URL_LENGTH, clean_phone
+from cms.core.cleaners import MAX_URL_LENGTH, clean_phone_with_extension
 from cms.core.dated import today
 from cms.core.fields import CleanedField
 
@@ -73,10 +75,10 @@ class Entry(models.Model):
     )
     access = models.TextField("marche à suivre", max_length=1000, blank=True)
     cost = models.CharField("coût", max_length=200, blank=True)
-    phone = CleanedField("téléphone public", cleaner=clean_phone, max_length=20, blank=True)
+    phone = CleanedField("téléphone public", cleaner=clean_phone_with_extension, max_length=30, blank=True)
     email = models.EmailField("adresse e-mail publique", blank=True)
     professional_phone = CleanedField(
-        "téléphone réservé aux professionnels", cleaner=clean_phone, max_length=20, blank=True
+        "téléphone réservé aux professionnels", cleaner=clean_phone_with_extension, max_length=30, blank=True
     )
     professional_email = models.EmailField("adresse e-mail réservée aux professionnels", blank=True)
     suspended_from = optional_date_field("suspension à partir du")
@@ -235,7 +237,20 @@ class DirectorySettings(BaseGenericSetting):
         help_text="Les RCP tenues dans le DCC affichent un bouton vers cette adresse.",
     )
 
-    panels = [FieldPanel("requires_authority_approval"), FieldPanel("dcc_url")]
+    territories = CleanedField(
+        "territoires de santé",
+        cleaner=clean_territories,
+        max_length=100_000,
+        blank=True,
+        help_text="Un par ligne, avec ses départements, codes postaux ou communes. Exemple : « Nord : 48, "
+        "12100, Meyrueis (48150) ». Les annuaires du site proposent alors ce filtre.",
+    )
+
+    panels = [
+        FieldPanel("requires_authority_approval"),
+        FieldPanel("dcc_url"),
+        FieldPanel("territories", widget=forms.Textarea),
+    ]
 
     class Meta:
         verbose_name = "annuaires"

@@ -80,14 +80,12 @@ class QueryInterpretation:
         unknown: The terms that match no indexed word, even approximately.
         optional: The terms that an entry need not contain (OPTIONAL_WORDS).
         known_words: The SearchWord of each inflected form and synonym that is in the vocabulary, by word.
-        synonyms: The rules of the synonym table that apply to the terms.
     """
 
     groups: tuple[TermExpansion, ...] = ()
     unknown: tuple[str, ...] = ()
     optional: frozenset[str] = frozenset()
     known_words: dict = field(default_factory=dict, compare=False)
-    synonyms: tuple[Synonym, ...] = ()
 
     @property
     def is_corrected(self) -> bool:
@@ -157,7 +155,7 @@ def interpret_terms(terms: Sequence[str]) -> QueryInterpretation:
             groups.append(group)
         else:
             unknown.append(term)
-    return QueryInterpretation(tuple(groups), tuple(unknown), optional, known, rules)
+    return QueryInterpretation(tuple(groups), tuple(unknown), optional, known)
 
 
 def _get_indexed_forms(word: str, known: Mapping[str, SearchWord]) -> tuple[str, ...]:

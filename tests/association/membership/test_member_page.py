@@ -101,7 +101,7 @@ def test_page_has_at_most_six_tabs_and_eight_actions_in_its_menu(client, status)
 
 def test_sections_of_other_apps_are_in_the_six_tabs():
     """Most of them are shown only when they have rows, so their source is read instead."""
-    for build_section in sections._sections:
+    for build_section, _ in sections._sections:
         module, source = inspect.getmodule(build_section), inspect.getsource(build_section)
         names = re.findall(r'tab=("[^"]+"|[\w.]+)', source) or re.findall(r"\w+_TAB", source)
         labels = {name.strip('"') if '"' in name else attrgetter(name)(module) for name in names}

@@ -76,8 +76,8 @@ def phone(number: str) -> str:
 
 @register.filter
 def tel(number: str) -> str:
-    """Format a phone number for a tel: link, in international format if it is French."""
-    digits = _digits(number)
+    """Format a phone number for a tel: link, in international format if it is French, without extension."""
+    digits = _digits(str(number).partition(" poste ")[0])
     if len(digits) == 10 and digits.startswith("0"):
         return "+33" + digits[1:]
     return ("+" if str(number).strip().startswith("+") or digits.startswith("33") else "") + digits
