@@ -3,6 +3,7 @@
 from cms.core import audit
 
 GUIDELINE_ACTION_LABELS = {
+    "knowledge.import_word": "Texte importé de Word",
     "knowledge.submit": "Soumis à la relecture",
     "knowledge.ask_review": "Relecture demandée",
     "knowledge.answer_review": "Avis d’un relecteur enregistré",

@@ -34,6 +34,8 @@ class ResourceLimits:
     unzipped: int
     memory: int
     seconds: int
+    #: What to tell the user when a limit is exceeded, if the file is not a spreadsheet.
+    message: str = ""
 
 
 IMPORT_LIMITS = ResourceLimits(unzipped=50 * MEGABYTE, memory=600 * MEGABYTE, seconds=60)
@@ -70,7 +72,7 @@ def read_with_limits(limits: ResourceLimits, read: Callable[[], Result]) -> Resu
     finally:
         READER_SEMAPHORE.release()
     if failed:
-        raise BusinessRuleError(LIMITS_EXCEEDED_MESSAGE)
+        raise BusinessRuleError(limits.message or LIMITS_EXCEEDED_MESSAGE)
     result, error = pickle.loads(payload)  # noqa: S301 (our own process)
     if error:
         raise error

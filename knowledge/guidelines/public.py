@@ -3,7 +3,9 @@
 from django import forms
 from django.http import Http404
 from django.shortcuts import redirect
+from django.utils.safestring import SafeString
 from django.views.generic import TemplateView
+from wagtail.admin.compare import diff_text
 
 from cms.core.cleaners import normalize_line, normalize_multiline
 from cms.core.errors import BusinessRuleError
@@ -13,6 +15,7 @@ from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.public_forms.form_fields import HoneypotForm
 from cms.site.pages.public_forms.visitor_forms import VisitorFormView
 from knowledge.guidelines import public_page
+from knowledge.guidelines.sections import get_sections
 from knowledge.guidelines.services import feedback
 from knowledge.guidelines.services.review_links import ReviewLink
 from knowledge.guidelines.services.review_requests import answer_by_link
@@ -109,6 +112,19 @@ class ReviewerForm(forms.Form):
         return data
 
 
+def get_changes(before: GuidelinePage, after: GuidelinePage) -> list[SafeString]:
+    """Return each section of the recommendations that differs, with its added and deleted words marked."""
+    old, new = (
+        {section.anchor: f"{section.title}\n{section.text}" for section in get_sections(page.body.raw_data)}
+        for page in (before, after)
+    )
+    return [
+        diff_text(old.get(anchor, ""), new.get(anchor, "")).to_html()
+        for anchor in new | old
+        if old.get(anchor) != new.get(anchor)
+    ]
+
+
 class ReviewGuidelineView(PersonalLinkMixin, TemplateView):
     """The page where a reviewer reads the submitted text and answers.
 
@@ -129,6 +145,8 @@ class ReviewGuidelineView(PersonalLinkMixin, TemplateView):
             **guideline_context,
             "review": self.review,
             "form": form,
+            "published": (published := self.review.page.lifecycle.current_version),
+            "changes": published and get_changes(published.as_page(), text),
             **kwargs,
         }
 

@@ -64,6 +64,9 @@ class GuidelineInspectView(RecordInspectView):
         if page.permissions_for_user(user).can_edit():
             url = reverse("wagtailadmin_pages:edit", args=[page.pk])
             buttons.append(HeaderButton("Texte du référentiel", url=url, icon_name="edit"))
+            if self.object.is_published and self.object.is_in_preparation:
+                url = reverse("wagtailadmin_pages:revisions_compare", args=[page.pk, "live", "latest"])
+                buttons.append(HeaderButton("Voir les modifications", url=url, icon_name="history"))
         return buttons
 
     @property

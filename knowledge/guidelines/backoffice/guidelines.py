@@ -23,6 +23,7 @@ from cms.site.pages.models import Theme
 from knowledge.guidelines.backoffice.guideline_actions import GUIDELINE_ACTION_VIEWS, AskDeclarationsView
 from knowledge.guidelines.backoffice.guideline_detail import GuidelineInspectView, public_status_label
 from knowledge.guidelines.backoffice.pdf_guidelines import PublishPdfView
+from knowledge.guidelines.backoffice.word_import import WordImportView, WordVersionImportView
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.rules import REMINDER_OFFSETS, PublicStatus, State
 from knowledge.guidelines.services import validation_checks
@@ -89,7 +90,10 @@ class GuidelineIndexView(RecordIndexView):
         if index is None or not index.permissions_for_user(self.request.user).can_add_subpage():
             return []
         url = reverse("wagtailadmin_pages:add", args=["knowledge", "guidelinepage", index.pk])
-        return [HeaderButton("Ajouter un référentiel", url=url, icon_name="plus")]
+        return [
+            HeaderButton(WordImportView.label, url=reverse("guideline:importer"), icon_name="upload"),
+            HeaderButton("Ajouter un référentiel", url=url, icon_name="plus"),
+        ]
 
     def get_table(self, object_list):
         return super().get_table(attach_blockers(object_list))
@@ -155,8 +159,11 @@ class GuidelineViewSet(RecordViewSet):
     search_detail_count = 3  # The next columns need attach_blockers().
     ordering = ("page__localisation__order", "page__title", "pk")
     select_related = ("page__localisation", "current_version")
-    transitions = (*GUIDELINE_ACTION_VIEWS, PublishPdfView)
-    extra_views = (("declarations/<int:pk>/", AskDeclarationsView, AskDeclarationsView.slug),)
+    transitions = (*GUIDELINE_ACTION_VIEWS, WordVersionImportView, PublishPdfView)
+    extra_views = (
+        ("declarations/<int:pk>/", AskDeclarationsView, AskDeclarationsView.slug),
+        ("importer/", WordImportView, WordImportView.slug),
+    )
     form_fields = ["state"]
     list_display = [
         "__str__",

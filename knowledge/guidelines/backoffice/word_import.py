@@ -1,0 +1,40 @@
+"""The screens that import a Word document as a new guideline, or as a new version."""
+
+from django import forms
+from django.contrib import messages
+
+from cms.backoffice.transitions import ActionView, TransitionView
+from knowledge.guidelines.services import word_import
+
+
+class WordFileForm(forms.Form):
+    file = forms.FileField(
+        label="Document Word (.docx)", help_text="25 Mo au plus.", widget=forms.FileInput({"accept": ".docx"})
+    )
+
+
+class NewGuidelineForm(WordFileForm):
+    title = forms.CharField(
+        label="Titre", max_length=255, required=False, help_text="Par défaut, le nom du fichier."
+    )
+
+
+class WordImportView(ActionView):
+    slug, label, icon, permission_required = "importer", "Importer un document Word", "upload", "submit"
+    template_name = "knowledge/guidelines/backoffice/word_import.html"
+    form_class = NewGuidelineForm
+    success_message = "le brouillon est enregistré. Comparez-le au document Word."
+
+    def perform(self, data):
+        lifecycle, remarks = word_import.import_word_file(
+            lifecycle=getattr(self, "object", None), user=self.request.user, **data
+        )
+        for remark in remarks:
+            messages.warning(self.request, remark)
+        return lifecycle
+
+
+class WordVersionImportView(WordImportView, TransitionView):
+    slug, label = "importer-version", "Importer une nouvelle version Word"
+    form_class = WordFileForm
+    guard = staticmethod(word_import.check_can_import)

@@ -1,0 +1,194 @@
+"""Conversion of a Word document to blocks: text, tables, pictures, references and notes."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import suppress
+
+import lxml.html
+import mammoth
+from lxml import etree
+from lxml.html import HtmlElement
+from mammoth.documents import Image
+
+from cms.core.rich_text import html_to_text
+from cms.site.pages.images.image_uploads import PILLOW_ERRORS, reencode_image
+from cms.site.pages.tables import clean_table
+from knowledge.guidelines.word.preparation import Preparation, make_mark
+
+STYLE_MAP = "\n".join(
+    [
+        *(f"p.level{level} => h{min(level + 2, 5)}:fresh" for level in range(9)),
+        *(f"p.bullet{depth} => {'ul > li > ' * depth}ul > li:fresh" for depth in range(9)),
+        "p.reference => p.references:fresh",
+        "r.citation => cite",
+        "r[style-name='Strong'] => b",
+        "b => b",
+        "i => i",
+        "u => u",
+    ]
+)
+#: The numbers of a citation, such as « 3, 5-7 ». Four digits would be a year.
+NUMBERS = r"\d{1,3}(?:\s?[,;–-]\s?\d{1,3})*"
+#: The changes made to mammoth's HTML, in this order.
+REPLACEMENTS = {
+    r"[ \t\r\n]+": " ",
+    # A raised number would read as an exponent after a dose.
+    r'<sup><a href="#\w+note-\d+" id="[^"]*">\[(\d+)\]</a></sup>': r' <a href="#note-\1">[note \1]</a>',
+    r'<sup>((?: <a href="#note-\d+">[^<]*</a>)+)</sup>': r"\1",
+    r'<a href="#\w+note-ref-\d+">↑</a>': "",
+    r'<a href="(?!#note-\d+"|https?://|mailto:|tel:)[^>]*>(.*?)</a>': r"\1",
+    r' target="[^"<>]*">': ">",
+    "</cite><cite>": "",
+    r"</sup><sup>": "",
+    rf"<cite>(?:<\w+>)*(\s?)[\[(]?({NUMBERS})[\])]?(\s?)(?:</(?!cite)\w+>)*</cite>": r"\1[\2]\3",
+    # A sign that is underlined alone is how many authors type these.
+    r"<u>(\s?)&lt;(\s?)</u>": r"\1≤\2",
+    r"<u>(\s?)&gt;(\s?)</u>": r"\1≥\2",
+    r"<u>(\s?)\+(\s?)</u>": r"\1±\2",
+    r"(<u>(?:(?!</u>).)*?(?:&[lg]t;|\+).*?</u>)": r"\1 " + make_mark("signe souligné, lire ≤, ≥ ou ± ?"),
+    r"</?(u|cite)>": "",
+    # Few fonts have the Unicode equivalents of the arrows of Wingdings.
+    "[\U0001f868\U0001f878]": "←",
+    "[\U0001f869\U0001f879]": "↑",
+    "[\U0001f86a\U0001f87a]": "→",
+    "[\U0001f86b\U0001f87b]": "↓",
+    "[\U0001f86d\U0001f87d]": "↗",
+    "[\U0001f86e\U0001f87e]": "↘",
+    r"<input checked[^>]*>": "☒",
+    r"<input[^>]*>": "☐",
+    r'<img[^>]* src=""[^>]*>': make_mark("image ou objet à insérer en PNG ou en JPEG"),
+    # Word proposes a description, and some programs give the name of the file.
+    r'<img alt="[^"]*(automatiquement|automatically|l.IA|AI-generated|\\|://|\.png|\.jpe?g)[^"]*"': "<img",
+    r"(\[à compléter[^\]]*\])(?:(?:\s|</p><p>)*\1)+": r"\1",  # A drawing has many shapes.
+    r"(<(?:p|li|h\d)>)(?:\s|<br />)+": r"\1",
+    r"(?:\s|<br />){1,20}(</(?:p|li|h\d)>)": r"\1",
+}
+CAPTION_PATTERN = re.compile(
+    r"(?:(?P<table>tableau|table)|(?P<img>figure|fig\.|image|schéma))\s*[\dIVX]+(?:[.-]\d+)*\s*[.:–—-]\D"
+    rf"(?!.*\[{NUMBERS}\]).{{,450}}",
+    re.IGNORECASE,
+)
+#: A link, which stays as it is; numbers in brackets; raised numbers after a word too long to be a unit.
+CITATION_PATTERN = re.compile(rf"<a .*?</a>|\[{NUMBERS}\]|(?<=[^\W\d]{{4}})[.,;]?\s?<sup>{NUMBERS}</sup>")
+
+
+def convert(content: bytes) -> tuple[list[dict], list[bytes], list[str]]:
+    """Convert a .docx file. Call it through `read_with_limits`: its cost has no bound of its own.
+
+    Returns:
+        Raw blocks without IDs, the files of the pictures, and French remarks on what was left out. The image
+        of a picture block is the index of its file.
+
+    Raises:
+        Exception: Any error, if the file is not a sound Word document.
+    """
+    document, pictures = Preparation(content), list[bytes]()
+    html = mammoth.convert_to_html(
+        document.file,
+        style_map=STYLE_MAP,
+        include_default_style_map=False,
+        include_embedded_style_map=False,
+        convert_image=mammoth.images.img_element(lambda image: {"src": _add_picture(image, pictures)}),
+    ).value
+    for pattern, replacement in REPLACEMENTS.items():
+        html = re.sub(pattern, replacement, html)
+    root = lxml.html.fragment_fromstring(html, create_parent="div")
+    _arrange_lists(root)
+    _arrange_pictures(root)
+    remarks = [
+        f"{remark} : « {' », « '.join(quotes[:8])} »{'…' if quotes[8:] else '.'}"
+        for remark, passages in document.remarks.items()
+        if (quotes := [text[:80] for text in dict.fromkeys(map(str.strip, passages)) if text]) and remark
+    ]
+    return list(_make_blocks(root)), pictures, remarks
+
+
+def _add_picture(image: Image, pictures: list[bytes]) -> str:
+    """Re-encode a picture like any upload. Return its index, or "" for a format such as EMF or WMF."""
+    with suppress(*PILLOW_ERRORS, KeyError), image.open() as file:
+        if content := reencode_image(file.read()):
+            pictures.append(content)
+            return str(len(pictures) - 1)
+    return ""
+
+
+def _to_html(element: HtmlElement) -> str:
+    return lxml.html.tostring(element, encoding="unicode").replace("<br>", "<br/>")
+
+
+def _arrange_lists(root: HtmlElement) -> None:
+    """Make a paragraph of each note, which mammoth lists at the end, and unindent lists that start deep."""
+    for number, note in enumerate(root.xpath("ol/li"), start=1):
+        line = re.sub(r"</?(?!(a|b|i|sup|sub|img)\b)\w[^>]*>", " ", _to_html(note))
+        root.append(lxml.html.fromstring(f'<p class="notes">{number}. {line.strip()}</p>'))
+    etree.strip_elements(root, "ol")
+    for element in root.xpath(
+        ".//li[not(text() or *[not(self::ul)])]/ul | .//li[not(text() or *[not(self::ul)])]"
+    ):
+        element.drop_tag()
+
+
+def _arrange_pictures(root: HtmlElement) -> None:
+    """Take the pictures out of the text, and give them and the tables their caption."""
+    for picture in reversed(root.findall(".//img")):
+        outer, copy = (
+            picture.xpath("ancestor-or-self::*[parent::div]")[0],
+            etree.Element("img", picture.attrib),
+        )
+        picture.tag, picture.text = "span", make_mark("image placée sous le tableau") * (outer.tag == "table")
+        outer.addnext(copy)
+    etree.strip_tags(root, "span")
+    for empty in root.xpath("*[not(self::img)][not(normalize-space())]"):
+        root.remove(empty)
+    # A caption that has a link, or is between two tables or two pictures, stays where it is.
+    for paragraph in root.xpath("p[not(.//a)]"):
+        if caption := CAPTION_PATTERN.fullmatch(html_to_text(_to_html(paragraph))):
+            path = "(preceding-sibling::*[1] | following-sibling::*[1])[name() = $tag][not(@title)]"
+            if len(neighbours := paragraph.xpath(path, tag=caption.lastgroup)) == 1:
+                neighbours[0].set("title", caption[0])
+                root.remove(paragraph)
+
+
+def _link_citations(html: str, references: Counter[str]) -> str:
+    """Link each cited number to its reference, unless none or several have that number."""
+
+    def link_number(number: re.Match) -> str:
+        return f'<a href="#ref-{number[0]}">{number[0]}</a>' if references[number[0]] == 1 else number[0]
+
+    return CITATION_PATTERN.sub(
+        lambda match: match[0] if match[0].startswith("<a ") else re.sub(r"\d+", link_number, match[0]), html
+    )
+
+
+def _make_blocks(root: HtmlElement) -> Iterator[dict]:
+    """Yield the blocks. The text is cut before each main heading, for a readable comparison of versions."""
+    references = Counter(
+        number
+        for entry in root.find_class("references")
+        for number in re.findall(r"\d+", entry.text_content())[:1]
+    )
+    runs: list[tuple[str, list[HtmlElement]]] = []
+    for element in root:
+        kind = element.attrib.pop("class", element.tag if element.tag in ("table", "img") else "paragraph")
+        if not runs or runs[-1][0] != kind or element.tag in ("h2", "table", "img"):
+            runs.append((kind, []))
+        runs[-1][1].append(element)
+    for kind, elements in runs:
+        html, first, caption = "".join(map(_to_html, elements)), elements[0], elements[0].get("title", "")
+        if kind == "img":
+            alt = first.get("alt") or caption or make_mark("description de l’image")
+            image = {"image": int(first.get("src")), "alt_text": alt[:255], "decorative": False}
+            yield {"type": "picture", "value": {"image": image, "caption": caption}}
+        elif kind == "table":
+            cells = _link_citations(clean_table(html), references)
+            yield {"type": kind, "value": {"caption": caption, "cells": cells, "row_titles": False}}
+        elif summary := re.fullmatch(r"<h2>[\W\d]*l.essentiel\W*</h2>((?!.*<h\d).+)", html, re.IGNORECASE):
+            text = _link_citations(summary[1], references)
+            yield {"type": "callout", "value": {"tone": "info", "title": "L’essentiel", "text": text}}
+        else:
+            title = "<h2>Notes</h2>" if kind == "notes" else ""
+            yield {
+                "type": kind,
+                "value": html if kind == "references" else title + _link_citations(html, references),
+            }

@@ -1,0 +1,105 @@
+"""The styles and the automatic numbers of a Word document, which mammoth does not resolve."""
+
+import re
+from collections import defaultdict
+from functools import cache
+from typing import Any
+
+from docx.oxml.ns import nsmap, qn
+from lxml import etree
+from lxml.etree import _Element as Element
+
+#: The format of a paragraph, a run or a list level, such as {"vertAlign": "superscript", "b": "1"}.
+Properties = dict[str, str]
+
+NAMESPACES = nsmap | {
+    "mc": "http://schemas.openxmlformats.org/markup-compatibility/2006",
+    "v": "urn:schemas-microsoft-com:vml",
+}
+VALUE_ATTRIBUTES = [qn(f"w:{name}") for name in ("fill", "val", "ascii", "hAnsi")]
+ROMAN_DIGITS = ("", "i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix")
+
+
+@cache
+def _compile(path: str) -> etree.XPath:
+    return etree.XPath(path, namespaces=NAMESPACES, smart_strings=False)
+
+
+def find(element: Element, path: str, **variables: object) -> Any:
+    """Return the elements or the texts at an XPath, or its value."""
+    return _compile(path)(element, **variables)
+
+
+def read_properties(element: Element) -> Properties:
+    """Return the properties that an element sets itself. One that has no attribute is switched on."""
+    return {
+        etree.QName(child).localname: value
+        for child in find(element, "w:name | w:pPr/* | w:pPr/w:numPr/* | w:rPr/* | self::w:lvl/*")
+        if (value := next(filter(None, map(child.get, VALUE_ATTRIBUTES)), "" if child.attrib else "1"))
+    }
+
+
+def is_on(properties: Properties, *names: str) -> bool:
+    return any(properties.get(name, "0") not in ("0", "false", "off", "none") for name in names)
+
+
+def format_number(number: int, kind: str) -> str:
+    """Write the number of a list item in a format of Word. An unknown format gives digits."""
+    tens = ROMAN_DIGITS[number // 10 % 10].translate(str.maketrans("ivx", "xlc"))
+    text = {
+        "Roman": tens + ROMAN_DIGITS[number % 10],
+        "Letter": chr(ord("a") + (number - 1) % 26) * ((number + 25) // 26),
+        "decimalZero": f"{number:02}",
+        "none": "",
+    }.get(re.sub("^(upper|lower)", "", kind), str(number))
+    return text.upper() if kind.startswith("upper") else text
+
+
+class Formats:
+    """The formats of one document, whose XML parts are the children of `root`."""
+
+    def __init__(self, root: Element) -> None:
+        self.root = root
+        self.styles = {style.get(qn("w:styleId")): style for style in find(root, "w:styles/w:style")}
+        #: The current number of each level, by list definition.
+        self.counters: dict[Element, dict[int, int]] = defaultdict(dict)
+
+    def get_style(self, style_id: str | None) -> Properties:
+        """Return the properties of a style, with those that it inherits."""
+        if (style := self.styles.get(style_id)) is None:
+            return {}
+        own = read_properties(style)
+        if heading := re.fullmatch(r"heading (\d)", own.get("name", "").lower()):
+            own["outlineLvl"] = str(int(heading[1]) - 1)
+        return self.get_style(find(style, "string(w:basedOn/@w:val)")) | own
+
+    def count_item(self, list_id: str, depth: int) -> tuple[str, Properties]:
+        """Count an item of a list. Return its number as Word shows it, or its bullet, and its level."""
+        definitions = find(
+            self.root,
+            "w:numbering/*[@w:numId = $id or @w:abstractNumId = $shared or w:styleLink/@w:val"
+            " = ../w:abstractNum[@w:abstractNumId = $shared]/w:numStyleLink/@w:val]",
+            id=list_id,
+            shared=find(self.root, "string(*/w:num[@w:numId = $id]/w:abstractNumId/@w:val)", id=list_id),
+        )
+        levels = {
+            int(level.get(qn("w:ilvl"))): read_properties(level)
+            for definition in definitions
+            for level in definition.iter(qn("w:lvl"))
+        }
+        if depth not in levels:
+            return "", {}
+        # Lists that share a definition share their count, but each may restart it once.
+        counters = self.counters[definitions[0]]
+        for restart in find(definitions[-1], "w:lvlOverride[@w:ilvl = $depth]/w:startOverride", depth=depth):
+            counters[depth] = int(restart.get(qn("w:val"))) - 1
+            restart.getparent().remove(restart)
+        counters[depth] = counters.get(depth, int(levels[depth].get("start", 0)) - 1) + 1
+        marker = levels[depth].get("lvlText", "")
+        for rank, level in levels.items():
+            if rank <= depth:
+                number = counters.setdefault(rank, int(level.get("start", 0)))
+                marker = marker.replace(f"%{rank + 1}", format_number(number, level.get("numFmt", "")))
+            elif level.get("lvlRestart") != "0":
+                counters.pop(rank, None)
+        return marker, levels[depth]

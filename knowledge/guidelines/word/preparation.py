@@ -1,0 +1,217 @@
+"""The rewriting of a Word document, so that mammoth reads what its author saw.
+
+Alone, mammoth shows hidden text, reads « µg » in the Symbol font as « mg », and silently drops automatic
+numbers, charts and simple fields. What cannot be converted gets a draft mark in its place.
+"""
+
+import re
+from collections import defaultdict
+from html import escape
+from io import BytesIO
+from zipfile import ZipFile
+
+from docx.oxml import OxmlElement, parse_xml
+from docx.oxml.ns import nsdecls, qn
+from docx.text.font import Font
+from lxml import etree
+from lxml.etree import _Element as Element
+
+from cms.core.symbol_fonts import PRIVATE_USE_OFFSET, SYMBOL_FONT_TO_UNICODE, WINGDINGS_TO_UNICODE
+from knowledge.guidelines.word.formats import Formats, Properties, find, is_on, read_properties
+
+PART_PATTERN = re.compile(r"word/(document|styles|numbering|footnotes|endnotes)\d*\.xml")
+#: What is removed first, and the remark that quotes it, if any.
+REMOVALS = {
+    "//w:del[w:r]": "Le texte supprimé dans le suivi des modifications n’a pas été repris",
+    "//w:moveFrom[w:r]": "",
+    "//w:p[w:pPr/w:rPr[w:del or w:moveFrom]][not(.//w:r)]": "",  # It would take a number.
+    "//w:tr[w:trPr/w:del]": "",
+    "//mc:Choice[../mc:Fallback]": "",  # Word writes a drawing twice.
+    "//w:tblHeader[@w:val = '0' or @w:val = 'false']": "",
+    # Word's table of contents, with its title: the site makes its own.
+    "//w:sdt[w:sdtPr//w:docPartGallery/@w:val = 'Table of Contents']//w:p[w:hyperlink]": "",
+    "//w:p[w:pPr/w:pStyle/@w:val = /*/w:styles/w:style[w:name[starts-with(@w:val, 'toc ') or @w:val = "
+    "'table of figures']]/@w:styleId][.//w:r/w:tab or w:hyperlink]": "",
+    "//w:p[not(../w:tcPr)][normalize-space() = 'Sommaire' or normalize-space() = 'Table des matières']": "",
+}
+#: What gets a draft mark, and the problem that the mark names.
+MARKS = {
+    "//w:pict[.//w:txbxContent//w:t]": "dessin ou zone de texte non converti, dont le texte suit",
+    "//w:pict[not(.//w:txbxContent//w:t)][.//v:group or not(.//v:imagedata or .//@*[local-name() = 'hr'])]": (
+        "dessin non converti"
+    ),
+    "//w:drawing[.//c:chart]": "graphique non converti",
+    "//w:drawing[not(.//c:chart or */a:graphic/*/pic:pic/*/a:blip/@r:embed)]": "dessin non converti",
+    "//w:r[.//a:srcRect[@* > 1000] or .//v:imagedata[@*[starts-with(name(), 'crop')]]]/*[last()]": (
+        "cette image était rognée dans Word, elle est reprise en entier"
+    ),
+    "//w:r[preceding-sibling::w:r[normalize-space(w:t)]][following-sibling::w:r[normalize-space(w:t)]]"
+    "/w:drawing[wp:inline//pic:pic]": "image placée après ce paragraphe",
+    "//m:oMathPara | //m:oMath[not(parent::m:oMathPara)]": "formule non convertie",
+    "//w:sym[not(@w:font = 'Symbol' or contains(@w:font, 'Wingdings') or @w:font = 'Webdings')]": "symbole",
+    "//w:ruby | //w:altChunk | //w:contentPart": "élément non converti",
+    "//w:instrText[contains(., 'NOTEREF')]": "renvoi à une note, dont le numéro suit",
+    "//w:instrText[starts-with(normalize-space(), 'EQ ') or starts-with(normalize-space(), 'SYMBOL ') or "
+    "contains(., 'FORMDROPDOWN')]": "champ de Word non converti",
+    "//w:tc[../w:tc[2]]/w:tbl": "le tableau que contenait cette cellule est mis en lignes",
+}
+#: A table of one column is only a frame if it has one cell, or holds another table.
+FRAME_XPATH = (
+    "//*[self::w:tbl or self::w:tr or self::w:tc][ancestor-or-self::w:tbl[1]"
+    "[not(w:tr/*[self::w:tc or self::w:sdt][2])][not(w:tr[2]) or .//w:tbl]]"
+)
+#: The text of a field that Zotero, EndNote, Mendeley or Word inserted as a citation.
+CITATION_XPATH = (
+    "//w:p[w:r/w:instrText[contains(., 'CIT')]]//w:r[w:t][(. | parent::w:hyperlink)/preceding-sibling::w:r"
+    "[w:fldChar][1][w:fldChar/@w:fldCharType = 'separate']"
+    "[not(preceding-sibling::w:r[w:instrText][1][contains(., 'REF _') or contains(., ' SEQ ')])]]"
+)
+#: Authors rarely declare a header row. They put it in bold or in colour, directly or by a table style.
+HEADER_ROW_XPATH = (
+    "//w:tbl/w:tr[1][not(.//w:r[normalize-space(w:t)][not(w:rPr/w:b)])"
+    " or not(w:tc[not(w:tcPr/w:shd[@w:fill != 'auto' and @w:fill != 'FFFFFF'])])"
+    " or ../w:tblPr[not(w:tblLook/@w:firstRow = '0')]/w:tblStyle/@w:val"
+    " = /*/w:styles/w:style[w:tblStylePr/@w:type = 'firstRow']/@w:styleId]"
+)
+REFERENCES_TITLE_PATTERN = re.compile(
+    r"[\W\dIVX]*(r[ée]f[ée]rences?( bibliographiques?)?|bibliograph(ie|y))\W*", re.IGNORECASE
+)
+SIGN_FONT_PATTERN = re.compile(r"symbol(mt)?$|wingdings|webdings|.*dingbats|marlett|mtextra|monotypesorts")
+SIGN_FONTS = dict.fromkeys(("symbol", "symbolmt"), SYMBOL_FONT_TO_UNICODE) | {
+    "wingdings": WINGDINGS_TO_UNICODE
+}
+
+
+def make_mark(problem: str) -> str:
+    return f"[à compléter : {problem}]"
+
+
+def translate_signs(text: str, font: str) -> str:
+    """Translate the characters of Symbol and Wingdings, written as letters or as private-use characters."""
+    font = font.lower().replace(" ", "")
+    return re.sub(
+        r"[!-\x9f\xa1-\xff\ue000-\uf8ff]" if SIGN_FONT_PATTERN.match(font) else r"[\ue000-\uf8ff]",
+        lambda sign: SIGN_FONTS.get(font, {}).get(ord(sign[0]) % PRIVATE_USE_OFFSET, make_mark("symbole")),
+        text,
+    )
+
+
+def make_run(text: str) -> Element:
+    return parse_xml(f'<w:r {nsdecls("w")}><w:t xml:space="preserve">{escape(text)}</w:t></w:r>')
+
+
+class Preparation:
+    """The rewriting of one document. `file` is its result, and `remarks` the passages of each remark.
+
+    The styles that it gives to paragraphs and runs are those of `conversion.STYLE_MAP`. Automatic numbers
+    become text, since the text refers to them.
+    """
+
+    def __init__(self, content: bytes) -> None:
+        with ZipFile(BytesIO(content)) as archive:
+            files = {name: archive.read(name) for name in archive.namelist()}
+        parts = {name: parse_xml(data) for name, data in files.items() if PART_PATTERN.fullmatch(name)}
+        root = OxmlElement("w:package")
+        root.extend(parts.values())
+        self.formats = Formats(root)
+        self.remarks: dict[str, list[str]] = defaultdict(list)
+        self.is_in_references = False
+        self.rewrite_structure(root)
+        # A document in another dialect, such as Strict Open XML, has no such body.
+        for paragraph in find(find(root, "w:document/w:body")[0], "//w:p"):
+            self.rewrite_paragraph(paragraph)
+        # mammoth would spend most of its time on the layout, which it does not use.
+        etree.strip_elements(
+            root,
+            "{*}tcBorders",
+            "{*}tcMar",
+            "{*}tcW",
+            "{*}shd",
+            "{*}rFonts",
+            "{*}sz",
+            "{*}szCs",
+            "{*}lang",
+            "{*}spacing",
+            "{*}color",
+            "{*}cnfStyle",
+        )
+        self.file = BytesIO()
+        with ZipFile(self.file, "w") as copy:
+            for name, data in files.items():
+                copy.writestr(name, etree.tostring(parts[name]) if name in parts else data)
+
+    def rewrite_structure(self, root: Element) -> None:
+        for path, remark in REMOVALS.items():
+            for element in find(root, path):
+                self.remarks[remark].append("".join(find(element, ".//w:delText/text()")))
+                element.getparent().remove(element)
+        # mammoth drops the first three with their text, and a bookmark stops it from merging cells.
+        etree.strip_tags(root, "{*}fldSimple", "{*}dir", "{*}bdo", "{*}bookmarkStart", "{*}bookmarkEnd")
+        for path, problem in MARKS.items():
+            for element in find(root, path):
+                element.addnext(make_run(f" {make_mark(problem)} "))
+        for box in reversed(find(root, "//w:txbxContent")):
+            find(box, "ancestor::w:p")[-1].addnext(box)
+        for element in find(root, FRAME_XPATH):
+            element.tag = qn("w:customXml")
+        for run in find(root, CITATION_XPATH):
+            run.style = "citation"
+        for row in find(root, HEADER_ROW_XPATH):
+            row.get_or_add_trPr().append(OxmlElement("w:tblHeader"))
+        for row in find(root, "//w:tr[w:trPr/w:gridBefore/@w:val > 0]"):  # Its cells would move to the left.
+            row.insert(0, cell := OxmlElement("w:tc"))
+            cell.grid_span = row.grid_before
+
+    def rewrite_paragraph(self, paragraph: Element) -> None:
+        own = read_properties(paragraph)
+        properties = self.formats.get_style(own.get("pStyle")) | own
+        for run in list(paragraph.iter(qn("w:r"))):
+            self.rewrite_run(run, properties)
+        text, depth = "".join(find(paragraph, ".//w:t/text()")).strip(), int(properties.get("ilvl", 0))
+        marker, level = (
+            self.formats.count_item(properties["numId"], depth) if "numId" in properties else ("", {})
+        )
+        marker, is_bullet = translate_signs(marker, level.get("rFonts", "")), level.get("numFmt") == "bullet"
+        paragraph.style = f"bullet{depth}" if is_bullet else "text"
+        # Some bullets have a meaning. In a table, an empty numbered paragraph is the number of its row.
+        if (
+            marker in tuple("✗✓☒☑☐↑↓↗↘+±")
+            if is_bullet
+            else marker and (text or find(paragraph, "parent::w:tc"))
+        ):
+            paragraph.insert(1, make_run(f"{marker} "))
+        outline, is_title = int(properties.get("outlineLvl", 9)), REFERENCES_TITLE_PATTERN.fullmatch(text)
+        if (is_title or (outline < 9 and 0 < len(text) < 250)) and not find(paragraph, "parent::w:tc"):
+            paragraph.style, self.is_in_references = f"level{outline % 9}", bool(is_title)
+        elif re.match(r"\[?\d{1,3}\b", f"{marker} {text}".strip()) and (
+            self.is_in_references or "bibliograph" in properties.get("name", "").lower()
+        ):
+            paragraph.style = "reference"
+
+    def rewrite_run(self, run: Element, inherited: Properties) -> None:
+        own = read_properties(run)
+        properties = inherited | self.formats.get_style(own.get("rStyle")) | own
+        for child in run.iterchildren(qn("w:t")):
+            child.text = translate_signs(child.text or "", properties.get("rFonts", ""))
+        for separator in run.iterchildren("{*}br", "{*}cr", "{*}ptab"):  # mammoth only keeps line breaks.
+            separator.tag = qn("w:br")
+            separator.attrib.clear()
+        text = "".join(find(run, "w:t/text()"))
+        is_white = (properties.get("color"), properties.get("highlight"), properties.get("shd", "auto")) == (
+            "FFFFFF",
+            None,
+            "auto",
+        )
+        if is_on(properties, "vanish", "strike", "dstrike") or (
+            text and is_white and find(run, "ancestor::w:p/parent::w:body")
+        ):
+            self.remarks["Le texte masqué, barré ou écrit en blanc n’a pas été repris"].append(text)
+            run[:] = find(run, "w:fldChar | w:instrText")
+        elif is_on(own, "highlight", "u") or not re.fullmatch(r"auto|(..)\1\1", own.get("color", "auto")):
+            self.remarks["La couleur, le surlignage ou le soulignement a été retiré"].append(text)
+        raised = float(properties.get("position", "0").removesuffix("pt"))  # In half-points.
+        script = (
+            "superscript" if raised >= 4 else "subscript" if raised <= -4 else properties.get("vertAlign")
+        )
+        if script in ("superscript", "subscript") and text:
+            setattr(Font(run), script, True)

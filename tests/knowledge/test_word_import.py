@@ -1,0 +1,366 @@
+"""The import of a Word document. The samples have the shapes that Word, Zotero and EndNote write."""
+
+import zipfile
+from io import BytesIO
+
+import docx
+import pytest
+from django.core.files.base import ContentFile
+from docx.opc.constants import CONTENT_TYPE, RELATIONSHIP_TYPE
+from docx.opc.packuri import PackURI
+from docx.opc.part import Part
+from docx.oxml import parse_xml
+from PIL import Image
+from wagtail.images import get_image_model
+
+from cms.core.errors import BusinessRuleError
+from cms.imports.bounded_reading import MEGABYTE, ResourceLimits
+from cms.imports.file_validation import OLE_SIGNATURE
+from knowledge.guidelines.public import get_changes
+from knowledge.guidelines.services import validation_checks, word_import
+from knowledge.guidelines.word.conversion import convert
+from knowledge.guidelines.word.formats import NAMESPACES, format_number
+from knowledge.models import GuidelinePage
+from tests.knowledge import making
+
+XMLNS = " ".join(f'xmlns:{prefix}="{NAMESPACES[prefix]}"' for prefix in ("w", "m", "mc", "v", "wp", "c"))
+NUMBERING = """<w:abstractNum w:abstractNumId="90">
+<w:lvl w:ilvl="0"><w:start w:val="1"/><w:numFmt w:val="upperRoman"/><w:lvlText w:val="%1."/></w:lvl>
+<w:lvl w:ilvl="1"><w:start w:val="1"/><w:numFmt w:val="decimal"/><w:lvlText w:val="%1.%2"/></w:lvl>
+</w:abstractNum><w:abstractNum w:abstractNumId="91">
+<w:lvl w:ilvl="0"><w:start w:val="1"/><w:numFmt w:val="decimal"/><w:lvlText w:val="%1."/></w:lvl>
+<w:lvl w:ilvl="1"><w:numFmt w:val="bullet"/><w:lvlText w:val="o"/></w:lvl>
+<w:lvl w:ilvl="2"><w:numFmt w:val="bullet"/><w:lvlText w:val="&#xF0FB;"/>
+<w:rPr><w:rFonts w:ascii="Wingdings"/></w:rPr></w:lvl></w:abstractNum>
+<w:num w:numId="90"><w:abstractNumId w:val="90"/></w:num>
+<w:num w:numId="91"><w:abstractNumId w:val="91"/></w:num>
+<w:num w:numId="92"><w:abstractNumId w:val="91"/>
+<w:lvlOverride w:ilvl="0"><w:startOverride w:val="1"/></w:lvlOverride></w:num>"""
+STYLES = """<w:style w:type="character" w:styleId="Secret"><w:rPr><w:vanish/></w:rPr></w:style>
+<w:style w:type="paragraph" w:styleId="TM1"><w:name w:val="toc 1"/></w:style>
+<w:style w:type="paragraph" w:styleId="Chapitre"><w:basedOn w:val="Heading1"/>
+<w:pPr><w:numPr><w:numId w:val="90"/></w:numPr></w:pPr></w:style>"""
+RAISED = '<w:vertAlign w:val="superscript"/>'
+UNDERLINED = '<w:u w:val="single"/>'
+
+
+def run(text, properties=""):
+    return f'<w:r><w:rPr>{properties}</w:rPr><w:t xml:space="preserve">{text}</w:t></w:r>'
+
+
+def paragraph(content, style="Normal", item=None):
+    number = f'<w:numPr><w:ilvl w:val="{item[1]}"/><w:numId w:val="{item[0]}"/></w:numPr>' if item else ""
+    runs = content if content.startswith("<") else run(content)
+    return f'<w:p><w:pPr><w:pStyle w:val="{style}"/>{number}</w:pPr>{runs}</w:p>'
+
+
+def field(instruction, result):
+    begin, separate, end = (
+        f'<w:r><w:fldChar w:fldCharType="{kind}"/></w:r>' for kind in ("begin", "separate", "end")
+    )
+    return f"{begin}<w:r><w:instrText>{instruction}</w:instrText></w:r>{separate}{result}{end}"
+
+
+def cell(content, properties=""):
+    return f"<w:tc><w:tcPr>{properties}</w:tcPr>{paragraph(content)}</w:tc>"
+
+
+def table(*rows):
+    return f"<w:tbl><w:tblPr/>{''.join(f'<w:tr>{row}</w:tr>' for row in rows)}</w:tbl>"
+
+
+def picture(image_format="PNG"):
+    Image.new("RGB", (30, 20), "teal").save(file := BytesIO(), image_format)
+    return file
+
+
+def word_file(*parts, note=""):
+    """Return a .docx file made of pieces of XML and of pictures."""
+    document = docx.Document()
+    document.part.numbering_part.element[:] = parse_xml(f"<w:numbering {XMLNS}>{NUMBERING}</w:numbering>")
+    document.styles.element.extend(parse_xml(f"<w:styles {XMLNS}>{STYLES}</w:styles>"))
+    notes = f'<w:footnotes {XMLNS}><w:footnote w:id="7">{note}</w:footnote></w:footnotes>'.encode()
+    notes_part = Part(PackURI("/word/footnotes.xml"), CONTENT_TYPE.WML_FOOTNOTES, notes)
+    document.part.relate_to(notes_part, RELATIONSHIP_TYPE.FOOTNOTES)
+    for part in parts:
+        if isinstance(part, str):
+            document.element.body[-1:-1] = parse_xml(f"<w:body {XMLNS}>{part}</w:body>")
+        else:
+            document.add_picture(part)
+    document.save(file := BytesIO())
+    return file.getvalue()
+
+
+def values(*parts, **options):
+    """Return the value of each block. A text has plain spaces."""
+    blocks = convert(word_file(*parts, **options))[0]
+    return [b["value"].replace("\u00a0", " ") if isinstance(b["value"], str) else b["value"] for b in blocks]
+
+
+def upload(*parts, name="Cancer du rein.docx"):
+    return ContentFile(word_file(*parts), name)
+
+
+@pytest.fixture
+def user(site, staff):
+    making.index(site)
+    return staff("communication_officer")
+
+
+def test_headings_keep_their_level_and_number_and_replace_the_table_of_contents():
+    assert values(
+        paragraph("Sommaire"),
+        paragraph(run("I. Bilan") + "<w:r><w:tab/></w:r>" + run("3"), "TM1"),
+        paragraph("Bilan", "Chapitre"),
+        paragraph("Imagerie", "Heading2", (90, 1)),
+        paragraph("Traitement", "Chapitre"),
+        paragraph("Chirurgie", "Heading2", (90, 1)),
+        paragraph("Marges", "Heading6"),
+    ) == [
+        "<h2>I. Bilan</h2><h3>I.1 Imagerie</h3>",
+        "<h2>II. Traitement</h2><h3>II.1 Chirurgie</h3><h5>Marges</h5>",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("number", "kind", "text"),
+    [(49, "upperRoman", "XLIX"), (28, "lowerLetter", "bb"), (7, "decimalZero", "07"), (3, "ordinal", "3")],
+)
+def test_number_formats(number, kind, text):
+    assert format_number(number, kind) == text
+
+
+def test_lists_keep_their_numbers_and_meaningful_bullets():
+    deleted = paragraph(f"<w:del>{run('Ancien')}</w:del>", item=(91, 0))
+    assert values(
+        paragraph("Un", item=(91, 0)),
+        paragraph("Puce", item=(91, 1)),
+        paragraph("Aspirine", item=(91, 2)),
+        deleted.replace("</w:pPr>", "<w:rPr><w:del/></w:rPr></w:pPr>"),
+        paragraph("Deux", item=(91, 0)),
+        paragraph("Autre", item=(92, 0)),
+        paragraph("Suite", item=(92, 0)),
+    ) == [
+        "<p>1. Un</p><ul><li>Puce<ul><li>✗ Aspirine</li></ul></li></ul><p>2. Deux</p>"
+        "<p>1. Autre</p><p>2. Suite</p>"
+    ]
+
+
+@pytest.mark.parametrize(
+    ("runs", "html"),
+    [
+        (run("10") + run("9", RAISED), "10<sup>9</sup>"),
+        (run("10") + run("9", '<w:position w:val="6"/>'), "10<sup>9</sup>"),
+        (run("5 ") + run("m", '<w:rFonts w:ascii="Symbol"/>') + run("g"), "5 µg"),
+        ('<w:r><w:sym w:font="Symbol" w:char="F0B3"/><w:sym w:font="Wingdings" w:char="F0E0"/></w:r>', "≥→"),
+        (run("&#xF0B3;"), "[à compléter : symbole]"),
+        (run("&gt;", UNDERLINED) + run(" 2"), "≥ 2"),
+        (run("T &gt; 2", UNDERLINED), "T &gt; 2 [à compléter : signe souligné, lire ≤, ≥ ou ± ?]"),
+        (run("J1") + '<w:r><w:br w:type="page"/></w:r>' + run("5 mg"), "J1<br/>5 mg"),
+        (f'<w:fldSimple w:instr="REF dose">{run("85")}</w:fldSimple>', "85"),
+        (run("&lt;script&gt;"), "&lt;script&gt;"),
+        (field('HYPERLINK "javascript:alert(1)"', run("Lien")), "Lien"),
+        (
+            field('HYPERLINK "https://exemple.invalid/"', run("Ici")),
+            '<a href="https://exemple.invalid/">Ici</a>',
+        ),
+    ],
+)
+def test_text_keeps_its_meaning(runs, html):
+    assert values(paragraph(runs)) == [f"<p>{html}</p>"]
+
+
+@pytest.mark.parametrize(
+    "removed",
+    [
+        "<w:del><w:r><w:delText>100</w:delText></w:r></w:del>",
+        run("100", "<w:vanish/>"),
+        run("100", '<w:rStyle w:val="Secret"/>'),
+        run("100", "<w:dstrike/>"),
+        run("100", '<w:color w:val="FFFFFF"/>'),
+    ],
+)
+def test_deleted_and_hidden_text_is_left_out_and_quoted(removed):
+    blocks, _, [remark] = convert(word_file(paragraph(f"{removed}<w:ins>{run('85')}</w:ins>{run(' mg')}")))
+    assert blocks == [{"type": "paragraph", "value": "<p>85 mg</p>"}]
+    assert remark.endswith("n’a pas été repris : « 100 ».")
+
+
+def test_lost_colour_is_quoted():
+    [remark] = convert(word_file(paragraph(run("Hors AMM", '<w:color w:val="FF0000"/>'))))[2]
+    assert remark == "La couleur, le surlignage ou le soulignement a été retiré : « Hors AMM »."
+
+
+def test_table_keeps_its_caption_header_and_merged_cells():
+    [value] = values(
+        paragraph("Tableau 1. Doses"),
+        table(
+            cell(run("Protocole", "<w:b/>"), '<w:gridSpan w:val="2"/>'),
+            cell("FOLFOX", '<w:vMerge w:val="restart"/>') + '<w:bookmarkEnd w:id="1"/>' + cell("85"),
+            cell("", "<w:vMerge/>") + cell("400"),
+            '<w:trPr><w:gridBefore w:val="1"/></w:trPr>' + cell("2400"),
+        ),
+    )
+    assert value["caption"] == "Tableau 1. Doses"
+    assert value["cells"] == (
+        '<table><thead><tr><th colspan="2"><b>Protocole</b></th></tr></thead><tbody><tr><td rowspan="2">'
+        "FOLFOX</td><td>85</td></tr><tr><td>400</td></tr><tr><td></td><td>2400</td></tr></tbody></table>"
+    )
+
+
+def test_table_of_one_cell_is_only_a_frame():
+    assert values(table(cell("À retenir"))) == ["<p>À retenir</p>"]
+
+
+def test_picture_needs_a_caption_or_a_description_and_a_known_format():
+    first, _, second, third = values(
+        picture(), paragraph("Figure 1 : Coupe"), paragraph("Texte"), picture("JPEG"), picture("BMP")
+    )
+    assert first["image"]["alt_text"] == first["caption"] == "Figure 1 : Coupe"
+    assert "à compléter" in second["image"]["alt_text"]
+    assert third == "<p>[à compléter : image ou objet à insérer en PNG ou en JPEG]</p>"
+
+
+@pytest.mark.parametrize(
+    ("content", "html"),
+    [
+        ("<m:oMath><m:r><m:t>x</m:t></m:r></m:oMath>", "<p>[à compléter : formule non convertie]</p>"),
+        (
+            "<w:r><w:drawing><wp:inline><c:chart/></wp:inline></w:drawing></w:r>",
+            "<p>[à compléter : graphique non converti]</p>",
+        ),
+        ("<w:r><w:pict><v:line/></w:pict></w:r>" * 3, "<p>[à compléter : dessin non converti]</p>"),
+        (
+            "<w:r><mc:AlternateContent><mc:Choice><w:drawing>{0}</w:drawing></mc:Choice><mc:Fallback><w:pict>"
+            "<v:oval>{0}</v:oval></w:pict></mc:Fallback></mc:AlternateContent></w:r>".format(
+                f"<w:txbxContent>{paragraph('Stade II')}</w:txbxContent>"
+            ),
+            "<p>[à compléter : dessin ou zone de texte non converti, dont le texte suit]</p><p>Stade II</p>",
+        ),
+    ],
+)
+def test_drawing_leaves_a_mark_in_its_place(content, html):
+    assert values(paragraph("Avant"), paragraph(content), paragraph("Après")) == [
+        f"<p>Avant</p>{html}<p>Après</p>"
+    ]
+
+
+@pytest.mark.parametrize(
+    ("runs", "html"),
+    [
+        (run("Vu [2, 9]"), 'Vu [<a href="#ref-2">2</a>, 9]'),
+        (run("survie") + run("2", RAISED), 'survie<sup><a href="#ref-2">2</a></sup>'),
+        (run("85 mg/m") + run("2", RAISED), "85 mg/m<sup>2</sup>"),
+        (
+            run("10") + field("ADDIN ZOTERO_ITEM CSL_CITATION {}", run("2", RAISED)),
+            '10[<a href="#ref-2">2</a>]',
+        ),
+        (field("ADDIN EN.CITE", run("(") + run("2") + run(")")), '[<a href="#ref-2">2</a>]'),
+        (field("ADDIN EN.CITE", run("(2019) ")) + field("REF _Ref1", run("2")), "(2019) 2"),
+    ],
+)
+def test_citation_links_to_its_reference(runs, html):
+    references = paragraph("Essai A.", item=(91, 0)) + paragraph("Essai B.", item=(91, 0))
+    assert values(paragraph(runs), paragraph("Références", "Heading1"), references) == [
+        f"<p>{html}</p>",
+        "<h2>Références</h2>",
+        "<p>1. Essai A.</p><p>2. Essai B.</p>",
+    ]
+
+
+def test_number_that_two_references_have_is_not_linked():
+    references = paragraph("Bibliographie") + paragraph("[1] Essai A.") + paragraph("[1] Essai B.")
+    assert values(paragraph("Vu [1]"), references)[0] == "<p>Vu [1]</p>"
+
+
+def test_note_call_cannot_be_read_as_an_exponent():
+    call = f'<w:r><w:rPr>{RAISED}</w:rPr><w:footnoteReference w:id="7"/></w:r>'
+    assert values(paragraph(run("10") + call), note=paragraph("Hors AMM.")) == [
+        '<p>10 <a href="#note-1">[note 1]</a></p>',
+        "<h2>Notes</h2><p>1. Hors AMM.</p>",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("content", "message"),
+    [
+        (OLE_SIGNATURE + b"WordDocument", "ancien format .doc"),
+        (OLE_SIGNATURE + "EncryptedPackage".encode("utf-16-le"), "protégé par un mot de passe"),
+        (b"%PDF-1.7", "endommagé"),
+        (word_file(paragraph("Texte"))[:5000], "endommagé"),
+        (word_file(), "vide"),
+    ],
+    ids=["doc", "protected", "pdf", "truncated", "empty"],
+)
+def test_unreadable_file_is_refused(user, content, message):
+    with pytest.raises(BusinessRuleError, match=message):
+        word_import.import_word_file(file=ContentFile(content, "texte.docx"), user=user)
+    assert not GuidelinePage.objects.exists()
+
+
+def test_zip_bomb_is_stopped(monkeypatch):
+    limits = ResourceLimits(0, 10 * MEGABYTE, 5, word_import.WORD_LIMITS.message)
+    monkeypatch.setattr(word_import, "WORD_LIMITS", limits)
+    with zipfile.ZipFile(file := BytesIO(), "w", zipfile.ZIP_DEFLATED, compresslevel=1) as archive:
+        archive.writestr("word/document.xml", bytes(80 * MEGABYTE))
+    with pytest.raises(BusinessRuleError, match="Ce document est trop volumineux"):
+        word_import.read_word_file(ContentFile(file.getvalue()))
+
+
+def test_import_creates_one_draft_whose_marks_block_validation(user):
+    parts = paragraph("<m:oMath/>"), picture()
+    lifecycle, _ = word_import.import_word_file(file=upload(*parts), user=user)
+    with pytest.raises(BusinessRuleError, match="existe déjà"):
+        word_import.import_word_file(file=upload(*parts), user=user)
+    page = GuidelinePage.objects.get()
+    assert (page.title, page.slug, page.live) == ("Cancer du rein", "cancer-du-rein", False)
+    assert page.get_latest_revision_as_object().body[1].value["image"].width == 30
+    errors = " ".join(validation_checks.get_validation_errors(page.latest_revision.content))
+    assert "formule non convertie" in errors
+    assert "description de l’image" in errors
+    assert lifecycle.page == page
+
+
+def test_new_version_keeps_block_ids_pictures_and_what_word_cannot_give(user):
+    def chapter(title, text):
+        return paragraph(title, "Heading1") + paragraph(text)
+
+    summary, drugs = chapter("L’essentiel", "Opérer."), chapter("Traitement", "Donner 85 mg le matin.")
+    lifecycle, _ = word_import.import_word_file(file=upload(summary, drugs, picture()), user=user)
+    before = GuidelinePage.objects.get().get_latest_revision_as_object()
+    before.body.insert(2, ("callout", {"tone": "warning", "title": "Vigilance", "text": "<p>Peser.</p>"}))
+    before = before.save_revision().as_object()
+    parts = summary.replace("Opérer", "Surveiller"), chapter("Bilan", "Scanner."), drugs.replace("85", "65")
+    word_import.import_word_file(file=upload(*parts, picture()), user=user, lifecycle=lifecycle)
+    after = GuidelinePage.objects.get().get_latest_revision_as_object()
+    old_ids = [block.id for block in before.body]
+    assert [old_ids.index(block.id) if block.id in old_ids else None for block in after.body] == [
+        0,
+        None,
+        1,
+        2,
+        3,
+    ]
+    assert get_image_model().objects.count() == 1
+    changes = get_changes(before, after)
+    assert len(changes) == 3
+    assert '<span class="deletion">85</span><span class="addition">65</span>' in changes[2]
+
+
+def test_text_under_review_or_locked_by_someone_else_is_not_replaced(site, user, staff):
+    lifecycle = making.draft(site)
+    GuidelinePage.objects.update(locked=True, locked_by=staff("editor_in_chief"))
+    with pytest.raises(BusinessRuleError, match="Cette page est verrouillée"):
+        word_import.import_word_file(file=upload(paragraph("Texte")), user=user, lifecycle=lifecycle)
+    GuidelinePage.objects.update(locked=False)
+    making.reviewed(lifecycle)
+    with pytest.raises(BusinessRuleError, match="Ce texte est verrouillé"):
+        word_import.import_word_file(file=upload(paragraph("Texte")), user=user, lifecycle=lifecycle)
+
+
+def test_import_needs_the_permissions_on_pages(site, staff):
+    lifecycle, stranger = making.draft(site), staff("accountant")
+    with pytest.raises(BusinessRuleError, match="ne pouvez pas ajouter"):
+        word_import.import_word_file(file=upload(paragraph("Texte")), user=stranger)
+    with pytest.raises(BusinessRuleError, match="pas le droit"):
+        word_import.import_word_file(file=upload(paragraph("Texte")), user=stranger, lifecycle=lifecycle)
