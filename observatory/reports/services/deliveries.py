@@ -18,6 +18,7 @@ from association.people.recipients import Recipient
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.pacing import pace
 from cms.mail.models import State
 from cms.mail.services import AttachmentFile, queue_email
 from cms.ops.jobs.recovery import resumable
@@ -128,7 +129,7 @@ def queue_pending_edition_emails(edition_id: int) -> None:
     edition, page_url = Edition.objects.defer("content").get(pk=edition_id), ObservatoryPage.address()
     if not (page_url and edition.published_on):
         return
-    for delivery_id in list(pending.values_list("pk", flat=True)):
+    for delivery_id in pace(list(pending.values_list("pk", flat=True))):
         with transaction.atomic():
             if (
                 delivery := pending.select_for_update(of=("self",))
