@@ -12,21 +12,22 @@ Ring = Sequence[Sequence[float]]
 
 @dataclass(frozen=True)
 class Block:
-    """A heading, some text, a list, a table, a chart, a map, or a row of key figures or of signature boxes.
+    """A heading, some text, a list, a table, a chart, a picture, or a row of key figures or signature boxes.
 
     Attributes:
-        text: One line per paragraph or list item. For a chart or a map, its title.
+        text: One line per paragraph or list item. For a picture, its alternative text.
         lead: Bold words that come before the text.
         rows: For a table, the headings and then at least one row. For signatures, (role, name, note) for each
-            box, and for key figures (value, label, note). For named items, (name, details). For bars and a
-            map, (label, number written in French).
-        parts: For rich text, the result of html_to_parts().
+            box, and for key figures (value, label, note). For named items and facts, (name, details). For
+            bars and a map, (label, number written in French). For curves, (label, their values in words).
+        parts: For rich text, the result of html_to_parts(). For curves, one or two, as the `year_curve` tag
+            takes them. For a picture, a dictionary with its "file" as bytes and its "width" in millimetres.
         outlines: For a map, the outline of each area, by label.
     """
 
     kind: Literal[
         "heading", "subheading", "text", "rich_text", "note", "quote", "list", "named_items", "table",
-        "key_figures", "bars", "map", "signatures", "page_break",
+        "facts", "key_figures", "bars", "map", "curves", "picture", "signatures", "page_break",
     ]  # fmt: skip
     text: str = ""
     lead: str = ""
@@ -40,7 +41,7 @@ class Cover:
     """The first page of a long document, which a table of contents follows.
 
     Attributes:
-        logo: A PNG or an SVG file. Word only shows the former.
+        logo: A PNG or an SVG file.
         outlines: The areas drawn under the title, by name.
     """
 
@@ -63,6 +64,29 @@ def make_table(headings: Sequence[str], rows: Sequence[Sequence[str | int]]) -> 
     """Return a table without the columns that are empty in every row."""
     columns = [column for column in zip(headings, *rows, strict=True) if set(column[1:]) != {""}]
     return Block("table", rows=list(zip(*columns, strict=True)))
+
+
+def make_picture(file: bytes, ratio: float, description: str) -> Block:
+    """Return a JPEG or PNG picture that fits in 166 by 85 mm. `ratio` is its width over its height."""
+    return Block("picture", description, parts=[{"file": file, "width": min(166, round(85 * ratio)) or 1}])
+
+
+def make_curves(curves: Sequence[dict]) -> list[Block]:
+    """Lay out curves two to a row, so that a page can break between the rows."""
+    return [
+        Block(
+            "curves",
+            parts=pair,
+            rows=[
+                (
+                    curve["label"],
+                    ", ".join(f"{point['text']} en {point['year']}" for point in curve["points"]),
+                )
+                for curve in pair
+            ],
+        )
+        for pair in (curves[start : start + 2] for start in range(0, len(curves), 2))
+    ]
 
 
 def render_pdf(document: BlockDocument) -> bytes:

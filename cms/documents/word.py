@@ -1,16 +1,21 @@
-"""The rendering of a BlockDocument as an editable Word file that uses only Word's built-in styles."""
+"""The rendering of a BlockDocument as an editable Word file that uses only Word's built-in styles.
+
+The look of those styles, the tables and the cover are WordprocessingML, in templates/cms/documents/word/.
+"""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import asdict
 from io import BytesIO
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.conf import settings
+from django.template.loader import render_to_string
 
 from cms.documents.blocks import Block, BlockDocument, render_png
-from cms.documents.pdf import to_template_value
+from cms.documents.pdf import compile_png, to_template_value
 from cms.mail import identity
 
 if TYPE_CHECKING:
@@ -29,50 +34,67 @@ PARAGRAPH_STYLES = {
 #: The font attribute that each inline node of rich text turns on.
 FONT_ATTRIBUTES = {"strong": "bold", "emph": "italic", "sup": "superscript", "sub": "subscript"}
 LIST_STYLES = {"list": "List Bullet", "enum": "List Number"}
+#: The width of the text, in twentieths of a point, and the most characters by which a column is widened.
+TEXT_WIDTH, MAX_COLUMN_CHARACTERS = 9411, 50
+#: A cell that is aligned to the right: a number with its unit, or what stands for one.
+NUMBER_PATTERN = re.compile(
+    r"[−+]?\d[\d\s,]*(%|€|jours|points?|sur\s\d+)?\*?|–?|masqué|stable|non comparable.*|rupture de série"
+)
 
 
 def render_docx(source: BlockDocument) -> bytes:
     """Render an A4 document in French, with the network's name in the header and page numbers."""
     data = to_template_value(asdict(source))  # Word refuses control characters.
-    document = _create_document(data["title"], data["reference"])
-    if source.cover:
-        _add_cover(document, data["title"], data["cover"]["note"], source.cover.logo)
-    else:
-        document.add_heading(data["title"], 0)
+    document = _create_document(data["title"], data["reference"], is_long=bool(source.cover))
     with identity.cache_identity():
         for block in (Block(**fields) for fields in data["blocks"]):
             BLOCK_WRITERS.get(block.kind, _add_paragraphs)(document, block)
+        if source.cover:
+            _add_cover(document, data["title"], **data["cover"])
     file = BytesIO()
     document.save(file)
     return file.getvalue()
 
 
-def _create_document(title: str, reference: str) -> Document:
+def _render_xml(name: str, **context: object) -> list:
+    """Return the children of the root element of a template of templates/cms/documents/word/."""
+    from docx.oxml import parse_xml
+
+    network = identity.get_current_identity()
+    context |= {"network": to_template_value(network.name), "colour": network.colour.lstrip("#")}
+    return list(parse_xml(render_to_string(f"cms/documents/word/{name}.xml", context).strip()))
+
+
+def _add_xml(document: Document, name: str, **context: object) -> None:
+    document.element.body[-1:-1] = _render_xml(name, **context)  # The last child describes the page.
+
+
+def _create_document(title: str, reference: str, is_long: bool) -> Document:
     import docx
-    from docx.oxml import OxmlElement
     from docx.oxml.ns import qn
-    from docx.shared import Mm, Pt, RGBColor
+    from docx.shared import Mm
 
     document, network = docx.Document(), identity.get_current_identity()
     document.core_properties.title = title
     document.core_properties.author = network.name
     document.core_properties.language = "fr-FR"
-    document.styles["Normal"].font.size = Pt(11)
-    document.styles["Title"].font.size = Pt(20)
-    for style in ("Title", "Heading 1", "Heading 2", "Caption"):
-        document.styles[style].font.color.rgb = RGBColor.from_string(network.colour.lstrip("#").upper())
+    styles = [*document.styles.element, *_render_xml("styles", is_long=is_long)]
+    document.styles.element[:] = list(
+        {style.get(qn("w:styleId"), style.tag): style for style in styles}.values()
+    )
     for language in document.styles.element.iter(qn("w:lang")):  # This selects the spelling checker.
         language.set(qn("w:val"), "fr-FR")
     (page,) = document.sections
     page.page_width, page.page_height = Mm(210), Mm(297)
     page.left_margin = page.right_margin = Mm(22)
+    page.different_first_page_header_footer = is_long
     demo = "Démonstration : document fictif" if settings.DEMO else ""
     page.header.paragraphs[0].text = " – ".join(filter(None, [network.name, reference, demo]))
     footer = [*network.postal_address.splitlines(), network.legal_details, "Page "]
     page.footer.paragraphs[0].text = " · ".join(filter(None, to_template_value(footer)))
-    page_number = OxmlElement("w:fldSimple")
-    page_number.set(qn("w:instr"), "PAGE")
-    page.footer.paragraphs[0]._p.append(page_number)
+    page.footer.paragraphs[0]._p.extend(_render_xml("page_number"))
+    if not is_long:
+        document.add_heading(title, 0)
     return document
 
 
@@ -90,41 +112,38 @@ def _add_paragraphs(document: Document, block: Block) -> None:
 
 
 def _add_table(document: Document, block: Block) -> None:
-    """Add a table whose header row is repeated on each page."""
-    from docx.oxml import OxmlElement
+    """Add a table whose header is repeated on each page, with columns as wide as their text needs."""
+    rows = [[str(cell).split("\n") for cell in row] for row in block.rows]
+    columns = list(zip(*rows, strict=True))
+    lengths = [
+        6
+        + min(
+            MAX_COLUMN_CHARACTERS,
+            max(map(len, [*heading[0].split(), *(line for cell in cells for line in cell)])),
+        )
+        for heading, *cells in columns
+    ]
+    layout = [
+        {
+            "width": str(TEXT_WIDTH * length // sum(lengths)),
+            "is_numeric": all(NUMBER_PATTERN.fullmatch(cell[0]) for cell in column[1:]),
+        }
+        for length, column in zip(lengths, columns, strict=True)
+    ]
+    _add_xml(document, "table", columns=layout, rows=[list(zip(row, layout, strict=True)) for row in rows])
 
-    headings, *rows = block.rows
-    table = document.add_table(rows=1, cols=len(headings), style="Table Grid")
-    for cell, heading in zip(table.rows[0].cells, headings, strict=True):
-        cell.paragraphs[0].add_run(str(heading)).bold = True
-    table.rows[0]._tr.get_or_add_trPr().append(OxmlElement("w:tblHeader"))
-    for row in rows:
-        for cell, value in zip(table.add_row().cells, row, strict=True):
-            cell.text = str(value)
-    document.add_paragraph()
 
-
-def _add_signatures(document: Document, block: Block) -> None:
+def _add_cover(document: Document, title: str, note: str, logo: list[int], **_: object) -> None:
+    """Put the cover and the contents before the text. The word processor computes the page numbers."""
     from docx.shared import Mm
 
-    table = document.add_table(rows=1, cols=len(block.rows), style="Table Grid")
-    table.rows[0].height = Mm(34)
-    for cell, (role, name, note) in zip(table.rows[0].cells, block.rows, strict=True):
-        cell.paragraphs[0].add_run(str(role)).bold = True
-        cell.add_paragraph(str(name))
-        cell.add_paragraph(str(note))
-
-
-def _add_cover(document: Document, title: str, note: str, logo: bytes) -> None:
-    from docx.shared import Mm, Pt
-
-    if logo.startswith(b"\x89PNG"):
-        document.add_picture(BytesIO(logo), height=Mm(24))._inline.docPr.set("descr", "Logo")
-    heading = document.add_heading(title, 0)
-    heading.paragraph_format.space_before, heading.runs[0].font.size = Mm(60), Pt(36)
-    document.add_paragraph(identity.get_current_identity().name, "Subtitle")
-    document.add_paragraph(note)
-    document.add_page_break()
+    headings = [paragraph for paragraph in document.paragraphs if paragraph._p.style == "Heading1"]
+    for number, heading in enumerate(headings):
+        heading._p.extend(_render_xml("bookmark", number=str(number)))
+    png = compile_png("cms/documents/logo.typ", {"logo": logo})
+    document.add_picture(BytesIO(png), height=Mm(22))._inline.docPr.set("descr", "Logo")
+    cover = _render_xml("cover", title=title, note=note, headings=[heading.text for heading in headings])
+    document.element.body[:0] = [document.paragraphs[-1]._p, *cover]
 
 
 def _add_rich_text(
@@ -151,42 +170,35 @@ def _add_rich_text(
             _add_rich_text(document, part["children"], paragraph or document.add_paragraph(style=style))
 
 
-def _add_named_items(document: Document, block: Block) -> None:
-    for name, details in block.rows:
-        paragraph = document.add_paragraph(style="List Bullet")
-        paragraph.add_run(str(name)).bold = True
-        paragraph.add_run(f" – {details}" if details else "")
+def _add_picture(document: Document, file: bytes, width_mm: int, description: str) -> None:
+    from docx.shared import Mm
 
-
-def _add_key_figures(document: Document, block: Block) -> None:
-    """Add the figures in a table without borders, two to a row."""
-    from docx.shared import Pt
-
-    table = document.add_table(rows=(len(block.rows) + 1) // 2, cols=2)
-    for index, (value, label, note) in enumerate(block.rows):
-        cell = table.cell(*divmod(index, 2))
-        font = cell.paragraphs[0].add_run(str(value)).font
-        font.bold, font.size = True, Pt(20)
-        cell.paragraphs[0].add_run(f"\n{label}")
-        cell.add_paragraph(str(note), "Caption")
+    document.add_picture(BytesIO(file), width=Mm(width_mm))._inline.docPr.set("descr", description)
 
 
 def _add_drawing(document: Document, block: Block) -> None:
     """Add a chart or a map as a picture, whose alternative text gives its figures."""
-    from docx.shared import Mm
+    _add_picture(
+        document, render_png(block), 166, " ; ".join(f"{label} : {value}" for label, value in block.rows)
+    )
 
-    document.add_heading(block.text, 2)
-    picture = document.add_picture(BytesIO(render_png(block)), width=Mm(166))
-    picture._inline.docPr.set("descr", " ; ".join(f"{label} : {value}" for label, value in block.rows))
+
+def _add_photograph(document: Document, block: Block) -> None:
+    picture = cast(dict, block.parts[0])
+    _add_picture(document, bytes(picture["file"]), picture["width"], block.text)
+    document.paragraphs[-1].paragraph_format.keep_with_next = True  # Its caption follows.
 
 
 BLOCK_WRITERS = {
     "table": _add_table,
-    "signatures": _add_signatures,
+    "facts": lambda document, block: _add_xml(document, "facts", rows=block.rows),
+    "signatures": lambda document, block: _add_xml(document, "signatures", boxes=block.rows),
+    "key_figures": lambda document, block: _add_xml(document, "key_figures", figures=block.rows),
     "rich_text": lambda document, block: _add_rich_text(document, block.parts),
-    "named_items": _add_named_items,
-    "key_figures": _add_key_figures,
+    "named_items": lambda document, block: _add_xml(document, "named_items", rows=block.rows),
     "bars": _add_drawing,
     "map": _add_drawing,
+    "curves": _add_drawing,
+    "picture": _add_photograph,
     "page_break": lambda document, block: document.add_page_break(),
 }

@@ -23,7 +23,7 @@
   outline(title: none, target: heading.where(level: 2, outlined: true), indent: 0pt)
 }
 
-#let is-number(cell) = type(cell) == int or cell.match(regex("^[−+]?\d[\d\s,]*(%|€|jours|points?|sur\s\d+)?$|^(–|masqué|stable|non comparable.*|rupture de série)$")) != none
+#let is-number(cell) = type(cell) == int or cell.match(regex("^[−+]?\d[\d\s,]*(%|€|jours|points?|sur\s\d+)?\*?$|^(–|masqué|stable|non comparable.*|rupture de série)$")) != none
 
 // The lines of a cell after the first are a note.
 #let cell(value) = {
@@ -75,11 +75,20 @@
     if part.rows.len() > 6 and part.rows.all(row => row.join().len() < 70) {
       grid(columns: (1fr, 1fr), gutter: 6mm, ..part.rows.chunks(calc.ceil(part.rows.len() / 2)).map(items))
     } else { items(part.rows) }
-  } else if part.kind in ("bars", "map") {
-    block(above: 16pt, breakable: false, sticky: next == "note", {
-      heading(level: 3, part.text)
-      drawing(part)
-    })
+  } else if part.kind in ("bars", "map", "curves") {
+    block(breakable: false, sticky: next == "note", drawing(part))
+  } else if part.kind == "picture" {
+    let (file, width) = part.parts.first()
+    block(above: 14pt, sticky: next == "note", image(bytes(file), width: width * 1mm, alt: part.text))
+  } else if part.kind == "facts" {
+    set text(size: 9.5pt)
+    block(breakable: part.rows.flatten().join().len() > 2000, grid(
+      columns: (36mm, 1fr),
+      inset: (x: 8pt, y: 6pt),
+      fill: (column, _) => if column == 0 { teal.lighten(93%) },
+      stroke: (y: 0.5pt + line-colour),
+      ..part.rows.map(((name, details)) => (strong(name), lines(details))).flatten(),
+    ))
   } else if part.kind == "quote" {
     block(sticky: true, inset: (left: 8pt, y: 2pt), stroke: (left: 1.5pt + line-colour), {
       par(strong(part.lead))
@@ -94,8 +103,13 @@
     set text(size: 8.5pt) if is-long
     set table.cell(breakable: false) if is-long
     set table(fill: (_, row) => if row == 0 { teal.lighten(90%) }) if is-long
-    block(breakable: rows.len() > if is-long { 14 } else { 8 }, table(
-      columns: numeric.map(is-number => if not is-number { 1fr } else if is-long { 28mm } else { auto }),
+    // In a long document, a column of text is as wide as its longest cell asks for, within limits.
+    let share(rank) = calc.clamp(calc.max(..part.rows.map(row => str(row.at(rank)).len())) + 6, 14, 60) * 1fr
+    let number-width = if headings.len() > 5 { auto } else if headings.len() > 4 { 21mm } else { 35mm }
+    block(breakable: rows.len() > if is-long { 14 } else { 8 } or (is-long and rows.flatten().map(str).join().len() > 1500), sticky: is-long and next == "note" and rows.len() <= 14, table(
+      columns: numeric.enumerate().map(((rank, is-number)) => if is-long {
+        if is-number { number-width } else { share(rank) }
+      } else if is-number { auto } else { 1fr }),
       align: numeric.map(is-number => if is-number { right } else { left }),
       inset: (x: 6pt, y: 5pt),
       table.header(..headings.map(strong)),

@@ -1,5 +1,5 @@
 // The charts, maps and cover of a document made of blocks: cms/documents/blocks.py.
-#import "/cms/documents/letterhead.typ": data, ink, line-colour, mark, soft, teal
+#import "/cms/documents/letterhead.typ": data, ink, line-colour, madder, mark, soft, teal
 
 // "1 204,5 €" → 1204.5. A masked or unknown value has no bar.
 #let number(cell) = float("0" + str(cell).replace(regex("[^\d,]"), "").replace(",", "."))
@@ -68,7 +68,49 @@
   )
 }
 
-#let drawing(part) = if part.kind == "map" { map(part.rows, part.outlines) } else { bars(part.rows) }
+// A curve over the years, from zero, with its values. Some are left out when they would touch.
+#let year-curve(curve, width) = {
+  let (points, target) = (curve.points, curve.target)
+  let (first, last) = (points.first().year, points.last().year)
+  let highest = calc.max(0.1, ..(..points, target).filter(mark => mark != none).map(mark => float(mark.number)))
+  let (zero, side) = (29mm, 5mm)
+  let step = (width - 2 * side) / (last - first)
+  let y(mark) = zero - 23mm * float(mark.number) / highest
+  let position(point) = (side + step * (point.year - first), y(point))
+  let centred(x, y, body) = place(top + left, dx: x - 12mm, dy: y, box(width: 24mm, align(center, body)))
+  let every = calc.ceil(calc.max(..points.map(point => point.text.clusters().len())) * 1.5mm / step)
+  block(below: 4pt, text(size: 9pt, {
+    strong(curve.label)
+    if target != none { text(fill: madder)[ #box[– cible\u{a0}: #target.text]] }
+  }))
+  set text(size: 7pt)
+  let values = points.map(point => point.text + " en " + str(point.year)).join(", ")
+  figure(alt: values, box(width: width, height: zero + 4.5mm, {
+    place(top + left, line(start: (0mm, zero), end: (width, zero), stroke: 0.5pt + line-colour))
+    if target != none { place(top + left, line(start: (0mm, y(target)), end: (width, y(target)), stroke: 0.5pt + madder)) }
+    for (start, end) in points.windows(2) {
+      let stroke = (paint: teal, thickness: 1.4pt, cap: "round", dash: if not end.is_comparable { (0.1pt, 3pt) })
+      place(top + left, line(start: position(start), end: position(end), stroke: stroke))
+    }
+    for point in points {
+      let (x, y) = position(point)
+      place(top + left, dx: x - 2pt, dy: y - 2pt, circle(radius: 2pt, fill: teal))
+      if calc.rem(last - point.year, every) == 0 {
+        centred(x, y - 4mm, box(fill: white, outset: 1pt, text(weight: if point.year == last { "bold" } else { "regular" }, point.text)))
+      }
+      centred(x, zero + 1.8mm, text(fill: soft, str(point.year)))
+    }
+  }))
+}
+
+#let curves(pair) = grid(
+  columns: (1fr,) * pair.len(),
+  column-gutter: 8mm,
+  align: bottom,
+  ..pair.map(curve => year-curve(curve, if pair.len() == 1 { 164mm } else { 78mm })),
+)
+
+#let drawing(part) = if part.kind == "map" { map(part.rows, part.outlines) } else if part.kind == "curves" { curves(part.parts) } else { bars(part.rows) }
 
 #let cover-page(cover) = page(margin: 0mm, header: none, footer: none, grid(
   columns: 100%,
