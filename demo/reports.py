@@ -11,6 +11,7 @@ from cms.documents import pdf
 from cms.site.pages.models import NewsPage
 from demo import submissions
 from demo.writing import apply_typography
+from observatory.indicators.services import store_yearly_values
 from observatory.models import Edition, EditionDelivery, FinanceLine, Highlight
 from observatory.reports import drafts
 from observatory.reports.models import Chapter
@@ -54,6 +55,7 @@ ACCOUNTS = [
 
 def make(staff, coordinator):
     submissions.make(staff, YEARS)
+    store_yearly_values()
     for rank, year in enumerate(YEARS):
         report, is_closed = open_report(year=year, user=staff), year != YEARS[-1]
         written = {"written_at": timezone.now(), "written_by": coordinator}
@@ -91,6 +93,7 @@ def make(staff, coordinator):
         drafts.draft_report(year=year, user=staff)
         if is_closed:
             _publish(year, staff)
+    store_yearly_values()  # The accounts are now known too.
 
 
 def _publish(year, staff):

@@ -52,6 +52,12 @@ PROJECTS = (
     "Le médecin traitant assure une consultation sur deux.",
      [("lancement", -700)], []),
 )  # fmt: skip
+RESULTS = {
+    "projet": "Huit salles sur douze sont équipées. Cinq RCP se tiennent désormais à distance.",
+    "plan": "Chaque pharmacien n’assure plus qu’une garde de fin de semaine sur trois.",
+    "etude": "L’attente médiane est de 12 jours. Elle va de 8 à 19 jours selon le département.",
+    "evaluation": "L’évaluateur juge le réseau utile à ses membres, et fait deux recommandations.",
+}
 #: (funder, title, purpose, euros, years from the current one).
 GRANTS = (
     ("Agence de santé de l’Exemple", "Fonctionnement du réseau",
@@ -137,6 +143,7 @@ def _projects(leads, content):
             kind=kind,
             title=apply_typography(title),
             summary=apply_typography(summary),
+            results=RESULTS.get(kind, ""),
             lead=lead,
             public=kind != "relecture",
             evaluator="Cabinet de l’Exemple" * (kind == "evaluation"),

@@ -18,7 +18,7 @@ from observatory.activity.models import Alert, Bulletin, ExcludedPeriod
 from observatory.configuration import ObservatorySettings
 from observatory.reports.downloads import download_edition_file
 from observatory.reports.models import Edition
-from observatory.reports.rendering import LEGEND, add_html_bars, get_figure_table
+from observatory.reports.rendering import LEGEND, get_coverage_table, get_figure_table
 from observatory.sentinels.models import Cycle
 
 COLUMN_HEADINGS = {
@@ -172,11 +172,12 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
             "chapters": [
                 (
                     chapter,
-                    list(map(add_html_bars, chapter["tables"])),
+                    [table | {"cells": [table["headings"], *table["rows"]]} for table in chapter["tables"]],
                     get_figure_table(chapter, edition.year),
                 )
                 for chapter in edition.content["chapters"]
             ],
+            "coverage": get_coverage_table(edition.content),
             "legend": LEGEND,
             "later": edition.get_later_editions().published().defer("content").first(),
             "annexes": [

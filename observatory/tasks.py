@@ -3,7 +3,7 @@
 from association.people.services.follow_up_tasks import send_overdue_reminders
 from cms.ops.jobs.registry import periodic
 from observatory.activity import services
-from observatory.indicators.services import snapshot_year_end_values
+from observatory.indicators.services import snapshot_year_end_values, store_yearly_values
 from observatory.models import Extract, Lesson, Sentinel
 from observatory.reports.services.deliveries import update_edition_deliveries
 from observatory.reports.services.reports import remind_chapter_owners
@@ -41,4 +41,7 @@ periodic("observatory.edition_deliveries", label="Enregistrer la remise des rapp
 )
 periodic("observatory.year_end", label="Archiver les chiffres de fin d’année", cron="10 0 * * *")(
     snapshot_year_end_values
+)
+periodic("observatory.curves", label="Recalculer les courbes des indicateurs", cron="20 * * * *")(
+    store_yearly_values
 )

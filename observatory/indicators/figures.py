@@ -19,6 +19,7 @@ from observatory.indicators.rules import (
     WHOLE_YEAR,
     Coverage,
     ExpectedResponse,
+    Unit,
     Value,
     YearOnYearComparison,
     compare_parts,
@@ -26,6 +27,7 @@ from observatory.indicators.rules import (
 )
 from observatory.indicators.sources import INDICATOR_SOURCES, boards, get_first_recorded_year
 from observatory.indicators.sources.year import ReportingYear, get_recorded_lines
+from observatory.indicators.value_fields import is_mean
 from observatory.submissions.models import Submission
 
 Status = IndicatorValue.Status
@@ -195,20 +197,24 @@ class IndicatorFigure:
 
     @property
     def text(self) -> str:
-        return rules.format_indicator_value(self.number, self.indicator.unit)
+        return rules.format_value(self.reading.value, self.indicator.unit)
 
     @property
     def before(self) -> str:
         """The previous year's value, formatted."""
-        return rules.format_indicator_value(self._number(self.earlier), self.indicator.unit)
+        return rules.format_value(self.earlier.value, self.indicator.unit)
 
     @property
     def has_series_break(self) -> bool:
         return self.indicator.has_series_break_in(self.year)
 
     @property
-    def terms(self) -> str:
-        return rules.format_terms(self.reading.value, self.indicator.unit)
+    def base(self) -> str:
+        """What a ratio is computed on: « 154 sur 174 », or for a mean « Patients traités : 7 664 »."""
+        value, definition = self.reading.value, self.indicator.get_definition(self.year)
+        if self.text and definition and is_mean(self.indicator):
+            return f"{definition.denominator} : {rules.format_value(Value(value.denominator), Unit.COUNT)}"
+        return "" if rules.has_small_base(value) else rules.format_terms(value, self.indicator.unit)
 
     @property
     def source_url(self) -> str:
@@ -258,19 +264,32 @@ class IndicatorFigure:
 
     @property
     def move(self) -> Decimal | None:
-        """The change since the previous year, in points for a percentage and otherwise in per cent."""
-        if self.comparison is None:
+        """The change since the previous year, in points for a percentage and otherwise in per cent.
+
+        It is None if the years cannot be compared, and for a ratio on a small base.
+        """
+        if self.comparison is None or any(map(rules.has_small_base, self.comparison[:2])):
             return None
         unit = self.indicator.unit
         return rules.get_change(self.comparison.now.number(unit), self.comparison.before.number(unit), unit)
 
     @property
     def change(self) -> str:
-        """The formatted change, or the reason why two known values are not compared."""
+        """The formatted change, or the reason why two known values are not compared.
+
+        The change of a small count is a difference, « +2 », and not a percentage.
+        """
         if self.has_series_break:
             return "rupture de série"
         if self.comparison is None and self.text and self.before:
             return "non comparable" if self.current.year.is_over else "non comparable (année en cours)"
+        if (
+            self.move
+            and self.indicator.unit not in rules.RATIO_UNITS
+            and self.comparison.before.numerator < rules.MIN_PERCENT_BASE
+        ):
+            gap = self.comparison.now.numerator - self.comparison.before.numerator
+            return "+" * (gap > 0) + rules.format_indicator_value(gap, self.indicator.unit)
         return rules.format_indicator_change(self.move, self.indicator.unit)
 
     @property

@@ -87,6 +87,9 @@ class Indicator(models.Model):
         "publié", default=True, help_text="Décochez pour l’exclure du rapport et du tableau de bord publiés."
     )
     in_use = models.BooleanField("suivi", default=True)
+    #: What the curves draw, kept by `store_yearly_values()`: for each year, the value as it is published and
+    #: whether it can be compared with that of the year before.
+    yearly_values = models.JSONField("valeurs par année", default=dict, editable=False)
 
     class Meta:
         verbose_name = "indicateur"

@@ -17,6 +17,8 @@ from cms.core.french import format_count
 MIN_MEDIAN_VALUES = 5
 #: A larger relative change since last year requires an explanation.
 LARGE_CHANGE_RATIO = Decimal("0.3")
+#: No percentage is printed on a smaller base, where a single case weighs more than five points.
+MIN_PERCENT_BASE = 20
 
 
 class Unit(TextChoices):
@@ -81,6 +83,18 @@ def format_terms(value: Value | None, unit: str) -> str:
     return (" sur " if unit == Unit.PERCENT else " divisé par ").join(
         format_indicator_value(term, Unit.COUNT) for term in value
     )
+
+
+def has_small_base(value: Value | None) -> bool:
+    """Return whether a value is a ratio whose denominator is too small for a percentage."""
+    return bool(value and value.denominator and value.denominator < MIN_PERCENT_BASE)
+
+
+def format_value(value: Value | None, unit: str) -> str:
+    """Format a value with its unit. A rate on a small base is given as its terms: « 8 sur 9 »."""
+    if unit == Unit.PERCENT and has_small_base(value):
+        return format_terms(value, unit)
+    return format_indicator_value(value.number(unit) if value else None, unit)
 
 
 def get_change(now: Decimal | None, before: Decimal | None, unit: str) -> Decimal | None:
@@ -200,15 +214,15 @@ def describe_response_rate(expected: Sequence[ExpectedResponse]) -> str:
     """Describe responses as « 31 réponses sur 35 (88,6 %), 80 % à temps, 78 % de l’activité ».
 
     An organisation of unknown activity gets the mean weight of the others. The share of activity is omitted
-    when no weight is known. The result is "" if nobody was asked.
+    when no weight is known, and every percentage when few were asked. The result is "" if nobody was asked.
     """
     if not expected:
         return ""
     asked, counted = len(expected), sum(response.counted for response in expected)
-    text = (
-        f"{format_count(counted, 'réponse')} sur {asked} ({_format_percent(counted, asked)}), "
-        f"{_format_percent(sum(response.on_time for response in expected), asked)} à temps"
-    )
+    text, on_time = f"{format_count(counted, 'réponse')} sur {asked}", sum(item.on_time for item in expected)
+    if asked < MIN_PERCENT_BASE:
+        return f"{text}, {on_time} à temps"
+    text += f" ({_format_percent(counted, asked)}), {_format_percent(on_time, asked)} à temps"
     known = [response.weight for response in expected if response.weight is not None]
     if not sum(known):
         return text

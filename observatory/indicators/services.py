@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 from decimal import Decimal
+from itertools import pairwise
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -13,11 +14,13 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
-from observatory.indicators.figures import as_value
+from observatory.indicators.curves import CURVE_YEARS
+from observatory.indicators.figures import IndicatorFigure, YearMeasurements, as_value
 from observatory.indicators.rules import RATIO_UNITS, Value
 from observatory.indicators.sources import INDICATOR_SOURCES, SNAPSHOT_CODES
 from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Definition, Indicator, IndicatorValue, ObservatorySettings, Target
+from observatory.reports.content import serialize_figure
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -149,3 +152,16 @@ def snapshot_year_end_values() -> None:
                 value=value,
                 source=f"État du site au {french_date(today())}",
             )
+
+
+def store_yearly_values() -> None:
+    """Compute the indicators again for each year that a report's curves may show, and store what changed."""
+    years = [YearMeasurements(year) for year in range(today().year - CURVE_YEARS - 2, today().year + 1)]
+    for indicator in Indicator.objects.prefetch_related("definitions", "targets"):
+        values = {
+            str(now.year.number): [figure["value"], figure["totals_comparable"]]
+            for before, now in pairwise(years)
+            if (figure := serialize_figure(IndicatorFigure(indicator, now, before)))["value"]
+        }
+        if values != indicator.yearly_values:
+            Indicator.objects.filter(pk=indicator.pk).update(yearly_values=values)

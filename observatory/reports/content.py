@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from base64 import b64encode
 from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import TYPE_CHECKING
@@ -13,8 +14,11 @@ from association.governance.bodies.signatories import get_signatories
 from association.governance.models import Seat
 from association.organisations.models import Organisation
 from cms.core.dated import today
-from cms.core.french import french_date
+from cms.core.french import format_count, french_date
+from cms.site.pages.images.image_serving import is_public_image
+from cms.site.pages.tables import MERGED_CELL, table_to_text
 from observatory.indicators import rules
+from observatory.indicators.curves import get_curve
 from observatory.indicators.figures import IndicatorFigure, YearlyFigures
 from observatory.indicators.models import Indicator, Topic
 from observatory.indicators.rules import Unit, Value
@@ -26,10 +30,13 @@ from observatory.reports import rules as reports_rules
 from observatory.reports.rendering import UNKNOWN, get_figures_by_code
 
 if TYPE_CHECKING:
+    from wagtail.blocks import StreamValue
+
     from observatory.reports.models import Chapter
 
 
 MAX_HEADLINES = 10
+PICTURE_SPEC = "max-1300x900|bgcolor-ffffff|format-jpeg|jpegquality-75"
 #: The fields of a published figure that are checked for changes, each with the suffix added to its label.
 COMPARED_FIELDS = {"value": "", "before": ", année précédente", "change": ", évolution", "target": ", cible"}
 #: These chapters need a text. The law requires activities, a self-evaluation, finances and accounts.
@@ -57,21 +64,23 @@ def _is_evolution_hidden(figure: IndicatorFigure) -> bool:
     return any(is_small_patient_count(figure.indicator, value) for value in revealed)
 
 
-def _are_terms_hidden(figure: IndicatorFigure) -> bool:
+def _are_terms_hidden(indicator: Indicator, value: Value | None) -> bool:
     """Tell whether the terms of a ratio would reveal a few patients, as « 38 sur 40 » does."""
-    value = figure.reading.value
-    is_rate = figure.indicator.unit == Unit.PERCENT and value and value.denominator
-    return is_small_patient_count(figure.indicator, value) or bool(
-        is_rate and is_small_patient_count(figure.indicator, Value(value.denominator - value.numerator))
+    is_rate = indicator.unit == Unit.PERCENT and value and value.denominator
+    return is_small_patient_count(indicator, value) or bool(
+        is_rate and is_small_patient_count(indicator, Value(value.denominator - value.numerator))
     )
 
 
 def serialize_figure(figure: IndicatorFigure) -> dict:
     """Return a figure as an edition stores it, with small patient counts masked."""
     indicator, reading = figure.indicator, figure.reading
+    # A rate on a small base is printed as its terms.
     is_masked, is_previous_masked = (
-        is_small_patient_count(indicator, reading.value),
-        is_small_patient_count(indicator, figure.earlier.value),
+        _are_terms_hidden(indicator, value)
+        if rules.has_small_base(value)
+        else is_small_patient_count(indicator, value)
+        for value in (reading.value, figure.earlier.value)
     )
     known, hides_evolution = figure.number is not None and not is_masked, _is_evolution_hidden(figure)
     definition = indicator.get_definition(figure.year)
@@ -96,7 +105,10 @@ def serialize_figure(figure: IndicatorFigure) -> dict:
         if move is not None and figure.comparison.basis
         else [],
         "totals_comparable": bool(figure.comparison and not figure.comparison.basis),
-        "terms": "" if _are_terms_hidden(figure) else figure.terms,
+        "terms": ""
+        if _are_terms_hidden(indicator, reading.value)
+        else rules.format_terms(reading.value, indicator.unit),
+        "base": "" if _are_terms_hidden(indicator, reading.value) else figure.base,
         "limit": reading.coverage.limit,
         "limit_before": figure.earlier.coverage.limit,
         "target": figure.target_text,
@@ -118,6 +130,27 @@ def serialize_table(
 
     cells = [[UNKNOWN if cell is None else text(cell) for cell in row] for row in rows]
     return {"title": title, "headings": headings, "rows": cells, "display": display, "note": note}
+
+
+def serialize_illustration(block: StreamValue.StreamChild) -> dict | None:
+    """Return a table as plain cells, or a copy of a public picture, which outlives the original."""
+    value = block.value
+    if block.block_type == "table":
+        lines = table_to_text(value["cells"], "\t").replace(MERGED_CELL, "").split("\n")
+        headings, *rows = (line.split("\t") for line in lines)
+        source = value["source"] and f"Source : {value['source']}"
+        return serialize_table(
+            value["caption"], headings, rows or [[""] * len(headings)], "chapter_table", source
+        )
+    if not ((image := value["image"]) and is_public_image(image)):
+        return None
+    note = " – ".join(filter(None, [value["caption"], str(getattr(image, "credit", ""))]))
+    with image.get_rendition(PICTURE_SPEC).open_file() as file:
+        return serialize_table("", [], [], "picture", note) | {
+            "jpeg": b64encode(file.read()).decode(),
+            "alt": image.contextual_alt_text or value["caption"] or image.title,
+            "ratio": f"{image.width / image.height:.3f}",
+        }
 
 
 class EditionContent:
@@ -192,13 +225,26 @@ class EditionContent:
     def _serialize_chapter(self, chapter: Chapter) -> dict:
         topic = chapter.topic
         tables = [table for read in CHAPTER_TABLES.get(topic, ()) for table in read(self.figures.now.year)]
-        tables = self._build_evaluation_tables() if topic == Topic.EVALUATION else tables
+        curves = self._serialize_curves(
+            item
+            for item in self.public
+            if topic == (Topic.EVALUATION if item.target else item.indicator.topic)
+        )
         return {
             "key": topic,
             "title": str(chapter),
             "text": self.render_text(chapter.text),
             "figures": self.get_topic_figures(topic),
-            "tables": [serialize_table(*table) for table in tables if table[2]],
+            "tables": [
+                *filter(None, map(serialize_illustration, chapter.illustrations)),
+                *(
+                    serialize_table(*table)
+                    for table in (self._build_evaluation_tables() if topic == Topic.EVALUATION else ())
+                    if table[2]
+                ),
+                *curves,
+                *(serialize_table(*table) for table in tables if table[2]),
+            ],
             "highlights": [
                 {"title": item.title, "on": french_date(item.on, "j F"), "url": item.url}
                 for item in self.highlights
@@ -206,19 +252,45 @@ class EditionContent:
             ],
         }
 
+    def _serialize_curves(self, figures: Iterable[IndicatorFigure]) -> list[dict]:
+        """Return at most one table, with the curves of the key figures and of those that have a target."""
+        curves = [
+            curve | {"label": curve["label"] + "*" * bool(serialized["limit"])}
+            for item in figures
+            if (item.indicator.headline or item.target)
+            and (serialized := self.by_code[item.indicator.code])
+            and (curve := get_curve(item, serialized["value"], serialized["before"]))["points"][1:]
+        ]
+        is_solid = all(point["is_comparable"] for curve in curves for point in curve["points"][1:])
+        note = (
+            ""
+            if is_solid
+            else "En pointillés : la période, les structures ou la définition changent d’une année à l’autre."
+        )
+        return (
+            [serialize_table("D’année en année", [], [], "curves", note) | {"curves": curves}]
+            if curves
+            else []
+        )
+
     def _build_evaluation_tables(self) -> list[tuple]:
-        with_target = [(item, self.by_code[item.indicator.code]) for item in self.public if item.target]
+        """Return the year's targets with their results, the missed ones first, and the actions decided."""
+        with_target = sorted(
+            ((item, self.by_code[item.indicator.code]) for item in self.public if item.target),
+            key=lambda pair: pair[1]["outcome"].startswith("atteinte"),
+        )
         targets = [
             (
-                serialized["label"],
+                serialized["label"]
+                + (item.target.validations and f"\nCible validée par : {item.target.validations}"),
                 serialized["target"],
-                (serialized["value"] or UNKNOWN)
-                + (f" ({serialized['limit']})" if serialized["value"] and serialized["limit"] else ""),
-                serialized["outcome"],
-                item.target.validations,
+                reports_rules.mark_partial(serialized) or None,
+                reports_rules.mark_partial(serialized, "before") or None,
+                serialized["outcome"] or "résultat inconnu",
             )
             for item, serialized in with_target
         ]
+        reached = sum(row[-1].startswith("atteinte") for row in targets)
         lessons = Lesson.objects.for_self_evaluation(self.year).select_related("indicator", "audit")
         actions = [
             (
@@ -231,11 +303,12 @@ class EditionContent:
         ]
         return [
             (
-                "Objectifs et résultats",
-                ["Indicateur", "Cible", "Résultat", "Bilan", "Validée par"],
+                f"Objectifs de {self.year} : {format_count(reached, 'cible atteinte')} sur {len(targets)}",
+                ["Indicateur", "Cible", str(self.year), str(self.year - 1), "Bilan"],
                 targets,
+                "chapter_table",
             ),
-            ("Plan d’actions", ["À propos de", "Action", "Échéance", "Statut"], actions),
+            ("Plan d’actions", ["À propos de", "Action", "Échéance", "Statut"], actions, "chapter_table"),
         ]
 
     def _serialize_domain(self, domain: Indicator.Domain) -> dict:
@@ -246,7 +319,10 @@ class EditionContent:
             "title": domain.label,
             "text": "",
             "figures": self._get_serialized(figures),
-            "tables": list(filter(None, map(self._build_centre_table, figures))),
+            "tables": [
+                *self._serialize_curves(figures),
+                *filter(None, map(self._build_centre_table, figures)),
+            ],
             "highlights": [],
         }
 
@@ -334,13 +410,13 @@ def _index_figures_and_tables(content: dict) -> dict[tuple[str, str], dict | lis
     """Index the figures and tables of an edition's content for comparison.
 
     The self-evaluation tables are left out, because they repeat figures and track ongoing actions. So are
-    the lists of names, which hold plans.
+    the lists of names and the projects, which hold plans, and the illustrations.
     """
     chapters = [item for item in content["chapters"] if item["key"] != Topic.EVALUATION]
     tables = {
         ("table", item["title"]): sorted(item["rows"])
         for chapter in chapters
         for item in chapter["tables"]
-        if item["display"] != "named_items"
+        if item["display"] in ("table", "bars", "map")
     }
     return {("figure", code): item for code, item in get_figures_by_code(content).items()} | tables

@@ -23,11 +23,13 @@ from cms.core.cleaners import MAX_URL_LENGTH
 from cms.core.dated import today
 from cms.imports.models import private_storage
 from cms.mail.models import Message
+from cms.site.pages.blocks import BODY_BLOCKS
+from cms.site.pages.fields import BodyField
 from observatory.indicators.models import Topic, amount_field, year_field
 
 LEGAL_BASIS = (
-    "Rapport établi selon la circulaire DHOS/CNAMTS/INCA/2007/357 relative aux réseaux régionaux de "
-    "cancérologie."
+    "Rapport établi selon la circulaire DHOS/CNAMTS/INCA/2007/357 et l’instruction DGOS/R3/INCA/2019/248, "
+    "relatives aux réseaux régionaux de cancérologie."
 )
 
 
@@ -56,6 +58,13 @@ class Chapter(models.Model):
     #: Figures are placeholders (rules.py). A text without `written_at` is the proposed draft.
     text = RichTextField(
         "texte", blank=True, features=["h3", "bold", "italic", "ol", "ul", "link", "report-figure"]
+    )
+    illustrations = BodyField(
+        [block for block in BODY_BLOCKS if block[0] in ("picture", "table")],
+        verbose_name="images et tableaux",
+        blank=True,
+        max_num=6,
+        help_text="Ils sont imprimés après le texte. Une image d’une collection privée ne l’est pas.",
     )
     owner = models.ForeignKey(
         settings.AUTH_USER_MODEL,
@@ -228,7 +237,7 @@ class Edition(models.Model):
     def get_backoffice_url(self):
         """Return the page that lists the edition: that of its report, or the dashboard of its year."""
         if self.kind == self.Kind.DASHBOARD:
-            return reverse("observatory_dashboard", query={"annee": self.year})
+            return reverse("observatory_dashboard", query={"annee": self.year, "tableau": 1})
         return f"{Report.objects.get(year=self.year).get_backoffice_url()}#onglet-versions"
 
 

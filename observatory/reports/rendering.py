@@ -2,25 +2,28 @@
 
 from __future__ import annotations
 
-import re
+from base64 import b64decode
 from collections.abc import Iterator
 from pathlib import Path
 
 from django.conf import settings
-from django.utils.html import escape, format_html
+from django.utils.html import escape
 from django.utils.text import capfirst
 
 from association.membership.directory.maps import get_department_rings
 from association.organisations.territory import network_departments
-from cms.documents.blocks import Block, BlockDocument, Cover
+from cms.core.french import agree
+from cms.documents.blocks import Block, BlockDocument, Cover, make_curves, make_picture
 from cms.documents.html_parts import html_to_parts
 from cms.site.pages.images.share_card import get_logo_png
 from cms.site.pages.models import NetworkSettings
 from observatory.indicators.models import Topic
+from observatory.reports.rules import mark_partial
 
 UNKNOWN = "–"
 LEGEND = (
-    "Un tiret signale une valeur inconnue. « Masqué » : moins de cinq patients, ou un nombre qui permettrait "
+    "Un tiret signale une valeur inconnue, un astérisque un chiffre partiel. Aucun pourcentage n’est calculé "
+    "sur une base inférieure à 20. « Masqué » : moins de cinq patients, ou un nombre qui permettrait "
     "de les retrouver. L’évolution d’une moyenne est calculée avant arrondi. « Non comparable » : les deux "
     "années ne couvrent pas la même période ou les mêmes structures, par exemple quand un registre a été "
     "ouvert en cours d’année. « Rupture de série » : la définition de l’indicateur a changé."
@@ -52,18 +55,16 @@ def get_figure_table(chapter: dict, year: int) -> dict:
     """Return the figures of a chapter as a table. The lines of a cell after the first are notes.
 
     Where the totals cover different periods or structures, the two values compared are under the change. What
-    they cover is said once, under the table, and so is a source that all the rows share.
+    they cover is said once, under the table, and so is each source that get_coverage_table() does not give.
     """
-    rows, unknown = [], []
+    rows, unknown = [], [item for item in chapter["figures"] if not (item["value"] or item["before"])]
     marks: dict[str, str] = {}
-    sources = [figure["source"] for figure in chapter["figures"] if figure["value"]]
-    common_source = sources[0] if len(sources) > 1 and len(set(sources)) == 1 else ""
-    for figure in chapter["figures"]:
-        if not (figure["value"] or figure["before"]):
-            unknown.append(figure["label"])
-            continue
+    sources = dict.fromkeys(
+        item["source"] for item in chapter["figures"] if item["value"] and not item["limit"]
+    )
+    for figure in (item for item in chapter["figures"] if item not in unknown):
         notes = (
-            figure["terms"],
+            figure.get("base", figure["terms"]),  # An edition of version 1.0 has only the terms.
             figure["provisional"] and "provisoire",
             figure["target"] and f"cible : {figure['target']}",
         )
@@ -72,35 +73,47 @@ def get_figure_table(chapter: dict, year: int) -> dict:
             now, before, basis = figure["like_for_like"]
             mark = marks.setdefault(basis, f"({len(marks) + 1})")
             change = _join(change, f"{now} contre {before} {mark}")
-        source = "" if common_source else figure["source"]
         rows.append(
             [
-                _join(figure["label"], source if figure["value"] else "Non disponible"),
-                _join(figure["value"], *notes) if figure["value"] else UNKNOWN,
-                _join(figure["before"], figure["limit_before"]) if figure["before"] else UNKNOWN,
+                figure["label"],
+                _join(mark_partial(figure), *notes) if figure["value"] else UNKNOWN,
+                mark_partial(figure, "before") or UNKNOWN,
                 change,
             ]
         )
-    bases = [f"{mark} {capfirst(basis)}." for basis, mark in marks.items()]
-    source_note = common_source and f"Source : {common_source}."
     note = _join(
-        source_note, *bases, f"Non disponible : {' ; '.join(unknown)}." if unknown else "", separator=" "
+        f"{agree(len(sources), 'Source', 'Sources')} : {' ; '.join(sources)}." if sources else "",
+        *(f"{mark} {capfirst(basis)}." for basis, mark in marks.items()),
+        f"Non disponible : {' ; '.join(item['label'] for item in unknown)}." if unknown else "",
+        separator=" ",
     )
     headings = ["Indicateur", str(year), str(year - 1), "Évolution"]
     return {"title": chapter["title"], "headings": headings, "rows": rows, "display": "table", "note": note}
 
 
-def add_html_bars(table: dict) -> dict:
-    """Return a table for the web page, with a bar after each number if the PDF draws it as bars or a map."""
-    if table["display"] not in ("bars", "map"):
-        return table
-    numbers = [int("0" + re.sub(r"\D", "", value)) for _, value in table["rows"]]
-    bar = '{}<meter value="{}" max="{}" aria-hidden="true"></meter>'
-    rows = [
-        (label, format_html(bar, value, number, max(numbers)))
-        for (label, value), number in zip(table["rows"], numbers, strict=True)
-    ]
-    return table | {"rows": rows}
+def _describe_coverage(figure: dict) -> tuple[str, str]:
+    """Say what a figure covers in its year, with its source, and in the year before."""
+    limit, before = figure["limit"], figure["limit_before"]
+    now = _join("" if limit.lower() in figure["source"].lower() else capfirst(limit), figure["source"])
+    return (
+        now if figure["value"] else UNKNOWN,
+        ("Identique" if before == limit else capfirst(before) or "Complet") if figure["before"] else UNKNOWN,
+    )
+
+
+def get_coverage_table(content: dict) -> dict:
+    """Return the one table that says what partial figures cover. Those that cover the same share a row."""
+    labels: dict[tuple[str, str], list[str]] = {}
+    for figure in get_figures_by_code(content).values():
+        if "*" in mark_partial(figure) + mark_partial(figure, "before"):
+            labels.setdefault(_describe_coverage(figure), []).append(figure["label"])
+    return {
+        "title": "* Ce que couvrent les chiffres partiels",
+        "headings": ["Chiffres", f"En {content['year']}", f"En {content['year'] - 1}"],
+        "rows": [[" ; ".join(names), *coverage] for coverage, names in labels.items()],
+        "display": "chapter_table",
+        "note": "",
+    }
 
 
 def _join(*parts: str, separator: str = "\n") -> str:
@@ -110,11 +123,13 @@ def _join(*parts: str, separator: str = "\n") -> str:
 def _make_key_figures(figures: list[dict]) -> Block:
     rows = [
         (
-            figure["value"],
+            mark_partial(figure),
             figure["label"],
             _join(
-                _join(figure["limit"], figure["provisional"] and "provisoire", separator=", "),
-                figure["compared"] and f"{figure['change']} : {figure['compared']}",
+                figure["provisional"] and "provisoire",
+                figure["compared"]
+                and figure["change"] + (" à périmètre égal" if figure["like_for_like"] else " en un an"),
+                separator=", ",
             ),
         )
         for figure in figures
@@ -124,18 +139,25 @@ def _make_key_figures(figures: list[dict]) -> Block:
 
 def _make_table_blocks(table: dict, outlines: dict[str, list]) -> Iterator[Block]:
     kind, rows = table["display"], table["rows"]
-    if kind in ("bars", "map"):
-        yield Block(kind, table["title"], rows=rows, outlines=outlines if kind == "map" else {})
-    else:
+    if table["title"]:
         yield Block("subheading", table["title"])
-        if rows:
-            yield Block(kind, rows=[table["headings"], *rows] if kind == "table" else rows)
+    if kind == "picture":
+        yield make_picture(b64decode(table["jpeg"]), float(table["ratio"]), table["alt"])
+    elif kind == "curves":
+        yield from make_curves(table["curves"])
+    elif rows:
+        is_table = kind in ("table", "chapter_table")
+        yield (
+            Block("table", rows=[table["headings"], *rows])
+            if is_table
+            else Block(kind, rows=rows, outlines=outlines if kind == "map" else {})
+        )
     if table["note"]:
         yield Block("note", table["note"])
 
 
 def _make_chapter_blocks(chapter: dict, outlines: dict[str, list]) -> Iterator[Block]:
-    """Yield a chapter without its tables, which go to the annex. An empty chapter yields nothing."""
+    """Yield a chapter without the tables that go to the annex. An empty chapter yields nothing."""
     tables = [table for table in chapter["tables"] if table["display"] != "table"]
     if highlights := [(item["title"], item["on"]) for item in chapter["highlights"]]:
         tables.append({"title": "Faits marquants", "rows": highlights, "display": "named_items", "note": ""})
@@ -168,6 +190,8 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
             Block("heading", f"{year} en chiffres"),
             _make_key_figures(content["headlines"]),
         ]
+    if (coverage := get_coverage_table(content))["rows"]:
+        blocks += _make_table_blocks(coverage, outlines)
     blocks += [
         block
         for chapter in chapters
@@ -198,7 +222,9 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
         for block in _make_table_blocks(table, outlines)
     ]
     if definitions := [
-        (figure["label"], figure["definition"]) for figure in get_figures_by_code(content).values()
+        (figure["label"], figure["definition"])
+        for figure in get_figures_by_code(content).values()
+        if figure["value"] or figure["before"]
     ]:
         blocks += [
             Block("heading", "Annexe 2 : définitions"),

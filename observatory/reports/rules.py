@@ -62,19 +62,16 @@ def _resolve_placeholder(placeholder: str, figures: dict[str, dict]) -> tuple[di
 def fill_placeholders(text: str, figures: dict[str, dict]) -> str:
     """Replace the placeholders of a text with their figures. One that has no figure is left as it is.
 
-    An evolution is followed by the two values it comes from. A sentence that quotes a partial figure ends
-    with what that figure covers.
+    An evolution is followed by the two values it comes from. A partial figure is followed by an asterisk: the
+    report says once what it covers.
 
     Args:
         figures: By code, as content.serialize_figure() returns them.
     """
-    text = SENTENCE_PATTERN.sub(
-        lambda sentence: _add_coverage(sentence[0], figures), BLOCK_TAG_PATTERN.sub(r"\n\1\n", text)
-    )
 
     def fill(match: re.Match[str]) -> str:
         figure, name = _resolve_placeholder(match[1], figures)
-        replacement = (figure and figure[name]) or match[0]
+        replacement = mark_partial(figure, name) if figure and figure[name] else match[0]
         if name != "change" or not (figure and figure["compared"]):
             return replacement
         # In « en baisse de 4 % » the word already gives the direction, so the sign is dropped.
@@ -89,20 +86,12 @@ def fill_placeholders(text: str, figures: dict[str, dict]) -> str:
             else f"{replacement} ({figure['compared']})"
         )
 
-    return BLOCK_TAG_PATTERN.sub(r"\1", PLACEHOLDER_PATTERN.sub(fill, text))
+    return PLACEHOLDER_PATTERN.sub(fill, text)
 
 
-def _add_coverage(sentence: str, figures: dict[str, dict]) -> str:
-    quoted = [
-        _resolve_placeholder(placeholder, figures) for placeholder in PLACEHOLDER_PATTERN.findall(sentence)
-    ]
-    limits = dict.fromkeys(
-        figure[COVERAGE_KEYS[name]] for figure, name in quoted if figure and name in COVERAGE_KEYS
-    )
-    if not (note := " ; ".join(filter(None, limits))):
-        return sentence
-    body = sentence.rstrip(".!?:;  \u202f\r")
-    return f"{body} ({note}){sentence[len(body) :]}"
+def mark_partial(figure: dict, name: str = "value") -> str:
+    """Return a value of a figure, with an asterisk if it covers only part of the network or of the year."""
+    return figure[name] + "*" * bool(figure[name] and name in COVERAGE_KEYS and figure[COVERAGE_KEYS[name]])
 
 
 def quote_figure(placeholder: str, figures: dict[str, dict]) -> str:

@@ -1,6 +1,6 @@
 """The projects named in the activity report. It is public, so only those shown on the site are."""
 
-from cms.core.french import french_date
+from cms.core.french import euros, french_date
 from observatory.indicators.models import Topic
 from observatory.indicators.sources import CHAPTER_TABLES
 from observatory.indicators.sources.year import ReportingYear
@@ -18,12 +18,37 @@ def _get_projects_under_way(year: int) -> list[tuple[Project, Phase]]:
     ]
 
 
+def _describe_project(project: Project, phase: Phase, year: int) -> list[tuple[str, str]]:
+    """Return what a project's public page says as (heading, text), with its steps at the end of a year."""
+    steps = [
+        f"{step.title} : "
+        + (
+            f"fait en {french_date(step.done_on, 'F Y')}."
+            if step.done_on and step.done_on.year <= year
+            else "à faire."
+        )
+        + (f" {step.outcome}" if step.outcome else "")
+        for step in project.steps.all()
+    ]
+    facts = {
+        "Objet": project.summary,
+        "Résultats": project.results or "Pas encore de résultat.",
+        "Phase": f"{phase}, depuis {french_date(phase.on, 'F Y')}",
+        project.steps_heading: "\n".join(steps),
+        "Méthode": project.method,
+        "Partenaires": "\n".join(
+            filter(None, [project.evaluator, *map(str, project.partners.select_related("organisation"))])
+        ),
+        "Financement": "\n".join(f"{funder} : {euros(amount)}" for _, funder, amount in project.funding()),
+    }
+    return [(heading, text) for heading, text in facts.items() if text]
+
+
 def get_project_tables(year: ReportingYear) -> list[tuple]:
-    rows = [
-        (project.title, f"{project.summary} Phase : {str(phase).lower()}.")
+    return [
+        (project.title, [], _describe_project(project, phase, year.number), "facts")
         for project, phase in _get_projects_under_way(year.number)
     ]
-    return [("Les projets de l’année", ["Projet", "Objet"], rows, "named_items")]
 
 
 def get_planned_project_tables(year: ReportingYear) -> list[tuple]:

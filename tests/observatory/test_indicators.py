@@ -123,7 +123,9 @@ def test_changed_definition_causes_series_break(manager, usual):
         "+10,0 %",
     )
     assert indicator.get_definition(2025).version == 1
-    assert "Depuis 2021 Depuis 2026" in read(manager, indicator.get_backoffice_url())
+    services.store_yearly_values()
+    page = manager.get(indicator.get_backoffice_url()).text
+    assert page.count("year-curve__line--dotted") == 1
 
 
 def test_missing_submission_is_not_a_decrease(usual):

@@ -78,14 +78,13 @@ def test_report_prints_coverage_and_compared_values_in_text_pdf_and_csv():
     assert content.get_chapter_problems(content.chapters[0]) == []
     data = content.serialize()
     assert plain(data["chapters"][0]["text"]).startswith(
-        "24 843 dossiers (32 % des quinzaines reçues). Une hausse de 1,4 % (23 322 contre 23 000"
+        "24 843* dossiers. Une hausse de 1,4 % (23 322 contre 23 000"
     )
     words = plain(read_pdf(render_pdf(rendering.build_document(data, "Essai"))).words)
-    assert (
-        "Dossiers présentés en RCP 32 % des quinzaines reçues, provisoire +1,4 % : 23 322 contre 23 000"
-        in words
-    )
-    assert "26 000 33,3 % des quinzaines reçues +1,4 % 23 322 contre 23 000 (1)" in words
+    assert "24 843* Dossiers présentés en RCP provisoire, +1,4 % à périmètre égal" in words
+    assert "26 000* +1,4 % 23 322 contre 23 000 (1)" in words
+    coverage = ("32 % des quinzaines reçues", "33,3 % des quinzaines reçues", "Quinzaines reçues :")
+    assert [words.count(text) for text in coverage] == [1, 1, 1]
     assert words.count("(1) Pour la même RCP et les mêmes quinzaines") == 1
     (row,) = [row for row in rendering.get_figure_rows(data) if row[0] == "rcp.dossiers"]
     assert "23 322 contre 23 000" in plain(row[-1])
@@ -132,7 +131,7 @@ def test_unfinished_year_of_dated_records_is_compared_up_to_the_same_date():
     for day in (date(2026, 2, 1), date(2026, 6, 1), date(2026, 9, 1), date(2027, 1, 15), date(2027, 2, 1)):
         PracticeAudit.objects.create(title="Audit", ended_on=day)
     audits = printed("audits.nombre", 2027)
-    assert (audits["change"], audits["compared"]) == ("+100,0 %", "2 contre 1, à la même date")
+    assert (audits["change"], audits["compared"]) == ("+1", "2 contre 1, à la même date")
 
 
 def test_unfinished_year_of_typed_totals_is_not_compared():
@@ -317,7 +316,7 @@ def test_figures_of_meetings_are_not_compared_with_a_partial_first_year(monkeypa
     monkeypatch.setattr("observatory.indicators.figures.get_first_recorded_year", lambda code, year: 2025)
     assert [printed(code)["change"] for code in counts] == ["non comparable"] * 2
     counts["instances.seances"][2025] = 8
-    assert [printed(code)["change"] for code in counts] == ["+12,5 %", "+72,2 %"]
+    assert [printed(code)["change"] for code in counts] == ["+1", "+13"]
 
 
 def test_outlook_dates_the_end_of_a_project_and_marks_an_overdue_guideline(site):

@@ -2,6 +2,7 @@
 
 import json
 from io import BytesIO
+from types import SimpleNamespace
 
 import docx
 import pytest
@@ -190,6 +191,19 @@ def test_each_member_is_sent_report_once_with_proof(manager):
     assert Client().get(f"/observatoire/rapports/{edition.pk}/").status_code == 404
 
 
+def test_sending_lets_other_processes_write_between_two_emails(site, monkeypatch):
+    edition = making.published_report(2026)
+    send_edition(edition=edition, members=False, authorities=["ars@x.invalid", "inca@x.invalid"])
+    queued_at_each_pause = []
+    monkeypatch.setattr("cms.core.pacing.connection", SimpleNamespace(vendor="sqlite", in_atomic_block=False))
+    monkeypatch.setattr(
+        "cms.core.pacing.time",
+        SimpleNamespace(sleep=lambda _: queued_at_each_pause.append(Message.objects.count())),
+    )
+    queue_pending_edition_emails(edition.pk)
+    assert queued_at_each_pause == [1, 2]
+
+
 def test_repeated_report_request_is_emailed_once_and_logged(manager):
     edition = making.published_report(2026)
     for _ in range(2):
@@ -311,10 +325,10 @@ def test_search_finds_current_edition(site, django_capture_on_commit_callbacks):
     )
 
 
-def test_coverage_note_stays_inside_its_paragraph():
+def test_partial_figure_is_marked_and_a_complete_one_is_not():
     figures = {"membres": FIGURES["membres"] | {"limit": "3 sur 4"}}
-    filled = rules.fill_placeholders("<p><b>[[membres]]</b> membres.</p><p>Merci.</p>", figures)
-    assert filled == "<p><b>180</b> membres (3 sur 4).</p><p>Merci.</p>"
+    filled = rules.fill_placeholders("<p><b>[[membres]]</b> membres, après [[membres.avant]].</p>", figures)
+    assert filled == "<p><b>180*</b> membres, après 150.</p>"
 
 
 def test_first_draft_has_texts_names_and_charts_in_pdf_and_word(manager):
@@ -364,7 +378,7 @@ def test_web_edition_has_signature_bars_and_legend(site):
     set_published(edition=edition, published=True)
     html = plain(Client().get(f"/observatoire/rapports/{edition.pk}/").text)
     assert html.count("Dr Anne Martin, présidence du réseau") == 1
-    assert '1 200 €<meter value="1200" max="1200"' in html
+    assert "Personnel : 1 200.</desc>" in html
     assert "« Rupture de série » : la définition de l’indicateur a changé." in html
 
 

@@ -109,7 +109,7 @@ def test_submission_sent_back_then_corrected_late_counts_as_on_time(manager, sub
         services.validate_submission(submission=submission, revision=submission.revision - 1)
     services.validate_submission(submission=submission, revision=submission.revision)
     pps = figure("pps.remis")
-    assert (pps.text, plain(pps.reading.coverage.text)) == ("210", "1 réponse sur 1 (100 %), 100 % à temps")
+    assert (pps.text, plain(pps.reading.coverage.text)) == ("210", "1 réponse sur 1, 1 à temps")
     assert figure("annonce.acces").reading.coverage.text.startswith("0 réponse sur 1")
     assert len(mails("submission")) == 3
 

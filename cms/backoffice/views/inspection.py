@@ -30,6 +30,7 @@ from cms.core.french import french_date
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
+    from cms.backoffice.action_viewsets import ActionViewSet
     from cms.backoffice.viewsets import RecordViewSet
 
 #: The label of the first tab of a detail page.
@@ -189,7 +190,9 @@ def build_action_button(view: Any, url: str, is_primary: bool) -> ActionButton:
     }
 
 
-def get_transition_buttons(viewset: RecordViewSet, record: Model, user: AbstractUser) -> list[ActionButton]:
+def get_transition_buttons(
+    viewset: RecordViewSet | ActionViewSet, record: Model, user: AbstractUser
+) -> list[ActionButton]:
     """Return the template data of a button for each transition that the user can perform now."""
     return [
         build_action_button(

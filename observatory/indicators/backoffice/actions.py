@@ -99,7 +99,7 @@ class AddDefinitionView(TransitionView):
     def get_consequences(self):
         consequences = [
             "Les années précédentes conservent leur définition. Si la nouvelle n’est pas déclarée "
-            "comparable, la courbe est interrompue et aucune évolution n’est calculée."
+            "comparable, la courbe est en pointillés et aucune évolution n’est calculée."
         ]
         if self.object.code in INDICATOR_SOURCES:
             consequences.append(

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass
-
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
@@ -19,9 +16,10 @@ from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import french_date
-from observatory.indicators import inca_grid, rules, value_fields
+from observatory.indicators import inca_grid, rules
 from observatory.indicators.backoffice import actions
-from observatory.indicators.figures import IndicatorFigure, YearlyFigures, YearMeasurements
+from observatory.indicators.curves import get_curve
+from observatory.indicators.figures import IndicatorFigure, YearMeasurements
 from observatory.indicators.models import Topic
 from observatory.indicators.sources import INDICATOR_SOURCES
 from observatory.lessons.backoffice import build_lessons_section
@@ -36,7 +34,7 @@ def format_figure_value(figure: IndicatorFigure) -> str:
     """Format a figure with its terms and provisional status, or return « Inconnu »."""
     if figure.number is None:
         return "Inconnu"
-    return _with_notes(figure.text, figure.terms, "provisoire" if figure.reading.provisional else "")
+    return _with_notes(figure.text, figure.base, "provisoire" if figure.reading.provisional else "")
 
 
 def _with_notes(text: str, *notes: str) -> str:
@@ -49,12 +47,12 @@ def render_source(figure: IndicatorFigure) -> str:
     return link_permissions.link_if_allowed(url, text) if url and text else text
 
 
-def format_target(figure: IndicatorFigure) -> str:
-    return ", ".join(filter(None, (figure.target_text, figure.outcome)))
-
-
 class IndicatorDashboardView(reports.ReportView):
-    """The dashboard of the year in the `annee` query parameter. Its export is the INCa grid."""
+    """The dashboard of the year in the `annee` query parameter. Its export is the INCa grid.
+
+    It computes that year alone and draws the stored ones. With `tableau`, it also computes the year before,
+    to give the changes, and lists the validated versions.
+    """
 
     model = Indicator
     page_title = "Tableau de bord"
@@ -66,81 +64,80 @@ class IndicatorDashboardView(reports.ReportView):
     def content(self) -> EditionContent:
         return EditionContent(Edition.Kind.DASHBOARD, actions.get_requested_year(self.request))
 
-    @property
-    def figures(self) -> YearlyFigures:
-        return self.content.figures
-
     def get_export_table(self):
         return (
-            f"Grille des indicateurs {self.figures.year}",
+            f"Grille des indicateurs {self.content.year}",
             [*inca_grid.GRID_COLUMNS, *inca_grid.VALUE_COLUMNS],
-            inca_grid.get_export_rows(self.figures),
+            inca_grid.get_export_rows(self.content.figures),
         )
 
-    def get_context_data(self, **kwargs):
-        year, figures = self.figures.year, self.figures.all()
-        sections = [
-            TableSection(
-                topic.label, ["Indicateur", str(year), str(year - 1), "Évolution", "Cible", "Source"], rows
-            )
+    def build_table_sections(self) -> list[TableSection]:
+        """Return a table for each chapter of the report."""
+        year, headings = self.content.year, ["Évolution", "Cible", "Source"]
+        return [
+            TableSection(topic.label, ["Indicateur", str(year), str(year - 1), *headings], rows)
             for topic in Topic
             if (
                 rows := [
                     [
                         link(figure.indicator, f"{figure.indicator.get_backoffice_url()}?annee={year}"),
                         format_figure_value(figure),
-                    ]
-                    + [
                         _with_notes(figure.before, figure.earlier.coverage.limit),
                         _with_notes(figure.change, figure.compared),
+                        _with_notes(figure.target_text, figure.outcome),
+                        render_source(figure),
                     ]
-                    + [format_target(figure), render_source(figure)]
-                    for figure in figures
+                    for figure in self.content.figures.all()
                     if figure.indicator.topic == topic
                 ]
             )
         ]
-        outcomes = [figure.outcome for figure in figures if figure.target]
+
+    def get_context_data(self, **kwargs):
+        figures, is_table = self.content.figures.all(), "tableau" in self.request.GET
+        targeted = sorted(
+            (figure for figure in figures if figure.target),
+            key=lambda figure: not figure.outcome.startswith("non"),
+        )
+        groups = {"Cibles": targeted} | {
+            topic.label: [
+                figure for figure in figures if figure.indicator.topic == topic and not figure.target
+            ]
+            for topic in Topic
+        }
+        versions = build_edition_sections(self.content, self.request.user) if is_table else []
         return super().get_context_data(**kwargs) | {
-            "year": year,
+            "year": self.content.year,
             "years": range(today().year, today().year - YEARS_SHOWN, -1),
-            "sections": sections,
-            "targets": len(outcomes),
-            "reached": sum(outcome.startswith("atteinte") for outcome in outcomes),
-            "versions": [
-                section for section in build_edition_sections(self.content, self.request.user) if section.rows
+            "has_indicators": bool(figures),
+            "is_table": is_table,
+            "sections": self.build_table_sections() if is_table else [],
+            "versions": [section for section in versions if section.rows],
+            "groups": [
+                (
+                    heading,
+                    [
+                        (figure, get_curve(figure, figure.text))
+                        for figure in group
+                        if figure.text or figure.target
+                    ],
+                    [figure.indicator for figure in group if not (figure.text or figure.target)],
+                )
+                for heading, group in groups.items()
+                if group
             ],
+            "targets": len(targeted),
+            "reached": sum(figure.outcome.startswith("atteinte") for figure in targeted),
         }
 
 
 reports.register(IndicatorDashboardView, "tableau-de-bord")
 
 
-@dataclass
-class ChartSection:
-    heading: str
-    rows: list
+class CurveSection(TableSection):
+    """Section whose rows are curves."""
+
     template_name = "observatory/indicators/backoffice/curve.html"
-
-
-def build_chart_section(figures: Sequence[IndicatorFigure]) -> ChartSection:
-    """Build a chart with one line per run of comparable years. A series break starts a new line."""
-    starts = [figure.year for index, figure in enumerate(figures) if not index or figure.has_series_break]
-    names = [f"Depuis {year}" for year in starts] if len(starts) > 1 else ["Valeur"]
-    rows = [
-        [str(figure.year)]
-        + [
-            value_fields.format_plain_number(rules.round_value(figure.number, figure.indicator.unit))
-            if figure.number is not None and start == max(year for year in starts if year <= figure.year)
-            else ""
-            for start in starts
-        ]
-        for figure in figures
-    ]
-    return ChartSection(
-        "Rupture de série : la définition a changé" if len(starts) > 1 else "Évolution",
-        [["Année", *names], *rows],
-    )
 
 
 class IndicatorDetailView(RecordInspectView):
@@ -181,9 +178,7 @@ class IndicatorDetailView(RecordInspectView):
         def shown(reading):
             if reading is None:
                 return ""
-            return _with_notes(
-                rules.format_indicator_value(reading.value.number(unit), unit), reading.coverage.limit
-            )
+            return _with_notes(rules.format_value(reading.value, unit), reading.coverage.limit)
 
         rows = [
             [str(organisation), shown(now.get(organisation.pk)), shown(before.get(organisation.pk))]
@@ -245,7 +240,7 @@ class IndicatorDetailView(RecordInspectView):
                 item.organisation or "Région",
             ]
             + [
-                rules.format_indicator_value(item.value and item.value.number(unit), unit),
+                rules.format_value(item.value, unit),
                 "Corrigé" if hasattr(item, "correction") else item.get_status_display(),
             ]
             + [f"{item.source}. {item.comment}", f"{french_date(item.recorded_at)} {item.recorded_by or ''}"]
@@ -253,12 +248,9 @@ class IndicatorDetailView(RecordInspectView):
                 "-pk"
             )[:300]
         ]
+        curve = get_curve(self.figures[-1], *(item.text for item in reversed(self.figures)))
         return [
-            *(
-                [build_chart_section(self.figures)]
-                if any(item.number is not None for item in self.figures)
-                else []
-            ),
+            *([CurveSection("Évolution", [], [curve])] if curve["points"][1:] else []),
             TableSection("Historique", ["Année", "Valeur", "Évolution", "Source"], years, tab="Valeurs"),
             *self.by_organisation(),
             TableSection("Cibles", ["Année", "Cible", "Adoptée", "ARS", "INCa"], targets, "Aucune."),

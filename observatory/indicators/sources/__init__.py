@@ -177,8 +177,8 @@ def get_first_recorded_year(code: str, year: ReportingYear) -> int:
 
 
 #: For each report chapter, the functions that take a ReportingYear and return a list of (title, headings,
-#: rows). A fourth item shows the rows in the chapter, as "bars", a "map" or "named_items", instead of as a
-#: table of the annex; a fifth is a note. The steering app adds its projects.
+#: rows). A fourth item shows the rows in the chapter, as "bars", a "map", "named_items", "facts" or a
+#: "chapter_table", instead of as a table of the annex; a fifth is a note. The steering app adds its projects.
 CHAPTER_TABLES: dict[str, list[Callable]] = {
     Topic.NETWORK: [association_life.get_member_tables],
     Topic.BODIES: [association_life.get_governing_body_tables],

@@ -292,7 +292,6 @@ def get_board_tables(year: ReportingYear) -> list[tuple]:
     ):
         return tables
     declared = year.cached(get_declared_gaps)
-    note = f"{get_coverage(year, [key for key, gap in declared.items() if 'cases' in gap]).text}."
     centres = Organisation.objects.filter(
         pk__in={*declared, *(key[1] for key in year.cached(count_fortnights))}
     )
@@ -308,7 +307,7 @@ def get_board_tables(year: ReportingYear) -> list[tuple]:
     ]
     bars = [(f"{site} (couverture : {coverage})", cases) for site, coverage, _, cases in drawn]
     omitted = " ; ".join(row[0] for row in activity["localisation"] if row not in drawn)
-    bars_note = f"{note} Hors graphique : {omitted}." if omitted else note
+    bars_note = f"Hors graphique : {omitted}." if omitted else ""
     return [
         *tables,
         ("Dossiers présentés, par localisation", ["Localisation", "Dossiers"], bars, "bars", bars_note),
@@ -317,8 +316,6 @@ def get_board_tables(year: ReportingYear) -> list[tuple]:
                 f"Activité des RCP par {heading}",
                 [capfirst(heading), "Quinzaines reçues", "Séances", "Dossiers"],
                 rows,
-                "table",
-                note,
             )
             for heading, rows in activity.items()
         ),

@@ -23,7 +23,7 @@ from knowledge.guidelines.rules import is_overdue
 from knowledge.models import GuidelineFeedback, GuidelinePage, GuidelineVersion
 from newsletter.sending.models import Campaign
 from observatory.audits.models import PracticeAudit, PracticeMeasure
-from observatory.indicators.rules import Coverage, Unit, format_indicator_value
+from observatory.indicators.rules import MIN_PERCENT_BASE, Coverage, Unit, format_indicator_value
 from observatory.indicators.small_counts import MIN_PUBLISHED_PATIENTS
 from observatory.indicators.sources.year import ReportingYear
 from observatory.reports.models import FinanceLine
@@ -104,7 +104,12 @@ def get_quality_tables(year: ReportingYear) -> list[tuple]:
         for day, title, number in sorted(versions.values_list("validated_on", "page__title", "number"))
     ]
     rows = [
-        (measure.audit.title, measure.criterion, measure.public_result, measure.target)
+        (
+            measure.audit.title,
+            measure.criterion,
+            measure.public_result if measure.sample >= MIN_PERCENT_BASE else "Trop peu de dossiers",
+            measure.target,
+        )
         for measure in _get_audit_measures(year).select_related("audit").order_by("audit_id", "sort_order")
     ]
     return [
@@ -316,4 +321,4 @@ def get_finance_tables(year: ReportingYear) -> list[tuple]:
         for line in year.cached(_get_finance_lines)
         if line.is_spent and line.actual
     ]
-    return [("Charges de l’exercice, par poste", ["Poste", "Réalisé"], spent, "bars"), *tables]
+    return [("Charges de l’exercice, par poste", ["Poste", "Réalisé, en euros"], spent, "bars"), *tables]

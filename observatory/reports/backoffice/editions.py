@@ -11,18 +11,18 @@ from django.utils.functional import cached_property
 from django.utils.html import format_html_join
 from django.utils.safestring import mark_safe
 from django.views.generic import View
-from wagtail.admin.admin_url_finder import ModelAdminURLFinder
+from wagtail.admin.admin_url_finder import ModelAdminURLFinder, register_admin_url_finder
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.people.models import User
-from cms.backoffice.display import Tone, detail_url_names, display_value, link, status_tag
+from cms.backoffice.action_viewsets import ActionViewSet
+from cms.backoffice.display import Tone, display_value, link, status_tag
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import (
     CollapsedTableSection,
     TableSection,
     get_transition_buttons,
 )
-from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_count, french_date
 from cms.documents import exports
 from observatory.indicators.services import FIRST_YEAR
@@ -241,7 +241,7 @@ class SendEditionView(EditionActionView):
 class EditionFileView(PermissionCheckedMixin, View):
     """The download of one file of an edition, or of its delivery log as CSV."""
 
-    model = None
+    viewset = model = index_url_name = None  # The viewset passes them to as_view().
     permission_required = "view"
 
     def get(self, request, pk, what):
@@ -338,30 +338,20 @@ class EditionURLFinder(ModelAdminURLFinder):
         return instance.get_backoffice_url()
 
 
-class EditionViewSet(RecordViewSet):
-    """The actions and files of editions, which have no list or detail page of their own."""
+register_admin_url_finder(Edition, EditionURLFinder)
 
+
+class EditionViewSet(ActionViewSet):
+    """The actions and files of editions, which are listed on the page of their report or on the dashboard."""
+
+    name = "edition"
     model = Edition
-    icon = "lock"
-    add_enabled = edit_enabled = False
-    url_finder_class = EditionURLFinder
+    index_url_name = "report:index"
     transitions = (PublishEditionView, SendEditionView, ApproveEditionView, WithdrawEditionView)
     extra_views = (
         ("arreter/<slug:kind>/<int:year>/", FreezeEditionView, "freeze"),
         ("fichier/<int:pk>/<slug:what>/", EditionFileView, "file"),
     )
-
-    def get_url_name(self, view_name):
-        """Send the links to the list to that of the reports, on whose pages the editions are listed."""
-        return "report:index" if view_name == "index" else super().get_url_name(view_name)
-
-    def get_urlpatterns(self):
-        pages = ("index", "index_results", "inspect", "history", "history_results")
-        return [url for url in super().get_urlpatterns() if url.name not in pages]
-
-    def on_register(self):
-        super().on_register()
-        del detail_url_names[Edition]
 
     def get_queryset(self, request):
         return Edition.objects.with_superseded()

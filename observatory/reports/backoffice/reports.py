@@ -34,8 +34,6 @@ from observatory.reports.services.reports import (
     save_chapter,
 )
 
-REPORT_EDITION_KIND = Edition.Kind.REPORT
-
 
 class ReportYearForm(forms.Form):
     year = year_field()
@@ -70,7 +68,9 @@ class ChapterForm(forms.Form):
             help_text="Pour insérer un chiffre, cliquez dessus dans « Chiffres à citer » : il restera à jour."
         )
         text.widget.options["ariaLabel"] = text.label
-        self.fields = {"text": text} | self.fields
+        has_blocks = not self.is_bound or "illustrations-count" in self.data  # Wagtail requires that key.
+        blocks = {"illustrations": Chapter._meta.get_field("illustrations").formfield()} if has_blocks else {}
+        self.fields = {"text": text} | blocks | self.fields
 
 
 class EditChapterView(ActionView):
@@ -86,7 +86,7 @@ class EditChapterView(ActionView):
         if not (self.keeps or chapters.filter(pk=kwargs["pk"], owner=request.user).exists()):
             raise PermissionDenied
         self.chapter = get_object_or_404(chapters, pk=kwargs["pk"])
-        self.content = EditionContent(REPORT_EDITION_KIND, self.chapter.report.year)
+        self.content = EditionContent(Edition.Kind.REPORT, self.chapter.report.year)
         previous = chapters.filter(report__year=self.content.year - 1, topic=self.chapter.topic).first()
         self.previous_text = previous.text if previous else ""
         return super().dispatch(request, *args, **kwargs)
@@ -114,6 +114,7 @@ class EditChapterView(ActionView):
                 self.previous_text if "reprendre" in self.request.GET else chapter.text, self.content.by_code
             ),
             "displayed_version": get_chapter_digest(chapter),
+            "illustrations": chapter.illustrations,
             "owner": chapter.owner,
             "due_on": chapter.due_on,
         }
@@ -144,7 +145,7 @@ class EditChapterView(ActionView):
             "objections": content.get_chapter_problems(chapter),
             "preview": content.render_text(chapter.text),
             "earlier": self.previous_text
-            and EditionContent(REPORT_EDITION_KIND, content.year - 1).render_text(self.previous_text),
+            and EditionContent(Edition.Kind.REPORT, content.year - 1).render_text(self.previous_text),
             "typed": rules.find_hardcoded_numbers(chapter.text),
             "is_stale": bool(chapter.text) and html_to_text(self.previous_text) == html_to_text(chapter.text),
             "figures": chapter_figures,
@@ -197,7 +198,7 @@ class DraftFileView(PermissionCheckedMixin, View):
     def get(self, request, pk):
         year = get_object_or_404(Report, pk=pk).year
         document = rendering.build_document(
-            EditionContent(REPORT_EDITION_KIND, year).serialize(), "Brouillon"
+            EditionContent(Edition.Kind.REPORT, year).serialize(), "Brouillon"
         )
         return download_document(document, f"brouillon-{year}", as_word="word" in request.GET)
 
@@ -205,13 +206,13 @@ class DraftFileView(PermissionCheckedMixin, View):
 class ReportDetailView(RecordInspectView):
     @cached_property
     def content(self):
-        return EditionContent(REPORT_EDITION_KIND, self.object.year)
+        return EditionContent(Edition.Kind.REPORT, self.object.year)
 
     @cached_property
     def edition(self) -> Edition | None:
         """The latest validated version of the report."""
         editions = Edition.objects.with_superseded().defer("content")
-        return editions.filter(kind=REPORT_EDITION_KIND, year=self.object.year).first()
+        return editions.filter(kind=Edition.Kind.REPORT, year=self.object.year).first()
 
     @property
     def header_buttons(self):
@@ -245,7 +246,7 @@ class ReportDetailView(RecordInspectView):
             (
                 "Valider une version corrigée" if self.edition else "Valider la version définitive",
                 "lock",
-                reverse("edition:freeze", args=[REPORT_EDITION_KIND, report.year]),
+                reverse("edition:freeze", args=[Edition.Kind.REPORT, report.year]),
             ),
         ]
         if self.edition:
@@ -345,7 +346,7 @@ class ReportViewSet(RecordViewSet):
     )
 
     def get_queryset(self, request):
-        editions = Edition.objects.filter(kind=REPORT_EDITION_KIND, year=OuterRef("year"))
+        editions = Edition.objects.filter(kind=Edition.Kind.REPORT, year=OuterRef("year"))
         return Report.objects.prefetch_related("annexes").annotate(
             frozen_on=Subquery(editions.values("frozen_on")[:1]),
             published_on=Subquery(editions.published().values("published_on")[:1]),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import json
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
@@ -25,6 +26,7 @@ from observatory.models import (
 
 if TYPE_CHECKING:
     from django.core.files.uploadedfile import UploadedFile
+    from wagtail.blocks import StreamValue
 
     from association.people.models import User
 
@@ -60,8 +62,9 @@ def open_report(*, year: int, user: User | None = None) -> Report:
 
 
 def get_chapter_digest(chapter: Chapter) -> str:
-    """Return a short hash of a chapter's text, used to detect concurrent edits."""
-    return hashlib.sha256(chapter.text.encode()).hexdigest()[:16]
+    """Return a short hash of a chapter's text and illustrations, used to detect concurrent edits."""
+    illustrations = [block["value"] for block in chapter.illustrations.get_prep_value()]
+    return hashlib.sha256(json.dumps([chapter.text, illustrations], sort_keys=True).encode()).hexdigest()[:16]
 
 
 @transaction.atomic
@@ -69,11 +72,12 @@ def save_chapter(
     *,
     chapter: Chapter,
     text: str,
+    illustrations: StreamValue | None = None,
     displayed_version: str | None = None,
     user: User | None = None,
     **assignment: User | date | None,
 ) -> None:
-    """Save the text of a chapter and, optionally, its owner and due date.
+    """Save the text of a chapter and, optionally, its illustrations, its owner and its due date.
 
     The owner is notified when someone else changes the assignment.
 
@@ -86,15 +90,20 @@ def save_chapter(
         BusinessRuleError: Someone else changed the text in the meantime.
     """
     chapter = Chapter.objects.select_for_update(of=("self",)).get(pk=chapter.pk)
-    if text != chapter.text:
-        if displayed_version not in (None, get_chapter_digest(chapter)):
+    stored_text, stored_version = chapter.text, get_chapter_digest(chapter)
+    chapter.text, chapter.illustrations = (
+        text,
+        chapter.illustrations if illustrations is None else illustrations,
+    )
+    if get_chapter_digest(chapter) != stored_version:
+        if displayed_version not in (None, stored_version):
             raise BusinessRuleError(
                 f"{chapter.written_by or 'Quelqu’un'} a modifié ce texte entre-temps (voir l’aperçu "
                 "ci-dessous). Votre texte n’est pas enregistré : enregistrez à nouveau pour remplacer le "
                 "sien."
             )
-        audit.record(chapter.report, "observatory.write", changes={"text": [chapter.text, text]}, user=user)
-        chapter.text, chapter.written_at, chapter.written_by = text, timezone.now(), user
+        audit.record(chapter.report, "observatory.write", changes={"text": [stored_text, text]}, user=user)
+        chapter.written_at, chapter.written_by = timezone.now(), user
     is_reassigned = any(getattr(chapter, name) != value for name, value in assignment.items())
     for name, value in assignment.items():
         setattr(chapter, name, value)

@@ -20,6 +20,8 @@ TOP_MARGIN, PLOT_HEIGHT, X_AXIS_HEIGHT = 14, 220, 34
 LEFT_MARGIN_PERCENT, RIGHT_MARGIN_PERCENT = 13, 4
 #: How many x-axis labels, and how many characters in total, fit side by side on a phone.
 MAX_AXIS_LABELS, MAX_AXIS_CHARACTERS = 6, 28
+#: In a curve over the years, the pixels from the top to zero, and from zero to the highest value.
+CURVE_ZERO, CURVE_HEIGHT = 96, 72
 
 
 @dataclass(frozen=True)
@@ -124,6 +126,32 @@ def line_chart(
             }
             for index, row in enumerate(points)
         ][:: -1 if latest_first else 1],
+    }
+
+
+@register.inclusion_tag("components/year_curve.html")
+def year_curve(curve: dict) -> dict:
+    """Render a small curve over the years, from zero, with its values in place of an axis.
+
+    Args:
+        curve: Its "label", its "target" or None, and at least two "points", oldest first. The target and each
+            point have a "text" and a "number". A point also has a "year" and "is_comparable", without which
+            the line that leads to it is dotted.
+    """
+    marks = [*curve["points"], *filter(None, [curve["target"]])]
+    highest = max(float(mark["number"]) for mark in marks) or 1
+    ys = [round(CURVE_ZERO - CURVE_HEIGHT * float(mark["number"]) / highest) for mark in marks]
+    first, last = (curve["points"][index]["year"] for index in (0, -1))
+    dots = [
+        point | {"x": f"{100 * (point['year'] - first) / (last - first):.1f}", "y": y}
+        for point, y in zip(curve["points"], ys, strict=False)
+    ]
+    return {
+        "curve": curve,
+        "dots": dots,
+        "segments": list(pairwise(dots)),
+        "zero": CURVE_ZERO,
+        "target_y": ys[-1],
     }
 
 

@@ -1,0 +1,218 @@
+"""Tests of the curves of indicators, of small bases, and of what a report's PDF and Word copy contain."""
+
+from datetime import date
+from decimal import Decimal
+from io import BytesIO
+from zipfile import ZipFile
+
+import docx
+import pytest
+from django.db import connection
+from django.test import Client
+from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
+from wagtail.images import get_image_model
+from wagtail.images.tests.utils import get_test_image_file
+from wagtail.models import CollectionViewRestriction
+from wagtail.test.utils.form_data import nested_form_data, streamfield
+
+from cms.core.errors import BusinessRuleError
+from cms.documents.blocks import render_pdf
+from cms.documents.word import render_docx
+from observatory.indicators import services
+from observatory.indicators.curves import get_curve
+from observatory.indicators.sources.year import ReportingYear
+from observatory.models import Edition, Indicator
+from observatory.reports import rendering
+from observatory.reports.content import EditionContent
+from observatory.reports.services.editions import freeze_edition, set_published
+from observatory.reports.services.reports import get_chapter_digest, save_chapter
+from steering.models import Project
+from steering.projects.report_tables import get_project_tables
+from tests.cms.documents.reading import read as read_pdf
+from tests.observatory import making
+from tests.observatory.test_activity import read
+from tests.observatory.test_assessments import plain
+from tests.observatory.test_indicators import figure
+from tests.observatory.test_published_figures import printed
+from tests.observatory.test_reports import typed
+
+TABLE = {
+    "caption": "Journée régionale",
+    "cells": "<table><tr><th>Métier</th><th>Présents</th></tr>"
+    "<tr><td>Médecins &amp; internes</td><td>104</td></tr>"
+    '<tr><td colspan="2">Hors équipe</td></tr></table>',
+    "source": "",
+}
+
+
+@pytest.fixture(autouse=True)
+def _indicators(site):
+    services.install_default_indicators()
+
+
+def set_target(code, number):
+    services.set_target(indicator=Indicator.objects.get(code=code), year=2026, number=Decimal(number))
+
+
+def add_picture(chapter):
+    image = get_image_model().objects.create(title="Salle", file=get_test_image_file())
+    value = {"image": {"image": image.pk, "alt_text": "Une salle pleine"}, "caption": "Le congrès"}
+    chapter.illustrations = [{"type": "picture", "value": value}, {"type": "table", "value": TABLE}]
+    chapter.save()
+    return image
+
+
+def get_tables(topic):
+    chapters = EditionContent("rapport", 2026).serialize()["chapters"]
+    return next(chapter["tables"] for chapter in chapters if chapter["key"] == topic)
+
+
+@pytest.mark.parametrize(
+    ("code", "before", "now", "expected"),
+    [
+        ("equipe.effectif", [15], [151], ("151", "+136")),
+        ("equipe.effectif", [19], [17], ("17", "−2")),
+        ("equipe.effectif", [20], [17], ("17", "−15,0 %")),
+        ("instances.quorum", [10, 20], [18, 19], ("18 sur 19", "")),
+        ("instances.quorum", [10, 20], [18, 20], ("90 %", "+40,0 points")),
+        ("annonce.acces", [10, 20], [17, 19], ("masqué", "")),
+    ],
+)
+def test_no_percentage_is_printed_on_a_base_under_20(code, before, now, expected):
+    making.value(code, 2025, *before)
+    making.value(code, 2026, *now)
+    assert (printed(code)["value"], printed(code)["change"]) == expected
+
+
+def test_mean_names_its_base_and_its_export_keeps_both_terms():
+    making.value("delai.traitement", 2026, 181_548, 7664)
+    delay = printed("delai.traitement")
+    assert (delay["base"], delay["terms"]) == ("Patients traités : 7 664", "181 548 divisé par 7 664")
+
+
+def test_curve_draws_stored_years_without_masked_ones_and_follows_a_correction():
+    for year, number in {2021: 0, 2022: 3, 2023: 1200, 2024: 1300, 2026: 1500}.items():
+        making.value("pps.remis", year, number)
+
+    def get_points():
+        points = get_curve(figure("pps.remis"), "1\u202f600")["points"]
+        return [(point["year"], point["number"], point["is_comparable"]) for point in points]
+
+    services.store_yearly_values()
+    making.value("pps.remis", 2024, 1400)
+    assert get_points()[1:] == [(2024, "1300", True), (2026, "1600", False)]
+    services.store_yearly_values()
+    assert [point[:2] for point in get_points()] == [(2023, "1200"), (2024, "1400"), (2026, "1600")]
+
+
+def test_dashboard_opens_on_missed_targets_and_computes_one_year(manager):
+    for code, target in (("pps.remis", 100), ("essais.inclusions", 500)):
+        set_target(code, target)
+        making.value(code, 2024, 110), making.value(code, 2026, 120)
+    services.store_yearly_values()
+    url = reverse("observatory_dashboard", query={"annee": 2026})
+    with CaptureQueriesContext(connection) as queries:
+        html = plain(manager.get(url).text)
+    assert (
+        sum(
+            'FROM "observatory_indicatorvalue"' in query["sql"] and "2025" in query["sql"]
+            for query in queries
+        )
+        == 0
+    )
+    order = [
+        html.index(text) for text in ("essai clinique. 2024 : 110. 2026 : 120.", "soins remis", "Membres")
+    ]
+    assert order == sorted(order)
+    assert "Cibles atteintes : 1 sur 2" in read(manager, url)
+    assert "120 500 (non atteinte)" in read(manager, f"{url}&tableau=1")
+
+
+def test_self_evaluation_gives_each_target_its_result_and_its_curve():
+    making.report(2026)
+    for code, target in (("pps.remis", 100), ("essais.inclusions", 500)):
+        set_target(code, target)
+        making.value(code, 2025, 110), making.value(code, 2026, 120)
+    targets, curves = get_tables("evaluation")
+    assert plain(targets["title"]) == "Objectifs de 2026 : 1 cible atteinte sur 2"
+    assert targets["rows"][0] == [
+        "Patients inclus dans un essai clinique",
+        "500",
+        "120",
+        "110",
+        "non atteinte",
+    ]
+    assert [curve["target"]["text"] for curve in curves["curves"]] == ["100", "500"]
+
+
+def test_project_has_its_results_and_only_the_steps_done_by_the_end_of_the_year():
+    project = Project.objects.create(
+        kind="projet", title="Télé-RCP", summary="Équiper.", results="Huit salles.", public=True
+    )
+    project.phases.create(name="lancement", on=date(2025, 3, 1))
+    project.steps.create(title="Guide", done_on=date(2025, 6, 1))
+    project.steps.create(title="Bilan", done_on=date(2026, 6, 1))
+    ((title, _, rows, _),) = get_project_tables(ReportingYear(2025))
+    assert (title, dict(rows)["Résultats"]) == ("Télé-RCP", "Huit salles.")
+    assert [plain(line) for line in dict(rows)["Livrables"].splitlines()] == [
+        "Guide : fait en juin 2025.",
+        "Bilan : à faire.",
+    ]
+
+
+def test_pdf_and_word_copy_hold_the_same_picture_table_and_curve():
+    add_picture(making.report(2026).chapters.get(topic="information"))
+    making.value("site.visites", 2025, 900), making.value("site.visites", 2026, 1100)
+    document = rendering.build_document(EditionContent("rapport", 2026).serialize(), "Essai")
+    words = plain(read_pdf(render_pdf(document)).words)
+    assert "Le congrès Journée régionale Métier Présents Médecins & internes 104 Hors équipe D’année" in words
+    content = render_docx(document)
+    word = docx.Document(BytesIO(content))
+    descriptions = [plain(shape._inline.docPr.get("descr")) for shape in word.inline_shapes]
+    assert descriptions == ["Logo", "Une salle pleine", "Visites du site : 900 en 2025, 1 100 en 2026"]
+    styles = [(paragraph.style.name, paragraph.text) for paragraph in word.paragraphs]
+    contents = [text.partition("\t")[0] for style, text in styles if style == "toc 1"]
+    assert "Auto-évaluation" in contents
+    assert contents == [text for style, text in styles if style == "Heading 1"]
+    table = next(table for table in word.tables if table.cell(0, 0).text == "Métier")
+    assert table.cell(1, 0).text == "Médecins & internes"
+    assert table.columns[0].width > table.columns[1].width
+    assert {word.styles[name].font.name for name, _ in styles} == {"Arial", None}
+    assert not any("Theme" in word.styles[name].element.xml for name, _ in styles)
+    assert b"PAGEREF _Toc0" in ZipFile(BytesIO(content)).read("word/document.xml")
+
+
+def test_private_picture_is_not_printed():
+    image = add_picture(making.report(2026).chapters.get(topic="information"))
+    CollectionViewRestriction.objects.create(collection=image.collection, restriction_type="login")
+    assert [table["display"] for table in get_tables("information")] == ["chapter_table"]
+
+
+def test_published_report_keeps_its_picture_when_the_image_is_deleted():
+    image = add_picture(making.report(2026).chapters.get(topic="information"))
+    edition = freeze_edition(kind="rapport", year=2026, accepted=True)
+    set_published(edition=edition, published=True)
+    image.delete()
+    assert 'alt="Une salle pleine"' in Client().get(f"/observatoire/rapports/{edition.pk}/").text
+    assert [table["display"] for table in get_tables("information")] == ["chapter_table"]
+
+
+def test_edition_of_version_1_0_is_still_shown_with_its_terms():
+    making.value("annonce.acces", 2026, 30, 40)
+    edition = making.published_report(2026)
+    for stored in rendering.get_figures_by_code(edition.content).values():
+        del stored["base"]
+    Edition.objects.update(content=edition.content)
+    assert "30 sur 40" in read(Client(), f"/observatoire/rapports/{edition.pk}/")
+
+
+def test_table_is_saved_with_its_chapter_and_not_overwritten_from_an_older_page(manager):
+    chapter = making.report(2026).chapters.get(topic="information")
+    version = get_chapter_digest(chapter)
+    data = {"text": typed(""), "displayed_version": version, "illustrations": streamfield([("table", TABLE)])}
+    for _ in range(2):
+        assert manager.post(chapter.get_backoffice_url(), nested_form_data(data)).status_code == 302
+    assert get_tables("information")[0]["rows"] == [["Médecins & internes", "104"], ["Hors équipe", ""]]
+    with pytest.raises(BusinessRuleError, match="entre-temps"):
+        save_chapter(chapter=chapter, text="", illustrations=chapter.illustrations, displayed_version=version)
