@@ -126,7 +126,7 @@ def _help():
     page = HelpPage(
         title="Trouver de l’aide",
         slug="aide",
-        intro="<p>Dites ce qu’il vous faut, et où vous habitez. Rien de ce que vous écrivez n’est gardé.</p>",
+        intro="<p>Choisissez ce qu’il vous faut, puis indiquez votre commune.</p>",
         body=[
             *HELP_PAGE_BODY,
             body.document_list("Deux dépliants", "Vivre avec la fatigue", "Manger pendant les traitements"),

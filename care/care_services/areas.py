@@ -21,7 +21,7 @@ def clean_area(text: str) -> str:
 
 
 def split_territories(text: str) -> list[tuple[str, str]]:
-    """Return the (name, area) of each line of a text such as « Nord : 12, 48 »."""
+    """Return the (name, area) of each line of a text such as « Plateau : 12, 48 »."""
     lines = (line.partition(":") for line in text.splitlines() if line.strip())
     return [(" ".join(name.split()), area.strip()) for name, _, area in lines]
 

@@ -13,7 +13,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='directorysettings',
             name='territories',
-            field=models.CharField(blank=True, help_text='Un par ligne, avec ses départements, codes postaux ou communes. Exemple\xa0: «\xa0Nord\xa0: 48, 12100, Meyrueis (48150)\xa0». Les annuaires du site proposent alors ce filtre.', max_length=100000, verbose_name='territoires de santé'),
+            field=models.CharField(blank=True, help_text='Un par ligne, avec ses départements, codes postaux ou communes. Exemple\xa0: «\xa0Plateau\xa0: 48, 12100, Meyrueis (48150)\xa0». Les annuaires du site proposent alors ce filtre.', max_length=100000, verbose_name='territoires de santé'),
         ),
         migrations.AlterField(
             model_name='entry',

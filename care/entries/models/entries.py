@@ -242,7 +242,7 @@ class DirectorySettings(BaseGenericSetting):
         cleaner=clean_territories,
         max_length=100_000,
         blank=True,
-        help_text="Un par ligne, avec ses départements, codes postaux ou communes. Exemple : « Nord : 48, "
+        help_text="Un par ligne, avec ses départements, codes postaux ou communes. Exemple : « Plateau : 48, "
         "12100, Meyrueis (48150) ». Les annuaires du site proposent alors ce filtre.",
     )
 
