@@ -21,6 +21,7 @@ from django.urls import is_valid_path
 from django.utils.deprecation import MiddlewareMixin
 from wagtail.contrib.redirects.middleware import get_redirect
 from wagtail.contrib.redirects.models import Redirect
+from wagtail.models import Page
 
 from cms.documents.typesetter import TypesettingLimitError
 from cms.ops.logs import request_reference
@@ -97,17 +98,19 @@ def follow_redirect(request: HttpRequest, path: str) -> HttpResponse | None:
     return (HttpResponsePermanentRedirect if redirect.is_permanent else HttpResponseRedirect)(redirect.link)
 
 
+def lacks_final_slash(request: HttpRequest) -> bool:
+    """Tell whether a view or a live page answers at the requested path followed by a slash."""
+    match = not request.path.endswith("/") and is_valid_path(f"{request.path_info}/")
+    return bool(match and (match.url_name != "wagtail_serve" or Page.route_for_request(request, *match.args)))
+
+
 class RedirectMiddleware(MiddlewareMixin):
-    """Apply editors' redirects, except to account URLs and to application URLs missing their final slash."""
+    """Apply editors' redirects, except to account URLs and to live URLs that lack their final slash."""
 
     def process_response(self, request: HttpRequest, response: HttpResponseBase) -> HttpResponseBase:
         is_reserved = request.path.startswith(("/.well-known/", "/compte/", "/espace/"))
-        if is_reserved or response.status_code != HTTPStatus.NOT_FOUND:
+        if is_reserved or response.status_code != HTTPStatus.NOT_FOUND or lacks_final_slash(request):
             return response
-        if not request.path.endswith("/"):
-            match = is_valid_path(f"{request.path_info}/")
-            if match and match.url_name != "wagtail_serve":
-                return response
         path = Redirect.normalise_path(request.get_full_path(), decode_unicode=False)
         for candidate in dict.fromkeys([path, path.partition("?")[0]]):
             if redirect := follow_redirect(request, candidate):

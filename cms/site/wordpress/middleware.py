@@ -9,7 +9,7 @@ from django.utils.deprecation import MiddlewareMixin
 from wagtail.images.models import AbstractImage
 from wagtail.models import Page
 
-from cms.security.middleware import follow_redirect
+from cms.security.middleware import follow_redirect, lacks_final_slash
 from cms.site.pages.images.image_serving import is_public_image
 from cms.site.pages.restrictions.public_documents import get_document_if_public
 from cms.site.wordpress.models import ImportedItem
@@ -27,7 +27,7 @@ class WordPressRedirectMiddleware(MiddlewareMixin):
     """
 
     def process_response(self, request, response):
-        is_missing = response.status_code == HTTPStatus.NOT_FOUND
+        is_missing = response.status_code == HTTPStatus.NOT_FOUND and not lacks_final_slash(request)
         if request.method not in ("GET", "HEAD") or not (is_missing or request.path == "/"):
             return response
         return _redirect_number(request) or _redirect_upload(request) or _redirect_suffix(request) or response
