@@ -88,6 +88,19 @@ def make_attachment(number, path, extra=""):
     return make_item(number, name, f"/{name}/", kind="attachment", status="inherit", extra=extra)
 
 
+def make_menu_item(number, title="", *, page=0, url="", parent=0, menu="Menu principal"):
+    """Return a menu item that leads to the post numbered `page`, or else to a URL."""
+    meta = {
+        "type": "post_type" if page else "custom",
+        "object_id": page,
+        "url": url,
+        "menu_item_parent": parent,
+    }
+    extra = "".join(make_meta(f"_menu_item_{key}", value) for key, value in meta.items())
+    extra += f'<category domain="nav_menu" nicename="menu">{menu}</category>'
+    return make_item(number, title, f"/?p={number}", kind="nav_menu_item", extra=extra)
+
+
 def make_export(items):
     text = f"""<?xml version="1.0" encoding="UTF-8" ?>
 <!-- generator="WordPress/6.5.2" created="2024-06-01 08:00" -->
@@ -120,6 +133,10 @@ def make_site_files():
     category = '<category domain="category" nicename="sein"><![CDATA[Sein]]></category>'
     details = category + make_meta("_thumbnail_id", 20) + make_meta("_wp_old_slug", "ancien-nom")
     private_link = f'<a href="{UPLOADS}/2024/03/budget.pdf">Budget</a>'
+    event = make_meta("_EventStartDate", "2024-06-13 09:00:00") + make_meta(
+        "_EventEndDate", "2024-06-13 17:30:00"
+    )
+    event += make_meta("_EventVenueID", 19) + make_meta("_EventCost", 40)
     items = [
         make_item(10, "Sein &amp; ovaire", "/2024/03/sein/", GUTENBERG, extra=details),
         make_item(11, "Journée régionale", "/2024/03/journee/", CLASSIC),
@@ -129,7 +146,17 @@ def make_site_files():
         make_item(15, "Réseau", "/reseau/", "Qui nous sommes.", kind="page"),
         make_item(16, "Anciennes mentions", "/mentions-legales/", "Éditeur.", kind="page"),
         make_item(17, "Protégé", "/2024/03/protege/", "Réservé", password="essai"),
-        make_item(18, "Congrès", "/evenement/congres/", kind="tribe_events"),
+        make_item(18, "Congrès", "/evenement/congres/", kind="tribe_events", extra=event),
+        make_item(19, "Halle", "/lieu/halle/", kind="tribe_venue", extra=make_meta("_VenueCity", "Albi")),
+        make_item(25, "Essai clinique", "/essais/un/", kind="essai"),
+        make_item(26, "Blog", "/blog/", kind="page"),
+        make_menu_item(30, "Nous connaître", url="#"),
+        make_menu_item(31, page=14, parent=30),
+        make_menu_item(32, "Partenaire", url="https://partenaire.invalid/", parent=31),
+        make_menu_item(33, page=13, parent=30),
+        make_menu_item(34, page=26),
+        make_menu_item(35, "Agenda", url=f"{SITE}/evenements/"),
+        make_menu_item(36, page=15, menu="Pied de page"),
         make_attachment(20, "2024/03/equipe.png", make_meta("_wp_attachment_image_alt", "L’équipe")),
         make_attachment(21, "2024/03/referentiel-sein-2024.pdf"),
         make_attachment(22, "2024/03/budget.pdf"),

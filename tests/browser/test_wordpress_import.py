@@ -18,6 +18,7 @@ OLD_URLS = {
     "/index.php?page_id=14": "/reseau/histoire/",
     "/category/cancers/sein/": "/actualites/?categorie=sein",
     "/2024/03/": "/actualites/?annee=2024",
+    "/evenement/congres/": "/agenda/congres/",
     "/feed/": "/actualites/flux.rss",
     "/referentiel-sein-2024/": "/?attachment_id=21",
     "/?attachment_id=21": "/referentiel-sein-2024",
@@ -39,7 +40,7 @@ def test_wordpress_site_is_imported_with_its_old_urls_then_undone(site, enter, o
     page.get_by_role("button", name="Lancer l’import").click()
     expect(page.get_by_role("progressbar")).to_be_visible()
     services.run_import.call(WordPressImport.objects.get().pk)
-    expect(page.get_by_role("link", name="Journée régionale")).to_be_visible()
+    expect(page.get_by_role("link", name="Journée régionale").first).to_be_visible()
     sound(page, fits=True)
 
     visitor = open_page()

@@ -8,15 +8,15 @@ from collections.abc import Callable, Iterator
 from html import escape
 from itertools import groupby
 from typing import NamedTuple
+from urllib.parse import unquote
 
 import lxml.html
 from lxml.html import HtmlElement
 
 from cms.core.rich_text import STRUCK_TAGS, html_to_text
-from cms.site.pages.rules import MAX_TABLE_COLUMNS, MAX_TABLE_ROWS
+from cms.site.pages.tables import INLINE_TAGS, clean_table
 from cms.site.wordpress.shortcodes import BLOCK_TAGS
 
-INLINE_TAGS = {"b": "b", "strong": "b", "i": "i", "em": "i", "sup": "sup", "sub": "sub"}
 HEADING_TAGS = {"h1": "h2", "h2": "h2", "h3": "h3", "h4": "h3", "h5": "h3", "h6": "h3"}
 EMBED_TAGS = {"iframe", "embed", "object", "video", "audio"}
 #: The elements that are removed with their content, and how the report names them.
@@ -34,6 +34,8 @@ STRAY_TEXT_XPATH = (
     "self::*[count(.//text()[normalize-space()]) > "
     "count((caption | tr/td | tr/th | */tr/td | */tr/th)//text()[normalize-space()])]"
 )
+
+MISSING_FILE_NOTE = "Le fichier {} est manquant."
 
 Block = tuple[str, object]
 
@@ -118,7 +120,9 @@ class Converter:
     def convert_container(self, element: HtmlElement) -> Iterator[Block]:
         if element.tag == "table":
             self.warn("Un tableau mal formé devient une suite de paragraphes.")
-        if element.tag == "a" and element.get("href"):  # A link around several paragraphs goes before them.
+        if element.tag == "a" and element.get("href", "").strip(
+            "# "
+        ):  # A link around several paragraphs goes before them.
             yield self.make_link(element.get("href"), "En savoir plus")
         yield from self.convert_children(element)
 
@@ -133,21 +137,20 @@ class Converter:
         yield from blocks
 
     def convert_table(self, table: HtmlElement) -> Iterator[Block]:
-        """Yield a table block, which holds plain text in a regular grid, or else a list of the rows."""
+        """Yield a table block, then its pictures and media, which a cell cannot hold."""
         caption = _pop_text(table, "caption")
-        rows = [row.xpath("td | th") for row in table.xpath("tr | */tr")]
-        is_grid = 2 <= len(rows) <= MAX_TABLE_ROWS and 2 <= len(rows[0]) <= MAX_TABLE_COLUMNS
-        is_plain = not table.xpath(
-            ".//a[@href] | .//img | .//iframe | .//table | .//*[@colspan>1 or @rowspan>1]"
-        )
-        if is_grid and is_plain and len({len(row) for row in rows}) == 1:
-            cells = "\n".join("\t".join(_get_text(cell) or "–" for cell in row) for row in rows)
-            yield "table", {"caption": caption[:160] or "Tableau", "cells": cells, "row_titles": False}
-            return
-        self.warn("Un tableau trop complexe (liens, images, cellules fusionnées, taille) devient une liste.")
-        yield from self.make_paragraph(escape(caption))
-        lines = (" – ".join(filter(None, map(self.render_children, row))) for row in rows)
-        yield from self.make_paragraph("".join(f"<li>{line}</li>" for line in lines if line), "ul")
+        self.render_children(table)
+        if self.media:
+            self.warn("Les images d’un tableau sont placées après lui.")
+        for link in table.iterfind(".//a[@href]"):
+            target = self.resolve(link.get("href"))
+            link.set("href", target.url)
+            link.text = (
+                link.text if _get_text(link) or target.kind == "image" else target.description or target.url
+            )
+        if cells := clean_table(lxml.html.tostring(table, encoding="unicode", with_tail=False)):
+            yield "table", {"caption": caption, "cells": cells, "row_titles": False}
+        yield from self.make_paragraph("")
 
     def make_paragraph(self, html: str, tag: str = "p") -> Iterator[Block]:
         """Yield a text unless it is blank, then its media. A URL alone on its line is an embed."""
@@ -181,12 +184,12 @@ class Converter:
             return self.add_picture(element)
         if tag in EMBED_TAGS and (urls := element.xpath("@src | @data | source/@src")):
             self.media.append(self.make_media(urls[0], element.get("title", "")))
-            return ""
+            return " "
         if tag in ("ul", "ol"):
             return self.render_list(element)
         html = _escape_text(element.text)
         html += "".join(self.render_inline(child) + _escape_text(child.tail) for child in element)
-        if tag == "a" and element.get("href"):
+        if tag == "a" and element.get("href", "").strip("# "):
             return self.render_link(self.resolve(element.get("href")), html)
         if tag in INLINE_TAGS and html.strip():
             return f"<{INLINE_TAGS[tag]}>{html}</{INLINE_TAGS[tag]}>"
@@ -201,7 +204,7 @@ class Converter:
             return f'<a linktype="{target.kind}" id="{target.pk}">{html}</a>'
         if SAFE_URL_PATTERN.match(target.url):
             return f'<a href="{escape(target.url)}">{html}</a>'
-        self.warn(f"Le lien « {target.url[:150]} » n’est pas valide : seul son texte est repris.")
+        self.warn(f"Le lien « {target.url[:150]} » n’est pas valide : seul son texte est repris.")
         return html
 
     def add_picture(self, element: HtmlElement) -> str:
@@ -215,8 +218,8 @@ class Converter:
             image = {"image": target.pk, "alt_text": alt, "decorative": not alt}
             self.media.append(("picture", {"image": image, "caption": ""}))
         else:
-            self.warn(f"L’image {target.url[:150]} n’est pas reprise.")
-        return ""
+            self.warn(MISSING_FILE_NOTE.format(unquote(target.url)[:200]))
+        return " "
 
     def make_media(self, url: str, title: str = "") -> Block:
         """Return the block for an embedded URL. The site embeds nothing from another host, so it links."""

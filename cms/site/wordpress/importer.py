@@ -1,19 +1,21 @@
 """The writing of an import's plan to the site.
 
 Each record is created in its own transaction, with its `ImportedItem`. The site therefore stays writable
-meanwhile, and an interrupted import goes on where it stopped.
+meanwhile, and an interrupted import goes on where it stopped. Files are stored and texts converted before the
+transaction starts, because SQLite has one writer at a time.
 """
 
 from __future__ import annotations
 
 import logging
+import re
 import zipfile
 from collections import Counter
 from collections.abc import Iterator
 from itertools import count
 from pathlib import PurePosixPath
 from textwrap import shorten
-from urllib.parse import urlencode, urlsplit
+from urllib.parse import urlencode, urljoin, urlsplit
 
 from django.conf import settings
 from django.contrib.auth.models import Group
@@ -29,16 +31,28 @@ from wagtail.documents import get_document_model
 from wagtail.documents.forms import get_document_form
 from wagtail.images import get_image_model
 from wagtail.models import Collection, CollectionViewRestriction, Page
+from wagtail.utils.file import hash_filelike
 
 from cms.backoffice.file_types import CORRUPT_ARCHIVE_ERRORS
-from cms.core.cleaners import fold_text
+from cms.core.cleaners import MAX_URL_LENGTH, fold_text
 from cms.site.pages.images.image_uploads import SafeImageField
-from cms.site.pages.models import ImageCredit, NewsCategory, NewsIndexPage, NewsPage, StandardPage
+from cms.site.pages.models import (
+    EventIndexPage,
+    EventPage,
+    ImageCredit,
+    NetworkSettings,
+    NewsCategory,
+    NewsIndexPage,
+    NewsPage,
+    StandardPage,
+)
+from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.sections.site_section_creation import create_missing_sections
 from cms.site.pages.sections.site_sections import get_home_page
-from cms.site.wordpress.models import ImportedItem, WordPressImport
-from cms.site.wordpress.plan import File, Plan, format_counts
-from cms.site.wordpress.wxr import Post
+from cms.site.wordpress.menus import build_menu
+from cms.site.wordpress.models import MENU_KEY, ImportedItem, WordPressImport
+from cms.site.wordpress.plan import EVENT_TYPE, LIST_SLUGS, File, Plan, Section, format_counts
+from cms.site.wordpress.wxr import UNTITLED, Post, read_date
 
 logger = logging.getLogger(__name__)
 
@@ -46,6 +60,15 @@ PRIVATE_COLLECTION_NAME = "WordPress : documents non publiés"
 MAX_PATH_LENGTH = 255
 #: The default length of WordPress's lists.
 POSTS_PER_PAGE = 10
+INDEX_MODELS = {"post": NewsIndexPage, EVENT_TYPE: EventIndexPage}
+#: The type of the posts that a menu item lists, by the kind of the item and of its object.
+ARCHIVE_TYPES = {("taxonomy", "category"): "post", ("post_type_archive", EVENT_TYPE): EVENT_TYPE}
+#: The usual slugs of the legal pages, by the field of NetworkSettings that names ours.
+LEGAL_SLUGS = {
+    "legal_page": r"(credits-(et-)?)?(mentions?|informations)-legales?(-.*)?|legal-notice",
+    "privacy_page": r"(politique-de-)?(confidentialite|(protection-des-)?donnees(-personnelles)?)(-\d)?"
+    r"|privacy(-policy)?|rgpd",
+}
 
 
 class Importer:
@@ -58,7 +81,7 @@ class Importer:
     def load_items(self) -> None:
         """Read what has been imported, and forget what a step that was rolled back had created."""
         self.items = {item.key: item for item in ImportedItem.objects.filter(batch__site=self.batch.site)}
-        vars(self).pop("news_index", None)
+        self.indexes: dict[str, Page] = {}
 
     def run(self) -> None:
         """Import the files, then create every page before any text, because texts link to pages."""
@@ -81,6 +104,7 @@ class Importer:
                 self.load_items()
         for old_path, link in dict(self.get_archive_redirects()).items():
             self.add_redirect(old_path, link)
+        self.fill_menu()
 
     def get_counts(self) -> list[str]:
         """Return the French counts of what this import created."""
@@ -104,17 +128,15 @@ class Importer:
             return
         try:
             upload = self.read_file(file)
-            record = (
-                self.make_image(upload, file) if file.kind == "image" else self.make_document(upload, file)
-            )
+            record = self.make_record(upload, file)
         except ValidationError as error:
-            self.plan.warn(file, f"Fichier refusé. {error.messages[0]}")
+            self.plan.warn(file, f"Fichier refusé. {error.messages[0]}", Section.LEFT_OUT)
             return
         record.title, record.uploaded_by_user = file.title, self.batch.created_by
-        record.file_size = upload.size
+        record.file_size, record.file_hash = upload.size, hash_filelike(upload)
+        record.file.save(record.file.name, record.file.file, save=False)
         with transaction.atomic():
             record.save()
-            record.get_file_hash()
             if file.kind == "image" and file.credit:
                 ImageCredit.objects.create(image=record, author=file.credit)
             self.remember(file.key, record, file.attachment)
@@ -132,12 +154,13 @@ class Importer:
             pass
         raise ValidationError("Il est illisible dans l’archive : compressez de nouveau le dossier.")
 
-    def make_image(self, upload: SimpleUploadedFile, file: File) -> Model:
-        return get_image_model()(file=SafeImageField().clean(upload), description=file.description)
-
-    def make_document(self, upload: SimpleUploadedFile, file: File) -> Model:
-        upload.name = upload.name[-80:]
+    def make_record(self, upload: SimpleUploadedFile, file: File) -> Model:
         collection = self.private_collection if file.is_private else Collection.get_first_root_node()
+        if file.kind == "image":
+            return get_image_model()(
+                file=SafeImageField().clean(upload), description=file.description, collection=collection
+            )
+        upload.name = upload.name[-80:]
         form = self.document_form({"collection": collection.pk}, {"file": upload})
         if not form.is_valid():
             raise ValidationError(form.errors)
@@ -154,25 +177,78 @@ class Importer:
         restriction.groups.set(Group.objects.filter(permissions__codename="access_admin"))
         return collection
 
-    @cached_property
-    def news_index(self) -> Page:
-        """The news section. If it has never been published, it is now, since the articles need it."""
-        create_missing_sections(names=[NewsIndexPage._meta.label_lower], user=self.batch.created_by)
-        index = NewsIndexPage.objects.get()
-        if not index.live and not index.first_published_at:
-            (index.latest_revision or index.save_revision()).publish()
-        return index
+    def get_index(self, post_type: str) -> Page:
+        """Return the news section or the agenda. If it has never been published, it is now."""
+        if post_type not in self.indexes:
+            model = INDEX_MODELS[post_type]
+            create_missing_sections(names=[model._meta.label_lower], user=self.batch.created_by)
+            index = self.indexes[post_type] = model.objects.get()
+            if not index.live and not index.first_published_at:
+                (index.latest_revision or index.save_revision()).publish()
+        return self.indexes[post_type]
+
+    def replace_legal_page(self, post: Post) -> bool:
+        """Put an empty page in place of the untouched legal draft that a post stands for, if there is one."""
+        for name, pattern in LEGAL_SLUGS.items():
+            draft = (
+                post.type == "page"
+                and post.is_public
+                and re.fullmatch(pattern, post.slug)
+                and getattr(NetworkSettings.load(), name)
+            )
+            # A prefilled page has no owner, unlike one that was imported.
+            if draft and not (draft.live or draft.latest_revision_id or draft.owner_id or draft.numchild):
+                page = draft.specific_class(
+                    title=post.title, slug=draft.slug, owner=self.batch.created_by, live=False
+                )
+                draft.delete()
+                NetworkSettings.objects.update(
+                    **{name: Page.objects.get(pk=self.home.pk).add_child(instance=page)}
+                )
+                self.plan.warn(
+                    post, "Ce texte remplace le modèle : vérifiez l’hébergeur et les cookies qu’il cite."
+                )
+                self.remember(post.key, page, post)
+                return True
+        return False
+
+    def make_event(self, post: Post) -> EventPage:
+        """Return an event of The Events Calendar, at the hours that the old site displayed."""
+        related = (
+            self.plan.export.get_related(post, name) for name in ("_EventVenueID", "_EventOrganizerID")
+        )
+        venue, organiser = (record if record and record.is_public else None for record in related)
+        starts_at, url = read_date(post.get_meta("_EventStartDate")), post.get_meta("_EventURL")
+        address = (
+            "{}\n{} {}".format(*map(venue.get_meta, ("_VenueAddress", "_VenueZip", "_VenueCity")))
+            if venue
+            else ""
+        )
+        return EventPage(
+            place=venue.title[:200] if venue else "",
+            address=address.strip()[:300],
+            starts_at=starts_at,
+            ends_at=max(starts_at, read_date(post.get_meta("_EventEndDate")) or starts_at),
+            all_day=post.get_meta("_EventAllDay") in ("yes", "1"),
+            cancelled=post.get_meta("_tribe_events_status") in ("canceled", "postponed"),
+            cancelled_note=post.get_meta("_tribe_events_status_reason")[:200],
+            organiser=organiser.title[:160] if organiser else "",
+            external_url=url if re.match("https?://", url) and len(url) <= MAX_URL_LENGTH else "",
+        )
 
     @transaction.atomic
     def create_page(self, post: Post) -> None:
         """Create an empty draft, with the post's slug unless another page or a screen of the site has it."""
-        if post.key in self.items:
+        if post.key in self.items or self.replace_legal_page(post):
             return
-        if post.type == "post":
-            parent, page = self.news_index, NewsPage(category=self.get_category(post))
-        else:
+        if post.type == "page":
             parent, page = self.get_record(f"post:{post.parent_id}"), StandardPage()
             parent = parent if parent and parent.specific_class is StandardPage else self.home
+        else:
+            parent = self.get_index(post.type)
+            page = (
+                NewsPage(category=self.get_category(post)) if post.type == "post" else self.make_event(post)
+            )
         parent = Page.objects.select_for_update(of=("self",)).get(pk=parent.pk)
         base = slugify(fold_text(post.slug or post.title))[:200] or f"page-{post.id}"
         for number in count(1):
@@ -186,7 +262,7 @@ class Importer:
     def get_category(self, post: Post) -> NewsCategory | None:
         for slug, name in post.categories.items():
             if slug not in ("non-classe", "uncategorized"):
-                slug, name = _make_category_slug(slug), name[:60]
+                slug, name = slugify(slug)[:60] or "categorie", name[:60]
                 category = NewsCategory.objects.filter(Q(slug=slug) | Q(name=name)).first()
                 if category is None and f"category:{slug}" not in self.items:
                     category = NewsCategory.objects.create(slug=slug, name=name)
@@ -194,17 +270,25 @@ class Importer:
                 return category
         return None
 
-    @transaction.atomic
+    def locate(self, source: Post | File) -> tuple[int, str] | None:
+        record = self.get_record(source.key)
+        return record and (record.pk, getattr(record, "url", ""))
+
     def fill_page(self, post: Post) -> None:
+        if post.key in self.items and post.key not in self.plan.imported_keys:
+            self.save_text(post, self.items[post.key], self.plan.convert(post, self.locate))
+        elif post.restriction and getattr(self.get_record(post.key), "live", False):
+            self.plan.notes[
+                Section.TO_COMPLETE, post.key, post.title, f"Déjà en ligne ici. {post.restriction}"
+            ] = None
+
+    @transaction.atomic
+    def save_text(self, post: Post, item: ImportedItem, body: list[dict]) -> None:
         """Give a page its text, and make it live if the post was public.
 
         This does not call publish(), which would date the page from today and resize all its images.
         """
-        item = self.items.get(post.key)
-        if item is None or post.key in self.plan.imported_keys:
-            return
-        body = self.plan.convert(post, lambda source: getattr(self.get_record(source.key), "pk", None))
-        page = (NewsPage if post.type == "post" else StandardPage).objects.filter(pk=item.object_id).first()
+        page = item.record and type(item.record).objects.filter(pk=item.object_id).first()
         if page is None or page.latest_revision_id:
             return
         file = self.plan.get_thumbnail(post)
@@ -213,6 +297,8 @@ class Importer:
             page.summary, page.image = shorten(post.excerpt, 300, placeholder="…"), image
             page.image_caption = file.caption.partition("©")[0].strip()[:250] if file and image else ""
             page.published_on = post.date.date() if post.date and post.status != "draft" else None
+        elif post.type == EVENT_TYPE:
+            page.share_image, page.summary = image, shorten(post.excerpt, 300, placeholder="…")
         else:
             page.share_image, page.introduction = image, shorten(post.excerpt, 400, placeholder="…")
         page.body = page.body.stream_block.to_python(body)
@@ -238,20 +324,63 @@ class Importer:
         ):
             self.add_redirect(old_path, f"/?attachment_id={post.id}")
         elif page := self.get_record(post.key):
-            if not self.add_redirect(old_path, page):
+            is_moved = post.type == "page" and post.is_public and _get_path(page) == f"{old_path}-2/"
+            if not self.add_redirect(old_path, page) or is_moved:
                 self.plan.warn(
                     post, f"L’adresse {link.path} est déjà prise. Ce contenu est à {_get_path(page)}."
                 )
             for slug in post.meta.get("_wp_old_slug", []):
                 self.add_redirect(f"{old_path.rpartition('/')[0]}/{slug}", page)
 
+    @transaction.atomic
+    def fill_menu(self) -> None:
+        """Give the site the main menu of WordPress, unless it has its own or has had it."""
+        layout = MenuAndFooterSettings.for_network(NetworkSettings.load())
+        if MENU_KEY in self.items:
+            return
+        if layout.menu:
+            self.plan.warn("Menu", "Le site a déjà son menu : il est conservé.", Section.LEFT_OUT)
+        elif menu := build_menu(self.plan, self.get_menu_link):
+            layout.menu = menu
+            layout.save()
+            self.remember(MENU_KEY, layout)
+
+    def get_menu_link(self, item: Post) -> dict:
+        """Return the link block for a menu item or a page. It is empty if it leads to nothing public."""
+        export, kind = self.plan.export, item.get_meta("_menu_item_type")
+        source = {"": item, "post_type": export.get_related(item, "_menu_item_object_id")}.get(kind)
+        url = self.plan.localize(source.link if source else item.get_meta("_menu_item_url") or "#", item)
+        source, slug = source or self.plan.find(url), url.strip("/").rpartition("/")[2]
+        page = self.get_record(source.key) if isinstance(source, Post) and source.is_public else None
+        list_type = ARCHIVE_TYPES.get((kind, item.get_meta("_menu_item_object"))) or (
+            url[:1] == "/" and LIST_SLUGS.get(slug)
+        )
+        if url and url.rstrip("/") == urlsplit(export.url).path:
+            page = self.home
+        # The old URL of a file stays valid once the domain name leads to this site.
+        is_url = isinstance(source, File) or (not source and re.match("https?://", url))
+        page = page or self.indexes.get(list_type)
+        return {
+            "label": (getattr(source or page, "title", item.title) if item.title == UNTITLED else item.title)[
+                :80
+            ],
+            "page": page and page.pk,
+            "url": urljoin(export.url, url) if is_url and not page else "",
+        }
+
     def get_archive_redirects(self) -> Iterator[tuple[str, str]]:
-        """Yield the old and new paths of the feed and of the lists of articles."""
+        """Yield the old and new paths of the feed and of the lists of articles and of events."""
         export = self.plan.export
+        root, types = urlsplit(export.url).path, {post.type for post in self.plan.posts if post.is_public}
+        yield from (
+            (f"{root}/{slug}", _get_path(self.get_index(kind)))
+            for slug, kind in LIST_SLUGS.items()
+            if kind in types
+        )
         posts = [post for post in self.plan.posts if post.type == "post" and post.is_public]
         if not posts:
             return
-        root, index = urlsplit(export.url).path, _get_path(self.news_index)
+        index = _get_path(self.get_index("post"))
         used = NewsCategory.objects.filter(pk__in=NewsPage.objects.live().values("category"))
         slugs = {name: slug for slug, name in used.values_list("slug", "name")}
         yield f"{root}/feed", f"{index}flux.rss"
@@ -296,7 +425,3 @@ def _get_path(page: Page) -> str:
 def _is_view_path(path: str) -> bool:
     match = is_valid_path(path)
     return bool(match) and match.url_name != "wagtail_serve"
-
-
-def _make_category_slug(slug: str) -> str:
-    return slugify(slug)[:60] or "categorie"

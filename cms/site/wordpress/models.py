@@ -7,6 +7,8 @@ from django.db import models
 
 #: The folder of the uploaded exports and archives, in the private storage.
 UPLOADS_FOLDER = "wordpress"
+#: The key of the imported menu.
+MENU_KEY = "menu:main"
 
 
 class WordPressImport(models.Model):
@@ -55,13 +57,13 @@ class WordPressImport(models.Model):
 
 
 class ImportedItem(models.Model):
-    """A page, a file, a category or a redirect that an import created.
+    """A page, a file, a category, a menu or a redirect that an import created.
 
     The row outlives a record that an editor deletes, so that a later import does not bring it back.
     """
 
     batch = models.ForeignKey(WordPressImport, models.CASCADE, related_name="items")
-    #: "post:12", "file:2024/03/guide.pdf", "category:rcp" or "redirect:/2024/03/un-article".
+    #: "post:12", "file:2024/03/guide.pdf", "category:rcp", "menu:main" or "redirect:/2024/03/un-article".
     key = models.CharField("identifiant", max_length=500, db_index=True)
     post_id = models.BigIntegerField("numéro dans WordPress", null=True, db_index=True)
     post_modified_at = models.DateTimeField("modifié dans WordPress le", null=True)

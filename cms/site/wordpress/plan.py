@@ -5,8 +5,9 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
+from enum import StrEnum
 from functools import partial
-from html import unescape
+from html import escape, unescape
 from pathlib import PurePosixPath
 from urllib.parse import parse_qsl, unquote, urljoin, urlsplit, urlunsplit
 
@@ -16,11 +17,21 @@ from cms.core.cleaners import normalize_line, normalize_unicode
 from cms.core.french import format_count
 from cms.core.rich_text import html_to_text
 from cms.site.pages.rules import is_file_name
-from cms.site.wordpress.content import Converter, Target
+from cms.site.wordpress import restrictions
+from cms.site.wordpress.content import MISSING_FILE_NOTE, Converter, Target
 from cms.site.wordpress.shortcodes import expand_content
-from cms.site.wordpress.wxr import Export, Post
+from cms.site.wordpress.wxr import Export, Post, read_date
 
 UPLOADS_PATH = "/wp-content/uploads/"
+#: What precedes the path of a file in a URL, whatever the name of the uploads folder.
+UPLOADS_PREFIX_PATTERN = re.compile(rf"^.*?{UPLOADS_PATH}|^.*/(?=\d{{4}}/\d\d/[^/]+$)|^/")
+EXTENSIONS = [*settings.WAGTAILIMAGES_EXTENSIONS, *settings.WAGTAILDOCS_EXTENSIONS]
+EVENT_TYPE = "tribe_events"
+#: The usual slugs of the lists of articles and of events. WordPress has an empty page for them, or none.
+LIST_SLUGS = {
+    **dict.fromkeys(("actualites", "actualite", "actus", "articles", "blog", "news"), "post"),
+    **dict.fromkeys(("agenda", "evenements", "events"), EVENT_TYPE),
+}
 #: The query parameters that name a post by its number.
 ID_PARAMETERS = ("p", "page_id", "attachment_id")
 #: What WordPress adds to the name of a thumbnail, of a reduced copy or of an edited image.
@@ -32,14 +43,24 @@ VAGUE_LABEL_PATTERN = re.compile(
 )
 #: The post types that hold settings, or content that is imported with the pages that use it.
 TECHNICAL_TYPE_PATTERN = re.compile(
-    r"attachment|revision|custom_css|customize_changeset|oembed_cache|(wp_|acf-|elementor_|et_pb_).*"
+    r"attachment|revision|custom_css|customize_changeset|oembed_cache|nav_menu_item|tribe_(venue|organizer)"
+    r"|(wp_(?!navigation)|acf-|elementor_|et_).*"
 )
 #: The credit of a photograph, in the metadata that WordPress serializes with PHP.
 CREDIT_PATTERN = re.compile(r'"(?:credit|copyright)";s:[1-9]\d*:"(.{1,300}?)";')
 STATUS_NOTES = {
-    "private": "Contenu privé dans WordPress : il reste en brouillon.",
-    "future": "Publication programmée dans WordPress : elle reste en brouillon, à programmer de nouveau.",
+    "private": "Contenus privés dans WordPress.",
+    "future": "Publications programmées dans WordPress, à programmer de nouveau.",
 }
+HIDDEN_PASSAGE_NOTE = (
+    "Un passage était masqué, réservé, ou placé dans un module inconnu qui pouvait le réserver. Il est "
+    "signalé dans le texte par « à vérifier »."
+)
+EXTERNAL_RULES_NOTE = (
+    "Une extension réservait des contenus, et l’export ne dit pas lesquels : tous restent en brouillon. "
+    "Pour l’éviter, rendez-les privés dans WordPress, mettez à la corbeille les pages et les règles de "
+    "l’extension (dont « {} »), puis exportez de nouveau."
+)
 CHANGED_NOTE = "Ce contenu a été modifié dans WordPress depuis son import : reportez la modification ici."
 LATE_FILE_NOTE = (
     "Ce contenu, déjà importé, ne recevra pas les fichiers qui lui manquaient. Pour les y placer, annulez "
@@ -48,12 +69,27 @@ LATE_FILE_NOTE = (
 COUNT_LABELS = {
     "post": "actualité",
     "page": "page",
+    EVENT_TYPE: "événement",
     "draft": "brouillon",
     "image": "image",
     "document": "document",
     "category": "catégorie",
+    "menu": "menu",
     "redirect": "redirection",
 }
+
+
+class Section(StrEnum):
+    """The parts of the report, in order. All but the first have a row for each message, with its total."""
+
+    TO_COMPLETE = "Pages à compléter"
+    LEFT_OUT = "Non repris"
+    HIDDEN = "Non publiés : brouillons et fichiers réservés à l’équipe"
+    MINOR = "Pour information"
+
+
+#: The section, the key of the subject, its name, and a French message.
+Note = tuple[Section, str, str, str]
 
 
 @dataclass
@@ -104,18 +140,21 @@ class File:
 
     @property
     def is_private(self) -> bool:
-        """Whether this is a document that no published post uses, which the search must not reveal."""
-        return self.kind == "document" and not any(self.public_uses)
+        """Whether no published post uses the file, or a plugin restricted it."""
+        return not any(self.public_uses) or bool(self.attachment and self.attachment.restriction)
 
 
 def get_upload_paths(url_path: str) -> list[str]:
     """Return the paths in the uploads folder that a decoded URL path may stand for, the exact one first."""
-    path = normalize_unicode("NFC", url_path.partition(UPLOADS_PATH)[2])
+    is_file = UPLOADS_PATH in url_path or _get_extension(url_path) in EXTENSIONS
+    path = normalize_unicode("NFC", UPLOADS_PREFIX_PATTERN.sub("", url_path, count=1)) if is_file else ""
     paths = [path] if path else []
     while (original := VARIANT_PATTERN.sub("", path)) != path:
         paths.append(path := original)
     # WordPress registers the reduced copy of a large photo, but names its thumbnails after the original.
-    return [*paths, re.sub(r"(\.\w+)$", r"-scaled\1", path)] if paths else []
+    paths += [re.sub(r"(\.\w+)$", r"-scaled\1", path)] if paths else []
+    # In a network of sites, the archive may hold the folder of one site only.
+    return paths + [path.split("/", 2)[2] for path in paths if re.match(r"sites/\d+/", path)]
 
 
 def format_counts(counts: Counter[str]) -> list[str]:
@@ -134,75 +173,137 @@ class Plan:
         imported_keys: What earlier imports of this site created, with the WordPress date of the last change.
 
     Attributes:
-        posts: The articles and the pages, each after its parent.
-        notes: The (key, subject, French message) of each thing to check, in an ordered set.
+        posts: The articles, the events and the pages, each after its parent.
+        notes: The things to check, in an ordered set.
     """
 
     def __init__(
         self, export: Export, members: Iterable[str], imported_keys: Mapping[str, datetime | None]
     ) -> None:
         self.export, self.imported_keys = export, imported_keys
-        self.notes: dict[tuple[str, str, str], None] = {}
+        self.notes: dict[Note, None] = {}
         self.posts = sorted(
             self._select_posts(), key=lambda post: (len(self._get_ancestors(post)), post.order, post.id)
         )
-        self.html = {post.id: expand_content(post, export, partial(self.warn, post)) for post in self.posts}
+        self.html = {post.id: self._expand(post) for post in self.posts}
+        self._restrict_posts()
         links = ((urlsplit(post.link), post) for post in self.posts)
         self.posts_by_path = {unquote(link.path).rstrip("/"): post for link, post in links if not link.query}
         self.files: dict[str, File] = {}
+        self.files_by_url: dict[str, File] = {}
         self.files_by_id: dict[int, File] = {}
         self._select_files(members)
         self._check_files()
 
-    def warn(self, subject: Post | File | str, message: str) -> None:
+    def warn(self, subject: Post | File | str, message: str, section: Section = Section.TO_COMPLETE) -> None:
         """Add a note to the report, unless it is about something that an earlier import dealt with."""
         if isinstance(subject, str):
-            self.notes["", subject, message] = None
+            self.notes[section, "", subject, message] = None
         elif subject.key not in self.imported_keys:
-            self.notes[subject.key, subject.title if isinstance(subject, Post) else subject.path, message] = (
-                None
-            )
+            name = subject.title if isinstance(subject, Post) else subject.path
+            self.notes[section, subject.key, name, message] = None
 
     def _select_posts(self) -> Iterable[Post]:
+        parent_ids = {post.parent_id for post in self.export.posts.values() if post.type == "page"}
         for post in self.export.posts.values():
-            if post.type == "nav_menu_item":
-                self.warn("Menus", "Les menus de WordPress ne sont pas repris : composez celui du site.")
-            elif TECHNICAL_TYPE_PATTERN.fullmatch(post.type) or post.status == "auto-draft":
+            if TECHNICAL_TYPE_PATTERN.fullmatch(post.type) or post.status == "auto-draft":
                 continue
-            elif post.type not in ("post", "page"):
-                self.warn(post, f"Ce contenu d’une extension de WordPress n’est pas repris ({post.link}).")
             elif post.status == "trash":
-                self.warn(post, "Ce contenu était dans la corbeille : il n’est pas repris.")
-            else:
+                self.warn(post, "Les contenus de la corbeille ne sont pas repris.", Section.MINOR)
+            elif post.type not in ("post", "page") and not (
+                post.type == EVENT_TYPE and read_date(post.get_meta("_EventStartDate"))
+            ):
+                self.warn(
+                    post,
+                    f"Contenus du thème ou d’une extension de WordPress ({post.type}).",
+                    Section.LEFT_OUT,
+                )
+            elif post.type != "page" or post.slug not in LIST_SLUGS or post.content or post.id in parent_ids:
                 self._warn_about_settings(post)
-                self._warn_about_ancestors(post)
                 yield post
 
     def _warn_about_settings(self, post: Post) -> None:
         if self.imported_keys.get(post.key, post.modified) != post.modified:
-            self.notes[post.key, post.title, CHANGED_NOTE] = None
-        if post.status in STATUS_NOTES:
-            self.warn(post, STATUS_NOTES[post.status])
-        if post.has_password:
-            self.warn(post, "Contenu protégé par un mot de passe dans WordPress : il reste en brouillon.")
-        if post.comment_count:
-            self.warn(post, f"Les commentaires ne sont pas repris ({post.comment_count}).")
-        if post.get_meta("_elementor_data"):
-            self.warn(post, "La mise en page Elementor n’est pas reprise : vérifiez le texte.")
-        if any(value.startswith("field_") for values in post.meta.values() for value in values):
-            self.warn(post, "Les champs personnalisés (ACF) ne sont pas repris.")
-        if post.link.rstrip("/") == self.export.url:
-            self.warn(post, "L’ancienne page d’accueil devient une page ordinaire.")
-        if len(post.categories) > 1:
-            self.warn(
-                post, f"Seule la première catégorie est gardée : {', '.join(post.categories.values())}."
-            )
-        if post.tags:
-            self.warn("Étiquettes", "Elles ne sont pas reprises : leurs adresses mènent aux actualités.")
+            self.notes[Section.TO_COMPLETE, post.key, post.title, CHANGED_NOTE] = None
+        has_fields = any(value.startswith("field_") for values in post.meta.values() for value in values)
+        has_builder = post.get_meta("_elementor_data") or re.search(
+            r"\[(et_pb|vc|fusion|siteorigin)_", post.content
+        )
+        for applies, section, message in (
+            (
+                post.is_repaired,
+                Section.TO_COMPLETE,
+                "Des caractères illisibles ont été remplacés : relisez le texte.",
+            ),
+            (has_fields, Section.TO_COMPLETE, "Les champs personnalisés (ACF) ne sont pas repris."),
+            (
+                '"type"' in post.get_meta("_EventRecurrence"),
+                Section.TO_COMPLETE,
+                "Cet événement se répétait : seule sa première date est reprise.",
+            ),
+            (
+                post.link.rstrip("/") == self.export.url,
+                Section.TO_COMPLETE,
+                "L’ancienne page d’accueil devient une page ordinaire.",
+            ),
+            (post.status in STATUS_NOTES, Section.HIDDEN, STATUS_NOTES.get(post.status, "")),
+            (post.has_password, Section.HIDDEN, "Contenus protégés par un mot de passe dans WordPress."),
+            (
+                has_builder,
+                Section.MINOR,
+                "Les colonnes, les icônes et les images de fond ne sont pas reprises.",
+            ),
+            (post.has_comments, Section.MINOR, "Les commentaires ne sont pas repris."),
+            (len(post.categories) > 1, Section.MINOR, "Seule la première catégorie est gardée."),
+            (
+                post.tags,
+                Section.MINOR,
+                "Les étiquettes ne sont pas reprises.",
+            ),
+        ):
+            if applies:
+                self.warn(post, message, section)
 
-    def _warn_about_ancestors(self, post: Post) -> None:
-        if post.is_public and post.type == "page" and not all(p.is_public for p in self._get_ancestors(post)):
-            self.warn(post, "Son adresse contient le nom d’une page parente non publiée : déplacez-la.")
+    def _expand(self, post: Post) -> str:
+        """Return the HTML of a post. That of an event includes its poster and its price."""
+        html = expand_content(post, self.export, partial(self.warn, post))
+        if post.type == EVENT_TYPE and (poster := self.export.get_related(post, "_thumbnail_id")):
+            html = f'<figure><img src="{escape(poster.file_url)}"></figure>{html}'
+        if cost := post.get_meta("_EventCost"):
+            html += f"<p>Tarif : {escape(cost)} {escape(post.get_meta('_EventCurrencySymbol'))}</p>"
+        return html
+
+    def _restrict_posts(self) -> None:
+        """Keep as drafts the posts that were hidden in whole or in part, or that may have been."""
+        traces = (
+            EXTERNAL_RULES_NOTE.format(post.title)
+            for post in self.export.posts.values()
+            if post.status == "publish"
+            and (
+                post.type in restrictions.EXTERNAL_RULES_TYPES
+                or restrictions.EXTERNAL_RULES_PATTERN.search(post.content)
+            )
+        )
+        external_rules = next(traces, "")
+        restricted_ids = {post.id for post in self.posts if post.restriction}
+        for post in self.posts:
+            ancestors = self._get_ancestors(post)
+            reasons = {
+                HIDDEN_PASSAGE_NOTE: restrictions.HIDDEN_START in self.html[post.id],
+                "Elementor en masquait une partie.": restrictions.HIDDEN_ELEMENTOR_PATTERN.search(
+                    post.get_meta("_elementor_data")
+                ),
+                "Leur page parente était réservée.": any(parent.id in restricted_ids for parent in ancestors),
+                "Cette déclaration décrit l’ancien site.": re.fullmatch(
+                    "(declaration-d-?)?accessibilite", post.slug
+                ),
+                external_rules: external_rules,
+            }
+            post.restriction = post.restriction or next(filter(reasons.get, reasons), "")
+            if post.restriction:
+                self.warn(post, post.restriction, Section.HIDDEN)
+            elif post.is_public and post.type == "page" and not all(p.is_public for p in ancestors):
+                self.warn(post, "Son adresse contient le nom d’une page parente non publiée : déplacez-la.")
 
     def _get_ancestors(self, post: Post) -> list[Post]:
         ancestors: dict[int, Post] = {}
@@ -225,15 +326,21 @@ class Plan:
                 )
         for post in self.export.posts.values():
             if post.type == "attachment":
-                path = unquote(post.file_url).partition(UPLOADS_PATH)[2] or post.get_meta("_wp_attached_file")
-                path = normalize_unicode("NFC", path or post.title)
-                file = self.files[path] = File(path, members_by_path.get(path, ""), post)
-                self.files_by_id[post.id] = file
-                if parent := self.export.posts.get(post.parent_id):
-                    file.public_uses.append(parent.is_public)
+                url_path, stored = unquote(post.file_url), post.get_meta("_wp_attached_file")
+                paths = [
+                    url_path.partition(UPLOADS_PATH)[2],
+                    stored,
+                    *get_upload_paths(urlsplit(url_path).path)[:1],
+                ]
+                paths = [normalize_unicode("NFC", path) for path in paths if path] or [post.title]
+                member = next(filter(None, map(members_by_path.get, paths)), "")
+                self.files[paths[0]] = self.files_by_id[post.id] = File(paths[0], member, post)
+                self.files_by_url |= dict.fromkeys(paths, self.files[paths[0]])
         for post in self.export.posts.values():
-            if post.id in self.html:
-                self._record_file_uses(post, self.html[post.id], members_by_path)
+            if post.id in self.html or post.type == "nav_menu_item":
+                self._record_file_uses(
+                    post, self.html.get(post.id, post.get_meta("_menu_item_url")), members_by_path
+                )
             elif not TECHNICAL_TYPE_PATTERN.fullmatch(post.type):  # It is left out, but may be confidential.
                 self._record_file_uses(post, post.content, {})
         originals = {get_upload_paths(UPLOADS_PATH + path)[-1] for path in self.files}
@@ -242,37 +349,37 @@ class Plan:
         )
         for folder, count in Counter(str(PurePosixPath(path).parent) for path in unused).items():
             self.warn(
-                f"Dossier {folder}", f"Fichiers non repris, car aucun contenu ne les utilise : {count}."
+                f"{folder} ({count})", "Fichiers non repris : aucun contenu ne les utilise.", Section.MINOR
             )
 
     def _check_files(self) -> None:
-        extensions = [*settings.WAGTAILIMAGES_EXTENSIONS, *settings.WAGTAILDOCS_EXTENSIONS]
         for file in self.files.values():
             if not file.member:
-                self.warn(file, "Ce fichier n’est pas dans l’archive.")
-            elif _get_extension(file.path) not in extensions:
-                self.warn(file, "Le site n’accepte pas ce format : convertissez ce fichier, puis ajoutez-le.")
+                self.warn(file, "Ces fichiers ne sont pas dans l’archive.", Section.LEFT_OUT)
+            elif _get_extension(file.path) not in EXTENSIONS:
+                self.warn(
+                    file, "Le site n’accepte pas ces formats : convertissez les fichiers.", Section.LEFT_OUT
+                )
                 file.member = ""
             elif file.is_private:
-                self.warn(file, "Aucun contenu publié n’utilise ce document : il est réservé à l’équipe.")
+                self.warn(file, "Fichiers réservés, ou qu’aucun contenu publié n’utilise.", Section.HIDDEN)
 
     def _record_file_uses(self, post: Post, html: str, members_by_path: dict[str, str]) -> None:
         labels = {url: html_to_text(label) for url, label in reversed(LINK_PATTERN.findall(html))}
         used = [thumbnail] if (thumbnail := self.get_thumbnail(post)) else []
         for url in map("".join, URL_ATTRIBUTE_PATTERN.findall(f">{html}")):
-            local_url = self._localize(unescape(url), post)
-            file = self._find(local_url)
-            paths = get_upload_paths(unquote(urlsplit(local_url).path)) if local_url.startswith("/") else []
+            local_url = self.localize(unescape(url), post)
+            file, paths = self.find(local_url), self._get_upload_paths(local_url)
             if not file and (path := next((path for path in paths[::-1] if path in members_by_path), None)):
-                file = self.files[path] = File(path, members_by_path[path])
+                file = self.files[path] = self.files_by_url[path] = File(path, members_by_path[path])
             if isinstance(file, File):
                 file.public_uses.append(post.is_public)
                 file.labels += [labels[url]] if url in labels and post.is_public else []
                 used.append(file)
         if post.key in self.imported_keys and any(f.member and f.key not in self.imported_keys for f in used):
-            self.notes[post.key, post.title, LATE_FILE_NOTE] = None
+            self.notes[Section.TO_COMPLETE, post.key, post.title, LATE_FILE_NOTE] = None
 
-    def _localize(self, url: str, post: Post) -> str:
+    def localize(self, url: str, post: Post) -> str:
         """Return a URL of the old site without its host, and any other URL in its absolute form."""
         try:
             parts = urlsplit(
@@ -284,11 +391,28 @@ class Plan:
             parts = parts._replace(scheme="", netloc="", path=f"/{parts.path.lstrip('/')}")
         return urlunsplit(parts)
 
-    def _find(self, local_url: str) -> Post | File | None:
-        if not local_url.startswith("/"):
-            return None
+    def _is_own(self, local_url: str) -> bool:
+        return (
+            local_url.startswith("/")
+            or (urlsplit(local_url).hostname or "").removeprefix("www.") in self.export.hosts
+        )
+
+    def _get_upload_paths(self, local_url: str) -> list[str]:
+        """Return the paths that a URL may stand for. On a host that the site never had, it must be a picture.
+
+        Such a host may be a CDN. But a link to another site's "2024/03/rapport.pdf" must not lead to ours.
+        """
+        path = unquote(urlsplit(local_url).path)
+        is_picture = _get_extension(path) in settings.WAGTAILIMAGES_EXTENSIONS
+        return get_upload_paths(path) if is_picture or self._is_own(local_url) else []
+
+    def find(self, local_url: str) -> Post | File | None:
+        """Return the post or the file at a URL that `localize()` gave."""
+        file = next(filter(None, map(self.files_by_url.get, self._get_upload_paths(local_url))), None)
+        if file or not self._is_own(local_url):
+            return file
         parts = urlsplit(local_url)
-        path = unquote(parts.path)
+        path = unquote(parts.path).rstrip("/")
         for name, value in parse_qsl(parts.query):
             if (
                 name in ID_PARAMETERS
@@ -296,39 +420,37 @@ class Plan:
                 and (post := self.export.posts.get(int(value[:18])))
             ):
                 return self.files_by_id.get(post.id) or post
-        files = (self.files[upload] for upload in get_upload_paths(path) if upload in self.files)
-        return next(files, None) or (self.posts_by_path.get(path.rstrip("/")) if path != "/" else None)
+        return self.posts_by_path.get(path) if path else None
 
     def get_thumbnail(self, post: Post) -> File | None:
         """Return the featured image of a post."""
-        number = post.get_meta("_thumbnail_id")[:18]
-        file = self.files_by_id.get(int(number)) if number.isdecimal() else None
+        attachment = self.export.get_related(post, "_thumbnail_id")
+        file = self.files_by_id.get(attachment.id) if attachment else None
         return file if file and file.kind == "image" else None
 
-    def convert(self, post: Post, get_pk: Callable[[Post | File], int | None]) -> list[dict]:
-        """Return the body of a post. `get_pk` gives the primary key of what a post or a file became."""
+    def convert(self, post: Post, locate: Callable[[Post | File], tuple[int, str] | None]) -> list[dict]:
+        """Return the body of a post. `locate` gives the primary key and the URL of what a source became."""
 
         def resolve(url: str) -> Target:
-            url = self._localize(url, post)
-            source = self._find(url)
-            if not (pk := source and get_pk(source)):
-                if UPLOADS_PATH in url and url.startswith("/"):
-                    self.warn(post, f"Le fichier {unquote(url)[:200]} est manquant.")
+            url = self.localize(url, post)
+            source = self.find(url)
+            if not (location := source and locate(source)):
+                if UPLOADS_PATH in url and self._is_own(url):
+                    self.warn(post, MISSING_FILE_NOTE.format(unquote(url)[:200]))
                 return Target(url)
-            if isinstance(source, Post):
-                return Target(url, "page", pk, source.title)
+            kind = "page" if isinstance(source, Post) else source.kind
             return Target(
-                url, source.kind, pk, source.description if source.kind == "image" else source.title
+                location[1] or url, kind, location[0], source.description if kind == "image" else source.title
             )
 
         return Converter(resolve, partial(self.warn, post)).convert(self.html[post.id])
 
-    def preview(self) -> tuple[list[str], list[tuple[str, str, str]]]:
+    def preview(self) -> tuple[list[str], list[Note]]:
         """Return the counts and the notes that the import should give, before the files are checked."""
         posts = [post for post in self.posts if post.key not in self.imported_keys]
         files = [file for file in self.files.values() if file.member and file.key not in self.imported_keys]
         keys = {*self.imported_keys, *(source.key for source in (*posts, *files))}
         for post in posts:
-            self.convert(post, lambda source: int(source.key in keys))
+            self.convert(post, lambda source: (1, "") if source.key in keys else None)
         counts = Counter(post.type if post.is_public else "draft" for post in posts)
         return format_counts(counts + Counter(file.kind for file in files)), list(self.notes)

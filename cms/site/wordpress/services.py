@@ -16,10 +16,14 @@ from django.core.files.base import ContentFile, File
 from django.core.files.storage import storages
 from django.db import transaction
 from django.db.models import Model, ProtectedError, Q
+from django.dispatch import receiver
 from django.utils import timezone
 from django_tasks import task
 from wagtail.contrib.redirects.models import Redirect
-from wagtail.models import ModelLogEntry, Page, ReferenceIndex, Revision
+from wagtail.images import get_image_model
+from wagtail.log_actions import registry as log_registry
+from wagtail.models import Collection, ModelLogEntry, Page, ReferenceIndex, Revision
+from wagtail.signals import page_published
 
 from cms.backoffice.file_types import CORRUPT_ARCHIVE_ERRORS
 from cms.core import audit
@@ -28,12 +32,15 @@ from cms.core.french import format_count
 from cms.imports.bounded_reading import IMPORT_LIMITS, read_with_limits
 from cms.ops.jobs.recovery import RecoveryOutcome, on_recovery, resumable
 from cms.site.pages.images.renditions import create_renditions
-from cms.site.pages.models import NewsCategory, NewsPage
+from cms.site.pages.layout.menu_and_footer import iter_page_ids
+from cms.site.pages.legal.legal_pages import create_legal_pages
+from cms.site.pages.models import NetworkSettings, NewsCategory, NewsPage
+from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.sections.site_section_creation import NO_HOME_PAGE_MESSAGE
 from cms.site.pages.sections.site_sections import get_home_page
-from cms.site.wordpress.importer import Importer
-from cms.site.wordpress.models import UPLOADS_FOLDER, ImportedItem, WordPressImport
-from cms.site.wordpress.plan import Plan
+from cms.site.wordpress.importer import PRIVATE_COLLECTION_NAME, Importer
+from cms.site.wordpress.models import MENU_KEY, UPLOADS_FOLDER, ImportedItem, WordPressImport
+from cms.site.wordpress.plan import Note, Plan, Section
 from cms.site.wordpress.wxr import read_export
 
 if TYPE_CHECKING:
@@ -91,13 +98,20 @@ def _get_imported_keys(items: Iterable[ImportedItem]) -> dict[str, datetime | No
     }
 
 
-def _group_notes(notes: Iterable[tuple[str, str, str]], page_ids: dict[str, int] | None = None) -> list[dict]:
-    """Group notes by subject, with the page that each subject became."""
-    groups: dict[tuple[str, str], dict] = {}
-    for key, subject, message in notes:
-        empty: dict = {"subject": subject, "page_id": (page_ids or {}).get(key), "messages": []}
-        groups.setdefault((key, subject), empty)["messages"].append(message)
-    return list(groups.values())
+def _group_notes(notes: Iterable[Note], page_ids: dict[str, int] | None = None) -> list[dict]:
+    """Return the rows of a report: the messages of each page, then the subjects of each other message."""
+    rows: dict[tuple[str, ...], dict] = {}
+    for section, key, name, message in sorted(notes, key=lambda note: list(Section).index(note[0])):
+        subject = {"subject": name, "page_id": (page_ids or {}).get(key)}
+        if section == Section.TO_COMPLETE:
+            rows.setdefault((key, name), {**subject, "section": section, "messages": []})["messages"].append(
+                message
+            )
+        else:
+            rows.setdefault((message,), {"section": section, "total": message, "subjects": []})[
+                "subjects"
+            ].append(subject)
+    return list(rows.values())
 
 
 @transaction.atomic
@@ -108,8 +122,7 @@ def start_import(*, batch: WordPressImport, user: User) -> None:
         BusinessRuleError: It has already been started, another one is in progress, there is no home page,
             or the user may not publish.
     """
-    _require_publisher(user)
-    _begin(batch, [Status.READY], Status.RUNNING)
+    _begin(batch, user, [Status.READY], Status.RUNNING)
     audit.record(batch, "wordpress.import", user=user)
     transaction.on_commit(partial(run_import.enqueue, batch.pk))
 
@@ -122,21 +135,17 @@ def start_undo(*, batch: WordPressImport, user: User) -> None:
         BusinessRuleError: It has not run or is already undone, another one is in progress, or the user may
             not publish.
     """
-    _require_publisher(user)
-    _begin(batch, [Status.DONE, Status.FAILED], Status.UNDOING)
+    _begin(batch, user, [Status.DONE, Status.FAILED], Status.UNDOING)
     audit.record(batch, "wordpress.undo", user=user)
     transaction.on_commit(partial(run_undo.enqueue, batch.pk))
 
 
-def _require_publisher(user: User) -> None:
+def _begin(batch: WordPressImport, user: User, allowed: list[WordPressImport.Status], status: str) -> None:
+    """Change the status of an import. All imports are locked, because only one may be in progress."""
     if (home := get_home_page()) is None:
         raise BusinessRuleError(NO_HOME_PAGE_MESSAGE)
     if not home.permissions_for_user(user).can_publish_subpage():
         raise BusinessRuleError("Il faut avoir le droit de publier des pages sur tout le site.")
-
-
-def _begin(batch: WordPressImport, allowed: list[WordPressImport.Status], status: str) -> None:
-    """Change the status of an import. All imports are locked, because only one may be in progress."""
     if any(other.is_processing for other in WordPressImport.objects.select_for_update()):
         raise BusinessRuleError("Un import ou une annulation est déjà en cours : attendez sa fin.")
     rows = WordPressImport.objects.filter(pk=batch.pk, status__in=allowed)
@@ -194,6 +203,11 @@ def run_undo(batch_id: int) -> None:
 
 
 def _undo(batch: WordPressImport) -> None:
+    for menu in batch.items.filter(key=MENU_KEY):
+        if not log_registry.get_logs_for_instance(menu.record).filter(timestamp__gte=batch.created_at):
+            MenuAndFooterSettings.objects.update(menu=[])
+        menu.delete()
+    legal_page_ids = NetworkSettings.load().get_footer_page_ids()
     # In the reverse order of creation, a page comes before its parent, its category and its files.
     items = list(batch.items.order_by("-pk"))
     items.sort(key=lambda item: item.key.startswith("redirect:"))
@@ -206,8 +220,10 @@ def _undo(batch: WordPressImport) -> None:
             if not (reason := record and _delete_unless_needed(record, item, used)):
                 item.delete()
             elif not isinstance(record, Redirect):
-                notes.append((item.key, str(record), reason))
+                notes.append((Section.TO_COMPLETE, item.key, str(record), reason))
                 page_ids |= {item.key: record.pk} if isinstance(record, Page) else {}
+    if NetworkSettings.load().get_footer_page_ids() != legal_page_ids and (home := get_home_page()):
+        create_legal_pages(home)  # The prefilled drafts that the import had replaced come back.
     batch.status, batch.notes = Status.UNDONE, _group_notes(notes, page_ids)
     batch.counts = [format_count(len(items) - batch.items.count(), "élément supprimé")]
     batch.save()
@@ -234,7 +250,11 @@ def _find_used_records(batch: WordPressImport) -> set[tuple[int, str]]:
         targets[page].add(pages.get(path[: -Page.steplen], page))  # A page needs its parent.
     unedited = Page.objects.filter(latest_revision__in=imported).values_list("path", flat=True)
     sources = list(targets.keys() - {pages[path] for path in unedited})
-    used: set[tuple[int, str]] = set()
+    used = {
+        (page_type, str(pk))
+        for pk in iter_page_ids(list(row.menu.raw_data) for row in MenuAndFooterSettings.objects.all())
+    }
+    sources += used
     while sources:
         newly_used = targets[sources.pop()] - used
         used |= newly_used
@@ -287,6 +307,21 @@ def _mark_failed(batch_id: int) -> None:
     """Mark an import as interrupted, unless its task has finished."""
     unfinished = WordPressImport.objects.filter(pk=batch_id, status__in=[Status.RUNNING, Status.UNDOING])
     unfinished.update(status=Status.FAILED, counts=[], notes=[])
+
+
+@receiver(page_published)
+def release_images(instance: Page, **kwargs: object) -> None:
+    """Move the pictures of a page that has just been made public out of the import's private collection.
+
+    The team would otherwise see them, and visitors would not. Documents stay private until they are moved.
+    """
+    images = get_image_model().objects.filter(collection__name=PRIVATE_COLLECTION_NAME)
+    if images.exists() and not instance.get_view_restrictions().exists():
+        references = ReferenceIndex._extract_references_from_object(instance)
+        ids = [
+            pk for kind, pk, *_ in references if kind == ContentType.objects.get_for_model(images.model).pk
+        ]
+        images.filter(pk__in=ids).update(collection=Collection.get_first_root_node())
 
 
 def delete_unused_files() -> None:

@@ -1,21 +1,38 @@
 """Expansion into plain HTML of what WordPress computes on display: shortcodes, dynamic blocks, paragraphs."""
 
 import re
+from base64 import b64decode
+from collections import defaultdict
 from collections.abc import Callable
 from html import escape
+from urllib.parse import unquote
 
+from cms.site.wordpress import restrictions
+from cms.site.wordpress.builders import render_module
 from cms.site.wordpress.wxr import Export, Post
 
-SHORTCODE_PATTERN = re.compile(r"\[(/?)([a-z][a-z0-9_-]{0,60})(\s[^\[\]]{0,5000})?/?\]")
+#: A shortcode, or else an HTML tag, whose brackets are not shortcodes.
+SHORTCODE_PATTERN = re.compile(r"\[(/?)([a-zA-Z][\w-]{0,60})(\s[^\[\]]*)?/?\]|<[a-z!][^<>]*>", re.ASCII)
 ATTRIBUTE_PATTERN = re.compile(r"""([\w-]{1,60})=(?:"([^"]*)"|'([^']*)'|([^\s\]]+))""")
 #: A Gutenberg block that has no saved HTML: <!-- wp:latest-posts {"postsToShow":3} /-->.
-DYNAMIC_BLOCK_PATTERN = re.compile(r"<!-- wp:([\w/-]+) (\{[^>]*\} )?/-->")
+DYNAMIC_BLOCK_PATTERN = re.compile(r"<!-- wp:(?!tribe/event-)([\w/-]+) (\{[^>]*\} )?/-->")
 REUSABLE_BLOCK_PATTERN = re.compile(r'<!-- wp:block \{"ref":(\d{1,18})[^>]*/-->')
-#: The rows, columns and text containers of Divi, WPBakery and Avada, and of themes.
-LAYOUT_PATTERN = re.compile(
-    r"(et_pb_|vc_|fusion_(builder_)?|su_)?(section|container|row|columns?|text|separator|divider|spacer"
-    r"|empty_space)(_inner|_text)?|(one|two|three)_(half|thirds?|fourths?)(_last)?"
+#: WPBakery encodes raw HTML twice.
+RAW_HTML_PATTERN = re.compile(
+    r"\[vc_raw_html[^\[\]]*\]((?:[\w+/]{4})*(?:[\w+/]{2}==|[\w+/]{3}=)?)\[/vc_raw_html\]", re.ASCII
 )
+#: The modules that only arrange others, or draw a line or a space.
+LAYOUT_PATTERN = re.compile(
+    r"(\w+_)?(section|container|row|columns?|text|separator|divider|spacer|space|tabs|accordion|counters|tables)"
+    r"(_inner)?|(one|two|three)_(half|thirds?|fourths?)(_last)?"
+)
+#: The modules that are known to display what they enclose to everybody. Any other may be a restriction.
+DISPLAY_PATTERN = re.compile(
+    r"^(et_pb|vc|fusion|su|av)_|(^|[_-])(toggle|spoiler|tab|box|(block|pull)?quote|button|slider?|heading|title|list"
+    r"|item|alert|note|icon|image|testimonial|code|table|g?map|cta|caption|dropcap|highlight|tooltip)s?$"
+)
+INLINE_PATTERN = re.compile("dropcap|highlight|tooltip")
+FORM_PATTERN = re.compile(r"form(?![a-z]{2})|contact_field|signup|login|newsletter")
 MEDIA_SHORTCODES = {"audio", "video", "embed", "youtube", "pdf-embedder", "embeddoc", "gview"}
 BLOCK_TAGS = (
     "address|article|aside|blockquote|center|dd|details|div|dl|dt|figcaption|figure|footer|h[1-6]|header|hr"
@@ -25,18 +42,23 @@ SPACE_AROUND_BLOCK_PATTERN = re.compile(rf"(?:(?<!\s)\s+)?(</?(?:{BLOCK_TAGS})\b
 
 
 def expand_content(post: Post, export: Export, warn: Callable[[str], None]) -> str:
-    """Return the HTML of a post, calling `warn` with a French sentence for each part that is left out."""
+    """Return the HTML of a post, calling `warn` with a French sentence for each part that is left out.
+
+    A passage that visitors could not see starts with `restrictions.HIDDEN_START`.
+    """
 
     def expand_reusable_block(match: re.Match[str]) -> str:
         block = export.posts.get(int(match[1]))
         return block.content if block else match[0]
 
     html = REUSABLE_BLOCK_PATTERN.sub(expand_reusable_block, post.content)
+    html = RAW_HTML_PATTERN.sub(lambda match: unquote(b64decode(match[1].replace("_", "/"))), html)
     for name, _ in DYNAMIC_BLOCK_PATTERN.findall(html):
         warn(f"Le bloc « {name} » n’a pas d’équivalent : il n’est pas repris.")
-    if "<!-- wp:" not in html:
+    if "<!-- wp:" not in html or "[et_pb_" in html:
         html = _mark_line_breaks(html)
-    return SHORTCODE_PATTERN.sub(lambda match: _expand_shortcode(match, post, export, warn), html)
+    html = _expand_shortcodes(html, post, export, warn)
+    return restrictions.HIDDEN_MARKUP_PATTERN.sub(rf"\g<0>{restrictions.HIDDEN_START} ", html)
 
 
 def _mark_line_breaks(html: str) -> str:
@@ -47,38 +69,78 @@ def _mark_line_breaks(html: str) -> str:
     return re.sub(r"(<br ?/?>)?\n", "<br>", html)
 
 
-def _expand_shortcode(match: re.Match[str], post: Post, export: Export, warn: Callable[[str], None]) -> str:
-    is_closing, name = bool(match[1]), match[2]
-    is_enclosing = f"[/{name}]" in match.string
-    attributes = {key: "".join(values) for key, *values in ATTRIBUTE_PATTERN.findall(match[3] or "")}
+def _expand_shortcodes(html: str, post: Post, export: Export, warn: Callable[[str], None]) -> str:
+    opened, closings = defaultdict(list), {}
+    for match in SHORTCODE_PATTERN.finditer(html):
+        if not match[1]:
+            opened[match[2]].append(match)
+        elif opened[match[2]]:
+            closings[opened[match[2]].pop().start()] = match.start()
+    endings: dict[int, str] = {}
+
+    def expand(match: re.Match[str]) -> str:
+        name, closing = match[2], closings.get(match.start())
+        attributes = {key: "".join(values) for key, *values in ATTRIBUTE_PATTERN.findall(match[3] or "")}
+        is_shortcode = (
+            name
+            and name.islower()
+            and (
+                attributes
+                or re.search("[a-z][_-][a-z]", name)
+                or name == "gallery"
+                or name in MEDIA_SHORTCODES
+            )
+        )
+        if match.start() in endings or not (closing or is_shortcode):
+            return endings.get(match.start(), match[0])  # Ordinary text, such as "[sic]", is unchanged.
+        content = re.sub("<input[^<>]*>", "", html[match.end() : closing]).strip() if closing else ""
+        before, after = _render_shortcode(name, attributes, content, post, export, warn)
+        if restrictions.find_restricting_key(attributes) or (content and _may_restrict(name, attributes)):
+            before, after = (
+                f"<p>{restrictions.HIDDEN_START}</p>{before}",
+                f"{after}<p>{restrictions.HIDDEN_END}</p>",
+            )
+        endings[closing or -1] = after
+        return before if closing else before + after
+
+    return SHORTCODE_PATTERN.sub(expand, html)
+
+
+def _may_restrict(name: str, attributes: dict[str, str]) -> bool:
+    """Tell whether a module may have kept from visitors what it encloses."""
+    is_known = DISPLAY_PATTERN.search(name) or LAYOUT_PATTERN.fullmatch(name) or name in MEDIA_SHORTCODES
+    # A module with a picture presents somebody or something, even if it is named "member".
+    return "image" not in attributes and bool(
+        restrictions.WORD_PATTERN.search(name) or not (is_known or "title" in attributes)
+    )
+
+
+def _render_shortcode(
+    name: str,
+    attributes: dict[str, str],
+    content: str,
+    post: Post,
+    export: Export,
+    warn: Callable[[str], None],
+) -> tuple[str, str]:
+    """Return the HTML that replaces the opening of a shortcode, and the HTML that replaces its closing."""
     urls = [value for value in attributes.values() if value.startswith(("http://", "https://", "/"))]
     if name in ("caption", "wp_caption"):
-        return "</figure>" if is_closing else '<figure class="wp-caption">'
-    if name in ("gallery", "vc_gallery", "vc_single_image"):
-        ids = re.findall(r"\d{1,18}", "".join(attributes.get(key, "") for key in ("ids", "images", "image")))
-        attached = [file.id for file in export.posts.values() if file.parent_id == post.id and file.file_url]
-        return "" if is_closing else _render_gallery([*map(int, ids)] or attached, export, warn)
-    if name in MEDIA_SHORTCODES:
-        return f'<embed src="{escape(urls[0])}"></embed>' if urls else "<hr>"
-    if LAYOUT_PATTERN.fullmatch(name) and (is_closing or attributes or "_" in name or is_enclosing):
-        return "<hr>"
-    if not (attributes or re.search("[a-z][_-][a-z]", name) or is_enclosing):
-        return match[0]  # This is ordinary text in brackets, such as "[sic]".
-    if name.endswith("button") and urls and is_enclosing:
-        return f'<a href="{escape(urls[0])}">'
-    if is_closing:
-        return "</a>" if name.endswith("button") else ""
-    warn(
-        f"Le module WordPress {match[0][:150]} n’a pas d’équivalent : seul le texte qu’il entoure est repris."
-    )
-    return f"<h3>{escape(attributes['title'])}</h3>" if is_enclosing and attributes.get("title") else ""
-
-
-def _render_gallery(ids: list[int], export: Export, warn: Callable[[str], None]) -> str:
-    files = [export.posts[pk] for pk in ids if pk in export.posts]
-    if len(files) < len(ids) or not ids:
-        warn("Des images d’une galerie ne figurent pas dans l’export.")
-    return "".join(
-        f'<figure><img src="{escape(file.file_url)}"><figcaption>{escape(file.excerpt)}</figcaption></figure>'
-        for file in files
-    )
+        return '<figure class="wp-caption">', f"{attributes.get('caption', '')}</figure>"
+    if name == "gallery":
+        attached = (
+            str(file.id) for file in export.posts.values() if file.parent_id == post.id and file.file_url
+        )
+        attributes = {"images": attributes.get("ids") or attributes.get("include") or ",".join(attached)}
+    if name in MEDIA_SHORTCODES and (urls or content):
+        return f'<embed src="{escape(urls[0])}"></embed>' if urls else "<hr>", "<hr>"
+    if INLINE_PATTERN.search(name) and content:
+        return "", ""
+    if name.endswith("button") and urls and content:
+        return f'<a href="{escape(urls[0])}">', "</a>"
+    if is_layout := LAYOUT_PATTERN.fullmatch(name):
+        attributes = {key: value for key, value in attributes.items() if "background" not in key}
+    before, after = ("", "") if FORM_PATTERN.search(name) else render_module(name, attributes, export, warn)
+    if not (before or after or content or is_layout):
+        warn(f"Le module « {name} » n’a pas d’équivalent : il n’est pas repris.")
+    return f"<hr>{before}", f"{after}<hr>"

@@ -90,8 +90,8 @@ class UndoView(BatchView):
     label = "Annuler l’import"
     is_destructive = True
     consequences = (
-        "Les pages, les fichiers, les catégories et les redirections créés par cet import sont supprimés, "
-        "sans passer par la corbeille.",
+        "Les pages, les événements, les fichiers, le menu, les catégories et les redirections créés par cet "
+        "import sont supprimés, sans passer par la corbeille.",
         "Les pages et les fichiers modifiés depuis, ou que le site utilise encore, sont conservés.",
     )
 

@@ -29,6 +29,7 @@ IN_ORDER = [
     "Importer vos adhérents",
     "Inviter les représentants",
     "Définir les droits de publication",
+    "Importer votre site WordPress, ou publier une actualité",
     "Présenter le réseau sur la page d’accueil",
     "Publier les mentions légales",
     "Sauvegarder chaque nuit",

@@ -6,9 +6,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from cms.core.errors import BusinessRuleError
-from cms.site.wordpress.plan import Plan
+from cms.site.pages.editing.placeholders import UNFILLED_PLACEHOLDER_PATTERN
+from cms.site.wordpress.plan import Plan, Section
 from cms.site.wordpress.wxr import read_export
-from tests.wordpress_export import SITE, UPLOADS, make_attachment, make_export, make_item
+from tests.wordpress_export import SITE, UPLOADS, make_attachment, make_export, make_item, make_meta
 
 
 def convert(content):
@@ -17,11 +18,13 @@ def convert(content):
         make_item(1, "Essai", "/essai/", content),
         make_attachment(2, "a-scaled.png"),
         make_attachment(3, "b.pdf"),
-        make_item(4, "Documents", "/documents/", f'<a href="{UPLOADS}/b.pdf">Guide</a>'),
+        make_item(
+            4, "Documents", "/documents/", f'<a href="{UPLOADS}/b.pdf">Guide</a><img src="{UPLOADS}/a.png">'
+        ),
     ]
     plan = Plan(read_export(make_export(items).read()), ["a-scaled.png", "b.pdf"], {})
-    blocks = plan.convert(plan.posts[0], lambda source: 7)
-    return [(block["type"], block["value"]) for block in blocks], " ".join(note[2] for note in plan.notes)
+    blocks = plan.convert(plan.posts[0], lambda source: (7, "/ici/"))
+    return [(block["type"], block["value"]) for block in blocks], " ".join(note[3] for note in plan.notes)
 
 
 @pytest.mark.parametrize(
@@ -42,15 +45,23 @@ def convert(content):
         (
             '[vc_row][vc_column width="1/2"]a[/vc_column][vc_column]b[/vc_column][/vc_row]',
             "<p>a</p><p>b</p>",
-            "",
+            "colonnes",
         ),
-        ('[toggle title="T"]a[/toggle]', "<h3>T</h3><p>a</p>", "[toggle"),
-        ('[button url="https://x.invalid/"]a[/button]', '<p><a href="https://x.invalid/">a</a></p>', ""),
+        ('[toggle title="T"]a[/toggle]', "<h3>T</h3><p>a</p>", ""),
+        ("J1\x0b5 mg, J2\x0c5 mg, J3&#11;5 mg", "<p>J1 5 mg, J2 5 mg, J3 5 mg</p>", "remplacés"),
+        ("J1[saut_de_ligne]5 mg", "<p>J1</p><p>5 mg</p>", "saut_de_ligne"),
+        ("[dropcap]L[/dropcap]e soin [IC p=0,03]", "<p>Le soin [IC p=0,03]</p>", ""),
         (
-            f'<table><tr><td>a</td><td><a href="{UPLOADS}/b.pdf">b</a></td></tr></table>',
-            '<ul><li>a – <a linktype="document" id="7">b</a></li></ul>',
-            "tableau",
+            '[et_pb_number_counter title="sites" number="180" percent_sign="off"]',
+            "<h3>sites</h3><p>180</p>",
+            "colonnes",
         ),
+        ('[et_pb_circle_counter number="80"][/et_pb_circle_counter]', "<p>80\u00a0%</p>", "colonnes"),
+        ('[vc_custom_heading text="Le ``soin``" font_container="tag:h2"]', '<h3>Le "soin"</h3>', "colonnes"),
+        ("[vc_raw_html]JTNDYiUzRWElM0MlMkZiJTNF[/vc_raw_html]", "<p><b>a</b></p>", "colonnes"),
+        ('[theme_steps items="%5B%7B%22title%22%3A%22Un%22%7D%5D"]', "<h3>Un</h3>", ""),
+        ('[theme_card title="T" slogan="Tous ensemble"]', "<h3>T</h3>", "Tous ensemble"),
+        ('[button url="https://x.invalid/"]a[/button]', '<p><a href="https://x.invalid/">a</a></p>', ""),
     ],
 )
 def test_text_keeps_its_meaning_or_is_reported(content, html, note):
@@ -63,6 +74,10 @@ def test_text_keeps_its_meaning_or_is_reported(content, html, note):
     ("content", "kind"),
     [
         (f'<img src="{UPLOADS}/a-300x200.png">', "picture"),
+        ('<img src="https://cdn.invalid/x/wp-content/uploads/sites/2/a.png">', "picture"),
+        (f'[theme_image src="{UPLOADS}/a.png"]', "picture"),
+        ('[theme_video src="https://vimeo.com/12"]', "video"),
+        ('[theme_btn title="Lire" link="url:%2Fessai%2F|target:_blank"]', "button"),
         (f'[pdf-embedder url="{UPLOADS}/b.pdf"]', "document"),
         ('<iframe src="//www.youtube.com/embed/abc?rel=0"></iframe>', "video"),
         ("[embed]https://vimeo.com/12[/embed]", "video"),
@@ -74,6 +89,114 @@ def test_text_keeps_its_meaning_or_is_reported(content, html, note):
 def test_markup_becomes_its_block(content, kind):
     blocks, notes = convert(content)
     assert ([block[0] for block in blocks], notes) == ([kind], "")
+
+
+def test_team_member_keeps_photograph_name_and_post():
+    member = (
+        f'[et_pb_team_member name="Éva" position="Cadre" image_url="{UPLOADS}/a.png"]Bio[/et_pb_team_member]'
+    )
+    (picture, _), text = convert(member)[0]
+    assert (picture, text) == ("picture", ("paragraph", "<h3>Éva</h3><p>Cadre</p><p>Bio</p>"))
+
+
+def test_table_keeps_merged_cells_and_links_and_is_followed_by_its_pictures():
+    blocks, notes = convert(
+        f'<table><tr><td rowspan="2">a</td><td><a href="{UPLOADS}/b.pdf">b</a></td></tr>'
+        f'<tr><td><img src="{UPLOADS}/a.png">c</td></tr></table>'
+    )
+    assert '<td rowspan="2">a</td><td><a href="/ici/">b</a></td>' in blocks[0][1]["cells"]
+    assert ([kind for kind, _ in blocks], "après lui" in notes) == (["table", "picture"], True)
+
+
+def make_plan(*items, members=()):
+    return Plan(read_export(make_export(items).read()), members, {})
+
+
+def test_byte_written_by_windows_is_read():
+    content = make_export([make_item(1, "Réunion", "/a/")]).read().replace("é".encode(), b"\xe9")
+    post = read_export(content).posts[1]
+    assert (post.title, post.is_repaired) == ("Réunion", True)
+
+
+UM_SETTINGS = 'a:2:{{s:26:"_um_custom_access_settings";b:{};s:14:"_um_accessible";i:2;}}'
+
+
+@pytest.mark.parametrize(
+    ("content", "meta", "is_public"),
+    [
+        ("", ("_members_access_role", "editor"), False),
+        ("", ("um_content_restriction", UM_SETTINGS.format(1)), False),
+        ("", ("um_content_restriction", UM_SETTINGS.format(0)), True),
+        ("", ("_inconnu_members_only", "1"), False),
+        ("", ("_inconnu_members_only", "0"), True),
+        (
+            "",
+            (
+                "_elementor_data",
+                '{"hide_desktop":"hidden-a","hide_tablet":"hidden-b","hide_mobile":"hidden-c"}',
+            ),
+            False,
+        ),
+        ("", ("_elementor_data", '{"hide_mobile":"hidden-mobile"}'), True),
+        ("[members_logged_in]4242[/members_logged_in]", (), False),
+        ("[su_members]4242[/su_members]", (), False),
+        ("[Inconnu]4242[/Inconnu]", (), False),
+        ("[su_box]4242[/su_box]", (), True),
+        ('[et_pb_text disabled_on="on|on|on"]100 mg[/et_pb_text]', (), False),
+        ('[et_pb_text disabled_on="on|off|off"]100 mg[/et_pb_text]', (), True),
+        ('[vc_row disable_element="yes"]100 mg[/vc_row]', (), False),
+        ('<!-- wp:paragraph {"metadata":{"blockVisibility":false}} --><p>a</p>', (), False),
+        ("<!-- wp:acme/restricted-area --><p>a</p>", (), False),
+        ('<p style="display: none">a</p>', (), False),
+        ('<p class="hidden-xs" aria-hidden="true">a</p>', (), True),
+    ],
+)
+def test_what_the_old_site_hid_stays_a_draft_with_its_files_and_the_reason(content, meta, is_public):
+    content += f'<img src="{UPLOADS}/a.png">'
+    item = make_item(1, "Visio", "/visio/", content, extra=make_meta(*meta) if meta else "")
+    plan = make_plan(item, make_attachment(2, "a.png"), members=["a.png"])
+    has_reason = any(note[:2] == (Section.HIDDEN, "post:1") for note in plan.notes)
+    assert (plan.posts[0].is_public, not has_reason, not plan.files["a.png"].is_private) == (is_public,) * 3
+
+
+def test_hidden_passage_blocks_publication_until_it_is_looked_at():
+    assert UNFILLED_PLACEHOLDER_PATTERN.search(str(convert("[restrict]4242[/restrict]")[0]))
+
+
+def test_restriction_covers_child_pages_and_the_posts_of_a_category():
+    items = [
+        make_item(1, "Mère", "/a/", "a", kind="page", extra=make_meta("_members_access_role", "editor")),
+        make_item(2, "Fille", "/a/b/", "b", kind="page", parent=1),
+        make_item(3, "Classé", "/c/", extra='<category domain="category" nicename="sein">Sein</category>'),
+        make_item(4, "Libre", "/d/"),
+    ]
+    rule = make_meta("um_content_restriction", UM_SETTINGS.format(1)).replace("postmeta", "termmeta")
+    content = make_export(items).read().replace(b"</wp:category>", f"{rule}</wp:category>".encode())
+    assert [post.id for post in Plan(read_export(content), [], {}).posts if post.is_public] == [4]
+
+
+@pytest.mark.parametrize(("status", "is_public"), [("publish", False), ("trash", True)])
+def test_rules_that_the_export_lacks_keep_everything_a_draft(status, is_public):
+    rule = make_item(2, "Règle", "/?p=2", kind="memberpressrule", status=status)
+    assert make_plan(make_item(1, "Page", "/a/"), rule).posts[0].is_public == is_public
+
+
+@pytest.mark.parametrize(
+    ("url", "is_found"),
+    [
+        ("https://ancien.invalid/wp-content/uploads/sites/2/2024/03/b.pdf", True),
+        (f"{SITE}/app/medias/2024/03/b.pdf", True),
+        ("https://confrere.invalid/wp-content/uploads/2024/03/b.pdf", False),
+    ],
+)
+def test_document_is_found_on_any_domain_or_folder_that_the_site_had(url, is_found):
+    attachment = make_attachment(2, "2024/03/b.pdf").replace(
+        UPLOADS, "https://ancien.invalid/wp-content/uploads/sites/2"
+    )
+    plan = make_plan(
+        make_item(1, "A", "/a/", f'<a href="{url}">b</a>'), attachment, members=["2024/03/b.pdf"]
+    )
+    assert (plan.files_by_id[2].member, not plan.files_by_id[2].is_private) == ("2024/03/b.pdf", is_found)
 
 
 TAGS = [
@@ -110,7 +233,9 @@ def test_other_files_are_refused(content):
 def test_document_that_no_page_cites_stays_private():
     items = [
         make_attachment(1, "cite.pdf"),
-        make_attachment(2, "salaires.pdf"),
+        make_item(
+            2, "s", "/s/", kind="attachment", parent=3, extra=make_meta("_wp_attached_file", "salaires.pdf")
+        ),
         make_item(3, "Documents", "/documents/", f'<a href="{UPLOADS}/cite.pdf">Guide</a>'),
     ]
     plan = Plan(read_export(make_export(items).read()), ["cite.pdf", "salaires.pdf"], {})

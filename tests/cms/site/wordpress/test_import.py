@@ -5,21 +5,34 @@ from datetime import date
 
 import pytest
 from django.core.files.storage import storages
+from django.utils import timezone
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.documents.models import Document
 from wagtail.images.models import Image
+from wagtail.log_actions import log
 from wagtail.models import Page
 
 from cms.backoffice.imports.redirect_import import _convert_to_csv
 from cms.core.errors import BusinessRuleError
-from cms.site.pages.models import NewsCategory, NewsPage, StandardPage
+from cms.site.pages.images.image_serving import is_public_image
+from cms.site.pages.legal.legal_pages import create_legal_pages
+from cms.site.pages.models import EventPage, NetworkSettings, NewsCategory, NewsPage, StandardPage
+from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.restrictions.public_documents import get_public_documents
 from cms.site.wordpress import services
 from cms.site.wordpress.importer import Importer
 from cms.site.wordpress.models import ImportedItem
 from tests import factories
+from tests.images import png
 from tests.public_site import make_site
-from tests.wordpress_export import make_site_files
+from tests.wordpress_export import (
+    UPLOADS,
+    make_archive,
+    make_attachment,
+    make_export,
+    make_item,
+    make_site_files,
+)
 
 pytestmark = pytest.mark.slow
 
@@ -29,9 +42,9 @@ def run(db, django_capture_on_commit_callbacks):
     """Return a function that imports the sample site."""
     make_site()
 
-    def run():
+    def run(**files):
         user = factories.UserFactory(is_superuser=True)
-        batch = services.create_import(**make_site_files(), user=user)
+        batch = services.create_import(**(files or make_site_files()), user=user)
         services.start_import(batch=batch, user=user)
         with django_capture_on_commit_callbacks(execute=True):
             services.run_import.call(batch.pk)
@@ -45,9 +58,34 @@ def count_records():
     return [model.objects.count() for model in (Page, Image, Document, Redirect, NewsCategory)]
 
 
+def get_menu():
+    """Return the label, the slug and the submenu of each entry, once the editor has checked them."""
+    menu = MenuAndFooterSettings.objects.get().menu
+    return [
+        (
+            entry["label"],
+            entry["page"] and entry["page"].slug,
+            [(link["label"], link["url"] or link["page"].slug) for link in entry["links"]],
+        )
+        for entry in (block.value for block in menu.stream_block.clean(menu))
+    ]
+
+
+def undo(batch):
+    services.start_undo(batch=batch, user=batch.created_by)
+    services.run_undo.call(batch.pk)
+
+
 def test_import_creates_pages_and_files_and_reports_the_rest(run):
     batch = run()
-    assert batch.counts[:5] == ["2 actualités", "3 pages", "3 brouillons", "1 image", "3 documents"]
+    assert batch.counts[:6] == [
+        "2 actualités",
+        "3 pages",
+        "1 événement",
+        "3 brouillons",
+        "1 image",
+        "3 documents",
+    ]
     news = NewsPage.objects.get(slug="sein")
     assert (news.title, news.published_on, news.category.name) == ("Sein & ovaire", date(2024, 3, 12), "Sein")
     assert news.image.description == "L’équipe"
@@ -65,6 +103,23 @@ def test_import_creates_pages_and_files_and_reports_the_rest(run):
         "gravity_forms",
     ):
         assert reported in str(batch.notes)
+    event = EventPage.objects.live().get()
+    assert (f"{timezone.localtime(event.ends_at):%d/%m %H:%M}", event.place, event.address) == (
+        "13/06 17:30",
+        "Halle",
+        "Albi",
+    )
+    assert "Tarif\u00a0: 40" in event.body[0].value.source
+    assert Redirect.objects.get(old_path="/evenement/congres").link == "/agenda/congres/"
+    assert get_menu() == [
+        ("Nous connaître", None, [("Histoire", "histoire"), ("Partenaire", "https://partenaire.invalid/")]),
+        ("Blog", "actualites", []),
+        ("Agenda", "agenda", []),
+    ]
+    assert [row["section"] for row in batch.notes[:: len(batch.notes) - 1]] == [
+        "Pages à compléter",
+        "Pour information",
+    ]
     assert "/mentions-legales-2/" in str(batch.notes)
     assert not any(map(storages["private"].exists, batch.file_names))
     with pytest.raises(BusinessRuleError, match="a déjà été faite"):
@@ -90,9 +145,10 @@ def test_interrupted_import_is_finished_by_the_next(run, monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("edited", "kept"), [("", [0, 0, 0, 0, 0]), ("histoire", [2, 0, 0, 0, 0]), ("sein", [3, 1, 1, 2, 1])]
+    ("edited", "kept"), [("", [1, 0, 0, 0, 0]), ("histoire", [3, 0, 0, 0, 0]), ("sein", [4, 1, 1, 2, 1])]
 )
 def test_undo_keeps_only_what_was_edited_and_what_it_needs(run, edited, kept):
+    """The agenda, which the import published, always stays."""
     before = count_records()
     batch = run()
     for page in Page.objects.type(NewsPage, StandardPage).filter(slug=edited).specific():
@@ -100,6 +156,44 @@ def test_undo_keeps_only_what_was_edited_and_what_it_needs(run, edited, kept):
     services.start_undo(batch=batch, user=batch.created_by)
     services.run_undo.call(batch.pk)
     assert [after - count for after, count in zip(count_records(), before, strict=True)] == kept
+    assert get_menu() == []
+
+
+def test_menu_edited_since_is_neither_replaced_nor_undone_and_keeps_its_pages(run):
+    batch = run()
+    menu = get_menu()
+    log(MenuAndFooterSettings.objects.get(), "wagtail.edit")
+    undo(batch)
+    assert "a déjà son menu" in str(run().notes)
+    assert get_menu() == menu
+
+
+def test_legal_notice_takes_the_place_of_the_prefilled_draft_until_the_undo(run):
+    Page.objects.get(slug="mentions-legales").delete()
+    create_legal_pages(Page.objects.get(slug="site"))
+    batch = run()
+    page = NetworkSettings.load().legal_page.specific
+    assert (page.url, page.live, "Éditeur." in str(page.body)) == ("/mentions-legales/", True, True)
+    undo(batch)
+    page = NetworkSettings.load().legal_page.specific
+    assert (page.slug, page.live, "à compléter" in str(page.body)) == ("mentions-legales", False, True)
+
+
+def test_picture_of_a_draft_is_private_until_the_page_is_published(run):
+    draft = make_item(1, "Projet", "/?p=1", f'<img src="{UPLOADS}/a.png">', status="draft")
+    items = [draft, make_attachment(2, "a.png"), make_attachment(3, "b.png")]
+    run(export=make_export(items), archive=make_archive({"a.png": png(), "b.png": png()}))
+    assert [is_public_image(image) for image in Image.objects.order_by("pk")] == [False, False]
+    Page.objects.get(slug="projet").latest_revision.publish()
+    assert [is_public_image(image) for image in Image.objects.order_by("pk")] == [True, False]
+
+
+def test_page_restricted_since_its_import_is_reported(run):
+    run(export=make_export([make_item(1, "Visio", "/visio/", "a")]), archive=None)
+    batch = run(
+        export=make_export([make_item(1, "Visio", "/visio/", "[restrict]a[/restrict]")]), archive=None
+    )
+    assert "Déjà en ligne" in str(batch.notes)
 
 
 def test_undo_keeps_what_a_draft_uses_and_edited_files(run, client):
@@ -135,6 +229,14 @@ def test_redirect_covers_wordpress_suffixes_but_never_reveals_a_draft(client, db
     assert client.get("/ancien/page/2/").url == client.get("/ancien/feed/").url == "/le-reseau/missions/"
     page.unpublish()
     assert client.get("/ancien/").status_code == 404
+
+
+def test_redirect_never_wins_over_a_live_page_without_its_final_slash(client, db):
+    page = make_site().missions
+    Redirect.add_redirect("/le-reseau/missions", "https://ailleurs.invalid/")
+    assert client.get("/le-reseau/missions").url == "/le-reseau/missions/"
+    page.unpublish()
+    assert client.get("/le-reseau/missions").url == "https://ailleurs.invalid/"
 
 
 def test_redirect_typed_for_a_post_number_wins_over_the_home_page_only(client, db):

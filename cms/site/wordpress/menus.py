@@ -1,0 +1,63 @@
+"""Conversion of WordPress's main menu to the site's, in its stored (JSON) form."""
+
+import re
+from collections import defaultdict
+from collections.abc import Callable
+from uuid import uuid4
+
+from cms.site.wordpress.plan import Plan, Section
+from cms.site.wordpress.wxr import Post
+
+#: The limits of MenuAndFooterSettings and of its blocks.
+MAX_ENTRIES, MAX_SUBENTRIES = 8, 10
+
+
+def build_menu(plan: Plan, get_link: Callable[[Post], dict]) -> list[dict]:
+    """Return the blocks of the main menu, which has two levels, and report what it leaves out.
+
+    Args:
+        get_link: Returns the value of the link block for a menu item or a page. It has neither a page nor a
+            URL if it leads nowhere.
+    """
+    branches: dict[str, list[dict]] = {}
+    entries = []
+    for item in _select_items(plan):
+        link, parent = get_link(item), item.get_meta("_menu_item_menu_item_parent") or str(item.parent_id)
+        branch = branches[str(item.id)] = branches.get(parent, [])
+        if parent not in branches:
+            entries.append({"label": link["label"][:40], "page": link["page"], "links": branch})
+        if parent in branches or link["url"]:  # An entry cannot lead to another site, but its submenu can.
+            branch.append(link)
+    entries = [
+        {**entry, "links": _make_blocks(plan, "item", entry["links"], MAX_SUBENTRIES)} for entry in entries
+    ]
+    return _make_blocks(plan, "entry", entries, MAX_ENTRIES)
+
+
+def _select_items(plan: Plan) -> list[Post]:
+    """Return the items of the main menu, each after its parent, or else the pages, as WordPress does.
+
+    An export does not say where the theme displays each menu, so it is told from its name, then its size.
+    """
+    menus = defaultdict(list)
+    for item in sorted(plan.export.posts.values(), key=lambda post: post.order):
+        if item.type == "nav_menu_item" and item.is_public:
+            menus[item.menu].append(item)
+    names = sorted(
+        (name for name in menus if not re.search(r"(?i)footer|pied|sociau?[lx]", name)),
+        key=lambda name: (not re.search("(?i)princip|main|primary|header", name), -len(menus[name])),
+    )
+    for name in sorted(menus.keys() - names[:1]):
+        plan.warn(name or "Sans nom", "Menus autres que le menu principal.", Section.LEFT_OUT)
+    return (
+        menus[names[0]] if names else [post for post in plan.posts if post.type == "page" and post.is_public]
+    )
+
+
+def _make_blocks(plan: Plan, kind: str, links: list[dict], limit: int) -> list[dict]:
+    kept = [link for link in links if link["page"] or link.get("url") or link.get("links")][:limit]
+    for link in (link for link in links if link not in kept):
+        plan.warn(
+            link["label"], "Entrées de menu en trop, ou dont le contenu n’est pas publié.", Section.LEFT_OUT
+        )
+    return [{"type": kind, "value": link, "id": str(uuid4())} for link in kept]
