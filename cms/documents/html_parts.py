@@ -126,7 +126,11 @@ def _convert_element(element: HtmlElement) -> list[str | dict]:
         return _node("par", _node("strong", _convert_children(element)))
     if "alert" in classes:
         return _node("box", _convert_children(element), warns="alert--warning" in classes)
-    kind = "aside" if tag == "span" and {"meta", "tag"} & set(classes) else NODE_TYPES.get(tag)
+    kind = (
+        "aside"
+        if tag == "span" and {"meta", "tag", "picture__credit"} & set(classes)
+        else NODE_TYPES.get(tag)
+    )
     kind = element.get("data-part", kind)  # The parts of a decision tree name themselves.
     return _node(kind, _convert_children(element)) if kind else _convert_children(element)
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from django.conf import settings
@@ -9,12 +11,16 @@ from django.http import HttpRequest
 from django.template.loader import render_to_string
 
 from cms.core.french import french_date
+from cms.core.shared_cache import cached
 from cms.documents import pdf
 from cms.documents.html_parts import html_to_parts
 from cms.documents.stored_pdfs import read_file
+from cms.mail.identity import SenderIdentity, get_current_identity
 from cms.site.pages.images.image_serving import is_public_image
 
 if TYPE_CHECKING:
+    from wagtail.images.models import Rendition
+
     from knowledge.guidelines.models.guidelines import GuidelinePage
     from knowledge.guidelines.public_page import DisplayedText
 
@@ -61,7 +67,16 @@ def build_pdf(displayed: DisplayedText, request: HttpRequest, *, brief: bool) ->
         "address": text.full_url,
         "brief": brief,
     }
+    renditions = tuple(image.get_rendition(PDF_IMAGE_SPEC) for image in images.values())
+    return _compile(json.dumps(data), renditions, cached("identity", get_current_identity))
+
+
+@lru_cache(maxsize=10)
+def _compile(json_data: str, renditions: tuple[Rendition, ...], letterhead: SenderIdentity) -> bytes:
+    """Typeset a guideline. The latest are kept, by all that they show: 100 pages take several seconds."""
     with pdf.temporary_template_folder() as folder:
-        for pk, image in images.items():
-            (folder / f"image-{pk}.png").write_bytes(read_file(image.get_rendition(PDF_IMAGE_SPEC).file))
-        return pdf.compile("knowledge/guidelines/documents/guideline.typ", data, folder=folder)
+        for rendition in renditions:
+            (folder / f"image-{rendition.image_id}.png").write_bytes(read_file(rendition.file))
+        return pdf.compile(
+            "knowledge/guidelines/documents/guideline.typ", json.loads(json_data), folder=folder
+        )

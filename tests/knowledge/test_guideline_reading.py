@@ -82,3 +82,14 @@ def test_draft_marks_are_listed_with_their_place():
 def test_draft_mark_outside_the_recommendations_prevents_validation(site):
     with pytest.raises(BusinessRuleError, match=r"Résumé pour les patients.*cellule fusionnée"):
         making.validated(making.draft(site, patient_summary="<p>(cellule fusionnée)</p>"))
+
+
+def test_no_input_of_the_editor_hides_what_autosave_reads_of_its_form(site):
+    page = making.draft(site).page
+    form = page.get_edit_handler().get_form_class()(instance=page)
+    assert "method" in form.fields
+    assert {field.html_name for field in form}.isdisjoint({"method", "action", "elements"})
+
+
+def test_editor_accepts_the_fields_of_several_hundred_blocks(rf):
+    assert len(rf.post("/", {f"body-{n}": "" for n in range(500 * 9)}).POST) == 4500

@@ -30,7 +30,7 @@ def is_live(lifecycle):
 
 def form(**values):
     """Return the POST data of the page editor: empty streams and formsets, plus `values`."""
-    data = {"audience": "everyone", "derivation": "", "method": "null", "update_procedure": "null",
+    data = {"audience": "everyone", "derivation": "", "method_text": "null", "update_procedure": "null",
             "patient_summary": "null", "introduction": "", "source_title": "", "source_url": ""}  # fmt: skip
     for name in ("body", "situations", "criteria", "attachments", "sources"):
         data[f"{name}-count"] = "0"

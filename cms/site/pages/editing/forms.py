@@ -64,6 +64,10 @@ class PageForm(WagtailAdminPageForm):
             raise ValidationError("Un écran du site a déjà cette adresse : choisissez-en une autre.")
         return slug
 
+    def add_prefix(self, field_name):
+        """Rename the input of a field called `method`. It would hide `form.method`, which autosave reads."""
+        return super().add_prefix("method_text" if field_name == "method" else field_name)
+
     def clean(self):
         cleaned = super().clean()
         if not self.is_deferred_validation:  # Wagtail defers validation when it saves a draft.
