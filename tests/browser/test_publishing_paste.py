@@ -103,8 +103,6 @@ def news_editor(site, signed_in, staff, settings):
     page = signed_in(staff(Role.COMMUNICATION_OFFICER), permissions=["clipboard-read", "clipboard-write"])
     page.goto(f"/admin/pages/add/pages/newspage/{site.news.pk}/")
     fill_page_title(page, "Doses")
-    page.get_by_role("button", name=re.compile("Insérer un bloc|Ajouter un bloc")).first.click()
-    page.get_by_role("option", name="Texte", exact=True).click()
     page.locator(".public-DraftEditor-content").click()
     return page
 
