@@ -68,8 +68,12 @@ def build_scopes(
     A 3C has the boards that belonged to it on all these `days`. The keys do not depend on the days.
     """
     others = OTHER_CENTRES_SCOPE_KEY, "Sans 3C, ou ayant changé de 3C"
-    past = {centre for board in boards for _, centre in histories[board.pk] if centre}
-    names = {centre: (f"3c-{centre.pk}", str(centre)) for centre in past}
+    names = {
+        centre: (f"3c-{centre.pk}", str(centre))
+        for board in boards
+        for _, centre in histories[board.pk]
+        if centre
+    }
     parts: dict[tuple[str, str], set] = defaultdict(set, {name: set() for name in (*names.values(), others)})
     for board in boards:
         parts[f"rcp-{board.pk}", f"{board.title}, {board.organisation}"].add(board.pk)

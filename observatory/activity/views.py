@@ -1,6 +1,7 @@
 """The back-office screen of tumour board activity: two periods compared, and the recent fortnights."""
 
 from datetime import date, timedelta
+from itertools import chain
 from types import SimpleNamespace
 from typing import Any
 
@@ -194,8 +195,7 @@ class ActivityView(reports.ReportView):
 
         For a calendar year, rows without a board add what the 3Cs declared, as the yearly figures do.
         """
-        rows = [row for meetings in period.meetings.values() for row in meetings]
-        rows.sort(key=lambda row: (row.on, row.board))
+        rows = sorted(chain(*period.meetings.values()), key=lambda row: (row.on, row.board))
         if (period.first, period.last) == (date(period.first.year, 1, 1), date(period.first.year, 12, 31)):
             blank = dict.fromkeys(COUNT_HEADINGS) | {"board": None, "on": period.first, "until": period.last}
             gaps = get_declared_gaps(ReportingYear(period.first.year))

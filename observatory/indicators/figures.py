@@ -60,11 +60,6 @@ class YearMeasurements:
         self._read = {}
 
     @cached_property
-    def lines(self) -> dict[int, dict[int | None, list[IndicatorValue]]]:
-        """The current recorded values, by indicator id and then organisation id (None for the region)."""
-        return self.year.cached(get_recorded_lines)
-
-    @cached_property
     def year_earlier(self) -> ReportingYear:
         """The year before, stopped on the same date as this one."""
         return ReportingYear(self.year.number - 1, until=self.year.day - relativedelta(years=1))
@@ -89,7 +84,11 @@ class YearMeasurements:
             key: Measurement(as_value(total), coverage=self.year.cached(boards.get_coverage_by_centre)[key])
             for key, total in totals.items()
         }
-        recorded = {key: build_reading(lines) for key, lines in self.lines[indicator.pk].items() if key}
+        recorded = {
+            key: build_reading(lines)
+            for key, lines in self.year.cached(get_recorded_lines)[indicator.pk].items()
+            if key
+        }
         return readings | {
             key: reading
             for key, reading in recorded.items()
@@ -117,7 +116,10 @@ class YearMeasurements:
         return self._read[indicator.pk]
 
     def _compute_reading(self, indicator: Indicator) -> Measurement:
-        lines, definition = self.lines[indicator.pk], indicator.get_definition(self.year.number)
+        lines, definition = (
+            self.year.cached(get_recorded_lines)[indicator.pk],
+            indicator.get_definition(self.year.number),
+        )
         source_name = definition.source if definition else ""
         if lines.get(None):
             return build_reading(lines[None])
@@ -219,11 +221,9 @@ class IndicatorFigure:
     @property
     def source_url(self) -> str:
         """The screen where a computed figure can be checked, or "" for a recorded one."""
-        if not self.reading.is_counted:
-            return ""
-        source = INDICATOR_SOURCES[self.indicator.code]
+        screen = INDICATOR_SOURCES[self.indicator.code].screen if self.reading.is_counted else ""
         days = {"du": f"{self.year}-01-01", "au": f"{self.year}-12-31"}
-        return reverse(source.screen, query=days if source.screen == "observatory_activity" else None)
+        return screen and reverse(screen, query=days if screen == "observatory_activity" else None)
 
     def _is_previous_year_partial(self) -> bool:
         """Tell whether the register began during the previous year and its count has more than doubled.

@@ -1,4 +1,4 @@
-"""Forms for the options of an upload, and for typing a few meetings."""
+"""The form for the options of an upload."""
 
 from __future__ import annotations
 
@@ -16,16 +16,10 @@ from observatory.activity import rules
 from observatory.activity.series import RECENT_FORTNIGHT_COUNT, get_submitter
 from observatory.models import FortnightTotal, MeetingCount
 from observatory.uploads.plans import ImportOptions
-from observatory.uploads.rules.rows import FIRST_YEAR, MAX_COUNT, CountsRow
+from observatory.uploads.rules.rows import FIRST_YEAR, CountsRow
 
 if TYPE_CHECKING:
     from care.models import TumorBoard
-
-
-def make_date_field(label: str, initial: date | None) -> DateField:
-    return DateField(
-        label=label, initial=initial, widget=forms.DateInput({"type": "date"}, format="%Y-%m-%d")
-    )
 
 
 class ImportOptionsForm(forms.Form):
@@ -34,8 +28,10 @@ class ImportOptionsForm(forms.Form):
     When it is unbound, `choices()` returns the proposed defaults.
     """
 
-    is_typed = forms.BooleanField(widget=forms.HiddenInput, required=False)
+    first_on = DateField(label="Du", widget=forms.DateInput({"type": "date"}, format="%Y-%m-%d"))
+    last_on = DateField(label="Au", widget=forms.DateInput({"type": "date"}, format="%Y-%m-%d"))
     is_removing = forms.BooleanField(required=False, initial=False)
+    is_unusual_confirmed = forms.BooleanField(required=False, initial=False)
 
     def __init__(
         self,
@@ -43,25 +39,19 @@ class ImportOptionsForm(forms.Form):
         *,
         rows: list[CountsRow],
         boards: Mapping[int, TumorBoard],
-        is_typed: bool = False,
     ) -> None:
         super().__init__(data)
-        self.fields["is_typed"].initial = is_typed
         self.rows, self.boards, self.present = rows, boards, {row.board for row in rows}
-        first_on, last_on = self._get_default_period()
-        self.fields["first_on"], self.fields["last_on"] = (
-            make_date_field("Du", first_on),
-            make_date_field("Au", last_on),
-        )
+        self.fields["first_on"].initial, self.fields["last_on"].initial = self._get_default_period()
         self.fields["idle_board_ids"] = forms.BooleanField(
             label="Ces RCP ne se sont pas réunies à ces dates",
             required=False,
             help_text="Laissez la case décochée si leurs chiffres seront transmis séparément.",
         )
-        # Typed rows, or a file with few boards, are no evidence that the other boards did not meet.
-        self.fields["idle_board_ids"].initial = not (self.is_bound or is_typed) and len(
-            self.absent_boards
-        ) <= len(self.present)
+        # Rows for few boards are no evidence that the other boards did not meet.
+        self.fields["idle_board_ids"].initial = not self.is_bound and len(self.absent_boards) < len(
+            self.present
+        )
 
     def _get_default_period(self) -> tuple[date, date]:
         """Return the file's dates extended to whole weeks, unless that would include stored meetings."""
@@ -124,68 +114,7 @@ class ImportOptionsForm(forms.Form):
             self._get_submitted_value("first_on"),
             self._get_submitted_value("last_on"),
             idle_board_ids,
-            self._get_submitted_value("is_typed"),
             self._get_submitted_value("is_removing"),
+            self._get_submitted_value("is_unusual_confirmed"),
+            {name: answer == "oui" for name, answer in self.data.items() if name.startswith("moved_")},
         )
-
-
-MANUAL_ENTRY_ROWS, MANUAL_ENTRY_FIELDS = 6, ("board", "day", "cases", "first")
-
-
-class ManualEntryForm(forms.Form):
-    """A form for typing a few meetings instead of choosing a file.
-
-    Args:
-        proposed: The boards to preselect, on two rows each.
-    """
-
-    def __init__(self, data=None, *, boards, proposed=()):
-        super().__init__(data)
-        twice = [board.pk for board in proposed for _ in range(2)]
-        choices = [("", "À choisir"), *((key, str(board)) for key, board in boards.items())]
-        for index in range(MANUAL_ENTRY_ROWS):
-            initial = twice[index] if index < len(twice) else None
-            fields = (
-                forms.TypedChoiceField(
-                    label="RCP", choices=choices, coerce=int, empty_value=None, initial=initial
-                ),
-                make_date_field("Date", None),
-                forms.IntegerField(label="Dossiers", min_value=0, max_value=MAX_COUNT),
-                forms.IntegerField(label="Dont premières présentations", min_value=0, max_value=MAX_COUNT),
-            )
-            for name, field in zip(MANUAL_ENTRY_FIELDS, fields, strict=True):
-                field.required = False
-                self.fields[f"{name}_{index}"] = field
-
-    @property
-    def lines(self) -> list[list[forms.BoundField]]:
-        return [
-            [self[f"{name}_{index}"] for name in MANUAL_ENTRY_FIELDS] for index in range(MANUAL_ENTRY_ROWS)
-        ]
-
-    def _filled(self) -> list[tuple]:
-        lines = (
-            (rank, *(self.cleaned_data[f"{name}_{rank}"] for name in MANUAL_ENTRY_FIELDS))
-            for rank in range(MANUAL_ENTRY_ROWS)
-        )
-        return [line for line in lines if line[2:] != (None, None, None)]
-
-    def clean(self):
-        if self.errors:
-            return
-        filled = self._filled()
-        if not filled:
-            self.add_error(None, "Saisissez au moins une séance.")
-        for rank, board, day, cases, _ in filled:
-            if None in (board, day, cases):
-                self.add_error(
-                    None, f"Il manque la RCP, la date ou le nombre de dossiers de la séance {rank + 1}."
-                )
-            elif day > today() or day.year < FIRST_YEAR:
-                self.add_error(f"day_{rank}", "Indiquez la date d’une séance passée.")
-
-    def get_rows(self) -> list[CountsRow]:
-        return [
-            CountsRow(board, day, {"cases": cases, "first_presentations": first}, line=rank + 1)
-            for rank, board, day, cases, first in self._filled()
-        ]

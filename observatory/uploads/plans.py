@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import hashlib
 from collections import Counter, defaultdict
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from itertools import pairwise
 
-from django.db.models import Avg
+from django.db.models import Max, Min, Q, Sum
+from django.db.models.functions import Coalesce
 from django.utils.functional import cached_property
 
 from care.models import TumorBoard
@@ -19,7 +21,7 @@ from observatory.models import FortnightTotal, MeetingCount
 from observatory.uploads.rules.counts import Counts, build_counts, sum_counts
 from observatory.uploads.rules.rows import MAX_ROWS, CountsRow
 
-#: The number of row numbers, or of unusual meetings, that a warning lists.
+#: The number of row numbers that a warning lists.
 MAX_LISTED_ROWS = 5
 NO_ROWS_MESSAGE = "Aucune ligne du fichier n’est retenue."
 STRADDLING_WARNING = (
@@ -30,6 +32,8 @@ MAX_IDLE_FORTNIGHTS = 2
 #: The first limit counts one board's meetings in a day, under all its names. The second counts the stored
 #: meetings that one file may be compared with.
 MAX_DAILY_MEETINGS, MAX_COMPARED_MEETINGS = 10, 2 * MAX_ROWS
+#: A new meeting with the counts of a stored one, at most this far from it, may be the same meeting.
+MAX_MOVE = timedelta(days=7)
 
 
 @dataclass(frozen=True)
@@ -40,15 +44,17 @@ class ImportOptions:
         first_on: The first day that the file covers.
         last_on: The last day that it covers.
         idle_board_ids: The ids of the boards that have no row because they did not meet.
-        is_typed: Whether the rows were typed, in which case each replaces only its own board and day.
         is_removing: Whether to delete the stored meetings of these dates that the file omits.
+        is_unusual_confirmed: Whether the uploader has checked the unusual counts.
+        moves: Whether each meeting that looks moved was, by the name of its question (`ImportPlan.moved`).
     """
 
     first_on: date
     last_on: date
     idle_board_ids: frozenset = field(default_factory=frozenset)
-    is_typed: bool = False
     is_removing: bool = False
+    is_unusual_confirmed: bool = False
+    moves: Mapping[str, bool] = field(default_factory=dict)
 
 
 class ImportPlan:
@@ -68,14 +74,37 @@ class ImportPlan:
         #: Maps (board id, day, rank within the day) to Counts.
         self.meetings = self._read()
         self.boards = {board for board, _, _ in self.meetings} | choices.idle_board_ids
-        self.fortnights = rules.get_overlapping_fortnights(choices.first_on, choices.last_on)
+        #: Maps the name of a question to (stored meeting, day of the new meeting that looks the same).
+        self.moved = self._find_moved()
+        self._moved_keys = {(row.board_id, row.on, row.rank): name for name, (row, _) in self.moved.items()}
+        #: The days that the import changes: the chosen ones, and those that meetings are moved from.
+        self.days = sorted(
+            [choices.first_on, choices.last_on, *(key[1] for key in self._moved_keys if self._is_moved(key))]
+        )
+        self.fortnights = rules.get_overlapping_fortnights(self.days[0], self.days[-1])
+
+    def _find_moved(self) -> dict[str, tuple[MeetingCount, date]]:
+        days = self.choices.first_on - MAX_MOVE, self.choices.last_on + MAX_MOVE
+        rows = MeetingCount.objects.current().filter(board__in=self.boards, on__range=days, until=None)
+        stored = {(row.board_id, row.on, row.rank): row for row in rows[:MAX_COMPARED_MEETINGS]}
+        return {
+            f"moved_{row.pk}": (row, key[1])
+            for old, row in stored.items()
+            if row.cases and old not in self.meetings
+            for shift in range(-MAX_MOVE.days, MAX_MOVE.days + 1)
+            if (key := (row.board_id, row.on + timedelta(shift), 0)) in self.meetings
+            and not (key in stored or self.ends[key])
+            and self.meetings[key].cases
+            and all(a == b or None in (a, b) for a, b in zip(row.counts, self.meetings[key], strict=True))
+        }
+
+    def _is_moved(self, key: tuple[int, date, int]) -> bool:
+        return self.choices.moves.get(self._moved_keys.get(key, ""), False)
 
     def _read(self) -> dict[tuple[int, date, int], Counts]:
         choices, meetings, ranks = self.choices, {}, Counter()
-        seen = set()
         for row in self.rows:
             key, last_on = (row.board, row.day), row.until or row.day
-            content = (key, frozenset(row.figures.items()))
             if last_on.year > row.day.year and (last_on - row.day).days >= rules.FORTNIGHT_DAYS:
                 raise BusinessRuleError(
                     f"Le total de la ligne {row.line} porte sur deux années : séparez-les."
@@ -84,12 +113,9 @@ class ImportPlan:
                 if row.day <= choices.last_on and choices.first_on <= last_on:
                     self._left_out[row.board].append((row.day, last_on))
                 warnings = ["hors de la période choisie, non compté"]
-            elif content in seen:
-                warnings = ["en double, compté une fois"]
             elif ranks[key] >= MAX_DAILY_MEETINGS:
                 warnings = [f"plus de {MAX_DAILY_MEETINGS} séances d’une RCP en un jour, non compté"]
             else:
-                seen.add(content)
                 counts, warnings = build_counts(row.figures, is_meeting=row.until is None)
                 if rules.get_fortnight(last_on) != rules.get_fortnight(row.day):
                     warnings.append(STRADDLING_WARNING)
@@ -122,16 +148,13 @@ class ImportPlan:
 
     @cached_property
     def _covered(self) -> dict[tuple[int, date, int], tuple[int, Counts]]:
-        """The stored meetings within the chosen dates, or on a typed day."""
-        covered = {}
+        """The stored meetings within the chosen dates."""
+        covered, first, last = {}, self.choices.first_on, self.choices.last_on
         for key, row in self._stored.items():
-            board, day, end = *key[:2], self._stored_ends[key] or key[1]
-            periods = [(self.choices.first_on, self.choices.last_on)]
-            if self.choices.is_typed:
-                periods = [(on, on) for other, on, _ in self.meetings if other == board]
-            if any(first <= day and end <= last for first, last in periods):
+            day, end = key[1], self._stored_ends[key] or key[1]
+            if first <= day and end <= last:
                 covered[key] = row
-            elif any(first <= end and day <= last for first, last in periods):
+            elif first <= end and day <= last:
                 raise BusinessRuleError(
                     f"Un total est déjà enregistré {rules.format_period(day, end)} : importez un fichier qui "
                     "couvre toute cette période, ou annulez d’abord son import."
@@ -161,10 +184,14 @@ class ImportPlan:
     @cached_property
     def before(self) -> dict[tuple[int, date, int], tuple[int, Counts]]:
         """The stored meetings that the import replaces or deletes."""
-        preserved_keys = set() if self.choices.is_removing else self.omitted
-        return {key: row for key, row in self._covered.items() if key not in preserved_keys}
+        kept = self.omitted & self._moved_keys.keys() if self.choices.is_removing else self.omitted
+        return {
+            key: row
+            for key, row in self._stored.items()
+            if self._is_moved(key) or (key in self._covered and key not in kept)
+        }
 
-    @property
+    @cached_property
     def overlapped(self) -> set[tuple[int, date, int]]:
         """The keys of the stored meetings that give way to a row that is not their mere correction."""
         return {
@@ -176,8 +203,11 @@ class ImportPlan:
     def list_stored(
         self, keys: set[tuple[int, date, int]]
     ) -> list[tuple[int, date, date | None, int | None]]:
-        """Return (board id, day, last day of a total, cases) for these stored meetings, sorted."""
-        return [(*key[:2], self._stored_ends[key], self._stored[key][1].cases) for key in sorted(keys)]
+        """Return (board id, day, last day of a total, cases) for these meetings, unless they look moved."""
+        return [
+            (*key[:2], self._stored_ends[key], self._stored[key][1].cases)
+            for key in sorted(keys - self._moved_keys.keys())
+        ]
 
     @cached_property
     def written(self) -> dict[tuple[int, date, int], Counts]:
@@ -241,37 +271,56 @@ class ImportPlan:
     def fingerprint(self) -> str:
         """A hash that changes whenever the file, the options or the rows to replace change.
 
-        It ignores `is_removing`, because the preview lists what that option deletes.
+        It ignores `is_removing` and `moves`, because the preview lists what they delete.
         """
         options = self.choices.first_on, self.choices.last_on, sorted(self.choices.idle_board_ids), self.ends
-        replaced = sorted(row[0] for row in (*self._covered.values(), *self.totals_before.values()))
+        replaced = sorted(row[0] for row in self._covered.values())
         return hashlib.sha256(repr((sorted(self.meetings.items()), options, replaced)).encode()).hexdigest()
 
-    def by_board(self) -> dict[int, list[int | None]]:
-        """Map each board id to [meetings, cases, stored cases that they replace or None]."""
-        summary = {board: [0, 0, None] for board in self.boards}
-        for (board, _, _), counts in self.meetings.items():
-            summary[board][0] += counts.meetings or 0
-            summary[board][1] += counts.cases or 0
-        for (board, _, _), (_, counts) in self.before.items():
-            summary[board][2] = (summary[board][2] or 0) + (counts.cases or 0)
-        return summary
+    def get_unusual_totals(self) -> list[tuple[int, date, date | None, int, int]]:
+        """Return (board id, day, last day of a total, cases, usual cases) for rows far from the usual.
 
-    def get_unusual_totals(self) -> list[tuple[int, date, int, int]]:
-        """Return (board id, day, cases, average) for meetings far above the previous 13 weeks' average."""
-        previous_quarter = (
-            self.choices.first_on - timedelta(weeks=13),
-            self.choices.first_on - timedelta(days=1),
+        The usual is the board's mean since a year before: by meeting, or by day for a total.
+        """
+        rows = MeetingCount.objects.overlapping(
+            self.choices.first_on - timedelta(days=366), self.choices.last_on
         )
-        rows = MeetingCount.objects.current().filter(
-            board__in=self.boards, on__range=previous_quarter, meetings=1
+        history = (
+            rows.filter(board__in=self.boards, cases__gt=0)
+            .values_list("board")
+            .annotate(
+                Sum("cases"),
+                Min("on"),
+                last=Max(Coalesce("until", "on")),
+                held=Sum("meetings"),
+                held_cases=Sum("cases", filter=Q(meetings__isnull=False)),
+            )
         )
-        averages = dict(rows.exclude(cases=None).values_list("board").annotate(Avg("cases")))
+        means = {
+            board: (held and held_cases / held, cases / ((last - first).days + 7))
+            for board, cases, first, last, held, held_cases in history
+        }
         return [
-            (board, day, counts.cases, round(averages[board]))
-            for (board, day, _), counts in self.written.items()
-            if board in averages and counts.meetings == 1 and (counts.cases or 0) > 2 * averages[board] + 10
-        ][:MAX_LISTED_ROWS]
+            (*key[:2], until, counts.cases, round(usual))
+            for key, counts in self.written.items()
+            for until in [self.ends[key]]
+            for by_meeting, by_day in [means.get(key[0], (0, 0))]
+            if counts.cases is not None
+            and (
+                usual := by_day * ((until - key[1]).days + 1)
+                if until
+                else (by_meeting or 0) * (counts.meetings or 0)
+            )
+            and max(counts.cases, usual) > 2 * min(counts.cases, usual) + 10
+        ]
+
+    @property
+    def has_open_questions(self) -> bool:
+        """Whether the uploader has yet to confirm an unusual count, or to say if a meeting has moved."""
+        return bool(
+            self.moved.keys() - self.choices.moves.keys()
+            or (not self.choices.is_unusual_confirmed and self.get_unusual_totals())
+        )
 
     def sum_measure(self, name: str) -> int:
         return sum(getattr(counts, name) or 0 for counts in self.meetings.values())
@@ -290,7 +339,7 @@ class ImportPlan:
         )
         sentences = [
             f"{format_large_count(self.sum_measure('cases'), 'dossier', 'dossiers')}{held}, "
-            f"pour {len(self.boards)} RCP, "
+            f"pour {len({key[0] for key in self.meetings})} RCP, "
             f"{period}."
         ]
         if self.before:
@@ -298,7 +347,7 @@ class ImportPlan:
             added = len(self.written) - corrected
             known = sum(counts.cases or 0 for _, counts in self.before.values())
             sentences.append(
-                f"Ce fichier remplace {format_large_count(known, 'dossier', 'dossiers')} des imports "
+                f"Ces chiffres remplacent {format_large_count(known, 'dossier', 'dossiers')} des imports "
                 f"précédents : {format_large_count(added, 'ligne nouvelle', 'lignes nouvelles')}, "
                 f"{format_large_count(corrected, 'corrigée', 'corrigées')}, "
                 f"{format_large_count(len(self.removed), 'retirée', 'retirées')}."

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 
 BATCH_SIZE = 900
-STALE_PREVIEW_MESSAGE = "Un autre import vient de modifier ces chiffres : vérifiez à nouveau l’aperçu."
+STALE_PREVIEW_MESSAGE = "Les chiffres ont changé, ou une question est sans réponse : relisez l’aperçu."
 
 
 @transaction.atomic
@@ -42,22 +42,24 @@ def import_counts(
     """Import rows, replacing the stored counts of the same boards and days.
 
     Args:
-        displayed_version: The fingerprint of the plan that the user previewed. None skips that check.
+        displayed_version: The fingerprint of the plan that the user previewed. None skips that check
+            and the preview's questions.
         by_directory_contact: Whether a directory contact uploaded the file in Mon espace.
 
     Raises:
-        BusinessRuleError: The file changes nothing, or the plan has changed since the preview.
+        BusinessRuleError: The file changes nothing, the plan has changed since the preview, or one of
+            its questions has no answer.
     """
     on = on or today()
     ObservatorySettings.locked()
     plan = ImportPlan(rows, choices)
     if not plan.has_changes:
         raise BusinessRuleError(plan.describe_choice()[0])
-    if displayed_version not in (None, plan.fingerprint):
+    if displayed_version is not None and (displayed_version != plan.fingerprint or plan.has_open_questions):
         raise BusinessRuleError(STALE_PREVIEW_MESSAGE)
     extract = Extract.objects.create(
         received_on=on, received_by=user, by_directory_contact=by_directory_contact,
-        first_on=choices.first_on, last_on=choices.last_on,
+        first_on=plan.days[0], last_on=plan.days[-1],
         meetings=plan.sum_measure("meetings"), cases=plan.sum_measure("cases"),
     )  # fmt: skip
     extract.boards.add(*plan.boards)

@@ -34,7 +34,7 @@ from observatory.activity.services import (
 )
 from observatory.uploads import services
 from observatory.uploads.directory import format_board_label, serialize_boards
-from observatory.uploads.forms import ImportOptionsForm, ManualEntryForm
+from observatory.uploads.forms import ImportOptionsForm
 from observatory.uploads.plans import ImportPlan
 from observatory.uploads.rules.rows import MAX_COUNT, MAX_ROWS, CountsRow, dump_rows, load_rows
 
@@ -43,13 +43,14 @@ TEMPLATE_HEADINGS = [
     "Enregistrés", "Discutés", "Nombre de médecins", "Quorum",
 ]  # fmt: skip
 READER_SCRIPTS = [
-    f"observatory/uploads/counter/{name}.js" for name in ("reading", "cells", "tables", "counting", "page")
+    f"observatory/uploads/counter/{name}.js"
+    for name in ("reading", "cells", "tables", "counting", "grid", "page")
 ]
 WORKBOOK_LIBRARY = "vendor/sheetjs/xlsx.core.min.js"
 TOO_MANY_ROWS_MESSAGE = "Ce fichier a trop de séances : importez une année à la fois."
 INVALID_ROWS_MESSAGE = (
-    f"Seuls des dates, des RCP de votre annuaire et des nombres de 0 à {MAX_COUNT} sont acceptés. "
-    "Choisissez à nouveau votre fichier, ou saisissez les nombres."
+    f"Seuls des dates, des RCP de votre annuaire et des nombres de 0 à {MAX_COUNT} par semaine sont "
+    "acceptés. Choisissez à nouveau votre fichier, ou saisissez les nombres."
 )
 
 #: The limit for non-staff users is a year of 100 weekly boards, because each confirmation rereads all rows.
@@ -97,7 +98,7 @@ class UploadCountsView(UploadViewMixin, TemplateView):
         # The web server rejects an oversized request itself and redirects here with `trop-lourd`.
         return self.render_upload_form(TOO_MANY_ROWS_MESSAGE if "trop-lourd" in request.GET else "")
 
-    def render_upload_form(self, error: str = "", typed: ManualEntryForm | None = None) -> HttpResponse:
+    def render_upload_form(self, error: str = "", rows: Iterable[CountsRow] = ()) -> HttpResponse:
         due = get_due_fortnight()
         if self.by_directory_contact:
             status = get_submission_status(due, self.get_allowed_boards())
@@ -106,7 +107,7 @@ class UploadCountsView(UploadViewMixin, TemplateView):
             late = get_late_boards(due, self.get_allowed_boards())
         context = {
             "counts": "",
-            "typed": typed or ManualEntryForm(boards=self.boards, proposed=late),
+            "rows": dump_rows(rows),
             "error": error,
             "due": rules.format_fortnight(due),
             "late": late if self.by_directory_contact else list_submitter_names(late),
@@ -119,21 +120,16 @@ class UploadCountsView(UploadViewMixin, TemplateView):
     def post(self, request):
         if is_rate_limited(request, "observatory_deposit"):
             return too_many_requests(request)
-        if "typed" in request.POST:
-            typed = ManualEntryForm(request.POST, boards=self.boards)
-            if not typed.is_valid():
-                return self.render_upload_form(typed=typed)
-            rows = typed.get_rows()
-        elif not (rows := load_rows(request.POST.get("counts", ""), self.boards)):
+        if not (rows := load_rows(request.POST.get("counts", ""), self.boards)):
             return self.render_upload_form(INVALID_ROWS_MESSAGE)
         if len(rows) > (MAX_CONTACT_UPLOAD_ROWS if self.by_directory_contact else MAX_ROWS):
             return self.render_upload_form(TOO_MANY_ROWS_MESSAGE)
+        if "correct" in request.POST:
+            return self.render_upload_form(rows=rows)
         try:
             if "displayed_version" in request.POST:
                 return self.confirm(request, rows)
-            return self.preview(
-                ImportOptionsForm(rows=rows, boards=self.boards, is_typed="typed" in request.POST)
-            )
+            return self.preview(ImportOptionsForm(rows=rows, boards=self.boards))
         except BusinessRuleError as error:
             return self.render_upload_form(str(error))
 
@@ -141,11 +137,15 @@ class UploadCountsView(UploadViewMixin, TemplateView):
         plan = None if form.errors else ImportPlan(form.rows, form.choices())
         context = {"form": form, "counts": dump_rows(form.rows), "plan": plan, "changed": changed}
         if plan:
-            context["by_board"] = sorted(
-                (str(self.boards[key]), *counts) for key, counts in plan.by_board().items()
-            )
             for name, rows in (
                 ("unusual", plan.get_unusual_totals()),
+                (
+                    "moved",
+                    [
+                        (row.board_id, row, day, name, plan.choices.moves.get(name))
+                        for name, (row, day) in plan.moved.items()
+                    ],
+                ),
                 ("omitted", plan.list_stored(plan.omitted)),
                 ("overlapped", plan.list_stored(plan.overlapped)),
             ):

@@ -15,7 +15,7 @@ from cms.backoffice.roles import Role
 from observatory.activity.rules import first_day, get_fortnight
 from observatory.models import MeetingCount
 from tests.care import making as care
-from tests.observatory import files, honest_workbooks, making
+from tests.observatory import doubtful_workbooks, files, honest_workbooks, making
 from tests.public_site import make_territory
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -27,10 +27,18 @@ DROP = """([name, bytes]) => {
   document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
 }"""
 #: Answers every question, as a careless user would.
-ANSWER_ALL = """() => document.querySelectorAll("#reader :is(select, input):invalid").forEach((field) => {
-  field.value = field.type === "date" ? "2026-11-02" : field.options[2].value;
-  field.dispatchEvent(new Event("change", { bubbles: true }));
-})"""
+ANSWER_ALL = """(position) => {
+  const open = ".reader__question--open, #reader-grid :is(select, [type=date], [aria-label^=Dossiers])";
+  for (let turn = 0; turn < 200; turn++) {
+    const field = [...document.querySelectorAll(open)].find((candidate) => !candidate.value);
+    if (!field) return;
+    if (field.matches("fieldset")) [...field.elements].at(position).click();
+    else {
+      field.value = field.options?.[1].value ?? (field.type === "date" ? "2026-11-02" : "1");
+      field.dispatchEvent(new Event("input"));
+    }
+  }
+}"""
 
 
 @pytest.fixture
@@ -43,6 +51,15 @@ def choose(page, name, content):
     payload = {"name": name, "mimeType": "application/octet-stream", "buffer": content}
     page.get_by_label("Fichier d’activité").set_input_files(payload)
     expect(page.locator("#reader [aria-busy]")).to_have_count(0)
+
+
+def answer_questions(page, *labels):
+    """Answer each open question in turn, and check that nothing could be sent before and none is left."""
+    questions = page.locator(".reader__question--open")
+    for label in labels:
+        assert page.is_disabled("#reader-submit"), label
+        questions.first.get_by_label(label, exact=True).click(timeout=2000)
+    assert questions.all_inner_texts() == []
 
 
 def submit_and_stay(page):
@@ -65,7 +82,7 @@ def test_raw_export_is_counted_in_the_page_and_answers_are_remembered(centre, si
     page.goto("/espace/activite/")
     page.get_by_role("link", name="Transmettre l’activité des RCP").click()
     choose(page, *files.raw_export(form=files.as_xlsx))
-    expect(page.get_by_text("20 dossiers, pour 1 RCP. Il reste 1 nom à associer")).to_be_visible()
+    expect(page.get_by_text("Il reste 2 lignes à compléter")).to_be_visible()
     sound(page, fits=True)
     page.get_by_label("TUBE").select_option(str(digestive.pk))
     page.get_by_role("button", name="Continuer").click()
@@ -74,7 +91,7 @@ def test_raw_export_is_counted_in_the_page_and_answers_are_remembered(centre, si
     page.goto("/espace/activite/deposer/")
     name, content = files.raw_export(36, lambda rows: files.as_csv(rows, encoding="cp1252"))
     page.evaluate(DROP, [name, list(content)])
-    expect(page.get_by_text("comme la dernière fois")).to_be_visible()
+    expect(page.get_by_text("36 dossiers, pour 2 RCP")).to_be_visible()
     page.get_by_role("button", name="Continuer").click()
     expect(page.get_by_text("36 dossiers en 4 séances, pour 2 RCP")).to_be_visible()
     sound(page, fits=True)
@@ -123,6 +140,13 @@ def test_offline_counter_cannot_connect_and_its_file_and_the_template_are_read(
     assert [row[name] for name in measures] == [1, 18, 7, 5, 3, 15, 6, 1]
 
 
+HONEST_ANSWERS = {
+    "Un onglet par RCP.xlsx": ["Non, il résume des chiffres déjà lus"],
+    "STATS RCP (copie).xlsx": ["« DOSSIERS PRESENTES »"],
+    "Indicateurs 3C.xlsx": ["« Dossiers Total »"],
+}
+
+
 def test_twenty_honest_workbooks_are_read_exactly(centre, enter):
     boards = {title: making.board(title, centre).pk for title in files.TITLES}
     page = enter(Role.OBSERVATORY_MANAGER)
@@ -131,6 +155,7 @@ def test_twenty_honest_workbooks_are_read_exactly(centre, enter):
     monday = first_day(get_fortnight(date.fromisoformat(page.evaluate("getToday()"))) - 2)
     for workbook in honest_workbooks.get_workbooks(monday, list(boards)):
         choose(page, workbook.name, workbook.content)
+        answer_questions(page, *HONEST_ANSWERS.get(workbook.name, ()))
         for name, title in workbook.aliases.items():
             page.get_by_label(name).select_option(str(boards[title]))
         rows, answer = submit_and_stay(page)
@@ -148,9 +173,101 @@ def test_twenty_honest_workbooks_are_read_exactly(centre, enter):
         assert f"{sum(meeting.files for meeting in workbook.expected)} dossiers" in answer, workbook.name
 
 
-#: (CSV text, the (day, cases, physicians) that are sent, a note that is shown).
+def test_seventeen_shapes_give_the_right_total_or_a_question(centre, enter):
+    for title in files.TITLES[::2]:
+        making.board(title, centre)
+    north = making.board("RCP sein", centre, care.facility(display_name="Hôpital Nord"))
+    south = making.board("RCP sein de recours", centre, care.facility(display_name="Clinique Sud"))
+    page = enter(Role.OBSERVATORY_MANAGER)
+    page.goto("/admin/extract/deposer/")
+    monday = first_day(get_fortnight(date.fromisoformat(page.evaluate("getToday()"))) - 3)
+    shapes = doubtful_workbooks.get_shapes(monday)
+    assert len(shapes) == 17
+    for shape in shapes:
+        choose(page, shape.name, shape.content)
+        answer_questions(page, *shape.answers)
+        if shape.name == "bilan annuel.xlsx":
+            assert page.is_disabled("#reader-submit")
+            page.fill("#reader-from", f"{monday.year - 1}-01-01")
+            page.fill("#reader-until", f"{monday.year - 1}-12-31")
+        rows, answer = submit_and_stay(page)
+        assert (sum(row["cases"] for row in rows), len(rows)) == (shape.cases, shape.lines), shape.name
+        assert f"{shape.cases} dossiers" in answer.replace("\u202f", ""), shape.name
+        if shape.name == "établissements.xlsx":
+            assert Counter(row["board"] for row in rows) == {north.pk: 5, south.pk: 4}
+    assert files.find_patient_traces([("storage", page.evaluate("JSON.stringify(localStorage)"))]) == []
+
+
+def test_grid_is_corrected_before_and_after_the_preview(centre, signed_in, sound):
+    digestive, breast = making.board("RCP digestive", centre), making.board("RCP sein", centre)
+    page = signed_in(care.secretary(centre))
+    page.goto("/espace/activite/deposer/")
+    lines = [
+        "Date;RCP;Dossiers",
+        "07/01/2025;Sein;9",
+        "14/01/2025;Sein;12 (+3)",
+        "le 32;Sein;5",
+        "21/01/2025;Sein;8",
+    ]
+    choose(page, "activite.csv", "\n".join(lines).encode())
+    expect(page.get_by_text("Il reste 2 lignes à compléter")).to_be_visible()
+    page.get_by_label("RCP, séance 1").select_option(str(digestive.pk))
+    page.get_by_label("Dossiers, séance 2").fill("15")
+    page.get_by_label("Date, séance 3").fill("2025-01-16")
+    page.get_by_role("button", name="Retirer").nth(3).click()
+    page.get_by_role("button", name="Ajouter une séance").click()
+    page.get_by_label("Date, séance 5").fill("2025-01-14")
+    page.get_by_label("Dossiers, séance 5").fill("7")
+    expect(page.get_by_text("a déjà une ligne à cette date")).to_be_visible()
+    sound(page, fits=True)
+    page.get_by_label("Date, séance 5").fill("2025-01-17")
+    page.get_by_role("button", name="Continuer").click()
+    page.get_by_role("button", name="Corriger les lignes").click()
+    page.get_by_label("Dossiers, séance 1").fill("10")
+    for name in ("Continuer", "Enregistrer ces chiffres"):
+        page.get_by_role("button", name=name).click()
+    expect(page.get_by_text("les chiffres sont enregistrés")).to_be_visible()
+
+    page.goto("/espace/activite/deposer/")
+    page.get_by_role("button", name="Saisir les nombres à la main").click()
+    page.get_by_label("RCP, séance 1").select_option(str(digestive.pk))
+    page.get_by_label("Date, séance 1").fill("2025-01-09")
+    page.get_by_label("Dossiers, séance 1").fill("10")
+    page.get_by_role("button", name="Continuer").click()
+    page.get_by_label("Oui, ne garder que celle du 09/01/2025").check()
+    sound(page, fits=True)
+    page.get_by_role("button", name="Enregistrer ces chiffres").click()
+    expect(page.get_by_text("les chiffres sont enregistrés")).to_be_visible()
+    saved = MeetingCount.objects.current().order_by("on").values_list("board", "on__day", "cases")
+    assert list(saved) == [(digestive.pk, 9, 10), (breast.pk, 14, 15), (breast.pk, 16, 5), (breast.pk, 17, 7)]
+
+
+#: (CSV text, the (day, cases, physicians) that are sent, a text that is shown, then the answers to give).
 MISLEADING_FILES = [
-    ("Date;RCP;Nom;Prénom\n07/01/2025;Sein;A;B\n;;C;D\n;;E;F", [("2025-01-07", 3, None)], ""),
+    (
+        "Date;RCP;Nom;Prénom\n07/01/2025;Sein;A;B\n;;C;D\n;;E;F",
+        [("2025-01-07", 3, None)],
+        "",
+        "Oui, avec la séance du dessus",
+    ),
+    (
+        "Date;RCP;Dossiers\n07/01/2025;Sein;9\n;;9",
+        [("2025-01-07", 9, None)],
+        "ligne 3 (9 dossiers)",
+        "Non : total ou remarque",
+    ),
+    (
+        "Date;RCP;Dossiers\n07/01/2025;Sein;9\n07/01/2025;Sein;9",
+        [("2025-01-07", 9, None)],
+        "",
+        "Oui, ne les compter qu’une fois",
+    ),
+    (
+        "Date;RCP;Effectif;Salle\n07/01/2025;Sein;9;12",
+        [("2025-01-07", 9, None)],
+        "non transmis : « Salle »",
+        "« Effectif »",
+    ),
     (
         "Activité du 01/01/2025 au 31/12/2025\nDate;RCP;Dossiers\n09/09;Sein;4\n16/12;Sein;5",
         [("2025-09-09", 4, None), ("2025-12-16", 5, None)],
@@ -167,14 +284,22 @@ MISLEADING_FILES = [
         "Date;RCP;Prénom;Statut\n07/01/2025;Sein;A;Présenté\n07/01/2025;Sein;B;Annulé\n07/01/2025;Sein;C;Reporté",
         [("2025-01-07", 1, None)],
         "lignes 3, 4",
+        "Non",
+        "Non",
     ),
+    ("Date;RCP;Enregistrés;Discutés\n07/01/2025;Sein;3;4", [("2025-01-07", 7, None)], ""),
     ("Date;RCP;Nombre de patients présents;Médecins\n07/01/2025;Sein;14;5", [("2025-01-07", 14, 5)], ""),
-    ("Date;RCP;Nouveaux dossiers;Anciens dossiers\n07/01/2025;Sein;14;2", [("2025-01-07", 16, None)], ""),
+    (
+        "Date;RCP;Nouveaux dossiers;Anciens dossiers\n07/01/2025;Sein;14;2",
+        [("2025-01-07", 16, None)],
+        "",
+        "« Anciens dossiers » + « Nouveaux dossiers »",
+    ),
     *(
         (
             f"Date;RCP;Dossiers\n07/01/2025;Sein;9 dont 2 urgents\n14/01/2025;Sein;{text}",
-            [("2025-01-07", 9, None), ("2025-01-14", None, None)],
-            "non reconnue",
+            [],
+            "n’est pas compris",
         )
         for text in ("12 (+3)", "12 et 3", "3 reportés", "12 (1 annulé)")
     ),
@@ -186,10 +311,11 @@ def test_misleading_files_give_the_right_figure_or_a_note(centre, enter):
     board = making.board("RCP sein", centre)
     page = enter(Role.OBSERVATORY_MANAGER)
     page.goto("/admin/extract/deposer/")
-    for text, expected, note in MISLEADING_FILES:
+    for text, expected, note, *answers in MISLEADING_FILES:
         page.evaluate("localStorage.clear()")
         choose(page, "activite.csv", text.encode())
-        assert note in page.text_content("#reader-notes").replace("\u00a0", " "), text
+        answer_questions(page, *answers)
+        assert note in page.text_content("#reader-result").replace("\u00a0", " "), text
         rows, _ = submit_and_stay(page)
         assert [(row["day"], row.get("cases"), row.get("physicians")) for row in rows] == expected, text
         assert all(row.get("held") != 0 for row in rows), text
@@ -214,10 +340,10 @@ def test_patient_data_never_leaves_the_browser(centre, enter, caplog, settings):
     page.on("request", lambda request: requests.append(unquote_plus(f"{request.url} {request.post_data}")))
     started_at = Path(settings.DATA_DIR).stat().st_mtime
     attacks = [*islice(files.generate_patient_files(), 0, None, SAMPLE_STEP)]
-    for place, file in attacks:
+    for rank, (place, file) in enumerate(attacks):
         requests.clear()
         choose(page, *file)
-        page.evaluate(ANSWER_ALL)
+        page.evaluate(ANSWER_ALL, -(rank % 2))
         rows, answer = submit_and_stay(page)
         answers.append((f"the answer to {place}", answer))
         is_case_list = max(Counter((row["board"], row["day"]) for row in rows).values(), default=0) > 3

@@ -159,9 +159,8 @@ def test_typed_meetings_replace_only_their_own_day_and_mark_no_board_idle(manage
     making.deposit(
         [(board, date(2027, 1, 12), 18), (board, date(2027, 1, 21), 0)], date(2027, 1, 11), date(2027, 1, 24)
     )
-    data = {"typed": ""}
-    for rank, day in enumerate(("06", "21", "27")):
-        data |= {f"board_{rank}": board.pk, f"day_{rank}": f"2027-01-{day}", f"cases_{rank}": 9}
+    rows = [CountsRow(board.pk, date(2027, 1, day), {"cases": 9}) for day in (6, 21, 27)]
+    data = {"counts": dump_rows(rows)}
     confirm(manager, manager.post(reverse("extract:deposit"), data))
     assert known()[1:] == [(6, 9), (12, 18), (21, 9), (27, 9)]
     assert not FortnightTotal.objects.filter(board=other, fortnight=making.NOW + 1).exists()
@@ -188,7 +187,6 @@ def test_board_is_not_counted_years_before_its_first_row(site):
 
 def test_unknown_is_not_zero_and_contradictions_are_reported():
     assert sum_counts([Counts(1, 5, 2), Counts(1, 4)])[:3] == (2, 9, None)
-    assert build_counts({"recorded": 3, "discussed": 4}, True)[0].cases == 7
     assert build_counts({"meetings": 2, "cases": 9, "mean_physicians": 6.5}, False)[0].physicians == 13
     for values, warning in [
         ({"cases": 5, "first_presentations": 6}, "dépasse"),
@@ -252,21 +250,55 @@ def test_concurrent_uploads_are_serialized():
         assert race(7, 8) != ["done", "done"]
 
 
-def test_manual_entry_of_meetings_flags_likely_typo(manager, board):
-    deposit(manager, *TWO)
-    data = {"typed": "", "board_0": board.pk, "day_0": "2027-02-02", "board_1": board.pk}
-    assert "Il manque" in shown(manager.post(reverse("extract:deposit"), data))
-    preview = manager.post(reverse("extract:deposit"), data | {"cases_0": 170})
-    assert "170 dossiers le 2 février, contre 18 habituellement" in shown(preview)
-    confirm(manager, manager.post(reverse("extract:deposit"), data | {"cases_0": 17, "first_0": 6}))
-    assert MeetingCount.objects.get(on__day=2).counts == Counts(1, 17, 6)
+@pytest.mark.parametrize(
+    ("cases", "until", "question"),
+    [
+        (170, None, "170 dossiers le 25/01/2027, contre 18 habituellement"),
+        (2, None, "2 dossiers le 25/01/2027, contre 18 habituellement"),
+        (900, date(2027, 2, 7), "900 dossiers du 25/01/2027 au 07/02/2027, contre 36 habituellement"),
+        (25, None, ""),
+        (40, date(2027, 2, 7), ""),
+    ],
+)
+def test_count_far_from_the_usual_is_saved_only_once_confirmed(manager, board, cases, until, question):
+    making.deposit([(board, date(2027, 1, 12), 18)], date(2027, 1, 11), date(2027, 1, 24))
+    preview = send(manager, [["25/01/2027", "RCP digestive", cases, None]], until=until)
+    assert question in shown(preview)
+    confirm(manager, preview)
+    assert ((25, cases) in known()) == (not question)
+    confirm(manager, preview, is_unusual_confirmed="on")
+    assert known() == [(12, 18), (25, cases)]
+
+
+@pytest.mark.parametrize(("answer", "kept"), [("oui", []), ("non", [(21, 16)])])
+def test_meeting_that_looks_moved_is_saved_only_with_an_answer(manager, board, answer, kept):
+    making.deliver({making.NOW: {making.board("RCP sein", board.centre): 6}})
+    deposit(manager, ["12/01/2027", "RCP digestive", 18, 7], ["21/01/2027", "RCP digestive", 16, 7])
+    before, preview = known(), send(manager, [["28/01/2027", "RCP digestive", 16, 7]])
+    assert "la séance du 21/01/2027 a-t-elle été déplacée au 28/01/2027" in shown(preview)
+    assert "16 dossiers en 1 séance, pour 1 RCP" in shown(preview)
+    assert "Répondez aux questions" in shown(confirm(manager, preview))
+    (question,) = preview.context["plan"].moved
+    confirm(manager, preview, **{question: answer})
+    assert known() == [(12, 18), (14, 6), *kept, (28, 16)]
+    total = FortnightTotal.objects.delivered().get(board=board, fortnight=making.NOW)
+    assert total.cases == 18 + 16 * len(kept)
+    services.withdraw_extract(extract=Extract.objects.first())
+    assert known() == before
+
+
+def test_limit_of_a_count_grows_with_the_length_of_its_period():
+    limits = [(None, 500), ("2027-01-25", 1000), ("2027-12-31", 9999)]
+    for until, limit in limits:
+        assert load_rows(json.dumps([ROW | {"until": until, "cases": limit}]), {1})
+        assert load_rows(json.dumps([ROW | {"until": until, "cases": limit + 1}]), {1}) is None
 
 
 def test_mistyped_year_removes_nothing_without_confirmation(manager, board):
     making.deliver({number: {board: 20} for number in range(making.NOW - 9, making.NOW)})
     preview = send(manager, [["12/01/2026", *TWO[0][1:]], TWO[1]])
     assert "vérifiez les dates" in shown(preview)
-    assert "9 séances déjà enregistrées ne figurent pas dans ce fichier" in shown(preview)
+    assert "9 séances déjà enregistrées ne figurent pas dans vos lignes" in shown(preview)
     confirm(manager, preview)
     assert len(known()) == 11
 
@@ -285,9 +317,9 @@ def test_earlier_meeting_of_one_board_keeps_stored_meetings_of_the_others(manage
 
 def test_meeting_moved_to_another_date_is_deleted_on_request(manager, board):
     deposit(manager, *TWO, ["14/01/2027", "RCP digestive", 9, 4])
-    confirm(manager, send(manager, [*TWO, ["15/01/2027", "RCP digestive", 9, 4]]), is_removing="on")
-    assert known() == [(12, 18), (15, 9), (21, 0)]
-    assert FortnightTotal.objects.delivered().get().cases == 27
+    confirm(manager, send(manager, [*TWO, ["15/01/2027", "RCP digestive", 8, 4]]), is_removing="on")
+    assert known() == [(12, 18), (15, 8), (21, 0)]
+    assert FortnightTotal.objects.delivered().get().cases == 26
 
 
 def test_total_and_the_meetings_it_overlaps_replace_each_other_with_a_warning(manager, board):

@@ -3,7 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection
 from decimal import Decimal
-from typing import cast
+from typing import Any, cast
 
 from django.db import models
 from django.db.models import Case, Count, Min, Q, Sum, When
@@ -104,13 +104,13 @@ def _fortnights(year: ReportingYear) -> range:
     return range(numbers[0], min(numbers[-1], rules.get_last_ended_fortnight(today())) + 1)
 
 
-def _get_submitted_totals(year: ReportingYear) -> dict[int, dict[int, tuple]]:
-    """Map each board id, then each fortnight it submitted, to its totals."""
+def _get_submitted_totals(year: ReportingYear) -> dict[tuple[int, int], Any]:
+    """Return the totals that were submitted in full, by (board id, fortnight)."""
     rows = FortnightTotal.objects.delivered().filter(fortnight__in=_fortnights(year))
-    deliveries = defaultdict(dict)
-    for row in rows.values_list("board", "fortnight", *Counts._fields, named=True):
-        deliveries[row.board][row.fortnight] = row
-    return dict(deliveries)
+    return {
+        (row.board, row.fortnight): row
+        for row in rows.values_list("board", "fortnight", *Counts._fields, named=True)
+    }
 
 
 def _settled_until(year: ReportingYear) -> int:
@@ -125,7 +125,7 @@ def count_fortnights(year: ReportingYear) -> dict[tuple[int, int | None], list[b
     """
     deliveries = year.cached(_get_submitted_totals)
     counts: dict = {(row["board"], row["centre"]): [] for row in year.cached(_get_board_sums)}
-    known = deliveries.keys() | {board for board, _ in counts}
+    known = {board for board, _ in (*deliveries, *counts)}
     ends = {number: rules.last_day(number) for number in _fortnights(year)}
     boards = TumorBoard.objects.validated().select_related("organisation", "centre")
     histories = load_centre_histories(boards)
@@ -134,7 +134,7 @@ def count_fortnights(year: ReportingYear) -> dict[tuple[int, int | None], list[b
         if has_directory and board.opened_on > year.day and board.pk not in known:
             continue
         for number, end in ends.items():
-            if (is_received := number in deliveries.get(board.pk, ())) or not board.is_paused(end):
+            if (is_received := (board.pk, number) in deliveries) or not board.is_paused(end):
                 centre = get_centre_on(histories[board.pk], min(end, year.day))
                 counts.setdefault((board.pk, centre and centre.pk), []).append(is_received)
     return counts
@@ -157,9 +157,7 @@ def _describe_coverage(
     text = (
         f"Quinzaines reçues : {rules.format_figure(received)} sur {rules.format_figure(expected)} "
         f"({share}), pour {len(boards)} RCP"
-    )
-    if returned_by:
-        text += f", total annuel de {len(returned_by)} 3C compris"
+    ) + (f", total annuel de {len(returned_by)} 3C compris" if returned_by else "")
     has_gaps = any(
         board in covered and not is_received for board, is_received in fortnights
     ) or rules.get_fortnight(year.day) > year.cached(_settled_until)
@@ -210,10 +208,9 @@ def compare_fortnights(
     earlier = previous.cached(_get_submitted_totals)
     pairs = [
         (row, before)
-        for board, rows in year.cached(_get_submitted_totals).items()
-        for number, row in rows.items()
+        for (board, number), row in year.cached(_get_submitted_totals).items()
         if number in numbers
-        and (before := earlier.get(board, {}).get(number - rules.FORTNIGHTS_PER_YEAR))
+        and (before := earlier.get((board, number - rules.FORTNIGHTS_PER_YEAR)))
         and all(None not in (getattr(row, column), getattr(before, column)) for column in columns)
     ]
     if not pairs:
@@ -236,40 +233,32 @@ def _break_down_activity(year: ReportingYear, get_name: Callable[[int, int | Non
     """
     groups = defaultdict(list)
     fortnights: dict[str, list[bool]] = defaultdict(list)
-    gaps: dict[str, Counter] = defaultdict(Counter)
-    for row in year.cached(_get_board_sums):
-        groups[get_name(row["board"], row["centre"])].append(row)
     declared = year.cached(get_declared_gaps)
+    gap_rows = [
+        {"board": 0, "centre": centre, "lines": 0}
+        | {f"n_{name}": gap.get(name) for name in ("meetings", "cases")}
+        | {f"with_{name}": name in gap for name in ("meetings", "cases")}
+        for centre, gap in declared.items()
+        if any(gap.values())
+    ]
+    for row in [*year.cached(_get_board_sums), *gap_rows]:
+        groups[get_name(row["board"], row["centre"])].append(row)
     for (board, centre), received in year.cached(count_fortnights).items():
         is_declared = "cases" in declared.get(centre, ()) and get_name(0, centre) == get_name(board, centre)
         fortnights[get_name(board, centre)] += [is_declared or is_received for is_received in received]
-    for centre, gap in declared.items():
-        gaps[get_name(0, centre)].update(gap)
-    totals = {
-        name: {
-            field: cast(int, _compute_total(groups[name], field, 0) or 0) + gaps[name][field]
-            if field in gaps[name]
-            else cast(int | None, _compute_total(groups[name], field, 0))
-            for field in ("meetings", "cases")
-        }
-        for name in [*fortnights, *(name for name, gap in gaps.items() if any(gap.values()))]
+    cases = {
+        name: cast(int | None, _compute_total(groups[name], "cases", 0)) for name in {*fortnights, *groups}
     }
-    hidden = get_suppressed_cells({name: abs(row["cases"]) for name, row in totals.items() if row["cases"]})
+    hidden = get_suppressed_cells({name: abs(count) for name, count in cases.items() if count})
     return [
         (
             name,
             rules.format_coverage(sum(fortnights[name]), len(fortnights[name])),
-            totals[name]["meetings"],
-            MASKED_LABEL if name in hidden else totals[name]["cases"],
+            _compute_total(groups[name], "meetings", 0),
+            MASKED_LABEL if name in hidden else cases[name],
         )
         for name in sorted(
-            totals,
-            key=lambda name: (
-                name == DECLARED_GAP_LABEL,
-                name in hidden,
-                -(totals[name]["cases"] or 0),
-                name,
-            ),
+            cases, key=lambda name: (name == DECLARED_GAP_LABEL, name in hidden, -(cases[name] or 0), name)
         )
     ]
 
@@ -327,9 +316,9 @@ def _get_running_boards(year: ReportingYear) -> list[tuple[bool, str]]:
 
     As in `count_fortnights`, a board that joined the directory later is included if it has counts that year.
     """
-    counted = {row["board"] for row in year.cached(_get_board_sums)} | year.cached(
-        _get_submitted_totals
-    ).keys()
+    counted = {row["board"] for row in year.cached(_get_board_sums)} | {
+        board for board, _ in year.cached(_get_submitted_totals)
+    }
     listed = (
         TumorBoard.objects.validated()
         .running(year.day)

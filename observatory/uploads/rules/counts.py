@@ -44,14 +44,11 @@ def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> tuple[
     """
     warnings = []
     cases, recorded, discussed = map(values.get, ("cases", "recorded", "discussed"))
-    if recorded is not None and discussed is not None:
-        if cases is None:
-            cases = recorded + discussed
-        elif recorded + discussed != cases:
-            warnings.append(
-                "la somme des dossiers enregistrés et discutés diffère du total : ce détail est ignoré"
-            )
-            recorded = discussed = None
+    if cases is not None and recorded is not None and discussed is not None and recorded + discussed != cases:
+        warnings.append(
+            "la somme des dossiers enregistrés et discutés diffère du total : ce détail est ignoré"
+        )
+        recorded = discussed = None
     meetings = values.get("meetings", values.get("held"))
     if meetings is None and is_meeting and cases is not None:
         meetings = int(cases > 0)

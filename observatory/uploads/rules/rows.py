@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 #: No board used a shared cancer record before this year, so an earlier date could be a birth date.
 FIRST_YEAR = 2006
-#: A larger number could be an identifier.
-MAX_COUNT = 500
+#: The limits for each week of a row and for a whole row. A larger number could be an identifier.
+MAX_COUNT, MAX_TOTAL = 500, 9999
 #: The row limit is ten years of 100 weekly boards. The line limit is that of a worksheet.
 MAX_ROWS, MAX_LINE_NUMBER = 52_000, 1_048_576
 MAX_BY_MEASURE = {"held": 1, "quorum": 1} | dict.fromkeys(
@@ -58,13 +58,17 @@ def _load_row(
     board_ids: Container[int], /, line: int, board: int, day: str, until: str | None, **figures: float | None
 ) -> CountsRow:
     first_on, last_on = date.fromisoformat(day), date.fromisoformat(day if until is None else until)
+    weeks = (last_on - first_on).days // 7 + 1
     if not (
         type(line) is type(board) is int
         and 0 < line <= MAX_LINE_NUMBER
         and board in board_ids
         and min(first_on, last_on).year >= FIRST_YEAR
         and all(
-            MAX_BY_MEASURE[name] >= (0 if value is None else value) >= 0 for name, value in figures.items()
+            min(MAX_BY_MEASURE[name] * (weeks if MAX_BY_MEASURE[name] > 1 else 1), MAX_TOTAL)
+            >= (0 if value is None else value)
+            >= 0
+            for name, value in figures.items()
         )
     ):
         raise ValueError

@@ -1,9 +1,9 @@
-// The activity reader, 2 of 5: understands one cell as a number, an answer, a period or a board.
+// The activity reader, 2 of 6: understands one cell as a number, an answer, a period or a board.
 "use strict";
 
 const DAY_MS = 86400000;
-// The server applies the same two limits: an earlier date is a birth date, and a larger number an identifier.
-const [FIRST_DAY, MAX_COUNT] = ["2006-01-01", 500];
+// The server applies the same limits: an earlier date is a birth date, and a larger number an identifier.
+const [FIRST_DAY, MAX_WEEKLY_COUNT, MAX_COUNT] = ["2006-01-01", 500, 9999];
 
 const removeAccents = (text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
 const normalize = (text) => removeAccents(text).replace(/[^\p{L}\p{N}]+/gu, " ").trim();
@@ -15,17 +15,17 @@ const getMonday = (day) => addDays(day, -((new Date(day).getUTCDay() + 6) % 7));
 const getMonthEnd = (day) => formatDay(Date.UTC(day.slice(0, 4), day.slice(5, 7), 0));
 const getToday = () => new Date().toLocaleDateString("sv");
 const isCancelled = (text) => /\b(annulee?s?|annulation|reportee?|non tenue|pas de (rcp|reunion|seance)|feriee?|vacances|conges|supprimee)\b/.test(normalize(text));
-const isWithdrawn = (text) => isCancelled(text) || /^(non presente|retire|ajourne)/.test(normalize(text));
+const isWithdrawn = (text) => isCancelled(text) || /^(non presente|retire|ajourne|supprime|doublon)/.test(normalize(text));
 
 // What may follow a count without changing it: a unit, then a footnote mark, a breakdown or a remark without a number.
 const COUNT_UNIT = "dossiers?|doss|patiente?s?|pts|cas|fiches?|medecins?|med|praticiens?|participants?|presente?s?|discutes?|vus?|seances?|reunions?|nouveaux?";
 const COUNT = new RegExp(String.raw`^(\d+(?:[.,]\d+)?)(?:\s*(?:${COUNT_UNIT})\.?)*[\s,]*(?:\*+|\(?dont\b.*|\((?!.*(?:report|annul))\D*\))?$`, "s");
 
-/** Parse « 12 », « 12,0 » or « 12 dossiers ». Return null for an empty cell, and NaN for anything else. */
+/** Parse « 12 », « 12,0 », « 1 250 » or « 12 dossiers ». Return null for an empty cell, and NaN for anything else. */
 function parseCount(text) {
   if (/^[-–—/.]*$/.test(text)) return null;
   if (/^(aucune?|neant)\b/.test(normalize(text))) return 0;
-  const number = Number(COUNT.exec(removeAccents(text))?.[1].replace(",", "."));
+  const number = Number(COUNT.exec(removeAccents(text).replace(/^(\d) (?=\d{3}\b)/, "$1"))?.[1].replace(",", "."));
   return number <= MAX_COUNT ? number : NaN;
 }
 

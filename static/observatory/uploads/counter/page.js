@@ -1,5 +1,5 @@
-// The activity reader, 5 of 5: its screen, on the upload page and in the offline counter.
-// Only `getRows` decides what leaves the browser. No control that holds the file or its text has a name.
+// The activity reader, 6 of 6: its screen, on the upload page and in the offline counter.
+// Only `getRows` decides what leaves the browser. The form submits no control that holds the file or its text.
 "use strict";
 
 {
@@ -9,21 +9,18 @@
   const IGNORED = "ignored";
   // With more names than this, the chosen column is not that of the boards.
   const MAX_NAMES = 400;
+  const LINES_PER_PAGE = 50;
   const SKIPPED_REASONS = {
-    totals: "Totaux ignorés",
-    undated: "Date non reconnue, rien n’est compté",
+    totals: "Totaux du fichier, qui ne s’ajoutent pas aux séances",
+    refused: "Non compté, selon votre réponse",
+    undated: "Ni date comprise ni nombre de dossiers",
+    unknown: "Nature du chiffre non reconnue",
     unreadable: "Valeur non reconnue, laissée vide",
-    withdrawn: "Dossiers annulés ou reportés, non comptés",
-    stray: "Ni date ni RCP, rien n’est compté",
   };
-  let [layouts, entries, notes, choices] = [[], [], [], new Map()];
+  const YES_NO = [["yes", "Oui"], ["no", "Non"]];
+  // `answers` is by question, `choices` by board name, and `edited` holds the lines that the user changed, by id.
+  let layouts, entries, lines, added, notes, questions, answers, choices, edited, shownCount, showProblems;
 
-  const create = (tag, properties, ...children) => {
-    const element = Object.assign(document.createElement(tag), properties);
-    element.append(...children);
-    return element;
-  };
-  const pluralize = (number, noun) => `${number.toLocaleString("fr")} ${noun}${number > 1 ? "s" : ""}`;
   const formatFrench = (day) => day.split("-").reverse().join("/");
   const getLabel = ({ name, place }) => getDistinct([name, place]).join(" – ") || "Sans nom";
 
@@ -38,6 +35,8 @@
   };
   const recall = (text) => access(() => JSON.parse(localStorage.getItem(getStorageKey(text))));
   const remember = (text, value) => access(() => localStorage.setItem(getStorageKey(text), JSON.stringify(value)));
+
+  const getAnswer = (id, options) => answers.get(id) ?? options.map(([value]) => value).find((value) => getStorageKey(value) === recall(`answer ${id}`));
 
   // A title such as « Feuil1 » can head the workbook of another board, so it is remembered with the file's name.
   const isTitle = (label) => entries.some((entry) => entry.isTitle && getLabel(entry) === label);
@@ -57,29 +56,21 @@
     });
   }
 
-  async function openFile(file) {
+  function reset() {
+    [layouts, added, answers, choices, edited, shownCount] = [[], [], new Map(), new Map(), new Map(), LINES_PER_PAGE];
     part("result").hidden = true;
-    part("error").textContent = "";
+    part("start").hidden = part("columns").open = false;
+    part("error").textContent = part("from").value = part("until").value = "";
+  }
+
+  async function openFile(file) {
+    reset();
     part("file").setAttribute("aria-busy", "true");
     try {
       layouts = findLayouts(await readWorksheets(file, loadLibrary), file.name.replace(/\.\w+$/, "").replaceAll("_", " "), findBoard);
       if (!layouts.length) throw new FileError("Ce fichier ne contient pas de tableau de chiffres.");
-      for (const layout of layouts) {
-        const saved = recall(layout.key);
-        layout.isKnown = Boolean(saved);
-        if (!saved) continue;
-        layout.isPerCase = saved.isPerCase;
-        for (const key of Object.keys(layout.roles)) layout.roles[key] = saved.roles[getStorageKey(key)] ?? layout.roles[key];
-      }
       selectLayouts(layouts, findBoard);
-      const isKnown = layouts.every((layout) => layout.isKnown || !layout.isRead);
-      part("columns").open = !isKnown;
-      part("columns-title").textContent = isKnown ? "Colonnes : comme la dernière fois" : "Colonnes à vérifier, la première fois seulement";
-      part("layouts").replaceChildren(...layouts.map(renderLayout));
-      choices = new Map();
-      part("from").value = part("until").value = "";
       recount();
-      part("result").hidden = false;
     } catch (error) {
       part("error").textContent = error instanceof FileError ? error.message : "Ce fichier est illisible : enregistrez-le à nouveau, en XLSX ou en CSV.";
     }
@@ -93,27 +84,89 @@
     return create("div", { className: "field" }, create("label", { htmlFor: select.id }, label), select);
   }
 
-  function renderLayout(layout, rank) {
-    const change = (target, key, value) => {
-      target[key] = value;
-      recount();
-    };
-    const kinds = [["", "Une séance ou un total"], ["case", "Un dossier"]];
-    const fields = create(
-      "div",
-      { className: "reader__fields", hidden: !layout.isRead },
-      renderSelect(`kind-${rank}`, "Chaque ligne correspond à", kinds, layout.isPerCase ? "case" : "", (kind) => change(layout, "isPerCase", Boolean(kind))),
-      ...Object.entries(layout.headings).map(([key, heading], index) =>
-        renderSelect(`column-${rank}-${index}`, `« ${heading} »`, Object.entries(ROLES), layout.roles[key], (role) => change(layout.roles, key, role)),
-      ),
-    );
-    if (layouts.length === 1) return fields;
-    const box = create("input", { type: "checkbox", checked: layout.isRead });
-    box.addEventListener("change", () => {
-      fields.hidden = !box.checked;
-      change(layout, "isRead", box.checked);
+  function saveAnswer(id, value) {
+    answers.set(id, value);
+    recount();
+  }
+
+  /** Add a question to those shown, and return its answer: the one just given, last time's, or undefined. */
+  function ask(id, text, options) {
+    const answer = getAnswer(id, options);
+    questions.push({ id, text, options, answer });
+    return answer;
+  }
+
+  function renderQuestion({ id, text, options, answer }, rank) {
+    const radios = options.map(([value, label], index) => {
+      const radio = create("input", { type: "radio", id: `reader-answer-${rank}-${index}`, name: `answer-${rank}`, checked: value === answer });
+      // Belonging to no form, the button is never submitted.
+      radio.setAttribute("form", "");
+      radio.addEventListener("change", () => saveAnswer(id, value));
+      return create("label", {}, radio, ` ${label}`);
     });
-    return create("fieldset", {}, create("legend", {}, create("label", {}, box, ` Lire le tableau ${describeLayout(layout)}`)), fields);
+    return create("fieldset", { className: `reader__question${answer === undefined ? " reader__question--open" : ""}` }, create("legend", {}, text), ...radios);
+  }
+
+  function describeColumn({ headings }, key) {
+    if (key === EACH_ROW) return "Chaque ligne est un dossier : compter les lignes";
+    return key ? key.split("+").map((part) => `« ${headings[part]} »`).join(" + ") : "Aucune colonne";
+  }
+
+  /** Return the column of a role, and the menu that changes it. A doubt becomes a question. */
+  function chooseColumn(layout, role, rank) {
+    const [id, doubts] = [`${layout.key}|${role}`, layout.doubts[role]];
+    const keys = new Set(["", ...Object.keys(layout.headings), layout.proposed[role] ?? "", ...(doubts ?? []), ...(role === "cases" ? [EACH_ROW] : [])]);
+    const options = [...keys].map((key) => [key, describeColumn(layout, key)]);
+    const answer = getAnswer(id, options);
+    if (doubts && (answer === undefined || doubts.includes(answer))) {
+      const text = role === "cases" ? "Où est le nombre de dossiers à transmettre" : "Quelle colonne donne la date de la séance";
+      const choices = doubts.map((key) => [key, describeColumn(layout, key)]);
+      ask(id, `${text}${layouts.length > 1 ? ` (tableau ${describeLayout(layout)})` : ""} ?`, choices);
+    }
+    const key = answer ?? layout.proposed[role] ?? "";
+    return { role, key, field: renderSelect(`column-${rank}-${role}`, ROLES[role], options, key, (value) => saveAnswer(id, value)) };
+  }
+
+  /** Read a layout as the answers say, and add its menus to the page. Return its entries. */
+  function readLayout(layout, rank) {
+    const [id, name] = [`${layout.key}|read`, describeLayout(layout)];
+    if (layout.repeatedCases) {
+      const options = [["no", "Non, il résume des chiffres déjà lus"], ["yes", "Oui, ce sont d’autres séances"]];
+      ask(id, `Faut-il ajouter le tableau ${name} (${pluralize(layout.repeatedCases, "dossier")}) ?`, options);
+    }
+    const isRead = (getAnswer(id, YES_NO) ?? (layout.isRead ? "yes" : "no")) === "yes";
+    if (layouts.length > 1) part("layouts").append(renderSelect(`read-${rank}`, `Lire le tableau ${name}`, YES_NO, isRead ? "yes" : "no", (value) => saveAnswer(id, value)));
+    if (!isRead) {
+      notes.push(`Tableau non lu : ${name}.`);
+      return [];
+    }
+    const columns = Object.keys(ROLES).map((role) => chooseColumn(layout, role, rank));
+    const renderFields = (isMain) => create("div", { className: "reader__fields" }, ...columns.filter(({ role }) => role in MAIN_ROLES === isMain).map(({ field }) => field));
+    part("layouts").append(renderFields(true), create("details", {}, create("summary", {}, "Colonnes facultatives"), renderFields(false)));
+    if (hasOpenQuestion()) return [];
+    const roles = Object.fromEntries(columns.map(({ role, key }) => [role, key]));
+    const result = countLayout(layout, roles, findBoard, (mark) => getAnswer(`${layout.key}|${mark}`, YES_NO) === "yes");
+    for (const [mark, ids] of result.marks) {
+      const rows = listLines([...ids].map((row) => row.split(" ")[1]));
+      const text = `${pluralize(ids.size, "ligne")} ${mark === BLANK_MARK ? "sans date ni RCP" : `avec ${mark}`} (${rows}) : faut-il ${ids.size > 1 ? "les" : "la"} compter ?`;
+      ask(`${layout.key}|${mark}`, text, mark === BLANK_MARK ? [["yes", "Oui, avec la séance du dessus"], ["no", "Non : total ou remarque"]] : YES_NO);
+    }
+    for (const [reason, rows] of groupBy(result.skipped, (row) => row.reason)) {
+      const places = rows.map(({ sheet, line, count }) => `${line}${layout.tables.at(-1).sheet === layout.tables[0].sheet ? "" : ` de « ${sheet} »`}${count ? ` (${pluralize(count, "dossier")})` : ""}`);
+      notes.push(`${SKIPPED_REASONS[reason]} : ${listLines(places)}.`);
+    }
+    const unread = layout.numeric.filter((key) => !columns.some((column) => column.key.split("+").includes(key)));
+    if (unread.length) notes.push(`Nombres non transmis : ${unread.map((key) => describeColumn(layout, key)).join(", ")}.`);
+    const years = getDistinct(result.assumedYears).sort();
+    if (years.length) notes.push(`Des dates n’ont pas d’année. Année supposée : ${years.join(" ou ")}.`);
+    return result.entries.map((entry) => ({ ...entry, id: `${rank} ${entry.id}`, layoutKey: layout.key }));
+  }
+
+  const hasOpenQuestion = () => questions.some(({ answer }) => answer === undefined);
+
+  function listLines(places) {
+    const distinct = getDistinct(places);
+    return `ligne${distinct.length > 1 ? "s" : ""} ${distinct.slice(0, 8).join(", ")}${distinct.length > 8 ? ` et ${pluralize(distinct.length - 8, "autre")}` : ""}`;
   }
 
   function describeLayout({ tables }) {
@@ -130,68 +183,123 @@
     return board?.id ?? (/\b(test|formation)\b/i.test(label) ? IGNORED : "");
   }
 
-  function recount() {
-    const results = layouts.filter((layout) => layout.isRead).map((layout) => countLayout(layout, findBoard));
-    entries = results.flatMap((result) => result.entries);
-    notes = layouts.filter((layout) => !layout.isRead).map((layout) => `Tableau non lu : ${describeLayout(layout)}.`);
-    for (const [reason, text] of Object.entries(SKIPPED_REASONS)) {
-      const lines = getDistinct(results.flatMap((result) => result.skipped[reason]));
-      if (lines.length) notes.push(`${text} : ligne${lines.length > 1 ? "s" : ""} ${lines.slice(0, 8).join(", ")}${lines.length > 8 ? ` et ${pluralize(lines.length - 8, "autre")}` : ""}.`);
-    }
-    const years = getDistinct(results.flatMap((result) => result.assumedYears)).sort();
-    if (years.length) notes.push(`Des dates n’ont pas d’année. Année supposée : ${years.join(" ou ")}.`);
+  /** Ask which board each name of the file stands for, unless the directory or last time's answer says. */
+  function matchNames() {
     let byLabel = new Map(entries.map((entry) => [getLabel(entry), entry]));
     if (byLabel.size > MAX_NAMES) [entries, byLabel] = [[], new Map()];
-    choices = new Map([...byLabel].map(([label, entry]) => [label, choices.get(label) ?? proposeBoard(entry)]));
+    const names = [...byLabel].filter(([label]) => !choices.has(label));
+    for (const [label, entry] of names) choices.set(label, proposeBoard(entry));
     const options = [["", "À choisir"], [IGNORED, "Ignorer ces lignes"], ...boards.map((board) => [board.id, board.name])];
-    const renderName = ([label, choice], rank) => {
-      const field = renderSelect(`name-${rank}`, `« ${label} »`, options, choice, (value) => {
+    const renderName = (label, rank) =>
+      renderSelect(`name-${rank}`, `« ${label} »`, options, choices.get(label), (value) => {
         choices.set(label, Number(value) || value);
-        renderSummary();
+        recount();
       });
-      field.lastChild.required = true;
-      return field;
-    };
-    const sorted = [...choices].sort(([, a], [, b]) => Boolean(a) - Boolean(b));
-    part("names").replaceChildren(...sorted.map(renderName));
-    part("matching").open = sorted.some(([label, choice]) => isTitle(label) || recall(normalize(label)) !== choice);
-    part("period").hidden = part("period").disabled = entries.every((entry) => entry.day);
+    part("names").replaceChildren(...[...byLabel.keys()].map(renderName));
+    part("matching").hidden = !byLabel.size;
+    if (names.length) part("matching").open = [...byLabel.keys()].some((label) => isTitle(label) || !choices.get(label));
+  }
+
+  /** Return the lines of the grid: one for each board and day. Several entries for one of them raise a question. */
+  function buildLines() {
+    const hasSheets = entries.some((entry) => entry.sheet !== entries[0].sheet);
+    const dated = entries.map((entry) => ({
+      ...entry,
+      board: choices.get(getLabel(entry)),
+      ...(!entry.day && !entry.unread.day && { day: part("until").value && part("from").value, until: part("until").value || null }),
+    }));
+    for (const [label, ignored] of groupBy(dated.filter(({ board }) => board === IGNORED), getLabel)) {
+      notes.push(`Lignes ignorées : « ${label} » (${pluralize(sum(ignored.map(getCases)), "dossier")}).`);
+    }
+    const getKey = (entry) => (entry.board && entry.day && !entry.unread.cases ? `${entry.board} ${entry.day} ${entry.until}` : entry.id);
+    const groups = [...groupBy(dated.filter(({ board }) => board !== IGNORED), getKey).values()].map((group) => (group.some(getCases) ? group.filter(getCases) : group.slice(0, 1)));
+    const withoutCopies = (group) => [...groupBy(group, (entry) => `${entry.content} ${JSON.stringify(entry.values)}`).values()].map(([entry]) => entry);
+    const describe = (repeated) => listLines(repeated.flat().map(({ line }) => line));
+    const copied = groups.filter((group) => withoutCopies(group).length < group.length);
+    // The answer is about this file only, so its question has the file's date in its id.
+    const areCopies = copied.length && ask(`copies ${part("file").files[0].lastModified}`, `Des lignes sont identiques (${describe(copied)}) : est-ce un doublon ?`, [["yes", "Oui, ne les compter qu’une fois"], ["no", "Non, toutes comptent"]]) !== "no";
+    const kept = areCopies ? groups.map(withoutCopies) : groups;
+    const split = kept.filter((group) => group.length > 1);
+    const options = [["one", "Une seule séance : additionner les dossiers"], ["several", "Plusieurs séances le même jour"]];
+    const areSeveral = split.length && ask(`${split[0][0].layoutKey}|split`, `Une même RCP a plusieurs lignes à la même date (${describe(split)}). De quoi s’agit-il ?`, options) === "several";
+    return kept.map((group) => {
+      const [first] = group;
+      const source = `${hasSheets ? `${first.sheet}, ` : ""}${getDistinct(group.map(({ line }) => line)).slice(0, 4).join(" + ")}${group.length > 4 ? "…" : ""}`;
+      const read = { board: first.board, day: first.day, until: first.until, values: group.length > 1 ? addUp(group, areSeveral) : first.values };
+      // The user's corrections last as long as what they correct is read the same way.
+      const [edit, line] = [edited.get(first.id), { ...first, ...read, source, read }];
+      for (const name of edit ? ["board", "day", "until", "values", "isRemoved"] : []) {
+        if (edit[name] !== edit.read[name] && JSON.stringify(edit.read[name]) === JSON.stringify(read[name])) line[name] = edit[name];
+      }
+      return line;
+    });
+  }
+
+  /** Read the file again with the user's answers, and redraw everything but keep her place in the page. */
+  function recount() {
+    const focused = document.activeElement.id;
+    const opened = [...part("layouts").querySelectorAll("details")].map((details) => details.open);
+    [questions, notes] = [[], []];
+    part("layouts").replaceChildren();
+    entries = layouts.flatMap(readLayout);
+    for (const [rank, details] of part("layouts").querySelectorAll("details").entries()) details.open = opened[rank];
+    matchNames();
+    lines = buildLines();
+    checkLines(lines);
+    // What needs attention must be on the first page.
+    if (lines.length > LINES_PER_PAGE) lines.sort((a, b) => Boolean(b.problem) - Boolean(a.problem));
+    part("questions").replaceChildren(...questions.map(renderQuestion));
+    part("columns").hidden = !layouts.length;
+    part("period").hidden = entries.every((entry) => entry.day || entry.unread.day);
+    part("start").hidden = true;
+    part("result").hidden = false;
+    drawGrid();
+    if (focused) document.getElementById(focused)?.focus();
+  }
+
+  function drawGrid() {
+    const all = [...lines, ...added];
+    const roles = Object.keys(GRID_HEADINGS).filter((role) => role === "cases" || (!layouts.length && role === "first_presentations") || all.some((line) => line.values[role] !== undefined));
+    showProblems = renderGrid(part("grid"), [...lines.slice(0, shownCount), ...added], { boards, roles, hasPeriods: all.some((line) => line.until) }, (line) => {
+      edited.set(line.id, line);
+      renderSummary();
+    });
+    part("more").hidden = lines.length <= shownCount;
+    part("lines").hidden = hasOpenQuestion();
     renderSummary();
   }
 
-  /** Return what is sent: for each meeting, a line number, a board id, dates and numbers. */
-  function getRows() {
-    return entries
-      .map((entry) => ({
-        line: entry.line,
-        board: choices.get(getLabel(entry)),
-        day: entry.day || part("from").value,
-        until: entry.day ? entry.until : part("until").value,
-        ...entry.values,
-      }))
-      .filter((row) => Number.isInteger(row.board));
+  function addLine() {
+    const board = [...lines, ...added].at(-1)?.board ?? (boards.length === 1 ? boards[0].id : "");
+    added.push({ line: added.length + 1, source: "ajoutée", board, day: "", until: null, values: {}, unread: { isRequired: true } });
+    drawGrid();
+    part("grid").querySelector("tbody:last-child select").focus();
   }
 
+  const getKeptLines = () => [...lines, ...added].filter((line) => !line.isRemoved);
+
+  /** Return what is sent: for each meeting, a line number, a board id, dates and numbers. */
+  const getRows = () => getKeptLines().map(({ line, board, day, until, values }) => ({ line, board, day, until, ...values }));
+
   function renderSummary() {
-    const rows = getRows();
-    const describeCases = (figures) => pluralize(figures.reduce((sum, row) => sum + (row.held === 0 ? 0 : (row.cases ?? (row.recorded ?? 0) + (row.discussed ?? 0))), 0), "dossier");
-    const ignored = [...choices.keys()]
-      .filter((label) => choices.get(label) === IGNORED)
-      .map((label) => `Lignes ignorées : « ${label} » (${describeCases(entries.filter((entry) => getLabel(entry) === label).map((entry) => entry.values))}).`);
-    const waiting = [...choices.values()].filter((choice) => !choice).length;
-    const sentences = [
-      rows.length && `${describeCases(rows)}, pour ${new Set(rows.map((row) => row.board)).size} RCP.`,
-      waiting && `Il reste ${pluralize(waiting, "nom")} à associer à une RCP.`,
-    ];
-    part("total").textContent = sentences.filter(Boolean).join(" ") || "Aucun chiffre trouvé : vérifiez les colonnes.";
-    part("notes").replaceChildren(...[...ignored, ...notes].map((note) => create("li", {}, note)));
-    part("until").min = part("from").value;
-    part("submit").disabled = !rows.length && !waiting;
+    checkLines([...lines, ...added]);
+    showProblems();
+    const kept = getKeptLines();
+    const problems = kept.filter((line) => line.problem).length;
+    const unknown = kept.filter(({ values }) => values.cases === undefined && values.held !== 0).length;
+    let text = `${pluralize(sum(kept.map(getCases)), "dossier")}, pour ${new Set(kept.map((line) => line.board)).size} RCP.`;
+    if (unknown) text += ` Le nombre manque pour ${pluralize(unknown, "ligne")}.`;
+    if (hasOpenQuestion()) text = "Répondez aux questions ci-dessus pour voir les séances.";
+    else if (problems) text = `Il reste ${pluralize(problems, "ligne")} à compléter ou à retirer.`;
+    else if (!kept.length) text = "Aucune séance : vérifiez les colonnes lues, ou ajoutez une séance.";
+    part("total").textContent = text;
+    part("notes").replaceChildren(...(hasOpenQuestion() ? [] : notes).map((note) => create("li", {}, note)));
+    part("submit").disabled = hasOpenQuestion() || problems > 0 || !kept.length;
   }
 
   /** Download the rows as a CSV file that the upload page reads without a question. */
   function saveRows(rows) {
-    const measures = Object.keys(MEASURES).filter((measure) => rows.some((row) => measure in row));
+    const measures = Object.keys(MEASURES).filter((measure) => rows.some((row) => row[measure] !== undefined));
     const lines = rows.map((row) => [
       formatFrench(row.day),
       formatFrench(row.until ?? ""),
@@ -204,9 +312,7 @@
   }
 
   form.addEventListener("submit", (event) => {
-    for (const { key, roles, isPerCase } of layouts.filter((layout) => layout.isRead)) {
-      remember(key, { isPerCase, roles: Object.fromEntries(Object.entries(roles).map(([column, role]) => [getStorageKey(column), role])) });
-    }
+    for (const [id, answer] of answers) remember(`answer ${id}`, getStorageKey(answer));
     for (const [label, choice] of choices) remember(getNameKey(label), choice);
     if (form.elements.counts) form.elements.counts.value = JSON.stringify(getRows());
     else {
@@ -214,9 +320,19 @@
       saveRows(getRows());
     }
   });
-  // A field that is required but folded away must be shown for the browser to point at it.
-  form.addEventListener("invalid", (event) => event.target.closest("details")?.setAttribute("open", ""), true);
-  part("period").addEventListener("change", renderSummary);
+  // Enter must not send the form while the user types in the grid.
+  part("grid").addEventListener("keydown", (event) => event.key === "Enter" && event.target.matches("input") && event.preventDefault());
+  part("period").addEventListener("change", recount);
+  part("add").addEventListener("click", addLine);
+  part("more").addEventListener("click", () => {
+    shownCount += 4 * LINES_PER_PAGE;
+    drawGrid();
+  });
+  part("start").firstChild.addEventListener("click", () => {
+    reset();
+    recount();
+    addLine();
+  });
   part("file").addEventListener("change", (event) => event.target.files[0] && openFile(event.target.files[0]));
   document.addEventListener("dragover", (event) => event.preventDefault());
   document.addEventListener("drop", (event) => {
@@ -225,5 +341,13 @@
     part("file").files = event.dataTransfer.files;
     openFile(event.dataTransfer.files[0]);
   });
+  reset();
+  // The preview sends its rows back to be corrected.
+  const returned = JSON.parse(form.dataset.rows ?? "[]");
+  if (returned.length) {
+    recount();
+    lines = returned.map(({ line, board, day, until, ...values }) => ({ line, source: String(line), board, day, until, values, unread: {} }));
+    drawGrid();
+  }
   form.hidden = false;
 }

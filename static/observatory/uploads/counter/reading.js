@@ -1,4 +1,4 @@
-// The activity reader, 1 of 5: turns a file into worksheets of text cells, in the browser's memory.
+// The activity reader, 1 of 6: turns a file into worksheets of text cells, in the browser's memory.
 "use strict";
 
 /** An error whose French message is shown to the user. Other errors could quote a cell, and are not shown. */

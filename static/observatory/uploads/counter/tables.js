@@ -1,27 +1,30 @@
-// The activity reader, 3 of 5: finds the tables among titles and notes, and proposes a role for each column.
+// The activity reader, 3 of 6: finds the tables among titles and notes, and proposes a column for each role.
 "use strict";
 
-// The roles that hold a figure. The server accepts these names, except `follow_ups`, which is added to the cases.
+// The roles that hold a figure. The server accepts these names.
 const MEASURES = {
   cases: "Nombre de dossiers",
   first_presentations: "Premières présentations",
   new_patients: "Nouveaux patients",
-  follow_ups: "Anciens dossiers, à ajouter aux nouveaux",
   recorded: "Dossiers enregistrés sans discussion",
   discussed: "Dossiers discutés",
   physicians: "Médecins présents",
   mean_physicians: "Médecins présents, en moyenne",
   meetings: "Nombre de séances",
-  held: "Statut (ignorer les lignes annulées)",
+  held: "Statut (tenue, annulée…)",
   quorum: "Quorum (oui ou non)",
 };
-const ROLES = { "": "Ne pas lire", date: "Date ou période", until: "Fin de la période", board: "Nom de la RCP", place: "Établissement", ...MEASURES, measure: "Nature du chiffre" };
+const MAIN_ROLES = { date: "Date de la séance", board: "Nom de la RCP", place: "Établissement", cases: MEASURES.cases };
+const ROLES = { ...MAIN_ROLES, ...MEASURES, until: "Fin de la période", measure: "Nature du chiffre" };
+// A role holds a column key, or several joined by « + » to add them up. The cases may instead be the rows.
+const EACH_ROW = "*";
 
 const PATIENT_HEADING = /\b(prenom|naissance|ddn|nee? le|ipp|nip|nir|ins|age|sexe|initiales|identite)\b|^(nom( du)? )?patient$|^(n|no|num|numero|id)( de| du)? (dossier|patient|fiche)/;
 // A heading gets the first role whose pattern it matches.
 const HEADING_PATTERNS = [
   ["", PATIENT_HEADING],
   ["", /^(n|no|num|numero|id)$|\b(observations?|commentaires?|remarques?|notes?|duree|taux|pourcentage|evolution|ecart|cumul|objectif|n 1|saisie?|reportes|annules|absents|excuses|non (discutes|presentes))\b/],
+  ["held", /^(statut|etat)\b/],
   ["until", /^au$|\bfin\b/],
   ["date", /\b(dates?|jour|debut)\b|^(du|le|seance( du)?|(n )?semaine( du)?|periode|quinzaine|mois)$/],
   ["", /\b(heures?|horaires?)\b/],
@@ -43,10 +46,17 @@ const HEADING_PATTERNS = [
 const guessRole = (heading) => (heading.includes("%") ? "" : HEADING_PATTERNS.find(([, pattern]) => pattern.test(normalize(heading)))?.[0]);
 const isUpdateNotice = (text) => /\b(a jour|maj|edite|imprime|extrait|export|envoye|fait)/.test(normalize(text));
 const getDistinct = (cells) => [...new Set(cells.filter(Boolean))];
+const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
+
+function groupBy(items, getKey) {
+  const groups = new Map();
+  for (const item of items) groups.get(getKey(item))?.push(item) ?? groups.set(getKey(item), [item]);
+  return groups;
+}
 
 /**
  * Return the layouts of a file: each groups the tables that have the same headings, such as one per month.
- * A layout is {key, tables, headings, roles, isPerCase, isHidden}. `headings` and `roles` are by column key.
+ * A layout is {key, tables, isHidden} with what `proposeRoles` returns.
  */
 function findLayouts(sheets, fileName, findBoard) {
   const layouts = new Map();
@@ -55,7 +65,7 @@ function findLayouts(sheets, fileName, findBoard) {
     if (!layouts.has(key)) layouts.set(key, { key, tables: [], isHidden: table.sheet.isHidden });
     layouts.get(key).tables.push(table);
   }
-  return [...layouts.values()].map((layout) => Object.assign(layout, guessRoles(layout.tables, findBoard)));
+  return [...layouts.values()].map((layout) => Object.assign(layout, proposeRoles(layout.tables, findBoard)));
 }
 
 /** Return a day close to those of a worksheet, which gives their year to dates and weeks written without one. */
@@ -87,7 +97,7 @@ function findTables(sheet, fileName, findBoard) {
   };
   const tables = [];
   const titles = [];
-  const addTable = (headings) => tables.push({ sheet, anchor, titles: [...titles, sheet.name, fileName], rows: [], columns: describeColumns(headings, anchor, findBoard), headings });
+  const addTable = (headings, groups = []) => tables.push({ sheet, anchor, titles: [...titles, sheet.name, fileName], rows: [], columns: describeColumns(headings, groups, anchor, findBoard), headings });
   // Without a known heading, the widest row of words is taken for the header.
   const widths = rows.slice(0, 30).map((cells) => (cells.some((cell) => isNumber(cell) || parsePeriod(cell, anchor)) ? 0 : getDistinct(cells).length));
   const fallback = rows.slice(0, 60).some((cells) => isHeader(cells)) ? null : Math.max(...widths) > 1 ? widths.indexOf(Math.max(...widths)) : -1;
@@ -97,7 +107,7 @@ function findTables(sheet, fileName, findBoard) {
     const mayStart = !table || getDistinct(rows[index - 1] ?? []).length < 2 || !table.rows.length || texts[0] === getDistinct(table.headings)[0] || !table.hasFigures;
     if (index === fallback || (mayStart && isHeader(cells))) {
       const below = isHeader(rows[index + 1]) && rows[index + 1].some((cell, column) => cell && (!cells[column] || cells[column] === cells[column - 1] || cells[column] === cells[column + 1]));
-      addTable(below ? joinHeaderRows(cells, rows[++index]) : cells);
+      addTable(...(below ? joinHeaderRows(cells, rows[++index]) : [cells]));
       continue;
     }
     if (texts.length && (!table?.hasFigures || texts.length === 1) && texts.length < 5) titles.unshift(texts.join(" "));
@@ -106,7 +116,8 @@ function findTables(sheet, fileName, findBoard) {
     table.rows.push({ line: index + 1, cells });
     table.hasFigures ||= texts.length > 1 && texts.some((text) => /\d/.test(text));
   }
-  return tables.filter((table) => table.hasFigures);
+  const listsPeople = (table) => table.rows.length && table.headings.some((heading) => PATIENT_HEADING.test(normalize(heading)));
+  return tables.filter((table) => table.hasFigures || listsPeople(table));
 }
 
 /** Transpose a list kept sideways: « Date » heads a row of dates, and other headings sit in the same column. */
@@ -129,22 +140,24 @@ function labelWeekNumbers(cells, index, rows) {
   return isLabelled ? cells.map((cell) => (isNumber(cell) ? `S${cell}` : cell)) : cells;
 }
 
+/** Return the headings of a header of two rows, and the upper heading that each column is under. */
 function joinHeaderRows(upper, lower) {
-  let group = "";
-  return Array.from({ length: Math.max(upper.length, lower.length) }, (_, index) => {
-    group = upper[index] || (lower[index] ? group : "");
-    return getDistinct([group, lower[index]]).join(" ");
-  });
+  const groups = [];
+  for (let index = 0; index < Math.max(upper.length, lower.length); index++) groups.push(upper[index] || (lower[index] && groups.at(-1)) || "");
+  return [groups.map((group, index) => getDistinct([group, lower[index]]).join(" ")), groups];
 }
 
 /** Describe each column. Those headed by a period, or by a board, share a key and so a role. */
-function describeColumns(headings, anchor, findBoard) {
-  const isBoard = (heading) => heading && [undefined, "board"].includes(guessRole(heading)) && findBoard(heading);
-  const hasBoardColumns = getDistinct(headings.filter(isBoard)).length > 1;
+function describeColumns(headings, groups, anchor, findBoard) {
+  const isName = (heading) => heading && [undefined, "board"].includes(guessRole(heading));
+  const hasBoardColumns = getDistinct(headings.filter((heading) => isName(heading) && findBoard(heading))).length > 1;
+  const below = headings.map((heading, index) => (isName(groups[index]) ? normalize(heading.slice(groups[index].length)) : ""));
   const columns = headings.map((heading, index) => {
     const period = parsePeriod(heading, anchor);
-    if (period) return { key: `period ${guessRole(period.rest) ?? period.rest}`, heading, period };
-    if (hasBoardColumns && heading && (isBoard(heading) || (index && guessRole(heading) === undefined))) return { key: "boards", heading, label: heading };
+    if (period) return { key: `period ${guessRole(period.rest) ?? period.rest}`, heading, period, rest: period.rest };
+    const rest = below[index];
+    if (rest && (findBoard(groups[index]) || below.filter((other) => other === rest).length > 1)) return { key: `boards ${rest}`, heading, label: groups[index], rest };
+    if (hasBoardColumns && isName(heading) && (index || findBoard(heading))) return { key: "boards", heading, label: heading };
     const isRepeated = !heading || headings.indexOf(heading) < index;
     return { key: `${normalize(heading)}${isRepeated ? index : ""}${heading.includes("%") ? "%" : ""}`, heading: heading || `Colonne ${index + 1}` };
   });
@@ -156,8 +169,11 @@ function describeColumns(headings, anchor, findBoard) {
   return columns;
 }
 
-/** Propose roles from the headings, and check them against the cells. */
-function guessRoles(tables, findBoard) {
+/**
+ * Return {proposed, doubts, headings, numeric}. `proposed` gives the column key of each role, and `doubts` the
+ * possible keys of a role that the user must choose. `headings` is by key; `numeric` lists the keys of counts.
+ */
+function proposeRoles(tables, findBoard) {
   const samples = new Map();
   for (const { columns, rows } of tables) {
     columns.forEach((column, index) => {
@@ -171,24 +187,28 @@ function guessRoles(tables, findBoard) {
   const isMostly = (column, test) => column.cells.filter(test).length >= column.cells.length / 2;
   const isDated = (column) => isMostly(column, (cell) => parsePeriod(cell, tables[0].anchor));
   const isCounts = (column) => !isDated(column) && isMostly(column, (cell) => parseCount(cell) >= 0 || isCancelled(cell));
-  const roles = Object.fromEntries(columns.map((column) => [column.key, ""]));
-  const has = (role) => Object.values(roles).includes(role);
+  const [proposed, doubts] = [{}, {}];
   const plain = columns.filter((column) => !column.period && !column.label);
-  const named = (...wanted) => wanted.flatMap((role) => plain.filter((column) => !roles[column.key] && guessRole(column.heading) === role));
-  const assign = (role, ...candidates) => {
-    const column = candidates.find(Boolean);
-    if (column && !has(role)) roles[column.key] = role;
-  };
-  const headed = (candidates, pattern) => candidates.find((column) => pattern.test(normalize(column.heading)));
-
   const spread = columns.filter((column) => !plain.includes(column));
-  const getSpreadRole = ({ period }) => (period?.rest ? guessRole(period.rest) : "cases");
-  for (const column of spread) if (getSpreadRole(column) in MEASURES) roles[column.key] = getSpreadRole(column);
-  assign("cases", ...["total", "discussed", "board", undefined].map((role) => spread.find((column) => getSpreadRole(column) === role)));
+  const named = (...wanted) => wanted.flatMap((role) => plain.filter((column) => !Object.values(proposed).includes(column.key) && guessRole(column.heading) === role));
+  const counts = (...wanted) => named(...wanted).filter(isCounts);
+  const headed = (candidates, pattern) => candidates.filter((column) => pattern.test(normalize(column.heading)));
+  const getKeys = (candidates) => candidates.map((column) => column.key);
+  const assign = (role, ...candidates) => {
+    proposed[role] ??= candidates.find(Boolean)?.key;
+  };
+  const ask = (role, keys) => {
+    [proposed[role], doubts[role]] = [keys[0], keys];
+  };
+  const askCases = (candidates, ...others) => ask("cases", [...getKeys(candidates), ...(candidates.length > 1 ? [getKeys(candidates).join("+")] : []), ...others]);
+  const describesPeople = headed(plain, PATIENT_HEADING).length > 0;
+
   if (!spread.some((column) => column.period)) {
     const dated = named("date", undefined, "board", "meetings").filter((column) => isDated(column) || (/\bdate\b/.test(normalize(column.heading)) && isMostly(column, isNumber)));
     const days = dated.filter((column) => isMostly(column, (cell) => !parsePeriod(cell, tables[0].anchor)?.until));
-    assign("date", headed(days, /\b(rcp|reunion|seance)\b/), days[0], dated[0], headed(named("date"), /\bsemaine\b/));
+    const explicit = headed(days, /\b(rcp|reunion|seance)\b|^date$/);
+    if (explicit.length !== 1 && days.length > (describesPeople ? 0 : 1)) ask("date", [...getKeys(days), ""]);
+    else assign("date", explicit[0], days[0], dated[0], headed(named("date"), /\bsemaine\b/)[0]);
     assign("until", named("until").find(isDated));
   }
   const texts = () => named("board", undefined, "place", "total", "meetings").filter((column) => !isMostly(column, isNumber) && !isDated(column));
@@ -197,39 +217,35 @@ function guessRoles(tables, findBoard) {
   if (!spread.some((column) => column.label)) {
     const titled = texts().filter((column) => guessRole(column.heading) === "board");
     const best = (candidates) => candidates.filter(recognised).sort((a, b) => recognised(b) - recognised(a))[0];
-    assign("board", best(titled), titled[0], best(texts()), spread.length && texts()[0]);
-    if (has("board")) assign("place", named("place")[0]);
+    assign("board", best(headed(titled, /\brcp\b/)), best(titled), titled[0], best(texts()), spread.length && texts()[0]);
+    if (proposed.board) assign("place", named("place")[0]);
   }
 
-  const isPerCase = !spread.length && has("date") && !has("measure") && isCaseList(tables, plain, roles, named("cases", "discussed", "total").some(isCounts));
-  if (!spread.length) {
-    const counts = (role) => named(role).filter((column) => isPerCase || isCounts(column));
-    if (!isPerCase) assign("cases", headed(counts("cases"), /\btotal\b/), headed(counts("cases"), /\b(presentes|examines|vus)\b/), counts("cases")[0], counts("total")[0]);
-    // « Dossiers discutés » is the total, unless « Dossiers enregistrés » completes it.
-    if (!isPerCase && counts("discussed").length + counts("recorded").length === 1) assign("cases", ...counts("discussed"), ...counts("recorded"));
-    for (const role of ["first_presentations", "new_patients", "recorded", "discussed"]) assign(role, counts(role)[0]);
-    assign("physicians", headed(named("physicians").filter(isCounts), /\b(medecins?|praticiens)\b/));
-    for (const role of ["physicians", "mean_physicians", "meetings"]) assign(role, named(role).find(isCounts));
-    for (const role of isPerCase ? ["quorum"] : ["quorum", "held"]) assign(role, named(role).find((column) => isMostly(column, (cell) => parseAnswer(cell) >= 0)));
-    if (isPerCase) assign("held", named("held").find((column) => column.cells.some(isWithdrawn)), headed(named("held"), /\btenue\b/));
-    if (!isPerCase && !has("discussed")) assign("cases", named(undefined).find(isCounts));
+  if (spread.length) {
+    const withRole = (...wanted) => spread.filter(({ rest }) => wanted.includes(rest ? guessRole(rest) : "cases"));
+    for (const role of Object.keys(MEASURES)) assign(role, withRole(role)[0]);
+    const candidates = [withRole("cases", "total"), withRole("discussed", "recorded", "board", undefined)].find((group) => group.length) ?? [];
+    if (candidates.length > 1) askCases(candidates);
+    else assign("cases", candidates[0]);
+  } else {
+    const [totals, parts, unknown] = [counts("cases", "total"), counts("recorded", "discussed"), counts(undefined, "board")];
+    const areAnswers = parts.every((column) => column.cells.every((cell) => /^[01]$/.test(cell)));
     // « Anciens dossiers » beside « Nouveaux dossiers » is only a part of the total.
-    const followUps = headed(plain.filter((column) => roles[column.key] === "cases"), /^(?!.*\b(total|nouveaux)\b).*\b(anciens?|suivis|revus)\b/);
-    if (followUps && (has("new_patients") || has("first_presentations"))) {
-      const total = counts("cases")[0] ?? counts("total")[0];
-      roles[followUps.key] = total ? "" : "follow_ups";
-      assign("cases", total);
-    }
+    if (totals.length === 1 && headed(totals, /\b(anciens?|suivis|revus)\b/).length) totals.push(...counts("new_patients", "first_presentations").slice(0, 1));
+    if (describesPeople && totals.length) ask("cases", [EACH_ROW, ...getKeys(totals)]);
+    else if (describesPeople) proposed.cases = EACH_ROW;
+    else if (totals.length === 1) assign("cases", totals[0]);
+    else if (totals.length) askCases(totals);
+    else if (!areAnswers && parts.length === new Set(parts.map((column) => guessRole(column.heading))).size) proposed.cases = getKeys(parts).join("+");
+    else askCases([...parts, ...unknown], EACH_ROW);
+    const isPerCase = proposed.cases === EACH_ROW;
+    for (const role of ["first_presentations", "new_patients", "recorded", "discussed"]) assign(role, plain.find((column) => guessRole(column.heading) === role && (isPerCase || isCounts(column)) && (column.key !== proposed.cases || doubts.cases)));
+    assign("physicians", headed(counts("physicians"), /\b(medecins?|praticiens)\b/)[0]);
+    for (const role of ["physicians", "mean_physicians", "meetings"]) assign(role, counts(role)[0]);
+    for (const role of ["quorum", "held"]) assign(role, named(role).find((column) => isMostly(column, (cell) => parseAnswer(cell) >= 0)));
+    assign("held", named("held")[0]);
   }
   const describe = ({ names }) => getDistinct(names).slice(0, 3).join(", ") + (getDistinct(names).length > 3 ? "…" : "");
-  return { roles, isPerCase, headings: Object.fromEntries(columns.map((column) => [column.key, describe(column)])) };
-}
-
-/** Return whether each row is a case: the table describes people, or has the same meeting on many rows. */
-function isCaseList(tables, columns, roles, hasCounts) {
-  const describesPeople = columns.some((column) => PATIENT_HEADING.test(normalize(column.heading)));
-  const getKeys = (table) => table.rows.map(({ cells }) => cells.filter((_, index) => ["date", "board", "place"].includes(roles[table.columns[index]?.key])));
-  const meetings = tables.flatMap((table, rank) => getKeys(table).filter((cells) => cells.length && cells.every(Boolean)).map((cells) => `${rank} ${cells}`));
-  const isRepeated = meetings.length >= 2 * new Set(meetings).size && Object.values(roles).includes("board");
-  return hasCounts ? isRepeated : describesPeople || isRepeated;
+  const numeric = getKeys(columns.filter((column) => isCounts(column) && !PATIENT_HEADING.test(normalize(column.heading))));
+  return { proposed, doubts, numeric, headings: Object.fromEntries(columns.map((column) => [column.key, describe(column)])) };
 }
