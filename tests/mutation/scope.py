@@ -90,6 +90,7 @@ SCOPE = {
         "cms/site/pages/restrictions/public_documents.py",
         "cms/site/pages/sections/site_sections.py::require_section_access",
         "cms/site/search/*_source.py::get_*_entries",
+        "cms/site/search/document_texts.py::*_texts",
         "cms/site/search/persons.py::exclude_persons",
         "cms/site/search/sitemap.py::RecordsSitemap.*",
         "knowledge/cancers/models.py::CancerPage.get_*",

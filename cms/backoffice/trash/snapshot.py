@@ -14,6 +14,7 @@ from wagtail.models import Page, ReferenceIndex
 
 #: Models that are not copied because they are regenerated: image renditions and search index entries.
 REGENERATED_MODELS = {
+    "search.documenttext",
     "wagtailimages.rendition",
     "wagtailsearch.indexentry",
     "wagtailsearch.sqliteftsindexentry",

@@ -26,8 +26,7 @@ from cms.site.search.document_texts import delete_obsolete_texts, get_current_te
 from cms.site.search.index_updates import refresh_on_commit
 from cms.site.search.models import DocumentText
 
-#: A long file has most words, so documents come after the pages and directories that match as well.
-DOCUMENT_SEARCH_KIND = SearchKind("documents", "Documents", order=76)
+DOCUMENT_SEARCH_KIND = SearchKind("documents", "Documents", order=40)
 
 
 @dataclass(frozen=True)

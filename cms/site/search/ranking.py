@@ -14,6 +14,7 @@ from wagtail.search.query import Or, SearchQuery
 from cms.core.words import STOP_WORDS, WORD_PATTERN, normalize_word, tokenize_text
 from cms.site.pages.audiences import Audience
 from cms.site.search import registry, spelling
+from cms.site.search.document_source import DOCUMENT_SEARCH_KIND
 from cms.site.search.full_text import search_entries
 from cms.site.search.models import SearchEntry
 from cms.site.search.persons import exclude_persons
@@ -197,6 +198,7 @@ def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tu
             not (score and title_words <= expected_words),
             not score or title_words.isdisjoint(interpretation.optional),
             word_pairs.isdisjoint(pairwise(words)),
+            not score and kind == DOCUMENT_SEARCH_KIND.slug,  # A long file has most words.
             kind_order.get(kind, len(kind_order)),
             bool(notice),
             audience == Audience.PROFESSIONALS,

@@ -32,7 +32,10 @@ class VersionForm(forms.Form):
 class NewGuidelineForm(VersionForm):
     title = forms.CharField(label="Titre", max_length=255)
     localisation = forms.ModelChoiceField(
-        Theme.objects.filter(kind=Theme.Kind.LOCALISATION), label="Localisation", required=False
+        Theme.objects.filter(kind=Theme.Kind.LOCALISATION),
+        label="Localisation",
+        empty_label="Aucune",
+        required=False,
     )
     field_order = ["title", "localisation"]
 

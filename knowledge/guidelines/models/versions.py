@@ -33,7 +33,7 @@ class GuidelineVersion(models.Model):
     published_at = models.DateTimeField("publiée le")
     content = models.JSONField("texte", encoder=DjangoJSONEncoder)
     #: The text of a version that was validated outside the site. Its page then has no recommendations.
-    pdf = optional_foreign_key(get_document_model_string(), "PDF")
+    pdf = optional_foreign_key(get_document_model_string(), "fichier PDF")
 
     class Meta:
         verbose_name = "version d’un référentiel"

@@ -5,6 +5,8 @@ from django.core.files.base import ContentFile
 from django.urls import reverse
 from wagtail.models import Collection, CollectionViewRestriction
 
+from cms.backoffice.models import DeletedRecord
+from cms.backoffice.trash.services import restore
 from cms.imports.bounded_reading import ReaderBusyError
 from cms.site.search import document_texts
 from cms.site.search.file_reading import SCANNED_MESSAGE, join_hyphenated_words, read_file
@@ -80,6 +82,17 @@ def test_private_or_deleted_document_leaves_no_word(guide, now, read, change):
     assert not SearchWord.objects.filter(word="neutropenie").exists()
     read()
     assert not DocumentText.objects.exists()
+
+
+def test_document_is_searched_again_when_it_leaves_the_trash(client, guide, now, read):
+    client.force_login(user := factories.UserFactory(is_superuser=True))
+    with now():
+        client.post(reverse("wagtaildocs:delete", args=[guide.pk]))
+    assert search_titles(q="neutropénie") == []
+    with now():
+        restore(record=DeletedRecord.objects.get(), user=user)
+    read()
+    assert search_titles(q="neutropénie") == ["Guide des urgences"]
 
 
 def test_scanned_and_damaged_files_are_reported_to_the_editor(client, read):

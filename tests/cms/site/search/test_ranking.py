@@ -6,6 +6,7 @@ import pytest
 
 from cms.site.pages.audiences import Audience
 from cms.site.pages.indexing.search_kinds import NEWSLETTER_SEARCH_KIND
+from cms.site.search.document_source import DOCUMENT_SEARCH_KIND
 from cms.site.search.models import SearchEntry, SearchSettings
 from cms.site.search.ranking import run_search
 from cms.site.search.views import SearchParameters
@@ -149,6 +150,15 @@ def test_one_way_synonym_matches_titles_and_not_every_text(shelf):
     shelf.put("Nutrition", "Après une opération du pancréas.")
     shelf.store()
     assert search_titles(q="cancer du pancréas") == ["Cancers digestifs", "Nutrition"]
+
+
+def test_document_follows_the_news_unless_its_title_matches(shelf):
+    shelf.put("Annexe", "Le tabac.", kind=DOCUMENT_SEARCH_KIND)
+    shelf.put("Brève", "Le tabac.", kind=NEWS_SEARCH_KIND)
+    shelf.put("Tabac : le mois", kind=NEWS_SEARCH_KIND)
+    shelf.put("Tabac : le guide", kind=DOCUMENT_SEARCH_KIND)
+    shelf.store()
+    assert search_titles(q="tabac") == ["Tabac : le guide", "Tabac : le mois", "Brève", "Annexe"]
 
 
 def test_cancer_page_comes_first_only_when_its_title_answers_the_search(shelf):
