@@ -6,6 +6,7 @@ from io import BytesIO
 import docx
 import pytest
 from django.core.files.base import ContentFile
+from django.urls import reverse
 from docx.opc.constants import CONTENT_TYPE, RELATIONSHIP_TYPE
 from docx.opc.packuri import PackURI
 from docx.opc.part import Part
@@ -17,7 +18,7 @@ from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import MEGABYTE, ResourceLimits
 from cms.imports.file_validation import OLE_SIGNATURE
 from knowledge.guidelines.public import get_changes
-from knowledge.guidelines.services import validation_checks, word_import
+from knowledge.guidelines.services import publication, validation_checks, word_import
 from knowledge.guidelines.word.conversion import convert
 from knowledge.guidelines.word.formats import NAMESPACES, format_number
 from knowledge.models import GuidelinePage
@@ -308,7 +309,7 @@ def test_zip_bomb_is_stopped(monkeypatch):
 
 
 def test_import_creates_one_draft_whose_marks_block_validation(user):
-    parts = paragraph("<m:oMath/>"), picture()
+    parts = paragraph("<m:oMath/>"), picture(), picture()
     lifecycle, _ = word_import.import_word_file(file=upload(*parts), user=user)
     with pytest.raises(BusinessRuleError, match="existe déjà"):
         word_import.import_word_file(file=upload(*parts), user=user)
@@ -317,7 +318,7 @@ def test_import_creates_one_draft_whose_marks_block_validation(user):
     assert page.get_latest_revision_as_object().body[1].value["image"].width == 30
     errors = " ".join(validation_checks.get_validation_errors(page.latest_revision.content))
     assert "formule non convertie" in errors
-    assert "description de l’image" in errors
+    assert "description de l’image] (2 fois)" in errors
     assert lifecycle.page == page
 
 
@@ -364,3 +365,15 @@ def test_import_needs_the_permissions_on_pages(site, staff):
         word_import.import_word_file(file=upload(paragraph("Texte")), user=stranger)
     with pytest.raises(BusinessRuleError, match="pas le droit"):
         word_import.import_word_file(file=upload(paragraph("Texte")), user=stranger, lifecycle=lifecycle)
+
+
+def test_revision_is_uploaded_with_its_remarks_and_can_be_compared(client, site, user):
+    lifecycle = making.published(site)
+    publication.revise(lifecycle=lifecycle, trigger="evidence", reason="Nouvel essai")
+    client.force_login(user)
+    file = upload(paragraph(run("100", "<w:vanish/>") + run("85 mg")))
+    url = reverse("guideline:importer-version", args=[lifecycle.pk])
+    html = client.post(url, {"file": file}, follow=True).text
+    assert "Le texte masqué" in html
+    assert "Voir les modifications" in html
+    assert "85 mg" not in str(GuidelinePage.objects.get().body)

@@ -7,6 +7,7 @@ leaves: a page that contains one cannot be published.
 """
 
 import re
+from collections import Counter
 
 from django.utils.html import escape
 from django.utils.safestring import SafeString, mark_safe
@@ -56,7 +57,10 @@ def get_placeholder_errors(text: str) -> list[str]:
     These are the ones that editors must replace, and identity placeholders whose setting is empty.
     """
     errors = []
-    if unfilled_placeholders := UNFILLED_PLACEHOLDER_PATTERN.findall(text):
+    if unfilled_placeholders := [
+        f"{mark} ({count} fois)" if count > 1 else mark
+        for mark, count in Counter(UNFILLED_PLACEHOLDER_PATTERN.findall(text)).items()
+    ]:
         errors.append(f"Avant de publier, complétez : {', '.join(unfilled_placeholders)}.")
     if identity_placeholders := dict.fromkeys(IDENTITY_PLACEHOLDER_PATTERN.findall(text)):
         network = identity.get_current_identity()
