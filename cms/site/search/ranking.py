@@ -176,7 +176,7 @@ def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tu
     Featured types come first and archives last. The other criteria are, in order: terms in the title, a title
     with no other words, optional terms in the title, terms that follow each other in the title, the order of
     the result types, no notice (« Retiré »), not only for professionals, then the latest date if the title
-    matches. The sort is stable, so ties keep the database's relevance order.
+    matches, and a title that starts with a term. Ties keep the order of relevance from the database.
     """
     kinds, groups = registry.get_kinds(), interpretation.groups
     kind_order = {slug: rank for rank, slug in enumerate(kinds)}
@@ -203,6 +203,7 @@ def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tu
             bool(notice),
             audience == Audience.PROFESSIONALS,
             -(day or date.min).toordinal() if score else 0,
+            interpretation.words.isdisjoint(words[:1]),
         )
 
     return rank
