@@ -1,4 +1,4 @@
-"""The text of eleven fictitious guidelines, one per tumour site.
+"""The text of twelve fictitious guidelines.
 
 They only show what a guideline looks like: none is medical advice.
 """
@@ -33,6 +33,16 @@ class Text:
     earlier: date | None = None
 
 
+#: Its recommendations come from a Word file (word_guideline.py).
+FULL_SIZE = Text(
+    "digestif", "Adénocarcinome du côlon : du diagnostic à la surveillance", "adapted",
+    "Bilan, chirurgie, chimiothérapie, effets indésirables et calendrier de surveillance.", (),
+    ("Stade I, ou stade III à faible risque", "Stade II, stade IV, patient fragile",
+     "Métastases du péritoine, syndrome de Lynch"),
+    "Le traitement commence le plus souvent par une opération, parfois suivie d’une chimiothérapie. Votre "
+    "médecin traitant et l’hôpital vous suivent ensuite pendant cinq ans.",
+    validated_on=date(2026, 9, 15),
+)  # fmt: skip
 TEXTS = [
     Text("digestif", "Bilan avant chirurgie du rectum", "adapted",
          "Les examens à réunir avant la réunion de concertation, et qui les demande.",
@@ -187,6 +197,7 @@ TEXTS = [
                "-- Oui -> Remettre le tableau, et le revoir sous quinze jours.",
                "-- Non -> Lui en recommander un, en disant pourquoi."),
          validated_on=date(2026, 6, 23)),
+    FULL_SIZE,
 ]  # fmt: skip
 
 

@@ -1,10 +1,14 @@
-"""Eleven fictitious guidelines in various states, one of them overdue for review.
+"""Twelve fictitious guidelines in various states, one of them overdue for review.
 
 Past publications are written directly to the database. Guidelines in preparation go through the services.
 """
 
+import re
 from datetime import timedelta
+from html import unescape
+from uuid import uuid4
 
+from django.core.files.base import ContentFile
 from django.utils.text import slugify
 from wagtail.actions.publish_page_revision import PublishPageRevisionAction
 
@@ -12,12 +16,13 @@ from association.groups.models import GroupRole, WorkingGroup
 from cms.core.french import french_date
 from cms.site.pages.models import HomePage, Theme
 from demo.guideline_documents import create_attachments
-from demo.guideline_texts import CRITERIA, METHOD, SOURCES, TEXTS, UPDATE, get_showcase_blocks
+from demo.guideline_texts import CRITERIA, FULL_SIZE, METHOD, SOURCES, TEXTS, UPDATE, get_showcase_blocks
 from demo.moments import local_datetime
+from demo.word_guideline import build_docx
 from demo.writing import add_page, apply_typography, paragraph
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import get_latest_review_date
-from knowledge.guidelines.services import publication, reviews
+from knowledge.guidelines.services import publication, reviews, word_import
 from knowledge.models import GuidelineAuthor, GuidelineIndexPage, GuidelinePage
 
 INTRODUCTION = "Les textes que les groupes du réseau écrivent, adoptent ou adaptent, relus et validés."
@@ -31,6 +36,8 @@ FAMILIES = {
     "Surveillance à distance entre deux cures": "protocole",
     "Décision partagée : les documents à remettre": "procedure",
 }
+#: In the Word file, a tree is a paragraph: its title, then the lines of its outline.
+TREE_PATTERN = re.compile(r"<p>(Arbre \d.*?)</p>")
 
 
 def make(author, pictures):
@@ -44,6 +51,8 @@ def make(author, pictures):
     for text in TEXTS:
         page = _page(index, text, themes[text.group], groups[text.group], author, pictures)
         status = GuidelineLifecycle.objects.get(page=page)
+        if text is FULL_SIZE:
+            page = _import_text(page, status, author)
         if text.validated_on:
             _publish_versions(page, status, text, author)
         else:
@@ -101,6 +110,28 @@ def _page(index, text, theme, group, author, pictures):
     for rank, role in enumerate(_writers(group)):
         page.authors.add(_author(role, rank))
     return page
+
+
+def _import_text(page, status, author):
+    """Import the Word file, and move each of its trees to a block as an author would. Return the draft."""
+    page.body = []
+    page.save_revision(user=author)
+    word_import.import_version(lifecycle=status, file=ContentFile(build_docx()), user=author)
+    draft = GuidelinePage.objects.get(pk=page.pk).get_latest_revision_as_object()
+    draft.body = [part for block in draft.body.raw_data for part in _split_at_trees(block)]
+    return draft
+
+
+def _split_at_trees(block):
+    if block["type"] != "paragraph":
+        yield block
+        return
+    for rank, html in enumerate(TREE_PATTERN.split(block["value"])):
+        if rank % 2:
+            kind, value = _tree(*map(unescape, html.split("<br/>")))
+            yield {"type": kind, "value": value, "id": str(uuid4())}
+        elif html:
+            yield {"type": "paragraph", "value": html, "id": str(uuid4())}
 
 
 def _writers(group):
@@ -181,4 +212,7 @@ def _advance_draft(page, status, text, author):
 
 
 def _tree(title, *lines):
-    return ("tree", {"title": apply_typography(title), "outline": "\n".join(lines)})
+    return (
+        "tree",
+        {"title": apply_typography(title), "outline": "\n".join(lines), "image": None, "text": ""},
+    )
