@@ -23,7 +23,10 @@ def get_document_metadata(documents: Iterable[int]) -> dict[int, document_source
     # The PDF of a replaced or withdrawn version must not come back as a plain document, without its warning.
     pdfs = GuidelineVersion.objects.filter(pdf__in=documents).values_list("pdf", flat=True)
     metadata = {resource.document_id: _build_metadata(resource) for resource in resources}
-    return metadata | dict.fromkeys(pdfs, document_source.DocumentMetadata(has_page=True))
+    # Nor must the file of a drug sheet whose text is written in its page: it may be older.
+    sheets = DrugSheetPage.objects.live().filter(pdf__in=documents)
+    copies = [sheet.pdf_id for sheet in sheets if sheet.has_generated_pdf]
+    return metadata | dict.fromkeys([*pdfs, *copies], document_source.DocumentMetadata(has_page=True))
 
 
 def _build_metadata(resource: Resource) -> document_source.DocumentMetadata:

@@ -1,5 +1,6 @@
 """Adds the guidelines, drugs and library to the back office."""
 
+from django.shortcuts import redirect
 from wagtail import hooks
 
 from cms.backoffice.bulk_actions import limit_to_filtered_list
@@ -12,6 +13,8 @@ from knowledge.guidelines.backoffice.feedback import feedback_viewset
 from knowledge.guidelines.backoffice.guidelines import guideline_viewset
 from knowledge.guidelines.backoffice.page_buttons import get_guideline_buttons
 from knowledge.guidelines.backoffice.pdf_guidelines import PublishPdfsBulkAction
+from knowledge.guidelines.models.versions import GuidelineVersion
+from knowledge.guidelines.services.publication import WITHDRAWN_SUFFIX
 from knowledge.library.backoffice import document_version_viewset, resource_viewset
 from knowledge.other_networks.backoffice.networks import other_network_viewset
 from knowledge.other_networks.backoffice.shared_items import shared_item_viewset
@@ -51,3 +54,12 @@ def prevent_guideline_deletion(request, page):
 @hooks.register("before_bulk_action")
 def prevent_bulk_guideline_deletion(request, action_type, objects, action):
     return deletion.block_guideline_bulk_deletion(request, action_type, objects, action)
+
+
+@hooks.register("before_serve_document", order=1)  # After Wagtail's check of the collection.
+def redirect_withdrawn_pdf(document, request):
+    """Lead old links to a PDF that is no longer in force to its guideline's page, which says why."""
+    if document.title.endswith(WITHDRAWN_SUFFIX) and "archive" not in request.GET:
+        version = GuidelineVersion.objects.filter(pdf=document, page__live=True).first()
+        return version and redirect(version.page.get_url(request))
+    return None

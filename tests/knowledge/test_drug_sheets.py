@@ -17,6 +17,7 @@ from cms.mail.models import Message
 from cms.site.pages.models import StandardPage
 from knowledge.drugs.cis_codes import parse_cis_codes
 from knowledge.models import Drug, DrugIndexPage, DrugSheetPage
+from knowledge.search import get_document_metadata
 from tests.cms.documents import reading
 from tests.knowledge.sheets import contact, document, drug, drug_index, read, sheet
 from tests.public_site import publish
@@ -296,3 +297,10 @@ def test_drug_pages_are_restricted_to_their_place_in_the_tree():
 def test_callout_is_shown_as_text_and_not_as_its_markup(client, index):
     callout = ("callout", {"tone": "warning", "title": "", "text": "<p>Appelez <b>aussitôt</b>.</p>"})
     assert "<b>aussitôt</b>" in client.get(sheet(index, drug(), sections=[callout]).url).text
+
+
+def test_search_leaves_out_the_file_of_a_sheet_that_has_its_own_text(index):
+    copy, whole = document("Copie"), document("Fiche entière")
+    sheet(index, drug(), pdf=copy)
+    sheet(index, drug("Autre"), sections=[], pdf=whole)
+    assert [pk for pk, row in get_document_metadata([copy.pk, whole.pk]).items() if row.has_page] == [copy.pk]

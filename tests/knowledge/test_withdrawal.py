@@ -5,12 +5,13 @@ from wagtail.models import Page
 
 from cms.site.pages.models import StandardPage
 from knowledge.guidelines.services import publication
+from knowledge.guidelines.services.pdf_publication import publish_pdf
 from observatory.indicators.sources.network_output import count_guidelines
 from observatory.indicators.sources.year import ReportingYear
 from tests.cms.documents.reading import read
 from tests.factories import today
 from tests.knowledge import making
-from tests.public_site import publish
+from tests.public_site import document, publish
 
 TITLE = "Cancer du côlon (texte retiré)"
 
@@ -46,3 +47,19 @@ def test_report_does_not_count_it_while_it_is_rewritten(withdrawn):
     assert count_guidelines(ReportingYear(today().year)) == 0
     publication.publish(lifecycle=making.validated(making.get_guideline_status(withdrawn.page)))
     assert count_guidelines(ReportingYear(today().year)) == 1
+
+
+def test_links_to_a_replaced_or_withdrawn_pdf_lead_to_the_page(site, client):
+    lifecycle, first, second = making.draft(site), document("Côlon"), document("Côlon 2")
+    url, validation = lifecycle.page.url, {"validated_on": today(), "body": "Bureau"}
+    for number, pdf in enumerate((first, second), start=1):
+        publish_pdf(lifecycle=lifecycle, document=pdf, number=number, **validation)
+    first.refresh_from_db()
+    assert (first.title, client.get(first.url).url) == ("Côlon (texte retiré)", url)
+    assert b"".join(client.get(second.url)).startswith(b"%PDF")
+    publication.withdraw(lifecycle=lifecycle, reason="Dépassé")
+    assert client.get(second.url).url == url
+    assert f'href="{second.url}?archive"' in client.get(url).text
+    assert b"".join(client.get(f"{second.url}?archive")).startswith(b"%PDF")
+    publish_pdf(lifecycle=lifecycle, document=second, number=2, **validation)
+    assert b"".join(client.get(second.url)).startswith(b"%PDF")

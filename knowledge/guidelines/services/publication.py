@@ -145,6 +145,7 @@ def publish_version(
     )
     lifecycle.current_version, lifecycle.public_revision = version, revision
     lifecycle.withdrawn_on, lifecycle.withdrawal_reason = None, ""
+    _mark_pdfs(lifecycle)
     reset_validation(lifecycle)
     apply_guideline_action(lifecycle, action, user=user, data={"version": version.pk})
     PublishPageRevisionAction(revision, user=user).execute(skip_permission_checks=True)
@@ -205,7 +206,7 @@ def withdraw(
     lifecycle.withdrawn_on = lifecycle.withdrawn_on or on or today()
     lifecycle.withdrawal_reason = check_length(reason, 300)
     page = lifecycle.page
-    page.title = page.title.removesuffix(WITHDRAWN_SUFFIX)[: 255 - len(WITHDRAWN_SUFFIX)] + WITHDRAWN_SUFFIX
+    page.title = _mark_title(page.title, is_withdrawn=True)
     # With unpublished changes, the editor starts from the latest revision and not from the live page.
     page.seo_title, page.has_unpublished_changes = "", True
     page.save(update_fields=["title", "seo_title", "has_unpublished_changes"], clean=False)
@@ -214,4 +215,18 @@ def withdraw(
         lifecycle, GuidelineAction.WITHDRAW, on=on, user=user, changes={"reason": ["", reason.strip()]}
     )
     end_workflow(lifecycle, user)
+    _mark_pdfs(lifecycle)
     return lifecycle
+
+
+def _mark_title(title: str, *, is_withdrawn: bool) -> str:
+    suffix = WITHDRAWN_SUFFIX if is_withdrawn else ""
+    return title.removesuffix(WITHDRAWN_SUFFIX)[: 255 - len(suffix)] + suffix
+
+
+def _mark_pdfs(lifecycle: GuidelineLifecycle) -> None:
+    """Mark the title of each version's PDF that is no longer in force, for the library and other pages."""
+    for version in lifecycle.page.versions.exclude(pdf=None).select_related("pdf").defer("content"):
+        is_withdrawn = bool(lifecycle.withdrawn_on) or version.pk != lifecycle.current_version_id
+        version.pdf.title = _mark_title(version.pdf.title, is_withdrawn=is_withdrawn)
+        version.pdf.save(update_fields=["title"])
