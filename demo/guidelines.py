@@ -76,7 +76,7 @@ def _page(index, text, theme, group, author, pictures):
         owner=author,
         family=FAMILIES.get(text.title, GuidelinePage.Family.GUIDELINE),
         body=[
-            *(() if text.sections else get_showcase_blocks(pictures)),
+            *(get_showcase_blocks(pictures) if text.group == "senologie" else ()),
             *(paragraph(f"<h2>{title}</h2><p>{wording}</p>") for title, wording in text.sections),
             *([_tree(*text.tree)] if text.tree else []),
             ("callout", {"tone": "info", "title": "En ville", "text": apply_typography(IN_TOWN)}),
@@ -116,7 +116,7 @@ def _import_text(page, status, author):
     """Import the Word file, and move each of its trees to a block as an author would. Return the draft."""
     page.body = []
     page.save_revision(user=author)
-    word_import.import_version(lifecycle=status, file=ContentFile(build_docx()), user=author)
+    word_import.import_word_file(lifecycle=status, file=ContentFile(build_docx()), user=author)
     draft = GuidelinePage.objects.get(pk=page.pk).get_latest_revision_as_object()
     draft.body = [part for block in draft.body.raw_data for part in _split_at_trees(block)]
     return draft

@@ -63,6 +63,8 @@ def parse_outline(outline: str) -> TreeNode:
 
 def _check_questions(node: TreeNode) -> None:
     """Refuse what a missing or an extra dash produces, which attaches an answer to another question."""
+    for branch in node.branches:
+        _check_questions(branch)
     if node.text.endswith("?") and len(node.branches) < 2:
         raise _make_error(
             node.line,
@@ -76,8 +78,6 @@ def _check_questions(node: TreeNode) -> None:
     answers = [branch.answer.casefold() for branch in node.branches]
     if len(set(answers)) < len(answers):
         raise _make_error(node.line, node.text, "cette question a deux fois la même réponse")
-    for branch in node.branches:
-        _check_questions(branch)
 
 
 def _make_error(number: int, text: str, advice: str) -> ValidationError:

@@ -13,7 +13,7 @@
   let asks = rest.len() > 0
   let wires = wires + (index + 1 < part.children.len(),)
   let row = block(radius: 3pt, clip: true, stroke: if asks { 1pt + teal } else { wire }, grid(
-    columns: (30mm, 1fr),
+    columns: (36mm, 1fr),
     inset: 6pt,
     grid.vline(x: 1, stroke: 0.5pt + soft),
     text(hyphenate: true, drawn(answer.children)),
