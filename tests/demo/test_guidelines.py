@@ -14,9 +14,9 @@ class TestFullSizeGuideline(DemoTestCase):
         page = GuidelinePage.objects.live().get(title=FULL_SIZE.title)
         counts = Counter(block.block_type for block in page.body)
         assert [counts[name] for name in ("callout", "table", "picture", "tree")] == [1, 26, 3, 3]
-        text = str(list(page.body.raw_data))
+        text = "".join(str(block["value"]) for block in page.body.raw_data)
         assert len(set(re.findall(r"#ref-\d+", text))) == 40
         assert len(set(re.findall(r"#note-\d+", text))) == 6
-        assert "<h4>2.1.1 Signes d’appel</h4>" in text
+        assert re.search(r"<h4>2\.1\.1\sSignes d’appel</h4>", text)
         assert get_draft_marks(page.live_revision.content) == []
         page.body.stream_block.clean(page.body)

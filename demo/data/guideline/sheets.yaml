@@ -151,7 +151,7 @@ references:
   - CRP et diagnostic précoce de la fistule anastomotique
   - Stent or stoma for left-sided obstruction
   - Adjuvant paramecine in high-risk stage II disease
-  - Fictiplatin added to paramecine in stage III disease
+  - Fictiplatine added to paramecine in stage III disease
   - Time to adjuvant chemotherapy and survival
   - Three or six months of PARAFIC, a non-inferiority trial
   - Adjuvant treatment after seventy, a pooled analysis
