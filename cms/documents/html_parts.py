@@ -147,7 +147,8 @@ def _convert_table(element: HtmlElement) -> list[str | dict]:
     """Return a table whose children are its rows of cells. Every row must fill the width of the table."""
     rows = [[_convert_cell(cell) for cell in row.iterchildren("th", "td")] for row in element.iter("tr")]
     caption = [_convert_children(child) for child in element.findall("caption")]
-    header_rows = len(element.findall("thead/tr"))
+    # Typst never breaks a header: one that could be taller than a page is printed as ordinary rows.
+    header_rows = len(element.xpath("thead[string-length(normalize-space()) < 600][count(.//br) < 30]/tr"))
     return _node("table", rows, header_rows=header_rows, caption=caption) if any(rows) else []
 
 

@@ -47,6 +47,11 @@ def test_pdf_has_contents_and_repeats_the_header_of_a_table(site, client):
     assert (pdf.tagged, pdf.words.count("FOLFOX")) == (True, 40)
 
 
+def test_pdf_does_not_repeat_a_header_that_could_run_off_the_page():
+    tables = (f"<table><thead><tr><th>{'a<br>' * lines}</th></tr></thead></table>" for lines in (2, 80))
+    assert [html_to_parts(table)[0]["header_rows"] for table in tables] == [1, 0]
+
+
 def test_pdf_links_a_citation_only_if_it_has_a_reference():
     text, entry = html_to_parts(f'<p>{CITATION}<a href="#ref-8">[8]</a></p><p id="ref-7">7. Essai</p>')
     assert text["children"] == [{"tag": "link", "children": ["[7]"], "to": "ref-7"}, "[8]"]

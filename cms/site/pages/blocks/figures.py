@@ -144,6 +144,9 @@ class TableBlock(blocks.StructBlock):
         text_columns = {cell.column for cell in cells if rules.parse_number(cell.html) is None}
         return super().get_context(value, parent_context) | {
             "head": rows[:header_rows],
+            # On a telephone, a tall header that stayed in place would hide every row.
+            "has_short_head": sum(max((len(c.html) for c in row), default=0) for row in rows[:header_rows])
+            < 150,
             "body": rows[header_rows:],
             "numeric_columns": {cell.column for cell in cells} - text_columns,
             "has_merged_cells": any(cell.colspan * cell.rowspan > 1 for row in rows for cell in row),

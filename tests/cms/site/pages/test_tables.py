@@ -73,6 +73,8 @@ def test_page_shows_merged_cells_and_citations():
     assert '<th scope="col" colspan="2">Dose</th>' in page
     assert '<th scope="row" rowspan="2">FOLFOX <a href="#ref-4">[4]</a></th>' in page
     assert "<tr><td>PNN &lt; 10<sup>9</sup></td>" in page
+    assert "table__pinned" in page
+    assert "table__pinned" not in block.render(block.to_python({"cells": DOSES.replace("J1", "Long " * 40)}))
 
 
 def test_api_gives_text_and_html():
