@@ -29,7 +29,7 @@ class DirectorySearch(TownSearch):
         )
         super().__init__(query, shared_cache.cached("care.departments", lambda: list(departments)))
         self.territories = dict(
-            split_territories(next((row.territories or "" for row in self.departments), ""))
+            split_territories(next((getattr(row, "territories", "") or "" for row in self.departments), ""))
         )
         self.territory = get_chosen("Territoire de santé", query.get("territoire"), self.territories)
         self.area_parts = split_area(self.territories.get(self.territory or "", ""))

@@ -45,7 +45,7 @@ def build_reading(lines: Sequence[IndicatorValue]) -> Measurement:
         lines[-1].source,
         Coverage(text, text if has_gaps else "", has_gaps),
         has_gaps or any(line.status == IndicatorValue.Status.PROVISIONAL for line in lines),
-        {place: periods if has_gaps else periods | {WHOLE_YEAR: total}},
+        {place: periods if has_gaps or total is None else periods | {WHOLE_YEAR: total}},
     )
 
 

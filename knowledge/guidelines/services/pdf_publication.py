@@ -18,17 +18,17 @@ from knowledge.guidelines.services.states import lock_guideline
 from knowledge.models import GuidelineIndexPage, GuidelinePage
 
 if TYPE_CHECKING:
-    from wagtail.documents.models import AbstractDocument
+    from wagtail.documents.models import Document
 
     from association.people.models import User
     from cms.site.pages.models import Theme
 
 
-def check_pdf(document: AbstractDocument, corrected: GuidelineVersion | None = None) -> None:
+def check_pdf(document: Document, corrected: GuidelineVersion | None = None) -> None:
     """Raise BusinessRuleError unless the document is a public PDF that no version but `corrected` has."""
     if not get_public_documents().filter(pk=document.pk, file__iendswith=".pdf").exists():
         raise BusinessRuleError("Ce document n’est pas un PDF, ou il est dans une collection réservée.")
-    if (version := GuidelineVersion.objects.filter(pdf=document).first()) not in (None, corrected):
+    if (version := GuidelineVersion.objects.filter(pdf=document).first()) and version != corrected:
         raise BusinessRuleError(f"Ce PDF est déjà la version {version.number} de « {version.page} ».")
 
 
@@ -36,7 +36,7 @@ def check_pdf(document: AbstractDocument, corrected: GuidelineVersion | None = N
 def publish_pdf(
     *,
     lifecycle: GuidelineLifecycle,
-    document: AbstractDocument,
+    document: Document,
     number: int,
     validated_on: date,
     body: str,

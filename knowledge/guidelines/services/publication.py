@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, cast
 from django.db import transaction
 from django.utils import timezone
 from wagtail.actions.publish_page_revision import PublishPageRevisionAction
+from wagtail.documents.models import Document
 from wagtail.models import Revision
 
 from cms.core.dated import today
@@ -228,5 +229,6 @@ def _mark_pdfs(lifecycle: GuidelineLifecycle) -> None:
     """Mark the title of each version's PDF that is no longer in force, for the library and other pages."""
     for version in lifecycle.page.versions.exclude(pdf=None).select_related("pdf").defer("content"):
         is_withdrawn = bool(lifecycle.withdrawn_on) or version.pk != lifecycle.current_version_id
-        version.pdf.title = _mark_title(version.pdf.title, is_withdrawn=is_withdrawn)
-        version.pdf.save(update_fields=["title"])
+        pdf = cast(Document, version.pdf)
+        pdf.title = _mark_title(pdf.title, is_withdrawn=is_withdrawn)
+        pdf.save(update_fields=["title"])

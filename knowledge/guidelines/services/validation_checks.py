@@ -10,8 +10,9 @@ import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
+from django.db.models import Field
 from django.utils.html import strip_tags
 from django.utils.text import capfirst
 from wagtail.fields import StreamField
@@ -125,9 +126,9 @@ def get_draft_marks(content: dict) -> list[str]:
     places = [(section.title or "Début du texte", f"{section.title} {section.text}") for section in sections]
     for name in ("title", *GuidelinePage.searched_fields):
         if name != "body" and content.get(name):
-            field = GuidelinePage._meta.get_field(name)
+            field = cast("Field", GuidelinePage._meta.get_field(name))
             value = get_block_values(content, name) if isinstance(field, StreamField) else content[name]
-            places.append((capfirst(field.verbose_name), get_raw_text(value)))
+            places.append((capfirst(str(field.verbose_name)), get_raw_text(value)))
     return [f"« {place} » – {error}" for place, text in places for error in get_placeholder_errors(text)]
 
 
