@@ -58,6 +58,7 @@ def make_menu_item(
 
 def get_aria_current(url: str, request: HttpRequest) -> str:
     """Return "page" if the request is for this URL, "true" if it is for one below it, and "" otherwise."""
-    if not url or not request.path.startswith(url):
+    # Every page is below the home page, which a menu may link to.
+    if not url or not request.path.startswith(url) or (url == "/" and request.path != url):
         return ""
     return "page" if request.path == url else "true"
