@@ -136,7 +136,7 @@ def make_site_files():
     event = make_meta("_EventStartDate", "2024-06-13 09:00:00") + make_meta(
         "_EventEndDate", "2024-06-13 17:30:00"
     )
-    event += make_meta("_EventVenueID", 19) + make_meta("_EventCost", 40)
+    event += make_meta("_EventVenueID", 19) + make_meta("_EventCost", 40) + make_meta("_EventOrganizerID", 27)
     items = [
         make_item(10, "Sein &amp; ovaire", "/2024/03/sein/", GUTENBERG, extra=details),
         make_item(11, "Journée régionale", "/2024/03/journee/", CLASSIC),
@@ -149,6 +149,7 @@ def make_site_files():
         make_item(18, "Congrès", "/evenement/congres/", kind="tribe_events", extra=event),
         make_item(19, "Halle", "/lieu/halle/", kind="tribe_venue", extra=make_meta("_VenueCity", "Albi")),
         make_item(25, "Essai clinique", "/essais/un/", kind="essai"),
+        make_item(27, "La Ligue", "/organisateur/ligue/", kind="tribe_organizer"),
         make_item(26, "Blog", "/blog/", kind="page"),
         make_menu_item(30, "Nous connaître", url="#"),
         make_menu_item(31, page=14, parent=30),

@@ -15,6 +15,7 @@ from wagtail.models import Page
 from cms.backoffice.imports.redirect_import import _convert_to_csv
 from cms.core.errors import BusinessRuleError
 from cms.site.pages.images.image_serving import is_public_image
+from cms.site.pages.layout.navigation import get_aria_current
 from cms.site.pages.legal.legal_pages import create_legal_pages
 from cms.site.pages.models import EventPage, NetworkSettings, NewsCategory, NewsPage, StandardPage
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
@@ -109,6 +110,7 @@ def test_import_creates_pages_and_files_and_reports_the_rest(run):
         "Halle",
         "Albi",
     )
+    assert event.organiser == "La Ligue"
     assert "Tarif\u00a0: 40" in event.body[0].value.source
     assert Redirect.objects.get(old_path="/evenement/congres").link == "/agenda/congres/"
     assert get_menu() == [
@@ -237,6 +239,10 @@ def test_redirect_never_wins_over_a_live_page_without_its_final_slash(client, db
     assert client.get("/le-reseau/missions").url == "/le-reseau/missions/"
     page.unpublish()
     assert client.get("/le-reseau/missions").url == "https://ailleurs.invalid/"
+
+
+def test_menu_entry_of_the_home_page_is_current_only_there(rf):
+    assert [get_aria_current("/", rf.get(path)) for path in ("/", "/agenda/")] == ["page", ""]
 
 
 def test_redirect_typed_for_a_post_number_wins_over_the_home_page_only(client, db):
