@@ -25,7 +25,7 @@ from association.organisations.imports.finess_values import (
 )
 from association.organisations.imports.site_filter import FinessSiteFilter
 from association.organisations.models import TreatmentLicence
-from cms.core.dated import today
+from cms.core.dated import ends_after_q, today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_large_count
 from cms.imports.reading import FileLine
@@ -73,18 +73,22 @@ class FinessActivitiesStream:
     def __init__(self, file: File, options: dict) -> None:
         self._file, self._filter = file, FinessSiteFilter(options)
         self._day = read_generation_date(file, WRONG_FILE_MESSAGE) or today().isoformat()
-        site_count, numbers = 0, set()
+        site_count, numbers, covers_departments = 0, set(), False
         for _, entity in iter_legal_entities(file, WRONG_FILE_MESSAGE):
             if not any(key in entity for key in ("numFiness", "ege", "activitesAutorisees")):
                 raise BusinessRuleError(WRONG_FILE_MESSAGE)
             entity_licences = get_entity_licences(entity)
             for site in entity.nodes("ege"):
                 site_count += 1
-                if self._is_selected_site(site) and get_site_licences(site, entity_licences, self._day):
-                    numbers.add(site.text("numFinessEge"))
+                if self._is_selected_site(site):
+                    covers_departments = True
+                    if get_site_licences(site, entity_licences, self._day):
+                        numbers.add(site.text("numFinessEge"))
+        if not covers_departments:  # An extract for another region must not end every licence.
+            raise self._filter.build_empty_error()
         self._unlicensed = sorted(
             set(
-                TreatmentLicence.objects.active()
+                TreatmentLicence.objects.filter(ends_after_q(today()))
                 .filter(organisation__finess__in=self._filter.open_sites - numbers, source=ACTIVITIES_SOURCE)
                 .values_list("organisation__finess", flat=True)
             )
@@ -162,11 +166,16 @@ def get_site_licences(
             continue
         states = {general.text("etatObjet"), granted.text("etatObjet")}
         events = _get_events(activity)
-        latest = next((event for on, event in reversed(events) if on <= day), None)
+        # The file does not always repeat on the activity what stopped its licence.
+        latest, latest_of_licence = (
+            next((event for on, event in reversed(rows) if on <= day), None)
+            for rows in (events, _get_events(licence))
+        )
+        is_stopped = INACTIVE_STATE in states or not STOPPING_EVENTS.isdisjoint((latest, latest_of_licence))
         ends = [node.day("dateFinEffectiveActivite") for node in (general, granted)]
         ends += [on for on, event in events if on > day and event in STOPPING_EVENTS]
         end = min(filter(None, ends), default="")
-        if INACTIVE_STATE in states or latest is None or latest in STOPPING_EVENTS or (end and end <= day):
+        if is_stopped or latest is None or (end and end <= day):
             continue
         if states != {ACTIVE_STATE} or latest not in STARTING_EVENTS:
             code = f"{code} (état {'/'.join(sorted(states))} ; événement {latest})"

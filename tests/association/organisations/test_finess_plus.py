@@ -219,7 +219,7 @@ def test_invalid_file_fails_with_message_and_changes_nothing(name, content, sent
 def test_structures_file_is_not_accepted_as_activities():
     known(1)
     assert "n’est pas celui des activités" in activities(content=b'{"pmej": [{"autre": 1}]}').error
-    assert "Aucun site autorisé en cancérologie" in activities(content=WHOLE).error
+    assert "Aucun établissement de ces départements" in activities(content=WHOLE).error
 
 
 def test_invalid_values_in_entry_are_skipped():
@@ -323,6 +323,7 @@ def test_authorised_sites_get_their_status_and_their_licences(staffer):
         (exercised("A", dateFinEffectiveActivite="2026-05-19"), licence("A")),
         (exercised("A"), licence("A", etatObjet="I")),
         (exercised("A"), licence("A", dateFinEffectiveActivite="2025-12-31")),
+        (exercised("A"), licence("A") | {"evenement": exercised("A", ("010", "013"))["evenement"]}),
         (exercised("autre"), licence("A")),
     ],
 )
@@ -412,6 +413,21 @@ def test_stopped_activity_ends_and_comes_back_when_it_starts_again():
     for events, count in [(("012",), 1), (("012", "015"), 0), (("012", "015", "012"), 1)]:
         applied(activities(holder(1, (1, [exercised("A", events)]), licences=[licence("A")])))
         assert site.licences.open().count() == count, events
+
+
+def test_licence_that_has_yet_to_start_is_ended_with_the_others():
+    site = known(1)
+    granted = licence("A", dateDebutActiviteAutorisee="2090-01-01")
+    applied(activities(holder(1, (1, [exercised("A")]), licences=[granted])))
+    applied(activities(holder(1, (1, [exercised("A", ("010",))]), licences=[granted])))
+    assert not site.licences.open().exists()
+
+
+def test_file_without_a_site_of_the_chosen_departments_ends_no_licence():
+    known(1)
+    applied(activities(holder(1, (1, [exercised("A")]), licences=[licence("A")])))
+    elsewhere = holder(1) | {"ege": [{"numFinessEge": "010000001", "activitesExercees": []}]}
+    assert "Aucun établissement de ces départements" in activities(elsewhere).error
 
 
 def test_announced_stop_is_the_end_of_the_licence():
