@@ -11,6 +11,7 @@ from association.people.backoffice.choosers import person_chooser
 from association.people.backoffice.fields import validate_not_impostor
 from association.reference.backoffice import VocabularyViewSet
 from care.boards.forms import BoardForm
+from care.boards.services.centres import check_has_former_centres, forget_former_centres
 from care.boards.services.sessions import check_board_is_open
 from care.boards.session_forms import SESSION_FORMS, RestoreSessionsForm
 from care.entries.backoffice.entries import EntryDetailView, EntryFilterSet, EntryViewSet
@@ -79,6 +80,18 @@ SESSION_ACTION_VIEWS = [
     )
     for slug, form in SESSION_FORMS.items()
 ]
+
+
+class CorrectCentreView(TransitionView):
+    slug, label, icon = "corriger-3c", "Corriger le 3C du passé", "rotate"
+    service, service_argument = staticmethod(forget_former_centres), "board"
+    guard = staticmethod(check_has_former_centres)
+    consequences = [
+        "À faire seulement si le 3C précédent était une erreur de saisie : l’activité passée de cette RCP "
+        "sera comptée pour son 3C actuel. Les anciens rattachements de l’établissement restent pris en "
+        "compte. Cette correction est définitive.",
+        "Les rapports déjà validés ne changent pas.",
+    ]
 
 
 class BoardDetailView(EntryDetailView):
@@ -186,7 +199,7 @@ class BoardViewSet(EntryViewSet):
             ],
         ),
     ]
-    transitions = (*EntryViewSet.transitions, *SESSION_ACTION_VIEWS)
+    transitions = (*EntryViewSet.transitions, *SESSION_ACTION_VIEWS, CorrectCentreView)
 
     def get_queryset(self, request):
         is_manual = BoardSession.objects.filter(

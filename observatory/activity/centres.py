@@ -1,18 +1,19 @@
 """The 3C that a board belonged to on a past day.
 
-It is that of the first attachment of its facility to end after that day, or else the board's own. Start dates
-are ignored, because the oldest is often only the day on which the directory was filled.
+It is the first 3C that it left after that day, or else its current one. It leaves a 3C when an attachment of
+its facility ends, or when a change of its own 3C field is accepted. The start dates of attachments are
+ignored, because the oldest is often only the day on which the directory was filled.
 """
 
 from collections import defaultdict
 from collections.abc import Iterable
 from datetime import date
 
-from django.db.models import OuterRef, Q, Subquery
+from django.db.models import F, OuterRef, Q, Subquery, Value
 from django.db.models.functions import Coalesce
 
 from association.organisations.models import Organisation
-from care.models import CentreAttachment, TumorBoard
+from care.models import CentreAttachment, Change, TumorBoard
 from observatory.uploads.models import BoardMeetingQuerySet, MeetingCount
 
 #: The successive 3Cs of a board, each with the first day on which it no longer belongs to it.
@@ -21,27 +22,47 @@ CentreHistory = list[tuple[date, Organisation | None]]
 
 def get_meetings_with_centre() -> BoardMeetingQuerySet:
     """Return the current counts, each with `centre`: the id of its board's 3C on the day of the meeting."""
+    changes = Change.objects.filter(
+        entry=OuterRef("board"),
+        state=Change.State.ACCEPTED,
+        former_centre__isnull=False,
+        decided_on__gt=OuterRef("on"),
+    ).order_by("decided_on", "pk")
     attachments = CentreAttachment.objects.filter(
         Q(facility=OuterRef("board__organisation")) | Q(facility=OuterRef("board__organisation__parent")),
         end_on__gt=OuterRef("on"),
+        end_on__lte=OuterRef("changed_on"),
     )
     centre = Coalesce(
         Subquery(attachments.order_by("end_on").values("centre")[:1]),
+        Subquery(changes.values("former_centre")[:1]),
         "board__centre",
         output_field=CentreAttachment._meta.pk,
     )
-    return MeetingCount.objects.current().annotate(centre=centre)
+    changed_on = Coalesce(Subquery(changes.values("decided_on")[:1]), date.max)
+    return MeetingCount.objects.current().alias(changed_on=changed_on).annotate(centre=centre)
 
 
 def load_centre_histories(boards: Iterable[TumorBoard]) -> dict[int, CentreHistory]:
     """Return the history of each board, by id. It reads their `organisation` and `centre`."""
-    ended = defaultdict(list)
-    for attachment in CentreAttachment.objects.exclude(end_on=None).select_related("centre"):
-        ended[attachment.facility_id].append((attachment.end_on, attachment.centre))
+    centres, left = Organisation.objects.order_by(), defaultdict(list)
+    by_facility = centres.filter(attached_facilities__end_on__isnull=False).annotate(
+        left_on=F("attached_facilities__end_on"), change=Value(0), key=F("attached_facilities__facility")
+    )
+    by_board = centres.filter(lost_board_changes__state=Change.State.ACCEPTED).annotate(
+        left_on=F("lost_board_changes__decided_on"),
+        change=F("lost_board_changes__pk"),
+        key=F("lost_board_changes__entry"),
+    )
+    for centre in by_facility.union(by_board, all=True).order_by("change"):
+        left["board" if centre.change else "facility", centre.key].append((centre.left_on, centre))
     return {
         board.pk: [
             *sorted(
-                ended[board.organisation_id] + ended[board.organisation.parent_id], key=lambda row: row[0]
+                left["facility", board.organisation_id]
+                + left["facility", board.organisation.parent_id]
+                + left["board", board.pk],
+                key=lambda row: row[0],
             ),
             (date.max, board.centre),
         ]

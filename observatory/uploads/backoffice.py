@@ -20,7 +20,7 @@ from cms.core.dated import today
 from observatory.activity import rules
 from observatory.activity.backoffice import PublishBulletinView
 from observatory.activity.centres import get_centre_on, load_centre_histories
-from observatory.activity.series import RECENT_FORTNIGHT_COUNT, get_submitter
+from observatory.activity.series import RECENT_FORTNIGHT_COUNT
 from observatory.activity.services import get_due_fortnight, get_submission_status
 from observatory.models import Extract
 from observatory.uploads import quality, services, views
@@ -141,9 +141,10 @@ class QualityReport(reports.ReportView):
 
     def get_export_table(self):
         boards, due = TumorBoard.objects.validated(), get_due_fortnight()
-        delivered = defaultdict(list)
-        for board, is_delivered in get_submission_status(due, boards).items():
-            delivered[get_submitter(board)].append(is_delivered)
+        delivered, status = defaultdict(list), get_submission_status(due, boards)
+        histories, end = load_centre_histories(status), rules.last_day(due)
+        for board, is_delivered in status.items():
+            delivered[get_centre_on(histories[board.pk], end) or board.organisation].append(is_delivered)
         rows = [
             [
                 str(submitter),

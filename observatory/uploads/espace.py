@@ -59,7 +59,7 @@ class UploadActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
             "headings": quality.COLUMN_HEADINGS,
             "rows": [
                 (board, item.cells())
-                for board, item in quality.get_submission_quality(boards, due, lambda board: board).items()
+                for board, item in quality.get_submission_quality(boards, due, by_board=True).items()
             ],
             "extracts": extracts,
             "undoable": last if last and not get_refusal(services.check_can_withdraw, last) else None,

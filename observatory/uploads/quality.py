@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from django.db.models import Count, Min, Model, QuerySet
 
 from care.models import BoardSession, TumorBoard
 from observatory.activity import rules
-from observatory.activity.series import RECENT_FORTNIGHT_COUNT, get_submitter
+from observatory.activity.centres import get_centre_on, load_centre_histories
+from observatory.activity.series import RECENT_FORTNIGHT_COUNT
 from observatory.models import FortnightTotal, ObservatorySettings
 
 DETAIL_COUNT_LABELS = {
@@ -75,11 +75,11 @@ class SubmissionQuality:
 
 
 def get_submission_quality(
-    boards: QuerySet[TumorBoard], last: int, group: Callable[[TumorBoard], Model] = get_submitter
+    boards: QuerySet[TumorBoard], last: int, *, by_board: bool = False
 ) -> dict[Model, SubmissionQuality]:
-    """Compute the statistics of the recent fortnights up to `last`, keyed by `group(board)`.
+    """Compute the statistics of the recent fortnights up to `last`, by board or by 3C of the time.
 
-    A board counts from the first fortnight that it submitted.
+    A board without a 3C goes to its facility. It counts from the first fortnight that it submitted.
     """
     fortnights = range(last - RECENT_FORTNIGHT_COUNT + 1, last + 1)
     seen = FortnightTotal.objects.filter(board__in=boards, is_complete=True)
@@ -98,12 +98,15 @@ def get_submission_quality(
     ):
         planned[board, rules.get_fortnight(day)] += count
     deadline_days, by_group = ObservatorySettings.current().delivery_days, defaultdict(SubmissionQuality)
-    for board in boards.select_related("organisation", "centre"):
+    histories = load_centre_histories(boards := boards.select_related("organisation", "centre"))
+    for board in boards:
         for number in fortnights:
             key, end = (board.pk, number), rules.last_day(number)
             if since.get(board.pk, last + 1) > number or (key not in totals and board.is_paused(end)):
                 continue
-            quality = by_group[group(board)]
+            quality = by_group[
+                board if by_board else get_centre_on(histories[board.pk], end) or board.organisation
+            ]
             quality.expected += 1
             if total := totals.get(key):
                 quality.totals.append(total)

@@ -4,10 +4,14 @@ from datetime import date, timedelta
 
 import pytest
 from django.test import RequestFactory
+from django.urls import reverse
 
 from association.people.models import User
-from care.models import CentreAttachment
+from care.boards.services.centres import update_board_centres
+from care.entries.services.changes import propose
+from care.models import CentreAttachment, Change, TumorBoard
 from observatory.activity import rules
+from observatory.activity.centres import get_centre_on, load_centre_histories
 from observatory.activity.series import FortnightlySeries
 from observatory.activity.views import ActivityView
 from observatory.indicators import inca_grid, services
@@ -16,6 +20,7 @@ from observatory.indicators.sources.boards import get_board_tables
 from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Indicator
 from observatory.reports.content import EditionContent
+from observatory.uploads.quality import get_submission_quality
 from tests.care import making as care
 from tests.observatory import making
 from tests.observatory.test_assessments import plain
@@ -125,3 +130,38 @@ def test_coverage_counts_the_fortnights_received(centres):
     assert plain(late.coverage.limit) == "3,7 % des quinzaines reçues"
     making.value("rcp.dossiers", 2026, 300, organisation=centres[2])
     assert figure("rcp.dossiers").reading.coverage.limit == ""
+
+
+def get_cases_by_centre(year):
+    readings = YearlyFigures(year).now.by_organisation(Indicator.objects.get(code="rcp.dossiers"))
+    return {key: item.value.numerator for key, item in readings.items()}
+
+
+def test_board_given_to_another_centre_leaves_its_past_unless_staff_correct_it(centres, admin_client):
+    a, b, c = centres
+    board, before = TumorBoard.objects.get(centre=b), [get_cases_by_centre(year) for year in (2025, 2026)]
+    for centre in (c, a, c):
+        propose(entry=board, values={"centre": centre.pk}, checked=True)
+    Change.objects.update(decided_on=date(2027, 1, 1))
+    assert [get_cases_by_centre(year) for year in (2025, 2026)] == before
+    history = load_centre_histories([TumorBoard.objects.get(pk=board.pk)])[board.pk]
+    days = date(2026, 6, 30), date(2026, 12, 31), date(2027, 1, 1)
+    assert [get_centre_on(history, day) for day in days] == [a, b, c]
+
+    admin_client.post(reverse("tumorboard:corriger-3c", args=[board.pk]))
+    assert get_cases_by_centre(2026) == {a.pk: before[1][a.pk], c.pk: before[1][b.pk] + before[1][c.pk]}
+
+
+def test_board_that_follows_its_facility_moves_on_the_day_that_the_attachment_ended(centres):
+    a, b, _ = centres
+    before = get_cases_by_centre(2026)
+    TumorBoard.objects.filter(centre=b).update(centre=a)
+    update_board_centres()
+    assert TumorBoard.objects.filter(centre=b).exists()
+    assert get_cases_by_centre(2026) == before
+
+
+def test_quality_counts_each_fortnight_for_the_centre_of_its_time(centres):
+    a, b, _ = centres
+    quality = get_submission_quality(TumorBoard.objects.all(), rules.get_fortnight(MOVE) + 1)
+    assert [quality[centre].expected for centre in (a, b)] == [10, 2]

@@ -162,6 +162,7 @@ def propose(*, entry: Entry, values: dict[str, object], checked: bool, user: Use
             immediate_values[name] = value
         elif value != base_values[name]:
             change = Change(entry=entry, field=name, value=value, state=State.PROPOSED, proposed_by=user)
+            change.former_centre_id = cast(int | None, base_values[name]) if name == "centre" else None
             set_display_texts(change, entry, base_values)
             immediate_values |= _approve(change, entry, sent) if checked else {}
             change.save()
