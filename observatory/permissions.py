@@ -24,4 +24,6 @@ grant(
     "organisations.view_organisation",
     "people.view_person",
     "people.add_person",
+    # The pictures of the report's chapters come from the library.
+    *(f"wagtailimages.{verb}_image" for verb in ("add", "change", "choose")),
 )

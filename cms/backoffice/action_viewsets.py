@@ -17,7 +17,7 @@ from cms.backoffice.transitions import TransitionView
 class ActionViewSet(ViewSet):
     """Base viewset for the actions on records that another screen displays.
 
-    The views say where they return, by overriding `get_detail_url()` or `get_back_url()`.
+    The views return to the record's `get_backoffice_url()`, unless they override `get_detail_url()`.
 
     Attributes:
         index_url_name: The screen to which the breadcrumbs lead.

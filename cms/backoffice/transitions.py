@@ -21,6 +21,7 @@ from wagtail.admin.views.generic.base import BaseObjectMixin
 from wagtail.permissions import policy_registry
 
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
+from cms.core.detail_pages import DetailPageMixin
 from cms.core.errors import BusinessRuleError, get_refusal
 
 if TYPE_CHECKING:
@@ -100,7 +101,12 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         raise NotImplementedError
 
     def get_detail_url(self, record: Model) -> str:
-        """Return the URL of a record's detail page, to which a successful action redirects."""
+        """Return the URL to which a successful action redirects.
+
+        It is the record's detail page or, if the viewset has none, the page that the record names.
+        """
+        if not self.inspect_url_name:
+            return cast(DetailPageMixin, record).get_backoffice_url()
         return reverse(self.inspect_url_name, args=[quote(record.pk)])
 
     def get_back_url(self) -> str:

@@ -30,8 +30,6 @@ from observatory.indicators.sources.year import ReportingYear, get_recorded_line
 from observatory.indicators.value_fields import is_mean
 from observatory.submissions.models import Submission
 
-Status = IndicatorValue.Status
-
 
 def as_value(total: int | Decimal | tuple | None) -> Value | None:
     """Convert the result of a Source (a number, a pair for a ratio, or None) to a Value."""
@@ -148,7 +146,9 @@ class YearMeasurements:
         readings = {key: build_reading(rows) for key, rows in lines.items() if key}
         known = {key: item.value for key, item in readings.items() if item.value}
         not_concerned = {
-            key for key, rows in lines.items() if key and rows[-1].status == Status.NOT_CONCERNED
+            key
+            for key, rows in lines.items()
+            if key and rows[-1].status == IndicatorValue.Status.NOT_CONCERNED
         }
         asked = [item for key, item in self._asked[indicator.pk].items() if key not in not_concerned]
         expected = [

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from django.db import transaction
+from django.db.models import Q
 
 from cms.core import audit
 from cms.core.dated import today
@@ -154,10 +155,16 @@ def snapshot_year_end_values() -> None:
             )
 
 
-def store_yearly_values() -> None:
-    """Compute the indicators again for each year that a report's curves may show, and store what changed."""
+def store_yearly_values(*conditions: Q) -> None:
+    """Compute the indicators again for each year that a report's curves may show, and store what changed.
+
+    Args:
+        conditions: They select the indicators. By default, all are computed.
+    """
     years = [YearMeasurements(year) for year in range(today().year - CURVE_YEARS - 2, today().year + 1)]
-    for indicator in Indicator.objects.prefetch_related("definitions", "targets"):
+    for indicator in (
+        Indicator.objects.filter(*conditions).distinct().prefetch_related("definitions", "targets")
+    ):
         values = {
             str(now.year.number): [figure["value"], figure["totals_comparable"]]
             for before, now in pairwise(years)

@@ -22,8 +22,8 @@ from observatory.reports.rules import mark_partial
 
 UNKNOWN = "–"
 LEGEND = (
-    "Un tiret signale une valeur inconnue, un astérisque un chiffre partiel. Aucun pourcentage n’est calculé "
-    "sur une base inférieure à 20. « Masqué » : moins de cinq patients, ou un nombre qui permettrait "
+    "Un tiret signale une valeur inconnue, un astérisque un chiffre partiel. « 8 sur 9 » remplace un "
+    "pourcentage de base inférieure à 20. « Masqué » : moins de cinq patients, ou un nombre qui permettrait "
     "de les retrouver. L’évolution d’une moyenne est calculée avant arrondi. « Non comparable » : les deux "
     "années ne couvrent pas la même période ou les mêmes structures, par exemple quand un registre a été "
     "ouvert en cours d’année. « Rupture de série » : la définition de l’indicateur a changé."

@@ -216,3 +216,36 @@ def test_table_is_saved_with_its_chapter_and_not_overwritten_from_an_older_page(
     assert get_tables("information")[0]["rows"] == [["Médecins & internes", "104"], ["Hors équipe", ""]]
     with pytest.raises(BusinessRuleError, match="entre-temps"):
         save_chapter(chapter=chapter, text="", illustrations=chapter.illustrations, displayed_version=version)
+
+
+@pytest.mark.parametrize("count", ["x", "", "3"])
+def test_malformed_illustrations_are_a_bad_request(manager, count):
+    chapter = making.report(2026).chapters.get(topic="information")
+    data = {"text": typed(""), "displayed_version": get_chapter_digest(chapter), "illustrations-count": count}
+    assert manager.post(chapter.get_backoffice_url(), data).status_code == 400
+
+
+def test_manager_may_add_and_choose_a_picture(manager):
+    image = add_picture(making.report(2026).chapters.get(topic="information"))
+    assert image.title in manager.get(reverse("wagtailimages_chooser:choose")).text
+    assert manager.get(reverse("wagtailimages_chooser:create")).status_code == 200
+
+
+def test_past_value_is_drawn_as_soon_as_it_is_typed(manager):
+    url = reverse("indicator:valeur", args=[Indicator.objects.get(code="pps.remis").pk])
+    manager.post(url, {"year": 2023, "quarter": 0, "first": 90, "status": "connu", "source": "Archives"})
+    assert [point["number"] for point in get_curve(figure("pps.remis"))["points"]] == ["90"]
+
+
+def test_validated_version_draws_the_past_years_as_they_are_now(manager):
+    set_target("pps.remis", 100)
+    making.value("pps.remis", 2023, 90), making.value("pps.remis", 2026, 120)
+    url = reverse("edition:freeze", args=["tableau", 2026])
+    page = manager.get(url)
+    for _ in range(2):  # The first attempt says that a figure changed.
+        assert not Edition.objects.exists()
+        version = page.context["form"]["displayed_version"].value()
+        page = manager.post(url, {"displayed_version": version, "accepted": "on"})
+    tables = [table for chapter in Edition.objects.get().content["chapters"] for table in chapter["tables"]]
+    curves = [curve for table in tables for curve in table.get("curves", ())]
+    assert [[point["number"] for point in curve["points"]] for curve in curves] == [["90", "120"]]

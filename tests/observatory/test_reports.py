@@ -223,6 +223,7 @@ def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff,
         "displayed_version": get_chapter_digest(chapter),
         "owner": owner.pk,
         "due_on": "01/03/2027",
+        "illustrations-count": 0,
     }
     manager.post(chapter.get_backoffice_url(), data)
     for _ in range(2):
@@ -233,7 +234,8 @@ def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff,
     chapter.refresh_from_db()
     digest = get_chapter_digest(chapter)
     client.post(
-        chapter.get_backoffice_url(), {"text": typed("Le sien."), "displayed_version": digest, "owner": ""}
+        chapter.get_backoffice_url(),
+        data | {"text": typed("Le sien."), "displayed_version": digest, "owner": ""},
     )
     assert (
         "a modifié ce texte"

@@ -2,6 +2,7 @@
 
 from django import forms
 from django.core import signing
+from django.db.models import Q
 from django.http import HttpRequest
 from django.urls import reverse
 
@@ -154,7 +155,11 @@ class IndicatorValueForm(forms.Form):
 class RecordValueView(TransitionView):
     slug, label, icon = "valeur", "Saisir une valeur", "plus"
     form_class = IndicatorValueForm
-    service, service_argument = staticmethod(services.record_value), "indicator"
+
+    def perform(self, data):
+        services.record_value(indicator=self.object, user=self.request.user, **data)
+        services.store_yearly_values(Q(pk=self.object.pk))
+        return self.object
 
     @classmethod
     def is_next_step(cls, indicator):

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable
 
 from django import forms
+from django.db.models import Q
 from django.http import Http404
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
@@ -25,7 +26,7 @@ from cms.backoffice.views.inspection import (
 )
 from cms.core.french import format_count, french_date
 from cms.documents import exports
-from observatory.indicators.services import FIRST_YEAR
+from observatory.indicators.services import FIRST_YEAR, store_yearly_values
 from observatory.models import Edition, EditionDelivery, ObservatoryPage, Report
 from observatory.reports import rendering
 from observatory.reports.content import EditionContent, get_changes_since
@@ -80,6 +81,8 @@ class FreezeEditionView(ActionView):
             raise Http404
         if kind == Edition.Kind.REPORT:
             get_object_or_404(Report, year=year)
+        if self.request.method == "POST":  # The curves to freeze must not be those of an hour ago.
+            store_yearly_values(Q(headline=True) | Q(targets__year=year))
         return EditionContent(kind, year)
 
     @cached_property
@@ -96,9 +99,6 @@ class FreezeEditionView(ActionView):
             if report
             else reverse("observatory_dashboard", query={"annee": self.content.year})
         )
-
-    def get_detail_url(self, record):
-        return record.get_backoffice_url()
 
     def get_initial(self):
         return {"displayed_version": get_content_digest(self.content.serialize())}
@@ -128,9 +128,6 @@ class ResolutionChoiceField(forms.ModelChoiceField):
 
 class EditionActionView(TransitionView):
     service_argument = "edition"
-
-    def get_detail_url(self, record):
-        return record.get_backoffice_url()
 
 
 class ApproveEditionView(EditionActionView):

@@ -1,7 +1,7 @@
 """Back-office views for drafting the yearly report: chapters and their status, finances and annexes."""
 
 from django import forms
-from django.core.exceptions import PermissionDenied
+from django.core.exceptions import BadRequest, PermissionDenied
 from django.db.models import OuterRef, Subquery
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
@@ -68,9 +68,15 @@ class ChapterForm(forms.Form):
             help_text="Pour insérer un chiffre, cliquez dessus dans « Chiffres à citer » : il restera à jour."
         )
         text.widget.options["ariaLabel"] = text.label
-        has_blocks = not self.is_bound or "illustrations-count" in self.data  # Wagtail requires that key.
-        blocks = {"illustrations": Chapter._meta.get_field("illustrations").formfield()} if has_blocks else {}
-        self.fields = {"text": text} | blocks | self.fields
+        illustrations = Chapter._meta.get_field("illustrations").formfield()
+        self.fields = {"text": text, "illustrations": illustrations} | self.fields
+
+    def full_clean(self) -> None:
+        """Validate the form. Raise BadRequest for blocks that the editor would never send."""
+        try:
+            super().full_clean()
+        except (KeyError, ValueError):
+            raise BadRequest("Illustrations that cannot be read.") from None
 
 
 class EditChapterView(ActionView):
