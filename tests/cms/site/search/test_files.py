@@ -116,7 +116,10 @@ def test_busy_reader_does_not_mark_a_file_as_damaged(read, monkeypatch):
 
 
 def test_hyphen_at_a_line_end_stays_only_in_a_compound_word():
-    pages = ["com\x02mande, contre\x02indication, folfi\x02rinox, 10\x0220 mg", "Le FOLFIRINOX en 1020"]
+    pages = [
+        "com\x02mande, contre\x02indication, folfi\x02rinox, 10\x0220 mg",
+        "Le FOLFIRINOX en 1020",
+    ]
     assert join_hyphenated_words(pages)[0] == "commande, contre-indication, folfirinox, 10-20 mg"
 
 
@@ -128,6 +131,32 @@ def test_word_text_keeps_doses_and_leaves_out_hidden_and_deleted_text():
         "<w:r><w:rPr><w:vanish/></w:rPr><w:t>secret</w:t></w:r>"
     )
     assert read_file(content, is_pdf=False)["text"] in {"10^9 5 \u00b5g", "10^9 5 \u03bcg"}
+
+
+@pytest.mark.parametrize(
+    ("properties", "typed", "text"),
+    [
+        ("<w:strike/>", "0", "5"),
+        ('<w:strike w:val="0"/>', "0", "50"),
+        ('<w:position w:val="6"/>', "2", "5^2"),
+        ('<w:rFonts w:ascii="Symbol"/>', "m", "5\u00b5"),
+        ('<w:u w:val="single"/>', "&gt;", "5≥"),
+    ],
+)
+def test_word_text_is_what_its_format_shows(properties, typed, text):
+    content = make_docx(f"<w:r><w:t>5</w:t></w:r><w:r><w:rPr>{properties}</w:rPr><w:t>{typed}</w:t></w:r>")
+    assert read_file(content, is_pdf=False)["text"] == text
+
+
+def test_pdf_text_keeps_exponents_and_joins_cut_words():
+    content = make_pdf(
+        "#set super(typographic: false)\n$x$ 10#super[9] et 10#super[−12] mais 109, 10-20 \\ 35 "
+        "com- \\ mande sous- \\ groupe",
+        '#rotate(-90deg, reflow: true)[1910] #text(number-type: "old-style")[9061]',
+    )
+    assert read_file(content, is_pdf=True)["text"].split() == (
+        "𝑥 10^9 et 10^−12 mais 109, 10-20 35 commande sous-groupe 1910 9061".split()  # noqa: SIM905
+    )
 
 
 def test_match_far_in_a_long_guideline_leads_to_its_section(client, site, now):
