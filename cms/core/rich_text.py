@@ -18,6 +18,10 @@ BLOCK_TAGS = {
     "blockquote", "br", "caption", "dd", "div", "dt", "figcaption", "h1", "h2", "h3", "h4", "h5", "h6", "hr",
     "li", "p", "section", "td", "th", "tr",
 }  # fmt: skip
+#: The end of a line or a cell between two numbers that a space would join: « 2 » and « 400 » are not 2 400.
+NUMBER_BOUNDARY_PATTERN = re.compile(
+    r"(?<=\d)(?=(?:</[bi]>)*<(?:br ?/?|/(?:p|li|h\d|td|th))>(?:<[^<>]*>)*\d{3}(?!\d))"
+)
 STRUCK_TAGS = {"del", "s", "strike"}
 
 
@@ -57,7 +61,7 @@ def html_to_text(html: str) -> str:
     Raises:
         SuspiciousOperation: Tags are nested inside tags, deeper than Django agrees to strip.
     """
-    html = flatten_scripts(str(html))
+    html = flatten_scripts(NUMBER_BOUNDARY_PATTERN.sub(" |", str(html)))
     parts, struck_depth, position = [], 0, 0
     for tag in HTML_TAG_PATTERN.finditer(html):
         name = tag[2].lower()

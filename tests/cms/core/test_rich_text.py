@@ -28,6 +28,7 @@ PLAIN_DOSE = "1,5 × 10⁹/L, CO₂"
 @pytest.mark.parametrize(
     ("html", "text"),
     [
+        ("<td>Cure <b>2</b></td><td>400 mg, J1<br/>500 mg</td>", "Cure 2 | 400 mg, J1 | 500 mg"),
         (DOSE, PLAIN_DOSE),
         ("10<SUP class='x'><b>-</b>12</SUP>", "10⁻¹²"),
         ("10<sup>1,5</sup> et C<sub>max</sub>", "10^(1,5) et C_(max)"),
