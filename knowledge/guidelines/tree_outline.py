@@ -19,8 +19,8 @@ from django.utils.text import Truncator
 #: Deeper trees would leave no room for the text on a phone.
 MAX_TREE_DEPTH = 10
 #: « => » is not an arrow, because people write it for « ≥ ». The space after the dashes tells them from a
-#: minus sign.
-ANSWER_PATTERN = re.compile(r"(-+)\s(.+?)(?:-+>|→)(.+)")
+#: minus sign. So does the space before a long arrow: « HER2--> » is refused, not read as « HER2 ».
+ANSWER_PATTERN = re.compile(r"(-+)\s(.+?)(?:\s-+>|(?<!-)->|→)(.+)")
 
 
 @dataclass

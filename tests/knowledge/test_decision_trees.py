@@ -51,6 +51,7 @@ def test_signs_of_an_answer_are_kept():
         ("- Oui -> A\n- Non -> B", "d’abord une question"),
         ("Q ?\n\nOui -> A", "Ligne 3.*un ou plusieurs tirets"),
         ("Q ?\n- Oui : A", "Ligne 2.*réponse -> suite"),
+        ("Q ?\n- HER2+->A\n- HER2-->B", "Ligne 3.*réponse -> suite"),
         ("Q ?\n- Oui ->", "Ligne 2.*réponse -> suite"),
         ("Q ?\n-  -> A", "Ligne 2.*réponse -> suite"),
         ("Q ?\n-- Oui -> A", "Ligne 2.*qu’un tiret de plus"),
