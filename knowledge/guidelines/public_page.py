@@ -7,7 +7,6 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 from django.utils import timezone
-from django.utils.text import slugify
 
 from association.groups import public_pages
 from cms.site.pages.restrictions.public_documents import get_public_documents
@@ -15,7 +14,7 @@ from knowledge.guidelines import authors_and_reviewers
 from knowledge.guidelines.blocks import CaseClass
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import PublicStatus
-from knowledge.guidelines.sections import add_anchors, get_sections
+from knowledge.guidelines.sections import add_anchors, get_sections, is_summary
 
 if TYPE_CHECKING:
     from wagtail.blocks import StructValue
@@ -162,8 +161,7 @@ def load_stream_fields(text: GuidelinePage) -> dict[str, Any]:
     """Load the text, clinical situations and attachments, as arguments for DisplayedText."""
     sections = get_sections(text.body.raw_data)
     blocks = list(text.body.stream_block.to_python(add_anchors(text.body.raw_data, sections)))
-    callouts = [block for block in blocks if block.block_type == "callout"]
-    essentials = [block for block in callouts if slugify(block.value["title"]) == "lessentiel"]
+    essentials = [block for block in blocks if is_summary({"type": block.block_type, "value": block.value})]
     # Several such boxes each sum up their own chapter, and would mislead away from it.
     essential = essentials[0] if len(essentials) == 1 else None
     return {

@@ -43,7 +43,13 @@ def get_raw_text(value: object) -> str:
     if isinstance(value, list):
         return " ".join(filter(None, map(get_raw_text, value)))
     text = value if isinstance(value, str) else ""
+    text = re.sub(r"</t[dh]>(?=<t[dh])", " |", text)  # A dose that changes column must change the text.
     return html_to_text(text) if re.search(r"</\w+>", text) else text
+
+
+def is_summary(block: dict) -> bool:
+    """Return whether a block is a box « L’essentiel », whatever its capitals and its apostrophe."""
+    return block["type"] == "callout" and slugify(block["value"].get("title", "")) == "lessentiel"
 
 
 def get_sections(blocks: Iterable[dict]) -> list[Section]:

@@ -34,7 +34,7 @@ def test_section_holds_the_text_of_the_blocks_up_to_the_next_heading():
     sections = get_sections([*blocks, paragraph("<p>Fin</p><h3>Suite</h3>")])
     assert [(section.title, section.text) for section in sections] == [
         ("", "Avant"),
-        ("Doses", "Voir PNN <b 10⁹ 2 Fin"),
+        ("Doses", "Voir PNN <b 10⁹ | 2 Fin"),
         ("Suite", ""),
     ]
 

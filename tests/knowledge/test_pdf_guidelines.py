@@ -55,6 +55,13 @@ def test_same_pdf_and_number_correct_a_version_but_another_pdf_needs_a_new_numbe
         publish_pdf(lifecycle=lifecycle, document=document(), number=4, **VALIDATION)
 
 
+@pytest.mark.parametrize("field", ["title", "search_description", "method"])
+def test_draft_mark_in_the_page_blocks_the_pdf(site, field):
+    lifecycle = draft(site, **{field: "Côlon [à compléter]"})
+    with pytest.raises(BusinessRuleError, match="Avant de publier, complétez"):
+        publish_pdf(lifecycle=lifecycle, document=document(), number=1, **VALIDATION)
+
+
 def test_pdf_replaces_the_text_except_during_a_review(site):
     lifecycle = published(site)
     version = publish_pdf(lifecycle=lifecycle, document=document(), number=2, **VALIDATION)

@@ -21,7 +21,7 @@ from knowledge.guidelines.public import get_changes
 from knowledge.guidelines.services import publication, validation_checks, word_import
 from knowledge.guidelines.word.conversion import convert
 from knowledge.guidelines.word.formats import NAMESPACES, format_number
-from knowledge.models import GuidelinePage
+from knowledge.models import GuidelineIndexPage, GuidelinePage
 from tests.knowledge import making
 
 XMLNS = " ".join(f'xmlns:{prefix}="{NAMESPACES[prefix]}"' for prefix in ("w", "m", "mc", "v", "wp", "c"))
@@ -157,10 +157,19 @@ def test_lists_keep_their_numbers_and_meaningful_bullets():
         (run("&#xF0B3;"), "[à compléter : symbole]"),
         (run("&gt;", UNDERLINED) + run(" 2"), "≥ 2"),
         (run("T &gt; 2", UNDERLINED), "T &gt; 2 [à compléter : signe souligné, lire ≤, ≥ ou ± ?]"),
+        (
+            run("RH", UNDERLINED) + run("+", UNDERLINED + RAISED),
+            "RH<sup>+ [à compléter : signe souligné, lire ≤, ≥ ou ± ?]</sup>",
+        ),
+        (run("Cure 2") + "<w:r><w:tab/></w:r>" + run("400 mg"), "Cure 2 | 400 mg"),
         (run("J1") + '<w:r><w:br w:type="page"/></w:r>' + run("5 mg"), "J1<br/>5 mg"),
         (f'<w:fldSimple w:instr="REF dose">{run("85")}</w:fldSimple>', "85"),
         (run("&lt;script&gt;"), "&lt;script&gt;"),
         (field('HYPERLINK "javascript:alert(1)"', run("Lien")), "Lien"),
+        (
+            '<w:hyperlink w:anchor="a">' + field('HYPERLINK "javascript:x()"', run("A")) + "</w:hyperlink>",
+            "A",
+        ),
         (
             field('HYPERLINK "https://exemple.invalid/"', run("Ici")),
             '<a href="https://exemple.invalid/">Ici</a>',
@@ -274,6 +283,44 @@ def test_number_that_two_references_have_is_not_linked():
     assert values(paragraph("Vu [1]"), references)[0] == "<p>Vu [1]</p>"
 
 
+def test_standard_treatment_is_not_a_bibliography():
+    stage = paragraph("RÉFÉRENCES") + paragraph("1. FOLFOX")
+    assert values(stage, stage, paragraph("Vu [1]")) == [
+        "<p>RÉFÉRENCES</p><p>1. FOLFOX</p>" * 2 + "<p>Vu [1]</p>"
+    ]
+
+
+def test_table_too_wide_to_be_kept_gets_a_mark():
+    grid = f"<w:tblGrid>{'<w:gridCol/>' * 31}</w:tblGrid>"
+    [value] = values(table(cell("J") * 31).replace("<w:tblPr/>", grid))
+    assert value["cells"].count("tableau de plus de 30 colonnes") == 1
+
+
+@pytest.mark.parametrize(
+    ("end", "kinds"),
+    [
+        ("", ["callout"]),
+        (table(cell("FOLFOX") + cell("65")), ["paragraph", "table"]),
+        (paragraph("Suivi", "Heading2"), ["paragraph"]),
+    ],
+    ids=["text", "table", "heading"],
+)
+def test_summary_is_a_box_only_if_whole_and_always_replaces_the_former_one(end, kinds):
+    former = {"type": "callout", "value": {"title": "L'Essentiel", "text": "<p>85 mg</p>"}, "id": "a"}
+    blocks = convert(word_file(paragraph("L’essentiel", "Heading1"), paragraph("Donner 65 mg") + end))[0]
+    merged = word_import.merge_blocks(blocks, [former])
+    assert [block["type"] for block in merged] == kinds
+    assert "85" not in str(merged)
+
+
+def test_reviewers_see_a_dose_that_changes_column():
+    before, after = (
+        GuidelinePage(body=[{"type": "table", "value": {"cells": f"<table><tr>{cells}</tr></table>"}}])
+        for cells in ("<td>85</td><td></td>", "<td></td><td>85</td>")
+    )
+    assert get_changes(before, after)
+
+
 def test_note_call_cannot_be_read_as_an_exponent():
     call = f'<w:r><w:rPr>{RAISED}</w:rPr><w:footnoteReference w:id="7"/></w:r>'
     assert values(paragraph(run("10") + call), note=paragraph("Hors AMM.")) == [
@@ -332,7 +379,8 @@ def test_new_version_keeps_block_ids_pictures_and_what_word_cannot_give(user):
     before.body.insert(2, ("callout", {"tone": "warning", "title": "Vigilance", "text": "<p>Peser.</p>"}))
     before = before.save_revision().as_object()
     parts = summary.replace("Opérer", "Surveiller"), chapter("Bilan", "Scanner."), drugs.replace("85", "65")
-    word_import.import_word_file(file=upload(*parts, picture()), user=user, lifecycle=lifecycle)
+    _, [remark] = word_import.import_word_file(file=upload(*parts, picture()), user=user, lifecycle=lifecycle)
+    assert "relisez-les" in remark
     after = GuidelinePage.objects.get().get_latest_revision_as_object()
     old_ids = [block.id for block in before.body]
     assert [old_ids.index(block.id) if block.id in old_ids else None for block in after.body] == [
@@ -357,6 +405,13 @@ def test_text_under_review_or_locked_by_someone_else_is_not_replaced(site, user,
     making.reviewed(lifecycle)
     with pytest.raises(BusinessRuleError, match="Ce texte est verrouillé"):
         word_import.import_word_file(file=upload(paragraph("Texte")), user=user, lifecycle=lifecycle)
+
+
+@pytest.mark.parametrize(("title", "slug"), [("Œil", "oeil"), ("???", "referentiel"), ("é" * 255, "e" * 200)])
+def test_any_title_gets_an_address(user, title, slug):
+    lifecycle, _ = word_import.import_word_file(file=upload(paragraph("Texte")), user=user, title=title)
+    assert lifecycle.page.slug == slug
+    assert GuidelineIndexPage.objects.get().add_guideline(title).slug == f"{slug}-2"
 
 
 def test_import_needs_the_permissions_on_pages(site, staff):

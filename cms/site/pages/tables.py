@@ -107,7 +107,8 @@ def _wrap(element: HtmlElement, content: str) -> str:
         return f'<a href="{escape("".join(url.splitlines()))}">{content}</a>'
     if element.tag == "li":
         number = int(element.xpath("count(preceding-sibling::li)")) + 1
-        return f"\n{f'{number}.' if element.xpath('parent::ol') else '•'} {content.strip()}\n"
+        bullet = "◦" if element.xpath("ancestor::li") else "•"
+        return f"\n{f'{number}.' if element.xpath('parent::ol') else bullet} {content.strip()}\n"
     return f"\n{content}\n" if element.tag in BLOCK_TAGS else content
 
 

@@ -2,7 +2,11 @@
 
 from django.apps import apps
 from django.http import Http404
+from django.utils.text import slugify
+from wagtail.models import Page
 
+from cms.core.cleaners import fold_text
+from cms.core.page_addresses import find_free_slug
 from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import IntroducedPage
 from knowledge.guidelines import guideline_search
@@ -23,6 +27,12 @@ class GuidelineIndexPage(IntroducedPage):
 
     def permissions_for_user(self, user):
         return GuidelineIndexPagePermissions(user, self)
+
+    def add_guideline(self, title: str, **fields: object) -> Page:
+        """Create an empty draft, at a free address whatever its title, and return it."""
+        slug = find_free_slug(self, slugify(fold_text(title))[:200] or "referentiel")
+        page = apps.get_model("knowledge.GuidelinePage")(title=title, slug=slug, **fields)
+        return self.add_child(instance=page)
 
     def route(self, request, path_components):
         """Load the guideline and its related rows in one query, where Wagtail's routing would use two."""

@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING, Any
 from django.db import transaction
 
 from cms.core.errors import BusinessRuleError
-from cms.site.pages.editing.placeholders import get_placeholder_errors
 from cms.site.pages.restrictions.public_documents import get_public_documents
 from cms.site.search.document_source import refresh_document_entries
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import GuidelineAction, get_latest_review_date
 from knowledge.guidelines.services.publication import publish_version
 from knowledge.guidelines.services.states import lock_guideline
-from knowledge.models import GuidelineIndexPage, GuidelinePage
+from knowledge.guidelines.services.validation_checks import get_draft_marks
+from knowledge.models import GuidelineIndexPage
 
 if TYPE_CHECKING:
     from wagtail.documents.models import Document
@@ -63,7 +63,7 @@ def publish_pdf(
     page = lifecycle.page.get_latest_revision_as_object()
     page.body = []
     revision = page.save_revision(user=user)
-    if errors := get_placeholder_errors(page.search_text()):
+    if errors := get_draft_marks(revision.content):
         raise BusinessRuleError(" ".join(errors))
     refresh_document_entries([document.pk])
     return publish_version(
@@ -94,5 +94,5 @@ def create_pdf_guideline(
     # The lock makes a second click wait, and then find that the PDF is taken.
     if (index := GuidelineIndexPage.objects.select_for_update().first()) is None:
         raise BusinessRuleError("Créez d’abord la rubrique des référentiels, dans « Rubriques du site ».")
-    page = index.add_child(instance=GuidelinePage(title=title, localisation=localisation, owner=user))
+    page = index.add_guideline(title, localisation=localisation, owner=user)
     return publish_pdf(lifecycle=page.lifecycle, user=user, **version)

@@ -124,7 +124,7 @@ def get_draft_marks(content: dict) -> list[str]:
     """Return a message for each section or field of a revision's content that holds a draft mark."""
     sections = get_sections(json.loads(content.get("body") or "[]"))
     places = [(section.title or "Début du texte", f"{section.title} {section.text}") for section in sections]
-    for name in ("title", *GuidelinePage.searched_fields):
+    for name in ("title", "seo_title", "search_description", *GuidelinePage.searched_fields):
         if name != "body" and content.get(name):
             field = cast("Field", GuidelinePage._meta.get_field(name))
             value = get_block_values(content, name) if isinstance(field, StreamField) else content[name]

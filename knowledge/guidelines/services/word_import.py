@@ -21,8 +21,9 @@ from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import MEGABYTE, ResourceLimits, read_with_limits
 from cms.imports.file_validation import OLE_SIGNATURE
 from knowledge.guidelines.rules import State
+from knowledge.guidelines.sections import get_sections, is_summary
 from knowledge.guidelines.services.states import lock_guideline
-from knowledge.models import GuidelineIndexPage, GuidelinePage
+from knowledge.models import GuidelineIndexPage
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -97,6 +98,8 @@ def import_word_file(
             content = pictures[picture["image"]["image"]]
             picture["image"]["image"] = _store_image(content, picture["caption"] or page.title, user)
         page.body = merge_blocks(blocks, list(page.body.raw_data))
+        if len(page.body) > len(blocks):
+            remarks.append("Les arbres et les encadrés ajoutés sur le site sont conservés : relisez-les.")
         page.save_revision(user=user, log_action=True, clean=False)
         audit.record(lifecycle, "knowledge.import_word", user=user)
     return lifecycle, remarks
@@ -108,7 +111,7 @@ def _create_guideline(title: str, user: User) -> GuidelineLifecycle:
         raise BusinessRuleError("Vous ne pouvez pas ajouter de page à la rubrique des référentiels.")
     if index.get_children().filter(draft_title=title).exists():
         raise BusinessRuleError(f"« {title} » existe déjà : ouvrez-le pour importer sa nouvelle version.")
-    return index.add_child(instance=GuidelinePage(title=title, owner=user)).lifecycle
+    return index.add_guideline(title, owner=user).lifecycle
 
 
 def _store_image(content: bytes, title: str, user: User) -> int:
@@ -137,21 +140,18 @@ def merge_blocks(imported: list[dict], previous: list[dict]) -> list[dict]:
         (-len(old[before] & new[after]) / (len(old[before] | new[after]) or 1), before, after)
         for before, after in product(range(len(old)), range(len(new)))
         if previous[before]["type"] == imported[after]["type"]
-        and (
-            imported[after]["type"] != "callout"
-            or previous[before]["value"].get("title") == imported[after]["value"]["title"]
-        )
+        and is_summary(previous[before]) == is_summary(imported[after])
     )
     blocks = [dict(block) for block in imported]
     for score, before, after in pairs:
         if -score >= MIN_SIMILARITY and all(previous[before]["id"] != block.get("id") for block in blocks):
             blocks[after].setdefault("id", previous[before]["id"])
-    summaries = [block["value"]["title"] for block in imported if block["type"] == "callout"]
+    # The former « L’essentiel » would stay on top of the page even if the new one is a plain section.
+    has_summary = any(map(is_summary, imported)) or any(
+        section.anchor == "s-lessentiel" for section in get_sections(imported)
+    )
     for rank, block in enumerate(previous):
-        is_replaced = block["type"] in IMPORTED_BLOCKS or (
-            block["type"] == "callout" and block["value"].get("title") in summaries
-        )
-        if not is_replaced:
+        if block["type"] not in IMPORTED_BLOCKS and not (has_summary and is_summary(block)):
             earlier = {other["id"] for other in previous[:rank]}
             places = [place for place, other in enumerate(blocks, start=1) if other.get("id") in earlier]
             blocks.insert(max(places, default=0), block)

@@ -30,18 +30,22 @@ STYLE_MAP = "\n".join(
 )
 #: The numbers of a citation, such as « 3, 5-7 ». Four digits would be a year.
 NUMBERS = r"\d{1,3}(?:\s?[,;–-]\s?\d{1,3})*"
+#: The start of the address of a link that is kept.
+KEPT_LINK = r"#note-\d+|https?://|mailto:|tel:"
 #: The changes made to mammoth's HTML, in this order.
 REPLACEMENTS = {
+    r"(\d(?:</\w+>)*) ?\t+(?=(?:<\w+>)*\d{3}(?!\d))": r"\1 | ",  # With a space, 2 and 400 would read 2 400.
     r"[ \t\r\n]+": " ",
     # A raised number would read as an exponent after a dose.
     r'<sup><a href="#\w+note-\d+" id="[^"]*">\[(\d+)\]</a></sup>': r' <a href="#note-\1">[note \1]</a>',
     r'<sup>((?: <a href="#note-\d+">[^<]*</a>)+)</sup>': r"\1",
     r'<a href="#\w+note-ref-\d+">↑</a>': "",
-    r'<a href="(?!#note-\d+"|https?://|mailto:|tel:)[^>]*>(.*?)</a>': r"\1",
+    rf'<a href="(?!{KEPT_LINK})[^>]*>(.*?)</a>': r"\1",
     r' target="[^"<>]*">': ">",
     "</cite><cite>": "",
     r"</sup><sup>": "",
     rf"<cite>(?:<\w+>)*(\s?)[\[(]?({NUMBERS})[\])]?(\s?)(?:</(?!cite)\w+>)*</cite>": r"\1[\2]\3",
+    r"</u>((?:\s|</?(?:b|i|sup|sub)>)*)<u>": r"\1",  # The sign of an underlined « RH⁺ » is not alone.
     # A sign that is underlined alone is how many authors type these.
     r"<u>(\s?)&lt;(\s?)</u>": r"\1≤\2",
     r"<u>(\s?)&gt;(\s?)</u>": r"\1≥\2",
@@ -49,10 +53,10 @@ REPLACEMENTS = {
     r"(<u>(?:(?!</u>).)*?(?:&[lg]t;|\+).*?</u>)": r"\1 " + make_mark("signe souligné, lire ≤, ≥ ou ± ?"),
     r"</?(u|cite)>": "",
     # Few fonts have the Unicode equivalents of the arrows of Wingdings.
-    "[\U0001f868\U0001f878]": "←",
-    "[\U0001f869\U0001f879]": "↑",
-    "[\U0001f86a\U0001f87a]": "→",
-    "[\U0001f86b\U0001f87b]": "↓",
+    "[\u2b60\U0001f868\U0001f878]": "←",
+    "[\u2b61\U0001f869\U0001f879]": "↑",
+    "[\u2b62\U0001f86a\U0001f87a]": "→",
+    "[\u2b63\U0001f86b\U0001f87b]": "↓",
     "[\U0001f86d\U0001f87d]": "↗",
     "[\U0001f86e\U0001f87e]": "↘",
     r"<input checked[^>]*>": "☒",
@@ -71,6 +75,9 @@ CAPTION_PATTERN = re.compile(
 )
 #: A link, which stays as it is; numbers in brackets; raised numbers after a word too long to be a unit.
 CITATION_PATTERN = re.compile(rf"<a .*?</a>|\[{NUMBERS}\]|(?<=[^\W\d]{{4}})[.,;]?\s?<sup>{NUMBERS}</sup>")
+#: « L’essentiel » becomes a box, unless the box would lack part of it: a heading, a table or a picture.
+SUMMARY_PATTERN = re.compile(r"<h2>[\W\d]*l.essentiel\W*</h2>((?!.*<h\d).+)", re.IGNORECASE)
+CONTINUATION_XPATH = "following-sibling::*[self::h2 or self::table or self::img][1][not(self::h2)]"
 
 
 def convert(content: bytes) -> tuple[list[dict], list[bytes], list[str]]:
@@ -94,6 +101,9 @@ def convert(content: bytes) -> tuple[list[dict], list[bytes], list[str]]:
     for pattern, replacement in REPLACEMENTS.items():
         html = re.sub(pattern, replacement, html)
     root = lxml.html.fragment_fromstring(html, create_parent="div")
+    for link in root.findall(".//a"):  # REPLACEMENTS misses a link that is inside another.
+        if not re.match(KEPT_LINK, link.get("href", "")):
+            link.drop_tag()
     _arrange_lists(root)
     _arrange_pictures(root)
     remarks = [
@@ -183,7 +193,7 @@ def _make_blocks(root: HtmlElement) -> Iterator[dict]:
         elif kind == "table":
             cells = _link_citations(clean_table(html), references)
             yield {"type": kind, "value": {"caption": caption, "cells": cells, "row_titles": False}}
-        elif summary := re.fullmatch(r"<h2>[\W\d]*l.essentiel\W*</h2>((?!.*<h\d).+)", html, re.IGNORECASE):
+        elif (summary := SUMMARY_PATTERN.fullmatch(html)) and not first.xpath(CONTINUATION_XPATH):
             text = _link_citations(summary[1], references)
             yield {"type": "callout", "value": {"tone": "info", "title": "L’essentiel", "text": text}}
         else:

@@ -17,6 +17,7 @@ from lxml import etree
 from lxml.etree import _Element as Element
 
 from cms.core.symbol_fonts import PRIVATE_USE_OFFSET, SYMBOL_FONT_TO_UNICODE, WINGDINGS_TO_UNICODE
+from cms.site.pages.tables import MAX_COLUMNS, MAX_ROWS
 from knowledge.guidelines.word.formats import Formats, Properties, find, is_on, read_properties
 
 PART_PATTERN = re.compile(r"word/(document|styles|numbering|footnotes|endnotes)\d*\.xml")
@@ -54,6 +55,9 @@ MARKS = {
     "//w:instrText[starts-with(normalize-space(), 'EQ ') or starts-with(normalize-space(), 'SYMBOL ') or "
     "contains(., 'FORMDROPDOWN')]": "champ de Word non converti",
     "//w:tc[../w:tc[2]]/w:tbl": "le tableau que contenait cette cellule est mis en lignes",
+    f"//w:tbl[w:tblGrid/w:gridCol[{MAX_COLUMNS + 1}] or w:tr[{MAX_ROWS + 1}]]/descendant::w:r[w:t][1]": (
+        f"tableau de plus de {MAX_COLUMNS} colonnes ou {MAX_ROWS} lignes, à vérifier et à scinder"
+    ),
 }
 #: A table of one column is only a frame if it has one cell, or holds another table.
 FRAME_XPATH = (
@@ -179,11 +183,15 @@ class Preparation:
             if is_bullet
             else marker and (text or find(paragraph, "parent::w:tc"))
         ):
-            paragraph.insert(1, make_run(f"{marker} "))
-        outline, is_title = int(properties.get("outlineLvl", 9)), REFERENCES_TITLE_PATTERN.fullmatch(text)
+            paragraph.insert(1, make_run(marker + ("\t" if text[:3].isdecimal() else "\u00a0")))
+        outline = int(properties.get("outlineLvl", 9))
+        # In many guidelines, a « Référence » that recurs without a heading style is the standard treatment.
+        is_title = REFERENCES_TITLE_PATTERN.fullmatch(text) and (
+            outline < 9 or find(paragraph, "count(//w:p[normalize-space() = $text]) < 2", text=text)
+        )
         if (is_title or (outline < 9 and 0 < len(text) < 250)) and not find(paragraph, "parent::w:tc"):
             paragraph.style, self.is_in_references = f"level{outline % 9}", bool(is_title)
-        elif re.match(r"\[?\d{1,3}\b", f"{marker} {text}".strip()) and (
+        elif re.match(r"\[?\d{1,3}(?![\w-])", f"{marker} {text}".strip()) and (
             self.is_in_references or "bibliograph" in properties.get("name", "").lower()
         ):
             paragraph.style = "reference"

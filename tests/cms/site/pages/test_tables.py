@@ -25,6 +25,7 @@ def test_stored_table_is_unchanged_by_another_save():
     [
         ("<p>J1</p>\n<p>5\nmg</p>", "J1<br>5 mg"),
         ("<ol><li><p>a</p></li><li>b</li></ol><ul><li>c</li></ul>", "1. a<br>2. b<br>• c"),
+        ("<ul><li>a<ul><li>b</li></ul></li><li>c</li></ul>", "• a<br>◦ b<br>• c"),
         ("<table><tr><td>1</td><td>5</td></tr></table>", "1<br>5"),
         ("<strong onclick='x()'>a</strong><script>x()</script><!-- b --><img src=x>", "<b>a</b>"),
         ("<a href='java\tscript:x()'>a</a><a href='/b\"c'>d</a>", 'a<a href="/b&quot;c">d</a>'),
