@@ -12,7 +12,6 @@ import re
 import zipfile
 from collections import Counter
 from collections.abc import Iterator
-from itertools import count
 from pathlib import PurePosixPath
 from textwrap import shorten
 from urllib.parse import urlencode, urljoin, urlsplit
@@ -23,7 +22,6 @@ from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
 from django.db.models import Model, Q
-from django.urls import is_valid_path
 from django.utils.functional import cached_property
 from django.utils.text import slugify
 from wagtail.contrib.redirects.models import Redirect
@@ -35,6 +33,7 @@ from wagtail.utils.file import hash_filelike
 
 from cms.backoffice.file_types import CORRUPT_ARCHIVE_ERRORS
 from cms.core.cleaners import MAX_URL_LENGTH, fold_text
+from cms.core.page_addresses import find_free_slug, is_view_path
 from cms.site.pages.images.image_uploads import SafeImageField
 from cms.site.pages.models import (
     EventIndexPage,
@@ -250,12 +249,9 @@ class Importer:
                 NewsPage(category=self.get_category(post)) if post.type == "post" else self.make_event(post)
             )
         parent = Page.objects.select_for_update(of=("self",)).get(pk=parent.pk)
-        base = slugify(fold_text(post.slug or post.title))[:200] or f"page-{post.id}"
-        for number in count(1):
-            page.slug = base if number == 1 else f"{base}-{number}"
-            is_reserved = parent.pk == self.home.pk and _is_view_path(f"/{page.slug}/")
-            if not is_reserved and not parent.get_children().filter(slug=page.slug).exists():
-                break
+        page.slug = find_free_slug(
+            parent, slugify(fold_text(post.slug or post.title))[:200] or f"page-{post.id}"
+        )
         page.title, page.owner, page.live = post.title, self.batch.created_by, False
         self.remember(post.key, parent.add_child(instance=page), post)
 
@@ -409,7 +405,7 @@ class Importer:
             return True
         if (
             len(old_path) > MAX_PATH_LENGTH
-            or _is_view_path(f"{old_path}/")
+            or is_view_path(f"{old_path}/")
             or Page.objects.live().filter(url_path=f"{self.home.url_path}{old_path[1:]}/").exists()
             or Redirect.objects.filter(old_path=old_path).exists()
         ):
@@ -420,8 +416,3 @@ class Importer:
 
 def _get_path(page: Page) -> str:
     return page.get_url_parts()[2]
-
-
-def _is_view_path(path: str) -> bool:
-    match = is_valid_path(path)
-    return bool(match) and match.url_name != "wagtail_serve"
