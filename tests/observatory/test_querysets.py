@@ -35,7 +35,13 @@ pytestmark = pytest.mark.django_db
 
 
 def edition(year=2025, number=1, kind="rapport", published=True):
-    content = {"title": f"{kind} {year} v{number}", "headlines": [], "chapters": [], "annexes": []}
+    content = {
+        "title": f"{kind} {year} v{number}",
+        "year": year,
+        "headlines": [],
+        "chapters": [],
+        "annexes": [],
+    }
     return Edition.objects.create(
         kind=kind, year=year, number=number, content=content, published_on=day(0) if published else None
     )

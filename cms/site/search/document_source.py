@@ -22,7 +22,7 @@ from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.pages.models import Theme
 from cms.site.pages.restrictions.public_documents import get_public_documents
 from cms.site.search import registry
-from cms.site.search.document_texts import delete_obsolete_texts, get_current_texts
+from cms.site.search.document_texts import delete_obsolete_texts
 from cms.site.search.index_updates import refresh_on_commit
 from cms.site.search.models import DocumentText
 
@@ -61,10 +61,9 @@ def refresh_document_entries(ids: Iterable[int]) -> None:
 def get_document_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
     """Yield an entry for each of these documents that is public, and delete their obsolete texts."""
     delete_obsolete_texts(ids)
-    documents = list(get_public_documents().filter(pk__in=ids).prefetch_related("tags"))
-    texts = get_current_texts().in_bulk(ids)
+    documents = get_public_documents().filter(pk__in=ids).select_related("file_text").defer("file_text__text")
     metadata_by_id = ChainMap(*(provider(list(ids)) for provider in _metadata_providers))
-    for document in documents:
+    for document in documents.prefetch_related("tags"):
         name = PurePath(document.filename).stem.replace("-", " ").replace("_", " ")
         tags = " ".join(tag.name for tag in document.tags.all())
         metadata = metadata_by_id.get(document.pk, DocumentMetadata())
@@ -80,7 +79,7 @@ def get_document_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
             audience=metadata.audience,
             themes=metadata.themes,
             date=metadata.date,
-            file_text=texts.get(document.pk),
+            file_text=getattr(document, "file_text", None),
         )
 
 

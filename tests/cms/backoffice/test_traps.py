@@ -34,7 +34,6 @@ pytestmark = pytest.mark.django_db
 
 NOT_EXPORTED = {
     "declaredactivity": "Facilities declare these figures on the promise that they stay in the back office.",
-    "edition": "It has no list: editions are shown, and downloaded, on the page of their report.",
 }
 
 
