@@ -75,6 +75,7 @@ class HeroBlock(SectionBlock):
 
     class Meta:
         label = "En-tête"
+        label_format = "{title} {text}"
         icon = "home"
         template = "cms/site/pages/includes/hero.html"
         description = "Le grand titre de la page, avec une photo, la recherche ou des boutons."
@@ -367,8 +368,10 @@ class SignUpBlock(SectionBlock):
     course = blocks.ChoiceBlock(
         label="événement ou formation",
         choices=get_course_choices,
+        required=False,
         search_index=False,
-        help_text="Pour figurer dans cette liste, un événement doit être publié avec ses inscriptions.",
+        help_text="Pour figurer dans cette liste, un événement doit être publié avec ses inscriptions. "
+        "En attendant, laissez vide : la page dit qu’elles ne sont pas ouvertes.",
     )
 
     class Meta:

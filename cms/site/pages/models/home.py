@@ -55,6 +55,7 @@ class ComposedPage(BasePage):
         return super().get_context(request, *args, **kwargs) | {
             "block_runs": [(is_section, list(run)) for is_section, run in runs],
             "block_types": {block.block_type for block in self.body},
+            "has_sign_up": any(block.value["course"] for block in self.body.blocks_by_name("sign_up")),
         }
 
     @property

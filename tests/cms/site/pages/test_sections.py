@@ -89,6 +89,17 @@ def test_sign_up_shows_the_form_of_a_public_course_only(client, site, course):
     assert "En préparation" not in text
 
 
+def test_sign_up_may_wait_for_its_event_and_then_has_no_button(client, site, course):
+    compose(site.home, ("hero", {}), ("sign_up", {"title": "Inscription"}))
+    body = HomePage.objects.get().body
+    body[1].block.clean(body[1].value)
+    text = client.get("/").text
+    assert "Les inscriptions ne sont pas ouvertes." in text
+    assert 'href="#inscription"' not in text
+    compose(site.home, ("hero", {}), ("sign_up", {"course": course.pk}))
+    assert 'href="#inscription"' in client.get("/").text
+
+
 def test_courses_disappear_with_their_module(client, site, course, switch_off):
     compose(site.home, ("courses", {}), ("sign_up", {"course": course.pk}))
     switch_off(Module.TRAINING)
