@@ -28,6 +28,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from cms.core.primary_keys import parse_pk
+from cms.site.pages.sections.site_section_creation import get_add_page_url
 from newsletter.audiences.services.recipients import REASON_SUBSCRIBED, get_candidates
 from newsletter.issues import services
 from newsletter.issues.editor_actions import EDITOR_ACTIONS
@@ -141,8 +142,8 @@ class NewsletterInspectView(RecordInspectView):
     @property
     def header_buttons(self):
         buttons, url = list(super().header_buttons), get_new_issue_url()
+        url = f"{url}?lettre={self.object.pk}" if url else get_add_page_url(IssuePage, self.request.user)
         if url and self.object.in_use:
-            url = f"{url}?lettre={self.object.pk}"
             buttons.append(PrimaryButton("Écrire un numéro", url=url, icon_name="plus"))
         if self.request.user.has_perm("audiences.view_subscriptionpreference"):
             url = reverse("subscriptionpreference:index", query={"newsletter": self.object.pk})

@@ -20,7 +20,7 @@ from cms.site.editorial import crisis_kit
 from cms.site.editorial.crisis_kit import Audience, CrisisPart
 from cms.site.editorial.models import Crisis, CrisisPage
 from cms.site.pages.models import NetworkSettings
-from cms.site.pages.sections.site_section_creation import create_missing_sections
+from cms.site.pages.sections.site_section_creation import get_or_create_section
 from newsletter.audiences.models import Contact
 from newsletter.audiences.services.recipients import (
     KIND_LABELS,
@@ -188,9 +188,7 @@ def ensure_live_index_page(user: User) -> NewsletterIndexPage:
     The revision published is the last published one, or else the first. A draft that nobody approved stays a
     draft.
     """
-    if not NewsletterIndexPage.objects.exists():
-        create_missing_sections(names=[NewsletterIndexPage._meta.label_lower], user=user)
-    page = NewsletterIndexPage.objects.get()
+    page = get_or_create_section(NewsletterIndexPage, user)
     if not page.live:
         published = PageLogEntry.objects.filter(page=page, action="wagtail.publish").values("revision")
         versions = page.revisions.order_by("pk")

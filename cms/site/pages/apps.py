@@ -8,6 +8,8 @@ class PagesConfig(AppConfig):
     verbose_name = "Pages"
 
     def ready(self):
+        from wagtail.signals import page_published
+
         from cms.ops.backup import excluded_data
         from cms.patches.access import page_copied
         from cms.site.pages import agenda
@@ -16,6 +18,7 @@ class PagesConfig(AppConfig):
         from cms.site.pages.images.image_crops import keep_top_of_portrait
         from cms.site.pages.layout import banners
         from cms.site.pages.layout import identity as identity  # The import registers the sender identity.
+        from cms.site.pages.sections.site_section_creation import publish_section_of
         from cms.site.pages.serving import scheduled_changes
 
         # Wagtail stores shared passwords in plain text, so backups leave them out. After a restore, the
@@ -23,6 +26,7 @@ class PagesConfig(AppConfig):
         for table in ("wagtailcore_pageviewrestriction", "wagtailcore_collectionviewrestriction"):
             excluded_data.redact_columns(table, where="password <> ''", password="''")  # noqa: S106
         page_copied.connect(copy_restrictions)
+        page_published.connect(publish_section_of)
         pre_save.connect(keep_top_of_portrait, sender="wagtailimages.Image")
         renditions.connect_signals()
         scheduled_changes.register(banners.get_next_change)

@@ -27,6 +27,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.modules import get_hidden_page_types
 from cms.site.pages.layout.menu_and_footer import get_site_frame
 from cms.site.pages.models import NetworkSettings, NewsCategory, NewsIndexPage, Theme
+from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.sections import site_section_creation, site_sections
 
 if TYPE_CHECKING:
@@ -166,6 +167,11 @@ class SiteSectionsView(WagtailAdminTemplateMixin, TemplateView):
     def sections(self):
         return site_sections.get_sections_with_pages()
 
+    @cached_property
+    def needed_section(self) -> site_sections.SiteSection | None:
+        """The section whose first page the user came to add, which the `pour` parameter names."""
+        return next((row for row, _ in self.sections if row.name == self.request.GET.get("pour")), None)
+
     def missing(self) -> list[site_sections.SiteSection]:
         return [section for section, page in self.sections if page is None]
 
@@ -183,10 +189,14 @@ class SiteSectionsView(WagtailAdminTemplateMixin, TemplateView):
             "form": kwargs.get("form") or SiteSectionsForm(self.missing()),
             "present": [(section, page) for section, page in self.sections if page],
             "in_menu": self.get_pages_in_menu(),
+            "has_own_menu": bool(MenuAndFooterSettings.for_network(NetworkSettings.current()).menu),
             "home_url": site_sections.get_home_page().full_url,
         }
 
     def post(self, request, *args, **kwargs):
+        if self.needed_section:
+            page = site_section_creation.get_or_create_section(self.needed_section.page, request.user)
+            return HttpResponseRedirect(reverse("wagtailadmin_pages:add_subpage", args=[page.pk]))
         form = SiteSectionsForm(self.missing(), request.POST)
         if not form.is_valid():
             return self.render_to_response(self.get_context_data(form=form))

@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable, Iterator
 from html import escape
 from itertools import groupby
+from textwrap import shorten
 from typing import NamedTuple
 from urllib.parse import unquote
 
@@ -100,10 +101,10 @@ class Converter:
         elif tag == "table" and not element.xpath(STRAY_TEXT_XPATH):
             yield from self.convert_table(element)
         elif tag == "blockquote" and not element.xpath(".//a | .//img | .//li") and _get_text(element):
-            author = _pop_text(element, "cite")[:120]
+            author = abridge(_pop_text(element, "cite"), 120, self.warn)
             yield "quote", {"text": _get_text(element).strip('«»“”" \u00a0'), "author": author}
         elif tag == "details" and not element.xpath(".//table | .//details"):
-            title = _pop_text(element, "summary")[:160] or "En savoir plus"
+            title = abridge(_pop_text(element, "summary"), 160, self.warn) or "En savoir plus"
             blocks = list(self.convert_children(element))
             text = "".join(value for kind, value in blocks if kind == "paragraph")
             yield "accordion", {"folds": [{"title": title, "text": re.sub(r"<(/?)h[23]>", r"<\1p>", text)}]}
@@ -214,7 +215,7 @@ class Converter:
             return escape(alt)
         target = self.resolve(element.get("data-src") or element.get("src", ""))
         if target.kind == "image":
-            alt = (alt or target.description)[:255]
+            alt = abridge(alt or target.description, 255, self.warn)
             image = {"image": target.pk, "alt_text": alt, "decorative": not alt}
             self.media.append(("picture", {"image": image, "caption": ""}))
         else:
@@ -230,7 +231,7 @@ class Converter:
             watch_url = re.sub(
                 r"youtube(?:-nocookie)?\.com/embed/([\w-]+).*", r"youtube.com/watch?v=\1", target.url
             )
-            return "video", {"title": title[:120] or "Vidéo", "url": watch_url}
+            return "video", {"title": abridge(title, 120, self.warn) or "Vidéo", "url": watch_url}
         if not target.kind:
             self.warn(f"Le contenu intégré {target.url[:150]} devient un lien.")
         return self.make_link(url, title or target.description or url)
@@ -245,6 +246,14 @@ class Converter:
         if 0 < len(label) <= 80 and re.match("https?://", target.url):
             return "button", {"label": label, "page": None, "url": target.url}
         return self.make_link(link.get("href", ""), label)
+
+
+def abridge(text: str, width: int, warn: Callable[[str], None]) -> str:
+    """Return a text that fits a field. A longer one is cut between two words, and reported."""
+    if len(text) <= width:
+        return text
+    warn(f"Une légende, un titre ou un résumé est abrégé à {width} caractères.")
+    return shorten(text, width, placeholder="…")
 
 
 def _escape_text(text: str | None) -> str:

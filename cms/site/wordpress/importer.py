@@ -12,8 +12,8 @@ import re
 import zipfile
 from collections import Counter
 from collections.abc import Iterator
+from functools import partial
 from pathlib import PurePosixPath
-from textwrap import shorten
 from urllib.parse import urlencode, urljoin, urlsplit
 
 from django.conf import settings
@@ -32,7 +32,7 @@ from wagtail.models import Collection, CollectionViewRestriction, Page
 from wagtail.utils.file import hash_filelike
 
 from cms.backoffice.file_types import CORRUPT_ARCHIVE_ERRORS
-from cms.core.cleaners import MAX_URL_LENGTH, fold_text
+from cms.core.cleaners import MAX_URL_LENGTH, fold_text, normalize_line
 from cms.core.page_addresses import find_free_slug, is_view_path
 from cms.site.pages.images.image_uploads import SafeImageField
 from cms.site.pages.models import (
@@ -46,8 +46,9 @@ from cms.site.pages.models import (
     StandardPage,
 )
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
-from cms.site.pages.sections.site_section_creation import create_missing_sections
+from cms.site.pages.sections.site_section_creation import get_or_create_section, publish_new_section
 from cms.site.pages.sections.site_sections import get_home_page
+from cms.site.wordpress.content import abridge
 from cms.site.wordpress.menus import build_menu
 from cms.site.wordpress.models import MENU_KEY, ImportedItem, WordPressImport
 from cms.site.wordpress.plan import EVENT_TYPE, LIST_SLUGS, File, Plan, Section, format_counts
@@ -179,11 +180,8 @@ class Importer:
     def get_index(self, post_type: str) -> Page:
         """Return the news section or the agenda. If it has never been published, it is now."""
         if post_type not in self.indexes:
-            model = INDEX_MODELS[post_type]
-            create_missing_sections(names=[model._meta.label_lower], user=self.batch.created_by)
-            index = self.indexes[post_type] = model.objects.get()
-            if not index.live and not index.first_published_at:
-                (index.latest_revision or index.save_revision()).publish()
+            self.indexes[post_type] = get_or_create_section(INDEX_MODELS[post_type], self.batch.created_by)
+            publish_new_section(self.indexes[post_type])
         return self.indexes[post_type]
 
     def replace_legal_page(self, post: Post) -> bool:
@@ -289,14 +287,22 @@ class Importer:
             return
         file = self.plan.get_thumbnail(post)
         image = self.get_record(file.key) if file else None
+        warn = partial(self.plan.warn, post)
+        excerpt = abridge(
+            normalize_line(post.excerpt),
+            400 if post.type == "page" else 300,
+            partial(warn, section=Section.MINOR),
+        )
         if post.type == "post":
-            page.summary, page.image = shorten(post.excerpt, 300, placeholder="…"), image
-            page.image_caption = file.caption.partition("©")[0].strip()[:250] if file and image else ""
+            page.summary, page.image = excerpt, image
+            page.image_caption = (
+                abridge(file.caption.partition("©")[0].strip(), 250, warn) if file and image else ""
+            )
             page.published_on = post.date.date() if post.date and post.status != "draft" else None
         elif post.type == EVENT_TYPE:
-            page.share_image, page.summary = image, shorten(post.excerpt, 300, placeholder="…")
+            page.share_image, page.summary = image, excerpt
         else:
-            page.share_image, page.introduction = image, shorten(post.excerpt, 400, placeholder="…")
+            page.share_image, page.introduction = image, excerpt
         page.body = page.body.stream_block.to_python(body)
         page.search_description = post.get_meta("_yoast_wpseo_metadesc")
         revision = page.save_revision(user=self.batch.created_by, clean=False)
@@ -336,7 +342,7 @@ class Importer:
             return
         if layout.menu:
             self.plan.warn("Menu", "Le site a déjà son menu : il est conservé.", Section.LEFT_OUT)
-        elif menu := build_menu(self.plan, self.get_menu_link):
+        elif menu := build_menu(self.plan, self.get_menu_link, self.indexes.values()):
             layout.menu = menu
             layout.save()
             self.remember(MENU_KEY, layout)

@@ -2,9 +2,12 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from uuid import uuid4
 
+from wagtail.models import Page
+
+from cms.site.pages.layout.menu_and_footer import iter_page_ids
 from cms.site.wordpress.plan import Plan, Section
 from cms.site.wordpress.wxr import Post
 
@@ -12,12 +15,13 @@ from cms.site.wordpress.wxr import Post
 MAX_ENTRIES, MAX_SUBENTRIES = 8, 10
 
 
-def build_menu(plan: Plan, get_link: Callable[[Post], dict]) -> list[dict]:
+def build_menu(plan: Plan, get_link: Callable[[Post], dict], lists: Collection[Page]) -> list[dict]:
     """Return the blocks of the main menu, which has two levels, and report what it leaves out.
 
     Args:
         get_link: Returns the value of the link block for a menu item or a page. It has neither a page nor a
             URL if it leads nowhere.
+        lists: The news section and the agenda. They keep a place in the menu, whatever it had.
     """
     branches: dict[str, list[dict]] = {}
     entries = []
@@ -28,10 +32,30 @@ def build_menu(plan: Plan, get_link: Callable[[Post], dict]) -> list[dict]:
             entries.append({"label": link["label"][:40], "page": link["page"], "links": branch})
         if parent in branches or link["url"]:  # An entry cannot lead to another site, but its submenu can.
             branch.append(link)
-    entries = [
-        {**entry, "links": _make_blocks(plan, "item", entry["links"], MAX_SUBENTRIES)} for entry in entries
+    entries = _drop_repeats(
+        [{**entry, "links": _make_blocks(plan, "item", entry["links"], MAX_SUBENTRIES)} for entry in entries]
+    )
+    room = MAX_ENTRIES - len(lists)
+    linked = set(iter_page_ids(entries[:room]))
+    entries[room:room] = [
+        {"label": page.title[:40], "page": page.pk, "links": []}
+        for page in lists
+        if entries and page.pk not in linked
     ]
-    return _make_blocks(plan, "entry", entries, MAX_ENTRIES)
+    return _make_blocks(plan, "entry", _drop_repeats(entries), MAX_ENTRIES)
+
+
+def _drop_repeats(entries: list[dict]) -> list[dict]:
+    """Leave out the entries without a submenu whose page, or label, an earlier link has."""
+    return [
+        entry
+        for rank, entry in enumerate(entries)
+        if entry["links"]
+        or not any(
+            other["page"] and (other["page"] == entry["page"] or other["label"] == entry["label"])
+            for other in entries[:rank]
+        )
+    ]
 
 
 def _select_items(plan: Plan) -> list[Post]:

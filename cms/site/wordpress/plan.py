@@ -443,6 +443,9 @@ class Plan:
                 location[1] or url, kind, location[0], source.description if kind == "image" else source.title
             )
 
+        file = self.get_thumbnail(post)
+        if post.get_meta("_thumbnail_id") not in ("", "0", "-1") and not (file and locate(file)):
+            self.warn(post, "Son image mise en avant est manquante.")
         return Converter(resolve, partial(self.warn, post)).convert(self.html[post.id])
 
     def preview(self) -> tuple[list[str], list[Note]]:

@@ -4,15 +4,23 @@ from django.urls import reverse
 from django.utils.html import format_html
 from wagtail.admin.panels import FieldPanel, FieldRowPanel
 from wagtail.admin.ui.tables import Column
+from wagtail.admin.widgets.button import HeaderButton
 
 from cms.backoffice.display import Tone, status_tag
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
-from knowledge.models import Drug
+from cms.site.pages.sections.site_section_creation import get_add_page_url
+from knowledge.models import Drug, DrugSheetPage
 
 
 class DrugInspectView(RecordInspectView):
+    @property
+    def header_buttons(self):
+        url = get_add_page_url(DrugSheetPage, self.request.user)
+        adding = [HeaderButton("Ajouter une fiche", url=url, icon_name="plus")] if url else []
+        return [*super().header_buttons, *adding]
+
     def get_sections(self):
         return [*super().get_sections(), self.sheets()]
 

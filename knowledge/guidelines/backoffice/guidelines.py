@@ -20,6 +20,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import format_count, french_date
 from cms.site.pages.models import Theme
+from cms.site.pages.sections.site_section_creation import get_add_page_url
 from knowledge.guidelines.backoffice.guideline_actions import GUIDELINE_ACTION_VIEWS, AskDeclarationsView
 from knowledge.guidelines.backoffice.guideline_detail import GuidelineInspectView, public_status_label
 from knowledge.guidelines.backoffice.pdf_guidelines import PublishPdfView
@@ -27,7 +28,7 @@ from knowledge.guidelines.backoffice.word_import import WordImportView, WordVers
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.rules import REMINDER_OFFSETS, PublicStatus, State
 from knowledge.guidelines.services import validation_checks
-from knowledge.models import GuidelineIndexPage, GuidelinePage
+from knowledge.models import GuidelinePage
 
 CHECKBOXES_WIDGET = forms.CheckboxSelectMultiple
 
@@ -86,10 +87,8 @@ class GuidelineFilterSet(WagtailFilterSet):
 class GuidelineIndexView(RecordIndexView):
     @property
     def header_buttons(self):
-        index = GuidelineIndexPage.objects.first()
-        if index is None or not index.permissions_for_user(self.request.user).can_add_subpage():
+        if not (url := get_add_page_url(GuidelinePage, self.request.user)):
             return []
-        url = reverse("wagtailadmin_pages:add", args=["knowledge", "guidelinepage", index.pk])
         return [
             HeaderButton(WordImportView.label, url=reverse("guideline:importer"), icon_name="upload"),
             HeaderButton("Ajouter un référentiel", url=url, icon_name="plus"),

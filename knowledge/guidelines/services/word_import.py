@@ -20,6 +20,7 @@ from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import MEGABYTE, ResourceLimits, read_with_limits
 from cms.imports.file_validation import OLE_SIGNATURE
+from cms.site.pages.sections.site_section_creation import get_or_create_section
 from knowledge.guidelines.rules import State
 from knowledge.guidelines.sections import get_sections, is_summary
 from knowledge.guidelines.services.states import lock_guideline
@@ -106,8 +107,8 @@ def import_word_file(
 
 
 def _create_guideline(title: str, user: User) -> GuidelineLifecycle:
-    index = GuidelineIndexPage.objects.select_for_update().first()
-    if index is None or not index.permissions_for_user(user).can_add_subpage():
+    index = get_or_create_section(GuidelineIndexPage, user)
+    if not index.permissions_for_user(user).can_add_subpage():
         raise BusinessRuleError("Vous ne pouvez pas ajouter de page à la rubrique des référentiels.")
     if index.get_children().filter(draft_title=title).exists():
         raise BusinessRuleError(f"« {title} » existe déjà : ouvrez-le pour importer sa nouvelle version.")

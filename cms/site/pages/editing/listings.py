@@ -3,8 +3,6 @@
 from django.db.models import F, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
-from django.urls import reverse
-from django.utils.functional import cached_property
 from django.views import View
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
@@ -16,6 +14,7 @@ from wagtail.models import Page
 
 from cms.backoffice.search import search_words
 from cms.site.pages.models import EventPage, NewsPage
+from cms.site.pages.sections.site_section_creation import get_add_page_url
 from cms.site.pages.sections.site_sections import get_home_page
 
 
@@ -35,23 +34,12 @@ class SectionIndexView(IndexView):
 
     base_filterset_class = WagtailFilterSet
 
-    @cached_property
-    def parent_model(self):
-        return self.model.allowed_parent_page_models()[0]
-
     @property
     def add_item_label(self) -> str:
-        return self.parent_model.add_label
+        return self.model.allowed_parent_page_models()[0].add_label
 
     def get_add_url(self) -> str | None:
-        """Return the URL of the form for a new page, or of the screen that creates the missing parent."""
-        parent = self.parent_model.objects.first()
-        if parent is None:
-            return reverse("site_sections:index")
-        if not parent.permissions_for_user(self.request.user).can_add_subpage():
-            return None
-        options = self.model._meta
-        return reverse("wagtailadmin_pages:add", args=[options.app_label, options.model_name, parent.pk])
+        return get_add_page_url(self.model, self.request.user)
 
     def order_queryset(self, queryset: QuerySet) -> QuerySet:
         """List the drafts, which have no date yet, above the latest news."""

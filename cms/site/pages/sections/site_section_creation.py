@@ -1,4 +1,4 @@
-"""Creation of the missing site sections, as drafts under the home page."""
+"""Creation of the missing site sections, as drafts under the home page, and their first publication."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from collections.abc import Collection
 from typing import TYPE_CHECKING
 
 from django.db import transaction
+from django.urls import reverse
 from wagtail.models import Page
 
 from cms.core.errors import BusinessRuleError
@@ -43,6 +44,45 @@ def create_missing_sections(*, names: Collection[str], user: AbstractUser | None
         if page is None and section.name in names:
             created.append(_create_draft(section, home, user))
     return created
+
+
+def get_or_create_section(model: type[Page], user: AbstractUser | None) -> Page:
+    """Return the page of a section, created as a draft if it has none.
+
+    The home page stays locked until the caller's transaction ends, so concurrent callers take turns.
+    """
+    create_missing_sections(names=[model._meta.label_lower], user=user)
+    return model.objects.get()
+
+
+def publish_new_section(page: Page) -> None:
+    """Publish a section as it was created, unless it has been published before or is scheduled.
+
+    A later draft, which nobody has approved, stays a draft.
+    """
+    if not (page.live or page.first_published_at or page.scheduled_revision):
+        (page.revisions.order_by("pk").first() or page.specific.save_revision()).publish()
+
+
+def publish_section_of(instance: Page, **kwargs: object) -> None:
+    """Publish the list that a page belongs to, such as the agenda, so that its breadcrumb leads somewhere."""
+    if getattr((parent := instance.get_parent()) and parent.specific_class, "add_label", ""):
+        publish_new_section(parent)
+
+
+def get_add_page_url(model: type[Page], user: AbstractUser) -> str | None:
+    """Return the URL that adds a page of this type to its section, or None if the user may not.
+
+    While the section is missing, it leads to the screen that creates it and then opens the editor.
+    """
+    section_model = model.allowed_parent_page_models()[0]
+    section = section_model.objects.first()
+    parent = section or site_sections.get_home_page()
+    if not (parent and parent.permissions_for_user(user).can_add_subpage()):
+        return None
+    if section is None:
+        return f"{reverse('site_sections:index')}?pour={section_model._meta.label_lower}"
+    return reverse("wagtailadmin_pages:add", args=[model._meta.app_label, model._meta.model_name, section.pk])
 
 
 def _create_draft(section: site_sections.SiteSection, home: Page, user: AbstractUser | None) -> Page:

@@ -30,8 +30,14 @@ def test_news_list_shows_drafts_then_the_latest_news(officer, site):
     assert get_titles(officer.get(reverse("news:index"))) == ["Brouillon", "Nouvelle 2", "Nouvelle 1"]
 
 
-def test_add_button_leads_to_site_sections_while_there_is_no_agenda(officer, site):
-    assert reverse("site_sections:index") in officer.get(reverse("events:index")).text
+def test_add_button_creates_the_missing_agenda_and_opens_the_editor(officer, site):
+    url = officer.get(reverse("events:index")).context["add_url"]
+    assert "Créer la rubrique et continuer" in officer.get(url).text
+    assert not EventIndexPage.objects.exists()
+    for _ in range(2):
+        editor_url, _status = officer.post(url, follow=True).redirect_chain[-1]
+    agenda = EventIndexPage.objects.not_live().get()
+    assert editor_url == reverse("wagtailadmin_pages:add", args=["pages", "eventpage", agenda.pk])
 
 
 def test_event_search_ignores_accents_and_can_be_sorted_by_date(officer, site):

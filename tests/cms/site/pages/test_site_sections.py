@@ -3,14 +3,17 @@
 import pytest
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management import call_command
+from django.urls import reverse
 from wagtail.models import Page, PageLogEntry, get_page_models
 
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.site.pages.models import BasePage, FaqPage, HomePage, StandardPage
+from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.sections import site_sections
 from cms.site.pages.sections.site_section_creation import create_missing_sections
 from knowledge.models import DrugIndexPage, DrugSheetPage, GuidelineIndexPage
+from tests.knowledge import sheets
 from tests.public_site import publish
 
 SCREEN = "/admin/rubriques/"
@@ -99,6 +102,30 @@ def test_new_drug_section_allows_drug_sheet_children(new_site):
     (section,) = create_missing_sections(names=["knowledge.drugindexpage"])
     assert isinstance(section, DrugIndexPage)
     assert DrugSheetPage in section.specific_class.allowed_subpage_models()
+
+
+def test_first_sheet_publishes_its_section_without_its_unapproved_draft_and_only_once(site):
+    (section,) = create_missing_sections(names=["knowledge.drugindexpage"])
+    section.introduction = "Pas encore relu"
+    section.save_revision()
+    sheets.sheet(section, sheets.drug()).save_revision().publish()
+    section = DrugIndexPage.objects.get()
+    assert (section.live, section.introduction, section.has_unpublished_changes) == (True, "", True)
+    section.unpublish()
+    DrugSheetPage.objects.get().save_revision().publish()
+    assert not DrugIndexPage.objects.get().live
+
+
+def test_drug_offers_its_first_sheet_while_there_is_no_section(editor, site):
+    assert (
+        "?pour=knowledge.drugindexpage" in editor.get(reverse("drugs:inspect", args=[sheets.drug().pk])).text
+    )
+
+
+def test_place_in_the_menu_is_promised_only_while_the_menu_is_the_default_one(officer, site):
+    assert "Dans le menu dès sa publication" in officer.get(SCREEN).text
+    MenuAndFooterSettings(menu=[("entry", {"label": "Réseau", "page": site.about})]).save()
+    assert "Dans le menu dès sa publication" not in officer.get(SCREEN).text
 
 
 def test_duplicate_section_registration_is_rejected():

@@ -27,11 +27,14 @@ from tests import factories
 from tests.images import png
 from tests.public_site import make_site
 from tests.wordpress_export import (
+    SITE,
     UPLOADS,
     make_archive,
     make_attachment,
     make_export,
     make_item,
+    make_menu_item,
+    make_meta,
     make_site_files,
 )
 
@@ -255,3 +258,35 @@ def test_redirect_import_accepts_a_path_as_destination(settings):
     settings.SITE_URL = "https://reseau.invalid"
     content = _convert_to_csv("redirections.csv", b"de;vers\n/blog/;/actualites/\n")
     assert content.split()[1] == b"https://reseau.invalid/blog/,https://reseau.invalid/actualites/"
+
+
+def test_full_menu_keeps_the_news_and_repeats_nothing(run):
+    items = [
+        make_item(1, "Nouvelle", "/2024/03/nouvelle/", "Texte"),
+        make_menu_item(2, "Page 10", url=f"{SITE}/"),
+    ]
+    for number in range(10, 20):
+        items += [
+            make_item(number, f"Page {number}", f"/page-{number}/", "Texte", kind="page"),
+            make_menu_item(number + 10, page=number),
+        ]
+    run(export=make_export(items), archive=make_archive({}))
+    assert [label for label, *_ in get_menu()] == [
+        *(f"Page {number}" for number in range(10, 17)),
+        "Actualités",
+    ]
+
+
+def test_lost_featured_image_and_shortened_caption_are_to_be_completed(run):
+    captioned = make_attachment(3, "a.png").replace("<![CDATA[]]></excerpt", f"{'Pharetra ' * 40}</excerpt")
+    items = [
+        make_item(1, "Légendé", "/legende/", "Texte", extra=make_meta("_thumbnail_id", 3)),
+        make_item(2, "Sans image", "/sans-image/", "Texte", extra=make_meta("_thumbnail_id", 4)),
+        captioned,
+        make_attachment(4, "perdue.png"),
+    ]
+    batch = run(export=make_export(items), archive=make_archive({"a.png": png()}))
+    assert NewsPage.objects.get(slug="legende").image_caption.endswith("Pharetra…")
+    to_complete = str([row for row in batch.notes if row["section"] == "Pages à compléter"])
+    assert "abrégé à 250" in to_complete
+    assert to_complete.count("mise en avant est manquante") == 1
