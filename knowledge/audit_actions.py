@@ -15,7 +15,7 @@ GUIDELINE_ACTION_LABELS = {
     "knowledge.send_back": "Renvoyé aux auteurs",
     "knowledge.validate": "Validation",
     "knowledge.publish": "Publication d’une version",
-    "knowledge.publish_pdf": "Publication d’un PDF validé hors du site",
+    "knowledge.publish_pdf": "Publication d’une version validée hors du site",
     "knowledge.revise": "Révision ouverte",
     "knowledge.withdraw": "Retrait",
     "knowledge.dispatch": "Diffusion",

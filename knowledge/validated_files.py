@@ -40,7 +40,8 @@ def get_file_lock_reason(file: Model, user: User) -> str:
     ):
         return (
             f"Ce PDF est la version {version.number} de « {version.page} » et ne peut pas être modifié. Pour "
-            "une nouvelle version, cliquez sur « Publier un PDF validé » dans le suivi du référentiel."
+            "une nouvelle version, cliquez sur « Publier une version validée hors du site » dans "
+            "le suivi du référentiel."
         )
     page_ids = [
         int(key) for key in ReferenceIndex.get_references_to(file).values_list("object_id", flat=True)
@@ -124,15 +125,17 @@ class ValidatedImageForm(ValidatedFileFormMixin, ImageForm):
 def refuse_deletion(instance: Model, **kwargs) -> None:
     """Raise PermissionDenied when a staff user deletes a file used in a validated text.
 
-    Wagtail does not display the reason, so it is also added as a message.
+    Wagtail does not display the reason, so it is added as a message, which the confirmation page shows.
     """
     user = get_active_log_context().user
     if user and (reason := get_file_lock_reason(instance, user)):
         if context.request:
             messages.error(context.request, reason)
+            context.request.is_refusal_explained = True
         raise PermissionDenied(reason)
 
 
 def connect_signals() -> None:
+    ReferenceIndex.register_model(GuidelineVersion)  # Its PDF then counts as used.
     for model in (get_image_model(), get_document_model()):
         pre_delete.connect(refuse_deletion, sender=model)

@@ -2,6 +2,7 @@
 
 from django.shortcuts import redirect
 from wagtail import hooks
+from wagtail.admin.admin_url_finder import AdminURLFinder, ModelAdminURLFinder, register_admin_url_finder
 
 from cms.backoffice.bulk_actions import limit_to_filtered_list
 from knowledge.drugs.backoffice import report_hooks as report_hooks
@@ -20,6 +21,16 @@ from knowledge.other_networks.backoffice.networks import other_network_viewset
 from knowledge.other_networks.backoffice.shared_items import shared_item_viewset
 
 hooks.register("register_bulk_action", limit_to_filtered_list(PublishPdfsBulkAction))
+
+
+class VersionURLFinder(ModelAdminURLFinder):
+    """The link to a guideline from the list of the places where its PDF is used."""
+
+    def get_edit_url(self, instance):
+        return AdminURLFinder(self.user).get_edit_url(instance.page)
+
+
+register_admin_url_finder(GuidelineVersion, VersionURLFinder)
 
 
 @hooks.register("register_admin_viewset")

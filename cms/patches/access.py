@@ -4,6 +4,7 @@ from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.dispatch import Signal
+from django.shortcuts import redirect
 from django.utils.module_loading import import_string
 from wagtail.actions.copy_page import CopyPageAction
 from wagtail.admin import auth
@@ -96,7 +97,10 @@ def log_permission_denied(original, request):
     """Log a denied admin page (ASVS 16.3.2).
 
     Wagtail turns PermissionDenied into a redirect, which neither a middleware nor the 403 view can recognise.
+    A refusal that is not about rights has queued its own message, and goes back to the page it came from.
     """
+    if getattr(request, "is_refusal_explained", False):
+        return redirect(request.get_full_path())
     response = original(request)  # For an Ajax request this raises, and the 403 view logs it.
     log_access_denied(request)
     return response

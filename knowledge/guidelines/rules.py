@@ -17,7 +17,6 @@ from django.db.models import TextChoices
 class ValidationRequirement(StrEnum):
     """A requirement that a guideline must meet before it can be validated."""
 
-    LOCALISATION = "localisation"
     DERIVATION = "derivation"
     SOURCE_TEXT = "source_text"
     TEXT = "text"
@@ -55,7 +54,6 @@ class ContentSummary:
     """
 
     procedure: bool = False
-    localisation: bool = False
     derivation: str = ""
     source_text: bool = False
     text: bool = False
@@ -76,8 +74,6 @@ VALID_DECLARATION_STATUSES = frozenset({"valid", "expiring"})
 def get_unmet_requirements(content: ContentSummary) -> list[UnmetRequirement]:
     """Return the unmet requirements in page order. An empty list means the guideline can be validated."""
     unmet = []
-    if not (content.localisation or content.procedure):
-        unmet.append(UnmetRequirement(ValidationRequirement.LOCALISATION))
     if not content.derivation:
         unmet.append(UnmetRequirement(ValidationRequirement.DERIVATION))
     elif content.derivation in DERIVATIONS_WITH_SOURCE and not content.source_text:
@@ -134,7 +130,7 @@ class GuidelineAction(TextChoices):
     SEND_BACK = "send_back", "Renvoyer aux auteurs"
     VALIDATE = "validate", "Valider"
     PUBLISH = "publish", "Publier"
-    PUBLISH_PDF = "publish_pdf", "Publier un PDF validé"
+    PUBLISH_PDF = "publish_pdf", "Publier une version validée hors du site"
     REVISE = "revise", "Ouvrir une révision"
     WITHDRAW = "withdraw", "Retirer"
 

@@ -119,7 +119,6 @@ def test_publication_is_refused_when_a_declaration_expired_since_the_validation(
             {"body": [("tree", making.TREE[1] | {"text": "<p>&nbsp;</p>"})]},
             "ni description textuelle",
         ),
-        ({"localisation": None}, "La localisation"),
         ({"derivation": ""}, "L’origine"),
         ({"source_url": ""}, "l’adresse du texte d’origine"),
         ({"body": []}, "Les recommandations"),
@@ -213,3 +212,7 @@ def test_repeated_transition_is_rejected(site):
     publication.withdraw(lifecycle=status, reason="Faux")
     with pytest.raises(BusinessRuleError, match="statut « retiré »"):
         publication.withdraw(lifecycle=status, reason="Faux")
+
+
+def test_cross_cutting_text_needs_no_localisation(site):
+    assert making.published(site, localisation=None).page.live

@@ -111,7 +111,6 @@ def test_withdrawn_status_takes_precedence_over_overdue(state, withdrawn, due, o
 
 
 WHOLE = ContentSummary(
-    localisation=True,
     derivation="adapted",
     source_text=True,
     text=True,
@@ -128,7 +127,6 @@ def test_complete_guideline_has_no_missing_content():
 
 CONTENTS = st.builds(
     ContentSummary,
-    localisation=st.booleans(),
     derivation=st.sampled_from(["", "adopted", "adapted", "interregional", "regional"]),
     source_text=st.booleans(),
     text=st.booleans(),

@@ -1,4 +1,4 @@
-"""Tests of the guidelines whose text is a PDF that was validated outside the site."""
+"""Tests of the guidelines that were validated outside the site, as a PDF or as a draft."""
 
 from datetime import date
 
@@ -10,7 +10,7 @@ from cms.core.errors import BusinessRuleError
 from cms.site.search.document_texts import read_new_documents
 from knowledge.guidelines.services import publication, reviews
 from knowledge.guidelines.services.pdf_publication import create_pdf_guideline, publish_pdf
-from knowledge.models import GuidelinePage, GuidelineVersion
+from knowledge.models import GuidelineIndexPage, GuidelinePage, GuidelineVersion
 from knowledge.validated_files import get_file_lock_reason
 from tests import factories
 from tests.cms.site.search.files import make_pdf
@@ -22,7 +22,6 @@ VALIDATION = {"validated_on": date(2021, 3, 4), "body": "Conseil scientifique"}
 
 
 def create(site, pdf):
-    index(site)
     return create_pdf_guideline(title="Pancréas", localisation=None, document=pdf, number=4, **VALIDATION)
 
 
@@ -126,3 +125,56 @@ def test_bulk_action_publishes_the_pdfs_once_every_row_is_valid(client, site, st
     for _ in range(2):
         assert client.post(url, data).status_code == 302
     assert set(GuidelineVersion.objects.values_list("pdf", "number")) == {(first.pk, 3), (second.pk, 3)}
+
+
+def test_first_guideline_creates_and_publishes_its_section(client, site, officer):
+    assert "Importer un document Word" in officer.get(reverse("guideline:index")).text
+    create(site, document())
+    assert "Pancréas" in client.get(GuidelineIndexPage.objects.get().url).text
+
+
+def test_published_pdf_counts_as_used_and_cannot_be_deleted(site, editor, django_capture_on_commit_callbacks):
+    with django_capture_on_commit_callbacks(execute=True):
+        version = create(site, document())
+    assert version.pdf.get_usage().count() == 1
+    html = editor.get(reverse("wagtaildocs:delete", args=[version.pdf_id])).text
+    assert reverse("wagtailadmin_pages:edit", args=[version.page_id]) in html
+    assert "empêche de le supprimer" in html
+
+
+def test_draft_validated_outside_is_published_in_one_form_and_says_so(client, site, editor):
+    lifecycle = draft(site, authors=[], sources=[], method="")
+    url = reverse("guideline:publier-un-pdf", args=[lifecycle.pk])
+    data = {"number": 3, "validated_on": "04/03/2021", "body": "Bureau"}
+    assert "indiquez le motif" in editor.post(url, data).text
+    for _ in range(2):
+        assert editor.post(url, data | {"reason": "Reprise de l’ancien site"}).status_code == 302
+    assert GuidelineVersion.objects.get().number == 3
+    html = client.get(lifecycle.page.url).text
+    assert "Faire le bilan." in html
+    assert "Faites hors du site" in html
+    assert "Reprise de l’ancien site" in editor.get(lifecycle.get_backoffice_url()).text
+
+
+@pytest.mark.parametrize(
+    ("body", "message"), [([], "sont vides"), ([("paragraph", "<p>[à compléter]</p>")], "Début du texte")]
+)
+def test_unfinished_draft_is_not_published_as_validated_outside(site, body, message):
+    with pytest.raises(BusinessRuleError, match=message):
+        publish_pdf(lifecycle=draft(site, body=body), number=1, reason="Reprise", **VALIDATION)
+
+
+def test_corrected_text_takes_a_new_number_and_a_reviewed_version_is_never_rewritten(client, site):
+    lifecycle = published(site)
+    assert "hors du site" not in client.get(lifecycle.page.url).text
+    outside = {"lifecycle": lifecycle, "reason": "Coquille", **VALIDATION}
+    with pytest.raises(BusinessRuleError, match="au moins le numéro 2"):
+        publish_pdf(number=1, **outside)
+    publish_pdf(number=2, **outside)
+    publication.revise(lifecycle=lifecycle, trigger="evidence", reason="Coquille")
+    page = GuidelinePage.objects.get()
+    page.introduction = "Corrigé."
+    page.save_revision()
+    with pytest.raises(BusinessRuleError, match="au moins le numéro 3"):
+        publish_pdf(number=2, **outside)
+    assert publish_pdf(number=3, **outside).as_page().introduction == "Corrigé."

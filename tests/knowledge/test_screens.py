@@ -96,6 +96,12 @@ def test_guideline_editor_can_choose_authors_by_name(site, officer):
     assert "Choisie" in officer.get(reverse("guideline_author_chooser:choose")).text
 
 
+def test_reviewer_is_created_on_the_spot_by_those_who_may_add_people(admin_client, officer):
+    url = reverse("guideline_author_chooser:create")
+    assert officer.post(url, {"new-last_name": "Relectrice"}).status_code == 302
+    assert "Relectrice" in admin_client.post(url, {"new-last_name": "Relectrice"}).json()["result"]["title"]
+
+
 def test_dispatch_page_reports_when_there_is_no_recipient(site, editor):
     status = making.published(site)
     page = editor.get(action_url(status, "diffuser")).text

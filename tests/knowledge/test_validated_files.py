@@ -39,6 +39,7 @@ def test_published_decision_tree_cannot_be_replaced_or_deleted(site, editor):
     assert "Cancer du côlon », déjà relu ou validé" in replace(editor, "wagtailimages", image, other).text
     page = editor.post(reverse("wagtailimages:delete", args=[image.pk]), follow=True)
     assert "Ce fichier est utilisé dans" in page.text
+    assert page.redirect_chain == [(reverse("wagtailimages:delete", args=[image.pk]), 302)]
     assert Image.objects.get().width == image.width
 
 

@@ -161,6 +161,7 @@ class GuidelineInspectView(RecordInspectView):
             ("Version", str(version.number)),
             ("Validée par", version.validating_body),
             ("Validée le", french_date(version.validated_on)),
+            *([("Hors du site", version.outside_reason or "PDF")] if version.is_validated_outside else []),
             ("À réviser avant le", french_date(version.review_due)),
         ]
         if lifecycle.withdrawn_on:

@@ -1,4 +1,4 @@
-"""The screens that publish validated PDFs: a selection of documents, or a new version of one guideline."""
+"""The screens that publish what was validated outside the site: a selection of PDFs, or one version."""
 
 from django import forms
 from django.contrib import messages
@@ -42,22 +42,35 @@ class NewGuidelineForm(VersionForm):
 
 class NewVersionForm(ValidatingBodyForm, VersionForm):
     document = forms.ModelChoiceField(
-        get_document_model().objects.all(), label="PDF", widget=AdminDocumentChooser
+        get_document_model().objects.all(),
+        label="PDF",
+        widget=AdminDocumentChooser,
+        required=False,
+        help_text="Sans PDF, le dernier brouillon est publié tel quel.",
     )
-    field_order = ["document"]
+    reason = forms.CharField(
+        label="Motif",
+        max_length=300,
+        required=False,
+        help_text="Obligatoire sans PDF, et non affiché sur le site. Exemples : « Reprise de l’ancien "
+        "site », « Correction d’une coquille ».",
+    )
+    field_order = ["document", "reason"]
 
 
 class PublishPdfView(GuidelineTransition):
-    slug, label, icon = "publier-un-pdf", "Publier un PDF validé", "doc-full"
+    slug, label, icon = "publier-un-pdf", "Publier une version validée hors du site", "doc-full"
+    button_label = "Publier"
     transition = GuidelineAction.PUBLISH_PDF
     form_class = NewVersionForm
     service = staticmethod(publish_pdf)
-    success_message = "le PDF est publié."
+    success_message = "la version est publiée."
     consequences = (
-        "Ce PDF, relu et validé hors du site, devient tout de suite le texte du référentiel. Il remplace les "
-        "recommandations et les arbres. Le reste de la page vient de son dernier brouillon.",
+        "Le dernier brouillon est publié tout de suite, sans relecture ni contrôle des déclarations "
+        "d’intérêts sur le site. Sa page indique qu’il a été validé hors du site.",
+        "Si vous choisissez un PDF, il remplace les recommandations et les arbres du brouillon.",
         "La version précédente reste consultable, avec un avertissement.",
-        "Pour corriger la version en ligne (date, instance, page), gardez son PDF et son numéro.",
+        "Pour corriger la date ou l’instance de la version en ligne, gardez son numéro et son éventuel PDF.",
     )
 
     def get_initial(self):

@@ -75,7 +75,7 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
 
     family = models.CharField(
         "nature", max_length=12, choices=Family, default=Family.GUIDELINE,
-        help_text="Une procédure n’a besoin ni de localisation, ni de source nationale.",
+        help_text="Une procédure n’a pas besoin de source nationale.",
     )  # fmt: skip
     localisation = models.ForeignKey(
         Theme,
@@ -85,6 +85,8 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         related_name="+",
         limit_choices_to={"kind": Theme.Kind.LOCALISATION},
         verbose_name="localisation",
+        help_text="Laissez vide pour un texte transversal. La liste se complète dans Site › Actualités › "
+        "Thèmes.",
     )
     group = optional_foreign_key(WorkingGroup, "groupe de travail")
     derivation = models.CharField("origine", max_length=15, choices=Derivation, blank=True)

@@ -26,6 +26,7 @@ class GuidelineVersion(models.Model):
     page = models.ForeignKey(
         "knowledge.GuidelinePage", models.CASCADE, related_name="versions", verbose_name="référentiel"
     )
+    page.wagtail_reference_index_ignore = True  # type: ignore[attr-defined]
     number = models.PositiveSmallIntegerField("version")
     validated_on = models.DateField("validée le")
     validating_body = models.CharField("validée par", max_length=200)
@@ -33,7 +34,15 @@ class GuidelineVersion(models.Model):
     published_at = models.DateTimeField("publiée le")
     content = models.JSONField("texte", encoder=DjangoJSONEncoder)
     #: The text of a version that was validated outside the site. Its page then has no recommendations.
-    pdf = optional_foreign_key(get_document_model_string(), "fichier PDF")
+    pdf = models.ForeignKey(
+        get_document_model_string(),
+        models.PROTECT,
+        null=True,
+        blank=True,
+        related_name="+",
+        verbose_name="fichier PDF",
+    )
+    outside_reason = models.CharField("motif de la validation hors du site", max_length=300, blank=True)
 
     class Meta:
         verbose_name = "version d’un référentiel"
@@ -50,6 +59,11 @@ class GuidelineVersion(models.Model):
 
     def __str__(self):
         return f"Version {self.number}"
+
+    @property
+    def is_validated_outside(self) -> bool:
+        """Whether the version was published without the site's reviews and checks."""
+        return bool(self.pdf_id or self.outside_reason)
 
     def as_page(self) -> GuidelinePage:
         """Return a page instance with this version's content, for display only: it must not be saved.

@@ -1,4 +1,4 @@
-"""Services that publish as it is a PDF that was reviewed and validated outside the site."""
+"""Services that publish as it is a PDF or a draft that was reviewed and validated outside the site."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from django.db import transaction
 
 from cms.core.errors import BusinessRuleError
 from cms.site.pages.restrictions.public_documents import get_public_documents
+from cms.site.pages.sections.site_section_creation import get_or_create_section
 from cms.site.search.document_source import refresh_document_entries
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import GuidelineAction, get_latest_review_date
@@ -36,36 +37,50 @@ def check_pdf(document: Document, corrected: GuidelineVersion | None = None) -> 
 def publish_pdf(
     *,
     lifecycle: GuidelineLifecycle,
-    document: Document,
+    document: Document | None = None,
     number: int,
     validated_on: date,
     body: str,
+    reason: str = "",
     user: User | None = None,
 ) -> GuidelineVersion:
-    """Publish a PDF as a version of a guideline, in place of its recommendations.
+    """Publish the latest draft of a guideline as a version that was validated outside the site.
 
-    The rest of the page comes from its latest draft. The number and the PDF of the current version correct
-    that version. Its review is due 24 months after `validated_on`, even if that day has passed.
+    The number of the current version corrects its date and body, provided that the text is the same. The
+    review is due 24 months after `validated_on`, even if that day has passed.
 
     Args:
+        document: The PDF that replaces the draft's recommendations, if any.
         body: The name of the validating body.
+        reason: Why the site's review is skipped. It is required without a PDF.
 
     Raises:
         BusinessRuleError: A review is in progress, the document is refused by `check_pdf`, the number is
-            taken, or the draft has draft marks.
+            taken, the reason or the text is missing, or the draft has draft marks.
     """
     lifecycle = lock_guideline(lifecycle)
-    current = lifecycle.current_version
-    is_correction = current is not None and (current.number, current.pdf_id) == (number, document.pk)
-    check_pdf(document, current if is_correction else None)
+    current, page = lifecycle.current_version, lifecycle.page.get_latest_revision_as_object()
+    is_correction = (
+        current is not None
+        and current.is_validated_outside
+        and (current.number, current.pdf) == (number, document)
+        and (document is not None or lifecycle.public_revision_id == lifecycle.page.latest_revision_id)
+    )
+    if document:
+        check_pdf(document, current if is_correction else None)
+        page.body = []
+        refresh_document_entries([document.pk])
+    elif not (page.body and reason.strip()):
+        raise BusinessRuleError(
+            "Pour publier le brouillon sans sa relecture sur le site, indiquez le motif."
+            if page.body
+            else "Les recommandations du brouillon sont vides : choisissez un PDF."
+        )
     if number < lifecycle.next_number and not is_correction:
-        raise BusinessRuleError(f"Un nouveau PDF porte au moins le numéro {lifecycle.next_number}.")
-    page = lifecycle.page.get_latest_revision_as_object()
-    page.body = []
+        raise BusinessRuleError(f"Un nouveau texte porte au moins le numéro {lifecycle.next_number}.")
     revision = page.save_revision(user=user)
     if errors := get_draft_marks(revision.content):
         raise BusinessRuleError(" ".join(errors))
-    refresh_document_entries([document.pk])
     return publish_version(
         lifecycle,
         revision,
@@ -76,6 +91,7 @@ def publish_pdf(
         validating_body=body,
         review_due=get_latest_review_date(validated_on),
         pdf=document,
+        outside_reason=reason.strip(),
     )
 
 
@@ -89,10 +105,9 @@ def create_pdf_guideline(
         version: The arguments of `publish_pdf`.
 
     Raises:
-        BusinessRuleError: The site has no section for guidelines, or `publish_pdf` refuses.
+        BusinessRuleError: `publish_pdf` refuses.
     """
     # The lock makes a second click wait, and then find that the PDF is taken.
-    if (index := GuidelineIndexPage.objects.select_for_update().first()) is None:
-        raise BusinessRuleError("Créez d’abord la rubrique des référentiels, dans « Rubriques du site ».")
+    index = get_or_create_section(GuidelineIndexPage, user)
     page = index.add_guideline(title, localisation=localisation, owner=user)
     return publish_pdf(lifecycle=page.lifecycle, user=user, **version)

@@ -148,7 +148,8 @@ def publish_version(
     lifecycle.withdrawn_on, lifecycle.withdrawal_reason = None, ""
     _mark_pdfs(lifecycle)
     reset_validation(lifecycle)
-    apply_guideline_action(lifecycle, action, user=user, data={"version": version.pk})
+    changes = {"reason": ["", version.outside_reason]} if version.outside_reason else None
+    apply_guideline_action(lifecycle, action, user=user, data={"version": version.pk}, changes=changes)
     PublishPageRevisionAction(revision, user=user).execute(skip_permission_checks=True)
     return version
 

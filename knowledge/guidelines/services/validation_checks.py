@@ -39,7 +39,6 @@ if TYPE_CHECKING:
 
 
 REQUIREMENT_MESSAGES = {
-    ValidationRequirement.LOCALISATION: "La localisation n’est pas renseignée.",
     ValidationRequirement.DERIVATION: "L’origine n’est pas renseignée : texte adopté, adapté, "
     "interrégional ou régional.",
     ValidationRequirement.SOURCE_TEXT: "Le titre ou l’adresse du texte d’origine n’est pas renseigné.",
@@ -98,7 +97,6 @@ def get_validation_errors(
     unmet = get_unmet_requirements(
         ContentSummary(
             procedure=content.get("family") == "procedure",
-            localisation=content.get("localisation") is not None,
             derivation=content.get("derivation", ""),
             source_text=bool(content.get("source_title", "").strip() and content.get("source_url")),
             text=bool(get_block_values(content, "body")),
