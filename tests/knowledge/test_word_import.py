@@ -432,3 +432,8 @@ def test_revision_is_uploaded_with_its_remarks_and_can_be_compared(client, site,
     assert "Le texte masqué" in html
     assert "Voir les modifications" in html
     assert "85 mg" not in str(GuidelinePage.objects.get().body)
+
+
+def test_first_import_creates_the_section_as_a_draft(site, staff):
+    word_import.import_word_file(file=upload(paragraph("Texte")), user=staff("communication_officer"))
+    assert not GuidelineIndexPage.objects.get().live
