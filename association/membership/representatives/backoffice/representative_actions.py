@@ -61,14 +61,7 @@ ESPACE_ACCESS_MESSAGE = "voit cette organisation dans son espace et peut propose
 HOLDER_NOTIFIED_MESSAGE = "Le représentant actuel, s’il y en a un, est prévenu par e-mail."
 
 
-class ReturnToMemberMixin:
-    """A mixin for the actions that return to the representatives' tab of their organisation."""
-
-    def get_detail_url(self, record):
-        return record.get_backoffice_url()
-
-
-class DesignateRepresentativeView(ReturnToMemberMixin, term_actions.BaseStartTermView):
+class DesignateRepresentativeView(term_actions.BaseStartTermView):
     model, terms = Representative, representatives
     label = "Désigner un représentant"
     form_class = DesignateRepresentativeForm
@@ -83,7 +76,7 @@ class DesignateRepresentativeView(ReturnToMemberMixin, term_actions.BaseStartTer
         ]
 
 
-class ReplaceRepresentativeView(ReturnToMemberMixin, term_actions.BaseReplaceTermView):
+class ReplaceRepresentativeView(term_actions.BaseReplaceTermView):
     terms = representatives
     label = "Remplacer le représentant"
     form_class = ReplaceRepresentativeForm
@@ -101,7 +94,7 @@ class ReplaceRepresentativeView(ReturnToMemberMixin, term_actions.BaseReplaceTer
         ]
 
 
-class EndRepresentativeView(ReturnToMemberMixin, term_actions.BaseEndTermView):
+class EndRepresentativeView(term_actions.BaseEndTermView):
     terms = representatives
     form_class = EndRepresentativeForm
 
@@ -116,7 +109,7 @@ class EndRepresentativeView(ReturnToMemberMixin, term_actions.BaseEndTermView):
         return [*sentences, HOLDER_NOTIFIED_MESSAGE]
 
 
-class CorrectRepresentativeView(ReturnToMemberMixin, term_actions.BaseCorrectTermView):
+class CorrectRepresentativeView(term_actions.BaseCorrectTermView):
     terms = representatives
     form_class = CorrectRepresentativeForm
     instead = "remplacez le représentant ou terminez le mandat."
