@@ -269,6 +269,14 @@ class BoardReader(EntryReader):
         code = self.codes.get(merged["code"])
         if code and code.retirement_error and merged["code"] != requested["code"]:
             line_result.add_error(code.retirement_error, self.heading("code"), code.code)
+        for other in () if board else self.by_title[owner.pk].values():
+            if other.schedule == merged["schedule"] and any(
+                site.pk in merged["sites"] for site in other.sites.all()
+            ):
+                line_result.add_warning(
+                    f"« {other.title} » ({other.reference}) a déjà cette localisation et ce rythme dans cet "
+                    "établissement. Si c’est la même RCP, corrigez le nom ou ignorez cette ligne."
+                )
         self.settle(line_result, values, requested, owner, board)
         self.add_validation_messages(line_result, TumorBoard.get_publication_errors(merged, code), board)
 
@@ -326,9 +334,7 @@ class BoardReader(EntryReader):
         elif people:
             choices = [(f"{person.reference} – {person}",) * 2 for person in people]
             choices.append((SKIP_CELL_MARKER, "Aucune de ces personnes"))
-            line_result.add_question(
-                "De qui s’agit-il ?", heading, choices, value=name, is_likely=len(people) == 1
-            )
+            line_result.add_question("De qui s’agit-il ?", heading, choices, value=name, is_likely=False)
         else:
             notes = cells.get("notes", requested["notes"]) or ""
             cells["notes"] = notes if name in notes else f"{notes}\nCoordonnateur : {name}".strip()

@@ -162,7 +162,7 @@ class EntryReader(LineReader):
     """The base row reader of a directory.
 
     Subclasses define `compare_one(line_result, cells, organisation, entry, requested values)`, where `entry`
-    is None for a new entry.
+    is None for a new entry. They may read `by_title`: organisation id → normalized title → open entry.
     """
 
     def __init__(self, entries, *args):
@@ -171,10 +171,10 @@ class EntryReader(LineReader):
 
     def compare(self, line_results, cells_list):
         organisations = OrganisationMatcher(cells_list, self.columns)
-        entries, by_title = self.entries.in_bulk(), defaultdict(dict)
+        entries, self.by_title = self.entries.in_bulk(), defaultdict(dict)
         for entry in entries.values():
             if not entry.is_closed:
-                by_title[entry.organisation_id][normalize_for_search(entry.title)] = entry
+                self.by_title[entry.organisation_id][normalize_for_search(entry.title)] = entry
         for line_result, cells in zip(line_results, cells_list, strict=True):
             entry, title = entries.get(cells.get("entry")), cells.get("title") or ""
             line_result.title = title
@@ -195,7 +195,7 @@ class EntryReader(LineReader):
                     f"Cette fiche appartient à « {entry.organisation} ». Pour changer d’établissement, "
                     "modifiez-la directement."
                 )
-            entry = entry or by_title[owner.pk].get(normalize_for_search(title))
+            entry = entry or self.by_title[owner.pk].get(normalize_for_search(title))
             self.compare_one(
                 line_result, cells, owner, entry, changes.get_requested_values(entry) if entry else self.empty
             )

@@ -115,6 +115,22 @@ def test_reimporting_export_changes_nothing(hospital):
     assert states(upload("boards", [headings, *rows])) == {"unchanged": 2}
 
 
+def test_new_name_for_the_site_and_rhythm_of_an_existing_board_is_questioned():
+    imported("boards", LINE)
+    renamed = LINE | {"Nom de la RCP": "RCP Dig"}
+    row = staged("boards", renamed).rows.get()
+    assert row.has_warning and TumorBoard.objects.get().reference in join_row_messages(row)
+    for cells in (LINE, renamed | {"Spécialité": "Uro"}, renamed | {"Jour et heure": "lundi 8h"}):
+        assert not staged("boards", cells).rows.get().has_warning, cells
+
+
+def test_facility_with_a_similar_name_is_offered_but_not_preselected():
+    making.facility("Institut des Essais")
+    row = staged("boards", LINE | {"Établissement": "CH des Essais"}).rows.get()
+    [question] = [message for message in row.messages if message.get("choices")]
+    assert (len(question["choices"]), question["likely"]) == (2, False)
+
+
 def test_coordinator_with_an_account_or_a_namesake_must_be_confirmed(hospital):
     for last_name, user in (("Roux", factories.UserFactory()), ("Blanc", None), ("Blanc", None)):
         factories.affiliation(organisation=hospital, person=factories.person(last_name=last_name, user=user))

@@ -108,8 +108,7 @@ class OrganisationMatcher:
                 line_result.add_message(INFO, f"Trouvée par son nom : « {label} ».")
             return record
         features = build_features_from_input(name=name, city=town)
-        similar = self._known.find_similar(features, MIN_SUGGESTION_SCORE)
-        pks = similar or self._known.find_in_town(features)
+        pks = self._known.find_similar(features, MIN_SUGGESTION_SCORE) or self._known.find_in_town(features)
         if record:
             pks = [record.pk, *(pk for pk in pks if pk != record.pk)]
         if pks:
@@ -118,7 +117,7 @@ class OrganisationMatcher:
                 self._headings["reference"],
                 self._known.choices(pks),
                 value=label,
-                is_likely=bool(record or similar),
+                is_likely=bool(record),
                 remember=get_organisation_answer_key(name, town),
                 level=INFO if record else QUESTION,
             )
