@@ -9,6 +9,7 @@ from datetime import date
 from itertools import pairwise, product
 from typing import TYPE_CHECKING
 
+from django.db.models.functions import Length
 from wagtail.search.query import Or, SearchQuery
 
 from cms.core.words import STOP_WORDS, WORD_PATTERN, normalize_word, tokenize_text
@@ -27,7 +28,9 @@ if TYPE_CHECKING:
 MAX_MATCHES = 2000
 MAX_THEME_CHOICES = 15
 MAX_MATCHES_FOR_SUGGESTION = 2
-RANKING_COLUMNS = ("pk", "kind", "audience", "themes", "folded_title", "date", "notice")
+RANKING_COLUMNS = ("pk", "kind", "audience", "themes", "folded_title", "date", "notice", Length("words"))
+#: A text of more characters than this (some five pages) holds most words, whatever its subject.
+LONG_TEXT_LENGTH = 10_000
 
 
 @dataclass(frozen=True)
@@ -174,9 +177,10 @@ def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tu
     """Return the sort key that ranks rows.
 
     Featured types come first and archives last. The other criteria are, in order: terms in the title, a title
-    with no other words, optional terms in the title, terms that follow each other in the title, the order of
-    the result types, no notice (« Retiré »), not only for professionals, then the latest date if the title
-    matches, and a title that starts with a term. Ties keep the order of relevance from the database.
+    with no other words, optional terms in the title, terms that follow each other in the title, not a file or
+    a long text unless its title matches, the order of the result types, no notice (« Retiré »), not only for
+    professionals, then the latest date if the title matches, and a title that starts with a term. Ties keep
+    the order of relevance from the database.
     """
     kinds, groups = registry.get_kinds(), interpretation.groups
     kind_order = {slug: rank for rank, slug in enumerate(kinds)}
@@ -186,7 +190,7 @@ def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tu
     word_pairs = {pair for left, right in pairwise(groups) for pair in product(left.words, right.words)}
 
     def rank(row):
-        _, kind, audience, _, title, day, notice = row
+        _, kind, audience, _, title, day, notice, length = row
         words = [word for word in title.split() if word not in STOP_WORDS]
         title_words = set(words)
         scores = [group.get_score(title_words) for group in groups]
@@ -198,7 +202,7 @@ def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tu
             not (score and title_words <= expected_words),
             not score or title_words.isdisjoint(interpretation.optional),
             word_pairs.isdisjoint(pairwise(words)),
-            not score and kind == DOCUMENT_SEARCH_KIND.slug,  # A long file has most words.
+            not score and (kind == DOCUMENT_SEARCH_KIND.slug or length > LONG_TEXT_LENGTH),
             kind_order.get(kind, len(kind_order)),
             bool(notice),
             audience == Audience.PROFESSIONALS,

@@ -25,7 +25,7 @@ from cms.site.search.synonyms import Synonym, find_synonyms
 MAX_RARE_WORD_ENTRIES, MIN_FREQUENCY_RATIO = 2, 10
 #: These words do not narrow a search on a cancer site. Next to other terms, they only break ties.
 OPTIONAL_WORDS = frozenset(
-    tokenize_text("cancer cancers k tumeur tumeurs chez près cherche trouver faire quoi quand combien")
+    tokenize_text("cancer cancers k tumeur tumeurs après chez près cherche trouver faire quoi quand combien")
 )
 MAX_SYNONYMS_PER_TERM = 20
 

@@ -68,12 +68,16 @@ def test_patients_wording_finds_only_fitting_content(shelf):
         shelf.put(title)
     shelf.put("Démotinib : fiche patients", "Prendre ce médicament.")
     shelf.put("Saint-Gaudens", "Le plan suit.")
+    shelf.put("Clinique", "Chirurgie (pancréas)")
+    shelf.put("Préserver sa fertilité")
     shelf.store()
     for asked, titles in [
         ("je suis fatiguée", {"Vivre avec la fatigue"}),
         ("cancer du sain", {"Cancer du sein"}),
         ("cancer du sien", {"Cancer du sein"}),
         ("chimio effets secondaires", {"Démotinib : fiche patients"}),
+        ("opération pancréas", {"Clinique"}),
+        ("avoir un enfant après un cancer", {"Préserver sa fertilité"}),
         ("leucémie enfant", {"Cancers du sang", "RCP pédiatrique"}),
     ]:
         assert set(search_titles(q=asked)) == titles, asked
@@ -159,6 +163,15 @@ def test_document_follows_the_news_unless_its_title_matches(shelf):
     shelf.put("Tabac : le guide", kind=DOCUMENT_SEARCH_KIND)
     shelf.store()
     assert search_titles(q="tabac") == ["Tabac : le guide", "Tabac : le mois", "Brève", "Annexe"]
+
+
+def test_long_text_follows_the_others_unless_its_title_matches(shelf):
+    shelf.put("Côlon", "Le tabac. " + "Un paragraphe. " * 1000, kind=GUIDELINES)
+    shelf.put("Poumon", "Le tabac.", kind=GUIDELINES)
+    shelf.put("Brève", "Le tabac et le côlon.", kind=NEWS_SEARCH_KIND)
+    shelf.store()
+    assert search_titles(q="tabac") == ["Poumon", "Brève", "Côlon"]
+    assert search_titles(q="côlon") == ["Côlon", "Brève"]
 
 
 def test_cancer_page_comes_first_only_when_its_title_answers_the_search(shelf):
