@@ -7,7 +7,7 @@ from association.merging.models import Merge
 from association.organisations.models import Organisation, TreatmentLicence
 from care.care_services.search import get_public_services
 from care.facilities.directory import FacilitySearch
-from care.models import AssociatedSite, BoardsPage, CareService, FacilitiesPage, HelpPage, TumorBoard
+from care.models import AssociatedSite, BoardsPage, CareService, Entry, FacilitiesPage, HelpPage, TumorBoard
 from care.page_urls import get_public_page_url
 from cms.imports.models import ImportBatch
 from cms.site.pages.audiences import Audience
@@ -76,12 +76,9 @@ def service_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
         )
 
 
-def get_service_ids(organisation: Organisation) -> Iterable[int]:
-    return CareService.objects.filter(organisation=organisation.pk).values_list("pk", flat=True)
-
-
-def get_board_ids(organisation: Organisation) -> Iterable[int]:
-    return TumorBoard.objects.filter(organisation=organisation.pk).values_list("pk", flat=True)
+def get_entry_ids(organisation: Organisation) -> Iterable[int]:
+    """Return the ids of an organisation's entries. Each source ignores those of the other directories."""
+    return Entry.objects.filter(organisation=organisation.pk).values_list("pk", flat=True)
 
 
 def get_associated_facilities(partner_id: int) -> list[int]:
@@ -94,7 +91,7 @@ registry.register(
         model=TumorBoard,
         kinds=(BOARD_SEARCH_KIND,),
         entries=board_entries,
-        dependencies=((Organisation, get_board_ids), *BULK_WRITE_TRIGGERS),
+        dependencies=((Organisation, get_entry_ids), *BULK_WRITE_TRIGGERS),
         page_type=BoardsPage,
     )
 )
@@ -125,7 +122,7 @@ registry.register(
         model=CareService,
         kinds=(SERVICE_SEARCH_KIND,),
         entries=service_entries,
-        dependencies=((Organisation, get_service_ids), *BULK_WRITE_TRIGGERS),
+        dependencies=((Organisation, get_entry_ids), *BULK_WRITE_TRIGGERS),
         page_type=HelpPage,
     )
 )

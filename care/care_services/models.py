@@ -200,10 +200,6 @@ class CareService(Entry):
         return self.phone or ("" if self.is_private_practice else self.organisation.phone)
 
     @property
-    def is_free(self) -> bool:
-        return self.price == self.Price.FREE
-
-    @property
     def gives_chemotherapy(self) -> bool:
         return bool(self.chemo_authorised_on) and self.chemo_authorised_on <= today()
 

@@ -82,7 +82,7 @@ NEEDS_BY_CODE = {
         Need(
             "proches",
             "Aider un proche",
-            "Du soutien pour vous : répit, parler aux enfants, deuil",
+            "Du soutien pour vous, mari, femme ou parent : répit, parler aux enfants, deuil",
             ("soutien-proches",),
         ),
         Need(
@@ -122,7 +122,7 @@ NEEDS_BY_CODE = {
         Need(
             "palliatifs",
             "Soins palliatifs, fin de vie",
-            "Être soulagé et accompagné, finir sa vie à la maison",
+            "Être soulagé et accompagné, à l’hôpital ou à domicile, finir sa vie à la maison",
             ("soins-palliatifs",),
             is_common=False,
         ),
@@ -178,4 +178,22 @@ NEEDS_BY_CODE = {
             is_common=False,
         ),
     )
+}
+#: Tumour site code → the words that a patient looks for, where the site is named after a specialty.
+EVERYDAY_SITE_LABELS = {
+    "digestif": "Côlon, rectum, estomac, foie, pancréas, œsophage",
+    "gynecologie": "Utérus, ovaire",
+    "hematologie": "Sang (leucémie, lymphome, myélome)",
+    "dermatologie": "Peau, mélanome",
+    "neurologie": "Cerveau",
+    "orl-cmf": "Bouche, gorge, nez (ORL)",
+    "senologie": "Sein",
+    "thorax": "Poumon, thorax",
+    "urologie": "Prostate, rein, vessie, testicule",
+    "endocrinien-tne": "Glandes, tumeurs neuroendocrines",
+    "ophtalmologie": "Œil",
+    "pediatrie": "Cancers de l’enfant",
+    "primitif-inconnu": "Cancer d’origine inconnue",
+    "polyvalente": "Plusieurs types de cancer",
+    "moleculaire": "Selon les gènes de la tumeur",
 }

@@ -6,14 +6,14 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from operator import attrgetter
 
-from django.db.models import Q, QuerySet
+from django.db.models import Case, Q, QuerySet, Value, When
 
 from association.organisations.models import TumourSite
 from association.organisations.towns import Town, normalize_town_name
 from care.care_services import areas
 from care.care_services.kinds import HOME_CARE, SERVICE_KINDS_BY_CODE
 from care.care_services.models import CareService
-from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE, Need
+from care.care_services.needs import CHEMOTHERAPY_AT_HOME, EVERYDAY_SITE_LABELS, NEEDS_BY_CODE, Need
 from care.facilities.rules import distance_km
 from care.territories import DirectorySearch
 from cms.core.dated import today
@@ -103,6 +103,12 @@ def rank_services(services: Iterable[CareService], town: Town | None = None) -> 
     return sorted(results, key=lambda result: result.rank)
 
 
+def is_everything_far(results: Iterable[ServiceResult]) -> bool:
+    """Return whether the nearest located service is beyond NEARBY_RADIUS_KM, and none makes home visits."""
+    distances = (0 if result.makes_home_visits else result.distance for result in results)
+    return min((km for km in distances if km is not None), default=0) > NEARBY_RADIUS_KM
+
+
 class ServiceSearch(DirectorySearch):
     """A visitor's filters: need, town, kind, department, tumour site, price, home visits."""
 
@@ -129,7 +135,18 @@ class ServiceSearch(DirectorySearch):
             self.department, self.town_query = matching_departments[0], ""
         kinds = [self.kind.code] if self.kind else self.need.kinds if self.need else ()
         is_by_site = any("sites" in SERVICE_KINDS_BY_CODE[kind].fields for kind in kinds)
-        self.sites = list(TumourSite.objects.filter(in_use=True)) if is_by_site else []
+        self.sites = (
+            list(
+                TumourSite.objects.filter(in_use=True).annotate(
+                    everyday_label=Case(
+                        *(When(code=site, then=Value(label)) for site, label in EVERYDAY_SITE_LABELS.items()),
+                        default="label",
+                    )
+                )
+            )
+            if is_by_site
+            else []
+        )
         self.site = get_chosen("Localisation", query.get("localisation"), self.sites, code)
         self.free = bool(get_chosen("Gratuit", query.get("gratuit"), ["oui"]))
         self.at_home = bool(get_chosen("À domicile", query.get("domicile"), ["oui"]))
@@ -164,14 +181,14 @@ class ServiceSearch(DirectorySearch):
 
     @property
     def summary(self) -> str:
-        """The filters that the title of the page does not name, in French."""
+        """The filters other than the town, in French."""
         criteria = [
-            self.need and self.kind and self.need.label,
-            self.site and self.site.label,
+            self.need and self.need.label,
+            self.kind and self.kind.label,
+            self.site and self.site.everyday_label,
             self.free and "gratuit",
             self.at_home and "à domicile",
             self.department and self.department.name,
             self.territory,
-            self.town and f"depuis {self.town.name}",
         ]
         return ", ".join(filter(None, criteria))

@@ -45,12 +45,14 @@ class FacilityRow:
     Attributes:
         codes: The activity codes of its current licences.
         partners: The licensed facilities of which it is an associated site.
+        ages: The age groups for which it is licensed to give the treatment searched for.
         distance: Kilometres from the town searched for.
     """
 
     organisation: Organisation
     codes: set = field(default_factory=set)
     partners: list = field(default_factory=list)
+    ages: list[AgeGroup] = field(default_factory=list)
     distance: float | None = None
 
     @property
@@ -66,10 +68,6 @@ class FacilityRow:
             treatment.label + (organs if treatment == Treatment.SURGERY else "")
             for treatment in rules.get_licensed_treatments(self.codes)
         ]
-
-    @property
-    def treats_children(self) -> bool:
-        return bool(self.codes & rules.PAEDIATRIC_LICENCES)
 
 
 class FacilitySearch(DirectorySearch):
@@ -111,16 +109,20 @@ class FacilitySearch(DirectorySearch):
         for site in associated:
             if site.organisation_id in by_id:
                 by_id[site.organisation_id].partners.append(site.partner)
+        for facility in by_id.values():
+            facility.ages = [age for age in AgeGroup if self._matches_filters(facility, age)]
         return self._nearest_first(
-            [facility for facility in by_id.values() if self._matches_filters(facility)]
+            [facility for facility in by_id.values() if self._matches_filters(facility, self.age)]
         )
 
-    def _matches_filters(self, facility: FacilityRow) -> bool:
-        filters = {"treatment": self.treatment, "organ": self.organ, "age": self.age}
+    def _matches_filters(self, facility: FacilityRow, age: AgeGroup | None) -> bool:
         # An associated site gives the treatments that its partner may prescribe under the adult drug
         # treatment licence.
         codes = facility.codes | ({rules.ADULT_DRUG_LICENCE} if facility.partners else set())
-        return any(rules.is_matching_licence(code, **filters) for code in codes)
+        return any(
+            rules.is_matching_licence(code, treatment=self.treatment, organ=self.organ, age=age)
+            for code in codes
+        )
 
     def _nearest_first(self, facilities: list[FacilityRow]) -> list[FacilityRow]:
         if not self.town:
@@ -132,6 +134,6 @@ class FacilitySearch(DirectorySearch):
 
     @property
     def summary(self) -> str:
-        """The search criteria, as French text."""
+        """The search criteria other than the town, as French text."""
         labels = [choice.label for choice in (self.treatment, self.organ, self.age) if choice]
-        return ", ".join(filter(None, [*labels, self.territory, self.town and f"depuis {self.town.name}"]))
+        return ", ".join(filter(None, [*labels, self.territory]))

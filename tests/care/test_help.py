@@ -110,7 +110,36 @@ def test_site_search_always_shows_emergency_numbers_and_links_to_help(
     assert 'href="tel:15"' in page and 'href="tel:3114"' in page
     with django_capture_on_commit_callbacks(execute=True):
         HelpPage.objects.get().save_revision().publish()
-    assert re.search(r'result__title"><a href="/aide/"', client.get("/recherche/?q=foulard").text)
+    for words, need in [
+        ("foulard", "image"),
+        ("fin de vie à domicile", "palliatifs"),
+        ("mon mari veut mourir à la maison", "palliatifs"),
+        ("avoir un enfant après un cancer", "fertilite"),
+    ]:
+        assert f'result__title"><a href="/aide/?pour={need}"' in client.get("/recherche/", {"q": words}).text
+
+
+def test_heading_names_what_was_chosen_in_patients_words(client):
+    for query, heading in [
+        ("pour=palliatifs&commune=Marvejols", "pour Soins palliatifs, fin de vie, depuis Marvejols"),
+        ("commune=Marvejols", "depuis Marvejols"),
+        ("type=essais&localisation=thorax", "pour Essais cliniques, Poumon, thorax"),
+    ]:
+        assert f'"directory__query">{heading}<' in client.get(f"/aide/?{query}").text
+    choices = re.findall(r"<option[^>]*>([^<]+)", client.get("/aide/?pour=essai").text)
+    assert {"Sein", "Poumon, thorax", "Sarcome"} <= set(choices) and "Sénologie" not in choices
+
+
+def test_list_names_whom_to_ask_for_what_it_lacks(client):
+    def is_far(query):
+        return "loin de chez vous" in client.get(f"/aide/?pour=parler&{query}").text
+
+    assert "?type=domicile&amp;commune=Mende" in client.get("/aide/?pour=palliatifs&commune=Mende").text
+    assert 'href="tel:3989"' in client.get("/aide/?pour=tabac").text
+    making.service("Loin")
+    assert is_far("commune=Mende") and not is_far("commune=Toulouse") and not is_far("")
+    making.service("À domicile", towns_served="48")
+    assert not is_far("commune=Mende")
 
 
 def test_misspelt_town_offers_suggestions(client):

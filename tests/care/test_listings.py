@@ -83,6 +83,17 @@ class TestBoards:
             with pytest.raises(UnknownChoiceError, match="n’existe pas"):
                 BoardSearch({name: "x"})
 
+    def test_board_of_a_situation_that_names_organs_is_offered_only_for_them(self):
+        general, brain = entry(sites=["pediatrie"]), entry(sites=["pediatrie", "neurologie"])
+        both = entry(sites=["pediatrie", "neurologie", "polyvalente"])
+        entry(sites=["cancers-rares", "sarcome"])
+        for situation, site, boards in [
+            ("enfant", "urologie", {general, both}),
+            ("enfant", "neurologie", {general, brain, both}),
+            ("cancer-rare", "urologie", set()),
+        ]:
+            assert set(BoardSearch({"situation": situation, "localisation": site}).boards()) == boards, site
+
     def test_closed_board_keeps_its_page_and_draft_has_none(self):
         page, board, (draft, closed) = BoardsPage.objects.get(), entry(), unlisted_entries()
         shown = filter_found(lambda row: get_route_context(page, f"{row.slug}/"), [board, draft, closed])

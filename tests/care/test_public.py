@@ -264,3 +264,32 @@ def test_error_report_is_deduplicated_answered_then_purged(client, staff_client,
     clock.shift(timedelta(days=366))
     delete_old_error_reports()
     assert not ErrorReport.objects.exists()
+
+
+def test_facility_shows_the_operation_and_the_ages_that_it_is_licensed_for(client):
+    def get_tags(query):
+        page = client.get(f"/etablissements/?{query}").text
+        return dict(re.findall(r'>(\w+)</a> (?:<span class="tag tag--teal">([^<]+)</span>)?</p>', page))
+
+    making.facility("Tous", "PTS05", "ME030", "ME037")
+    making.facility("Chimio", "PTS05", "ME044")
+    making.facility("Enfants", "ME037")
+    assert get_tags("organe=pancreas") == {"Tous": "Adultes et enfants", "Chimio": ""}
+    assert get_tags("age=enfants&traitement=chirurgie") == {
+        "Tous": "Adultes et enfants",
+        "Enfants": "Moins de 18 ans seulement",
+    }
+    page = client.get("/etablissements/?organe=pancreas").text
+    assert "opérer&nbsp;: <strong>Pancréas</strong>" in page and "(sein" not in page
+    for query in ("traitement=medicaments", "age=enfants"):
+        assert "Autorisé pour opérer" not in client.get(f"/etablissements/?organe=pancreas&{query}").text
+    assert '"directory__query">depuis Rodez<' in client.get("/etablissements/?commune=Rodez").text
+
+
+def test_finder_says_which_cases_a_board_takes_and_claims_no_order_without_dates(client):
+    making.entry(title="RCP ORL", sites=["orl-cmf", "thyroide"])
+    page = client.get("/rcp/trouver/?localisation=thyroide").text
+    assert "Accepte les dossiers «&nbsp;Thyroïde&nbsp;»" in page
+    assert "RCP sans date annoncée" in page and "classées par date" not in page
+    making.board()
+    assert "classées par date" in client.get(FINDER).text

@@ -4,7 +4,8 @@ They show dates, so they are cached until midnight. The finder depends on the ti
 """
 
 from django.db.models import Exists, OuterRef
-from django.http import Http404, JsonResponse
+from django.http import JsonResponse
+from django.shortcuts import get_object_or_404
 from django.utils import timezone
 from django.utils.cache import add_never_cache_headers
 from wagtail.admin.panels import FieldPanel
@@ -94,13 +95,9 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         )
         boards = TumorBoard.objects.validated().annotate(changing=Exists(pending_changes))
         boards = boards.prefetch_related("sites", "co_organisers")
-        board = (
-            boards.select_related("organisation", "centre", "code", "coordinator__public_profile")
-            .filter(slug=slug)
-            .first()
+        board = get_object_or_404(
+            boards.select_related("organisation", "centre", "code", "coordinator__public_profile"), slug=slug
         )
-        if board is None:
-            raise Http404
         midnight = timezone.localtime().replace(hour=0, minute=0, second=0, microsecond=0)
         sessions = board.sessions.filter(starts_at__gte=midnight).select_related(
             "substitute_board__organisation"

@@ -29,8 +29,8 @@ if TYPE_CHECKING:
 
 #: The finder shows this many boards at most. The full list has the others.
 MAX_FINDER_RESULTS = 10
-#: The codes of the tumour sites whose boards discuss any organ.
-ANY_ORGAN_SITES = ("polyvalente", "aja", "pediatrie", "cancers-rares")
+#: The codes of the tumour sites that name patients. A board that has no other site discusses any organ.
+SITUATION_SITES = ("aja", "pediatrie", "cancers-rares")
 
 
 @dataclass(frozen=True)
@@ -108,7 +108,10 @@ class BoardSearch(DirectorySearch):
         if self.situation:
             dedicated = TumorBoard.objects.filter(self.situation.condition)
             if self.site:
-                dedicated = dedicated.filter(sites__code__in=(self.site.code, *ANY_ORGAN_SITES))
+                dedicated = dedicated.filter(
+                    Q(sites__code__in=(self.site.code, "polyvalente"))
+                    | ~Q(sites__in=TumourSite.objects.exclude(code__in=SITUATION_SITES))
+                )
             boards = boards.filter(pk__in=dedicated.values("pk"))
         elif self.site:
             boards = boards.filter(sites=self.site)

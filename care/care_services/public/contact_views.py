@@ -2,7 +2,7 @@
 
 from django.contrib import messages
 from django.http import Http404, HttpResponse
-from django.shortcuts import redirect
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.generic import FormView, TemplateView
@@ -33,10 +33,7 @@ class ContactLinkMixin(PersonalLinkMixin):
     @cached_property
     def service(self) -> CareService:
         """The service named in the URL. It must be one of the contact's services, or Http404 is raised."""
-        service = self.services.filter(id=self.kwargs["pk"]).first()
-        if service is None:
-            raise Http404
-        return service
+        return get_object_or_404(self.services, id=self.kwargs["pk"])
 
     def get_success_url(self):
         return reverse("care_contact_services", args=[self.kwargs["token"]])

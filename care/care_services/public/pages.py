@@ -15,12 +15,20 @@ from association.membership.directory.map_routes import MapRoutesMixin
 from association.organisations.territory import network_departments
 from care.care_services.details import describe_home_chemotherapy, get_service_details
 from care.care_services.models import CareService, CrisisDirectory
-from care.care_services.search import ServiceSearch, get_public_services, get_similar_services, rank_services
+from care.care_services.search import (
+    ServiceSearch,
+    get_public_services,
+    get_similar_services,
+    is_everything_far,
+    rank_services,
+)
 from care.entries.professionals import is_professional
 from care.sharing import open_data
 from care.sharing.news import changes_since
 from cms.core.dated import today
 from cms.site.pages.fields import BodyField
+from cms.site.pages.indexing.search_kinds import SearchKind
+from cms.site.pages.indexing.search_text import Passage
 from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import BasePage
 
@@ -60,6 +68,8 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     )
 
     template = "care/care_services/help.html"
+    #: Its order puts it before the guidelines that hold the words of a need only in passing.
+    search_kind = SearchKind("besoins", "Aide selon vos besoins", order=8, icon="pin")
     searched_fields = ("intro", "body", "also_holds")
     also_holds = " ".join(
         [
@@ -90,6 +100,15 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     class Meta:
         verbose_name = "annuaire de l’aide et des soins"
 
+    def search_details(self) -> dict:
+        """Return a passage for each need, so that a search result opens the addresses for that need."""
+        return {
+            "passages": tuple(
+                Passage(f"{self.url}?pour={need.code}", need.label, f"{need.label}. {need.examples}.")
+                for need in ServiceSearch.needs
+            )
+        }
+
     @path("", name="list")
     def list_services(self, request):
         search = ServiceSearch(request.GET, professional=is_professional(request))
@@ -101,6 +120,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "search": search,
             "page_obj": page_obj,
             "rows": _build_result_rows(page_obj, search.professional, in_crisis),
+            "is_far": is_everything_far(page_obj.paginator.object_list),
             "in_crisis": list(in_crisis.values()),
             "outlines_version": maps.get_outlines_version(maps.get_outlines_geojson(search.departments)),
         }

@@ -159,9 +159,7 @@ class Entry(models.Model):
 
     def is_paused(self, day: date) -> bool:
         """Tell whether the entry, or one of its facilities, is closed or suspended on that day."""
-        if (self.closing_date or date.max) <= day:
-            return True
-        return any(suspension.covers(day) for suspension in self.suspensions)
+        return (self.closing_date or date.max) <= day or any(pause.covers(day) for pause in self.suspensions)
 
     @property
     def is_suspended(self) -> bool:
