@@ -30,14 +30,13 @@ if TYPE_CHECKING:
 
 def get_file_lock_reason(file: Model, user: User) -> str:
     """Return the French reason why a user may not replace or delete a file; empty if they may."""
-    if text := _get_signed_text(file):
+    is_document = isinstance(file, get_document_model())
+    if is_document and (text := FoundingText.objects.signed().filter(document=file).first()):
         return (
             f"Ce document est signé par des adhérents (« {text} ») et ne peut pas être modifié. Pour une "
             "nouvelle version, ajoutez un autre document."
         )
-    if isinstance(file, get_document_model()) and (
-        version := GuidelineVersion.objects.filter(pdf=file).first()
-    ):
+    if is_document and (version := GuidelineVersion.objects.filter(pdf=file).first()):
         return (
             f"Ce PDF est la version {version.number} de « {version.page} » et ne peut pas être modifié. Pour "
             "une nouvelle version, cliquez sur « Publier une version validée hors du site » dans "
@@ -63,13 +62,6 @@ def get_file_lock_reason(file: Model, user: User) -> str:
         f"Ce fichier est utilisé dans « {locking_page} », déjà relu ou validé, et ne peut pas être "
         "modifié. Ajoutez un autre fichier pour la prochaine version."
     )
-
-
-def _get_signed_text(file: Model) -> FoundingText | None:
-    """Return the founding text that members sign and whose document is this file, if any."""
-    if not isinstance(file, get_document_model()):
-        return None
-    return FoundingText.objects.signed().filter(document=file).first()
 
 
 def _find_guideline_under_review(file: Model, page_ids: list[int]) -> GuidelinePage | None:
@@ -129,9 +121,9 @@ def refuse_deletion(instance: Model, **kwargs) -> None:
     """
     user = get_active_log_context().user
     if user and (reason := get_file_lock_reason(instance, user)):
-        if context.request:
-            messages.error(context.request, reason)
-            context.request.is_refusal_explained = True
+        if request := context.request:
+            messages.error(request, reason)
+            request.is_refusal_explained = True
         raise PermissionDenied(reason)
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
@@ -35,17 +34,13 @@ class AuthorsAndReviewers:
     authors: list
     reviews: list
 
-    def get_authors_by_practice(self, practice: str) -> int:
-        """Count the authors with this type of practice."""
-        return Counter(author.practice for author in self.authors)[practice]
-
     @property
     def hospital(self):
-        return self.get_authors_by_practice("hospital")
+        return sum(author.practice == "hospital" for author in self.authors)
 
     @property
     def private(self):
-        return self.get_authors_by_practice("private")
+        return sum(author.practice == "private" for author in self.authors)
 
     @property
     def patients(self):

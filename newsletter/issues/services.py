@@ -19,6 +19,7 @@ from cms.core.modules import is_available
 from cms.site.pages.editing.copying import copy_restrictions
 from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import EventPage, NewsPage
+from cms.site.pages.sections.site_section_creation import get_or_create_section
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.models import DrugSheetPage, GuidelinePage
 from newsletter.issues.blocks import MAX_ITEMS_PER_BLOCK
@@ -49,15 +50,9 @@ def create_issue(
     user: User | None = None,
     body: StreamValue | list | None = None,
     **page_fields: object,
-) -> IssuePage | None:
-    """Create a draft of the next issue, from the newsletter's template unless `body` is given.
-
-    Returns:
-        The issue, or None if the site has no newsletter index page.
-    """
-    index_page = NewsletterIndexPage.objects.first()
-    if index_page is None:
-        return None
+) -> IssuePage:
+    """Create a draft of the next issue, from the newsletter's template unless `body` is given."""
+    index_page = get_or_create_section(NewsletterIndexPage, user)
     issue = IssuePage(title=title, newsletter=newsletter, live=False, owner=user, **page_fields)
     issue.assign_number()
     issue.slug = slugify(f"{newsletter.slug}-{issue.number}-{title}")[:100].strip("-")
@@ -79,7 +74,6 @@ def duplicate_issue(
     draft = issue.get_latest_revision_as_object()
     body = draft.body if keeps_featured else _empty_featured_blocks(draft.body)
     copy = create_issue(newsletter=draft.newsletter, title=title, user=user, body=body, picture=draft.picture)
-    copy = cast(IssuePage, copy)  # The index page exists, since it is the parent of `issue`.
     copy_restrictions(issue, copy)
     return copy
 

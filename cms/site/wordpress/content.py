@@ -250,9 +250,8 @@ class Converter:
 
 def abridge(text: str, width: int, warn: Callable[[str], None]) -> str:
     """Return a text that fits a field. A longer one is cut between two words, and reported."""
-    if len(text) <= width:
-        return text
-    warn(f"Une légende, un titre ou un résumé est abrégé à {width} caractères.")
+    if len(text) > width:
+        warn(f"Une légende, un titre ou un résumé est abrégé à {width} caractères.")
     return shorten(text, width, placeholder="…")
 
 

@@ -37,9 +37,6 @@ if TYPE_CHECKING:
     from knowledge.guidelines.models.versions import GuidelineLifecycle
 
 
-REVIEW_LINK_LIFETIME_DAYS = REVIEW_LINK_LIFETIME.days
-
-
 def get_pending_reviews(lifecycle: GuidelineLifecycle) -> QuerySet[GuidelineReview]:
     """Return the unanswered review requests for the version in preparation, except withdrawn ones."""
     rows = lifecycle.page.reviews.filter(version=lifecycle.next_number, answered_on=None, withdrawn_on=None)
@@ -88,7 +85,7 @@ class RequestReviewView(GuidelineTransition):
         return [
             "Le relecteur est enregistré pour cette version.",
             "Si vous lui envoyez un e-mail, il reçoit un lien personnel pour lire le texte et répondre "
-            f"sans compte. Ce lien est valable jusqu’à la fin de la relecture, {REVIEW_LINK_LIFETIME_DAYS} "
+            f"sans compte. Ce lien est valable jusqu’à la fin de la relecture, {REVIEW_LINK_LIFETIME.days} "
             "jours au plus.",
         ]
 
@@ -131,7 +128,7 @@ class ResendReviewRequestView(PendingReviewTransition):
     def get_consequences(self):
         return [
             "Le relecteur reçoit un nouvel e-mail, avec son lien, valable de nouveau "
-            f"{REVIEW_LINK_LIFETIME_DAYS} jours.",
+            f"{REVIEW_LINK_LIFETIME.days} jours.",
             "Une même personne reçoit au plus un e-mail par jour.",
         ]
 

@@ -30,9 +30,6 @@ from knowledge.guidelines.rules import REMINDER_OFFSETS, PublicStatus, State
 from knowledge.guidelines.services import validation_checks
 from knowledge.models import GuidelinePage
 
-CHECKBOXES_WIDGET = forms.CheckboxSelectMultiple
-
-
 OVERDUE_FILTER_VALUE = "late"
 #: Choices of the due-date filter: overdue, then the reminder intervals from shortest to longest.
 DUE_DATE_CHOICES = [
@@ -57,7 +54,7 @@ def due_within_condition(months: int, on: date | None = None) -> Q:
 
 class GuidelineFilterSet(WagtailFilterSet):
     state = django_filters.MultipleChoiceFilter(
-        label="Statut", choices=State.choices, widget=CHECKBOXES_WIDGET
+        label="Statut", choices=State.choices, widget=forms.CheckboxSelectMultiple
     )
     family = django_filters.ChoiceFilter(
         label="Nature", field_name="page__family", choices=GuidelinePage.Family
@@ -68,7 +65,7 @@ class GuidelineFilterSet(WagtailFilterSet):
         queryset=Theme.objects.filter(kind=Theme.Kind.LOCALISATION),
     )
     due = django_filters.MultipleChoiceFilter(
-        label="Échéance", method="filter_due", choices=DUE_DATE_CHOICES, widget=CHECKBOXES_WIDGET
+        label="Échéance", method="filter_due", choices=DUE_DATE_CHOICES, widget=forms.CheckboxSelectMultiple
     )
 
     class Meta:
