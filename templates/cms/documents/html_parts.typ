@@ -2,7 +2,34 @@
 #import "/cms/documents/letterhead.typ": line-colour, madder, soft
 #import "/cms/documents/decision_tree.typ": branches, question, tree
 
-#let drawn(parts) = for part in parts {
+#let is-figure(part) = type(part) == dictionary and (
+  part.tag in ("table", "picture") or part.tag == "par" and is-figure(part.children.at(0, default: none))
+)
+#let opening(part) = if type(part) == str { part } else if type(part) == dictionary {
+  opening(part.children.at(0, default: ""))
+} else { "" }
+
+// A caption that is typed as a paragraph, above its figure. Between two figures, it could belong to either.
+#let is-caption-above(parts, rank) = (
+  parts.at(rank).tag == "par"
+    and is-figure(parts.at(rank + 1, default: none))
+    and not is-figure(parts.at(rank))
+    and not (rank > 0 and is-figure(parts.at(rank - 1)))
+    and opening(parts.at(rank)).contains(regex("(?i)^\\s*(table|fig|image|schéma)\\S*\\s*[0-9IVXn]"))
+)
+
+// The paragraphs of a block of text become the neighbours of the blocks around it.
+#let unwrap(part) = {
+  let is-par(part) = type(part) == dictionary and part.tag == "par" and "label" not in part
+  if is-par(part) and part.children.any(is-par) and not is-figure(part) { part.children.map(unwrap) } else { part }
+}
+
+#let find-captions(nested) = {
+  let parts = nested.map(unwrap).flatten()
+  parts.enumerate().map(((rank, part)) => (part, type(part) == dictionary and is-caption-above(parts, rank)))
+}
+
+#let drawn(parts) = for (part, is-caption) in find-captions(parts) {
   if type(part) == str {
     part
   } else if part.tag == "table" {
@@ -18,12 +45,20 @@
     // Smaller as it gets wider, and a word longer than its cell may break anywhere: none runs over its neighbour.
     show regex("\\p{L}{9,}"): word => if columns > 7 { word.text.clusters().join(sym.zws) } else { word }
     set text(size: calc.min(1, 7 / columns) * 0.5em + 0.4em, hyphenate: columns > 4)
-    table(
+    let whole = table(
       columns: columns,
       stroke: 0.5pt + line-colour,
       ..if head.len() > 0 { (table.header(..head),) },
       ..cells(part.children.slice(part.header_rows)),
     )
+    // A short table stays in one piece. A long one needs room for more than its header, declared or not.
+    context if part.children.len() < 16 and measure(whole, width: 166mm).height < 8cm {
+      block(breakable: false, whole)
+    } else {
+      block(breakable: false, height: 4cm, below: 0pt)
+      v(-4cm)
+      block(above: 0pt, whole)
+    }
   } else if part.tag == "picture" {
     // At most the size it has on a screen, and never more than a page.
     layout(room => {
@@ -69,6 +104,8 @@
     text(fill: soft)[– #drawn(part.children)]
   } else if part.tag == "break" {
     linebreak()
+  } else if is-caption and "label" not in part {
+    block(sticky: true, drawn(part.children) + parbreak())
   } else {
     parbreak()
     if "label" in part [#metadata(none)#label(part.label)]

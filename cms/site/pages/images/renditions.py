@@ -22,6 +22,8 @@ NEWS_ITEM_SPEC = "fill-640x360|format-webp"
 SHARE_IMAGE_SPEC = "fill-1200x630|format-jpeg"
 #: The filter specs of the responsive sources in templates/components/picture.html.
 PICTURE_SPECS = [f"format-{kind}|width-{width}" for kind in ("avif", "webp", "jpeg") for width in (480, 960)]
+#: The enlargement that templates/cms/site/pages/blocks/picture.html offers of a picture wider than those.
+ENLARGED_SPEC = "format-webp|width-1920"
 #: The poster filter specs of templates/cms/site/pages/blocks/video.html: external, then hosted.
 POSTER_SPECS = {"url": "fill-960x540|format-webp", "film": "fill-960x540|format-jpeg"}
 #: The filter specs of templates/cms/site/pages/includes/hero.html, by layout.
@@ -51,7 +53,10 @@ def create_renditions(instance: Page, **kwargs) -> None:
         *(value["image"] for value in _get_block_values(instance, "picture")),
     ]:
         if picture:
-            picture.get_renditions(*PICTURE_SPECS)
+            picture.get_renditions(
+                *PICTURE_SPECS,
+                *([ENLARGED_SPEC] if picture is not main_image and picture.width > 960 else []),
+            )
     for value in _get_block_values(instance, "video"):
         if value["poster"]:
             value["poster"].get_rendition(POSTER_SPECS["film" if value["film"] else "url"])
