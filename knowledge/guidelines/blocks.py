@@ -9,7 +9,7 @@ from wagtail.documents.blocks import DocumentChooserBlock
 from cms.site.pages.blocks import BODY_BLOCKS, INLINE_FEATURES
 from cms.site.pages.blocks.groups import TEXT_BLOCK_GROUP
 from cms.site.pages.blocks.pictures import SiteImageChooserBlock
-from knowledge.guidelines.tree_outline import parse_outline
+from knowledge.guidelines.tree_outline import hide_outline_syntax, parse_outline
 
 OUTLINE_EXAMPLE = """Le bilan est-il complet ?
 - Non -> Compléter le bilan.
@@ -89,6 +89,9 @@ class DecisionTreeBlock(blocks.StructBlock):
     def get_context(self, value, parent_context=None):
         root = parse_outline(value["outline"]) if value["outline"] else None
         return super().get_context(value, parent_context) | {"root": root}
+
+    def get_searchable_content(self, value):
+        return [hide_outline_syntax(text) for text in super().get_searchable_content(value)]
 
 
 class CriterionBlock(blocks.StructBlock):

@@ -61,6 +61,11 @@ def parse_outline(outline: str) -> TreeNode:
     return path[0]
 
 
+def hide_outline_syntax(text: str) -> str:
+    """Return a text whose lines of outline read « • Oui → Chirurgie. », for the excerpts of a search."""
+    return re.sub(rf"(?m)^[ \t]*{ANSWER_PATTERN.pattern}", r"• \2 → \3", text)
+
+
 def _check_questions(node: TreeNode) -> None:
     """Refuse what a missing or an extra dash produces, which attaches an answer to another question."""
     for branch in node.branches:

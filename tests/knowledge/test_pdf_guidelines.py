@@ -8,6 +8,7 @@ from django.urls import reverse
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.site.search.document_texts import read_new_documents
+from cms.site.search.models import SearchEntry
 from knowledge.guidelines.services import publication, reviews
 from knowledge.guidelines.services.pdf_publication import create_pdf_guideline, publish_pdf
 from knowledge.models import GuidelineIndexPage, GuidelinePage, GuidelineVersion
@@ -72,7 +73,9 @@ def test_pdf_replaces_the_text_except_during_a_review(site):
 
 
 @pytest.mark.search_index
-def test_only_the_current_public_pdf_is_searched_as_the_guideline(site, django_capture_on_commit_callbacks):
+def test_only_the_current_public_pdf_is_searched_as_the_guideline(
+    client, site, django_capture_on_commit_callbacks
+):
     def now():
         return django_capture_on_commit_callbacks(execute=True)
 
@@ -83,6 +86,8 @@ def test_only_the_current_public_pdf_is_searched_as_the_guideline(site, django_c
         page = create(site, old).page
     [item] = search_items(q="gemcitabine")
     assert (item["entry"].url, item["passage"].url) == (page.url, f"{old.url}#page=2")
+    SearchEntry.objects.update(notice="Révision dépassée")
+    assert f'<a href="{old.url}#page=2">Page 2' in client.get("/recherche/?q=gemcitabine").text
     with now():
         publish_pdf(lifecycle=page.lifecycle, document=new, number=5, **VALIDATION)
     assert search_items(q="gemcitabine") == []

@@ -43,6 +43,7 @@ from knowledge.guidelines.page_permissions import GuidelinePagePermissions
 from knowledge.guidelines.rules import PublicStatus, State
 from knowledge.guidelines.sections import get_sections
 from knowledge.guidelines.text_lock import ReviewedTextLock
+from knowledge.guidelines.tree_outline import hide_outline_syntax
 
 if TYPE_CHECKING:
     from knowledge.guidelines.models.reviews import GuidelineReview
@@ -276,7 +277,8 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         url, sections = self.get_url(), get_sections(self.body.raw_data)[1:]
         return {
             "passages": tuple(
-                Passage(f"{url}#{row.anchor}", row.title, f"{row.title}. {row.text}") for row in sections
+                Passage(f"{url}#{row.anchor}", row.title, f"{row.title}. {hide_outline_syntax(row.text)}")
+                for row in sections
             )
         }
 

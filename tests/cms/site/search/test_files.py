@@ -159,6 +159,21 @@ def test_pdf_text_keeps_exponents_and_joins_cut_words():
     )
 
 
+def test_excerpt_of_a_tree_has_no_outline_syntax(site, now):
+    tree = (
+        "tree",
+        {
+            "title": "Fièvre",
+            "outline": "Choc ?\n- Oui -> Marbrures ?\n-- Oui -> Le 15.\n-- Non -> Avis.\n- Non -> Repos.",
+        },
+    )
+    with now():
+        published(site, body=[("paragraph", "<h2>Urgences</h2>"), tree])
+    [item] = search_items(q="marbrures")
+    assert "• Oui → Le 15. • Non → Avis." in item["excerpt"]
+    assert "->" not in item["entry"].text
+
+
 def test_match_far_in_a_long_guideline_leads_to_its_section(client, site, now):
     filler = "<p>Une phrase parmi beaucoup d’autres.</p>" * 2000
     text = f"<h2>1 Bilan</h2><p>Curiethérapie, curiethérapie.</p>{filler}"
