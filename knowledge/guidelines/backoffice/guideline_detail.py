@@ -21,6 +21,7 @@ from cms.backoffice.views.inspection import (
 )
 from cms.core.dated import today
 from cms.core.french import french_date
+from cms.site.pages.editing.placeholders import UNFILLED_PLACEHOLDER_PATTERN
 from knowledge.guidelines.backoffice.guideline_actions import AskDeclarationsView
 from knowledge.guidelines.services import practices, validation_checks
 
@@ -144,13 +145,26 @@ class GuidelineInspectView(RecordInspectView):
 
     def get_blockers_section(self) -> TableSection:
         rows = [
-            [sentence]
+            [self.link_to_marks(sentence) if UNFILLED_PLACEHOLDER_PATTERN.search(sentence) else sentence]
             for sentence in validation_checks.get_blockers_by_guideline([self.object])[self.object.pk]
         ]
         empty_message = "Aucun : la version en préparation peut être publiée."
         if not self.object.is_in_preparation:
             empty_message = "Aucune version n’est en préparation."
         return TableSection("Points bloquants", ["À régler"], rows, empty_message)
+
+    def link_to_marks(self, sentence: str) -> str:
+        """Follow a sentence of `get_draft_marks` with a link that opens the editor at the place it names."""
+        page, query = self.object.page, {"mention": sentence.partition("» – ")[0].strip("«\u00a0 ")}
+        return (
+            format_html(
+                '{} <a href="{}">Ouvrir ce passage</a>',
+                sentence,
+                reverse("wagtailadmin_pages:edit", args=[page.pk], query=query),
+            )
+            if page.permissions_for_user(self.request.user).can_edit()
+            else sentence
+        )
 
     def get_published_version_section(self) -> FieldsSection:
         lifecycle = self.object

@@ -110,6 +110,7 @@ class TableBlock(blocks.StructBlock):
 
     class Meta:
         label = "Tableau"
+        label_format = "{caption}"  # Without a caption, the editor would quote the HTML of the cells.
         icon = "table"
         group = FIGURES_BLOCK_GROUP
         template = "cms/site/pages/blocks/table.html"

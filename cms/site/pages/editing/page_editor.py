@@ -21,6 +21,7 @@ from cms.core.modules import filter_available_pages, is_available
 from cms.core.rich_text import BASELINE_SUPERSCRIPT_PATTERN, SCRIPT_CHARACTERS
 from cms.core.symbol_fonts import SYMBOL_FONT_TO_UNICODE, UNKNOWN_FONT, WINGDINGS_TO_UNICODE
 from cms.site.pages.editing.page_templates import ChoosePageTypeView, NewPageView
+from cms.site.pages.editing.placeholders import UNFILLED_PLACEHOLDER_PATTERN
 
 
 class PublishButton(PublishMenuItem):
@@ -119,9 +120,14 @@ def register_page_links(features):
 
 
 @hooks.register("insert_global_admin_js")
-def load_image_crops_script():
-    """Load the script of the image form, which an image chooser can open on any screen."""
-    return format_html('<script src="{}" defer></script>', static("cms/site/pages/image-crops.js"))
+def load_editor_scripts():
+    """Load the script of the image form, which a chooser can open on any screen, and that of draft marks."""
+    return format_html(
+        '<script src="{}" defer></script><script src="{}" data-pattern="{}" defer></script>',
+        static("cms/site/pages/image-crops.js"),
+        static("cms/site/pages/draft-marks.js"),
+        UNFILLED_PLACEHOLDER_PATTERN.pattern,
+    )
 
 
 @hooks.register("insert_global_admin_js")

@@ -32,11 +32,12 @@ def get_searchable_text(page: Page, fields: Iterable[str] = DEFAULT_SEARCHED_FIE
 
     For a relation, the fields read from each related object are those in its model's `searched_fields`.
     """
-    parts = [str(part or "").strip() for part in (page.search_description, *_get_field_texts(page, fields))]
+    parts = [str(part or "").strip() for part in (page.search_description, *get_field_texts(page, fields))]
     return "\n".join(dict.fromkeys(part for part in parts if part))  # The summary is often repeated.
 
 
-def _get_field_texts(instance: Model, fields: Iterable[str]) -> list[str]:
+def get_field_texts(instance: Model, fields: Iterable[str]) -> list[str]:
+    """Return the plain texts of these fields, with their repetitions."""
     return [text for name in fields for text in _get_value_texts(getattr(instance, name, ""))]
 
 
@@ -44,7 +45,7 @@ def _get_value_texts(value: object) -> list[str]:
     if isinstance(value, StreamValue):
         return value.stream_block.get_searchable_content(value)
     if hasattr(value, "all"):
-        return [text for row in value.all() for text in _get_field_texts(row, row.searched_fields)]
+        return [text for row in value.all() for text in get_field_texts(row, row.searched_fields)]
     text = str(value or "")
     try:
         return [html_to_text(text) if "<" in text else text]

@@ -22,7 +22,7 @@ from cms.site.pages.editing.page_head import PageHeadPanel
 from cms.site.pages.editing.placeholders import fill_identity_placeholders, get_placeholder_errors
 from cms.site.pages.fields import optional_foreign_key
 from cms.site.pages.indexing import search_kinds
-from cms.site.pages.indexing.search_text import DEFAULT_SEARCHED_FIELDS, get_searchable_text
+from cms.site.pages.indexing.search_text import DEFAULT_SEARCHED_FIELDS, get_field_texts, get_searchable_text
 from cms.site.pages.layout.languages import Language, PageVersion, get_language_code, get_other_versions
 from cms.site.pages.restrictions.page_restrictions import get_page_restrictions
 from cms.site.pages.scheduled_publishing import EditableWhenScheduledMixin
@@ -123,7 +123,9 @@ class BasePage(EditableWhenScheduledMixin, Page):
 
     def get_publication_blockers(self) -> list[str]:
         """Return French messages about the placeholders to resolve before the page can be published."""
-        return get_placeholder_errors(get_searchable_text(self, self.searched_fields))
+        return get_placeholder_errors(
+            "\n".join(get_field_texts(self, ("search_description", *self.searched_fields)))
+        )
 
     def publish(self, revision, user=None, skip_permission_checks=False, **options):
         """Publish a revision, unless a user requests it while its text has unresolved placeholders.
