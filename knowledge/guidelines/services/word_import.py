@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Container
 from hashlib import sha1
 from io import BytesIO
 from itertools import product
@@ -20,6 +21,7 @@ from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import MEGABYTE, ResourceLimits, read_with_limits
 from cms.imports.file_validation import OLE_SIGNATURE
+from cms.site.pages.editing.placeholders import UNFILLED_PLACEHOLDER_PATTERN
 from cms.site.pages.sections.site_section_creation import get_or_create_section
 from knowledge.guidelines.rules import State
 from knowledge.guidelines.sections import get_sections, is_summary
@@ -98,9 +100,10 @@ def import_word_file(
         for picture in (block["value"] for block in blocks if block["type"] == "picture"):
             content = pictures[picture["image"]["image"]]
             picture["image"]["image"] = _store_image(content, picture["caption"] or page.title, user)
-        page.body = merge_blocks(blocks, list(page.body.raw_data))
+        previous = list(page.body.raw_data)
+        page.body = merge_blocks(blocks, previous, _keep_settled_pictures(blocks, previous))
         if len(page.body) > len(blocks):
-            remarks.append("Les arbres et les encadrés ajoutés sur le site sont conservés : relisez-les.")
+            remarks.append("Les arbres, encadrés et images ajoutés sur le site sont conservés : relisez-les.")
         page.save_revision(user=user, log_action=True, clean=False)
         audit.record(lifecycle, "knowledge.import_word", user=user)
     return lifecycle, remarks
@@ -128,11 +131,47 @@ def _store_image(content: bytes, title: str, user: User) -> int:
     ).pk
 
 
-def merge_blocks(imported: list[dict], previous: list[dict]) -> list[dict]:
+def _keep_settled_pictures(imported: list[dict], previous: list[dict]) -> set[str]:
+    """Give each unchanged picture the description typed on the site, unless Word now has one.
+
+    Returns:
+        The IDs of the previous picture blocks that were added on the site, such as for a drawing.
+    """
+    blocks = [block for block in previous if block["type"] == "picture" and block["value"]["image"]]
+    uses = {
+        pk: [block for block in blocks if block["value"]["image"]["image"] == pk]
+        for pk in {block["value"]["image"]["image"] for block in blocks}
+    }
+    for new in (block["value"] for block in imported if block["type"] == "picture"):
+        # A picture that is used twice has two descriptions, which are given back in order.
+        if (
+            (left := uses.get(new["image"]["image"]))
+            and _is_described(old := left.pop(0)["value"])
+            and not _is_described(new)
+        ):
+            new["image"] = old["image"]
+    # An imported file is named after its hash.
+    added = get_image_model().objects.filter(pk__in=uses).exclude(file__regex="[0-9a-f]{40}")
+    return {block["id"] for image in added for block in uses[image.pk]}
+
+
+def _is_described(picture: dict) -> bool:
+    """Return whether a raw picture is decorative, or described otherwise than by its caption or a mark."""
+    text = picture["image"]["alt_text"] or ""
+    return picture["image"]["decorative"] or not (
+        text.split() == (picture.get("caption") or "")[:255].split()
+        or UNFILLED_PLACEHOLDER_PATTERN.search(text)
+    )
+
+
+def merge_blocks(imported: list[dict], previous: list[dict], kept_ids: Container[str] = ()) -> list[dict]:
     """Return the imported raw blocks, and among them the previous ones that Word cannot give.
 
     A block takes the ID of the previous one that it most resembles, since Wagtail compares revisions by ID.
     A block that is kept, such as a decision tree, follows the same block as before.
+
+    Args:
+        kept_ids: The previous blocks to keep although Word can give their type.
     """
     old, new = (
         [{*re.findall(r"\w+", str(block["value"]))} for block in blocks] for blocks in (previous, imported)
@@ -141,6 +180,7 @@ def merge_blocks(imported: list[dict], previous: list[dict]) -> list[dict]:
         (-len(old[before] & new[after]) / (len(old[before] | new[after]) or 1), before, after)
         for before, after in product(range(len(old)), range(len(new)))
         if previous[before]["type"] == imported[after]["type"]
+        and previous[before]["id"] not in kept_ids
         and is_summary(previous[before]) == is_summary(imported[after])
     )
     blocks = [dict(block) for block in imported]
@@ -152,7 +192,9 @@ def merge_blocks(imported: list[dict], previous: list[dict]) -> list[dict]:
         section.anchor == "s-lessentiel" for section in get_sections(imported)
     )
     for rank, block in enumerate(previous):
-        if block["type"] not in IMPORTED_BLOCKS and not (has_summary and is_summary(block)):
+        if block["id"] in kept_ids or (
+            block["type"] not in IMPORTED_BLOCKS and not (has_summary and is_summary(block))
+        ):
             earlier = {other["id"] for other in previous[:rank]}
             places = [place for place, other in enumerate(blocks, start=1) if other.get("id") in earlier]
             blocks.insert(max(places, default=0), block)

@@ -61,17 +61,27 @@ REPLACEMENTS = {
     "[\U0001f86e\U0001f87e]": "↘",
     r"<input checked[^>]*>": "☒",
     r"<input[^>]*>": "☐",
+    r'<img[^>]* src=""[^>]*>(?=(?:\s|</?[biu]>)*\[à compléter.:.classeur)': "",  # It has its own mark.
     r'<img[^>]* src=""[^>]*>': make_mark("image ou objet à insérer en PNG ou en JPEG"),
     # Word proposes a description, and some programs give the name of the file.
     r'<img alt="[^"]*(automatiquement|automatically|l.IA|AI-generated|\\|://|\.png|\.jpe?g)[^"]*"': "<img",
     r"(\[à compléter[^\]]*\])(?:(?:\s|</p><p>)*\1)+": r"\1",  # A drawing has many shapes.
+    # The text of a box follows the picture that it is drawn on. So does its mark, which would hide a caption.
+    r"<p>(?=(?:(?!</p>).)*<img)((?:(?!</p>).)*?)(\[à compléter.:.dessin ou zone[^\]]*\])(.*?)</p>": (
+        r"<p>\1\3</p><p>\2</p>"
+    ),
     r"(<(?:p|li|h\d)>)(?:\s|<br />)+": r"\1",
     r"(?:\s|<br />){1,20}(</(?:p|li|h\d)>)": r"\1",
 }
 CAPTION_PATTERN = re.compile(
-    r"(?:(?P<table>tableau|table)|(?P<img>figure|fig\.|image|schéma))\s*[\dIVX]+(?:[.-]\d+)*\s*[.:–—-]\D"
-    rf"(?!.*\[{NUMBERS}\]).{{,450}}",
+    r"(?:(?P<table>tableaux?|tables?)|(?P<img>figures?|fig\.|images?|schémas?))\s*(?:n°\s?)?[\dIVX]+"
+    rf"(?:[.-]\d+)*(?:[a-z]|\s?bis)?\s*[.:–—-]\D(?!.*\[{NUMBERS}\]).{{,450}}",
     re.IGNORECASE,
+)
+#: What a caption may belong to: a table or a picture that has none, or the mark of what was not converted.
+CAPTIONED_XPATH = (
+    "(preceding-sibling::*[1] | following-sibling::*[1])"
+    "[name() = $tag and not(@title) or $tag = 'img' and self::p[starts-with(., '[à compléter')]]"
 )
 #: A link, which stays as it is; numbers in brackets; raised numbers after a word too long to be a unit.
 CITATION_PATTERN = re.compile(rf"<a .*?</a>|\[{NUMBERS}\]|(?<=[^\W\d]{{4}})[.,;]?\s?<sup>{NUMBERS}</sup>")
@@ -151,11 +161,12 @@ def _arrange_pictures(root: HtmlElement) -> None:
     etree.strip_tags(root, "span")
     for empty in root.xpath("*[not(self::img)][not(normalize-space())]"):
         root.remove(empty)
-    # A caption that has a link, or is between two tables or two pictures, stays where it is.
-    for paragraph in root.xpath("p[not(.//a)]"):
+    # A caption that has a link, or could belong to both its neighbours, stays where it is. In a series, the
+    # first caption settles the others if they are above, and the last one if they are below.
+    for paragraph in (paragraphs := root.xpath("p[not(.//a)]")) + paragraphs[::-1]:
         if caption := CAPTION_PATTERN.fullmatch(html_to_text(_to_html(paragraph))):
-            path = "(preceding-sibling::*[1] | following-sibling::*[1])[name() = $tag][not(@title)]"
-            if len(neighbours := paragraph.xpath(path, tag=caption.lastgroup)) == 1:
+            neighbours = paragraph.xpath(CAPTIONED_XPATH, tag=caption.lastgroup)
+            if [neighbour.tag for neighbour in neighbours] == [caption.lastgroup]:
                 neighbours[0].set("title", caption[0])
                 root.remove(paragraph)
 
@@ -192,7 +203,10 @@ def _make_blocks(root: HtmlElement) -> Iterator[dict]:
             yield {"type": "picture", "value": {"image": image, "caption": caption}}
         elif kind == "table":
             cells = _link_citations(clean_table(html), references)
-            yield {"type": kind, "value": {"caption": caption, "cells": cells, "row_titles": False}}
+            yield {
+                "type": kind,
+                "value": {"caption": caption, "cells": cells, "row_titles": False, "source": ""},
+            }
         elif (summary := SUMMARY_PATTERN.fullmatch(html)) and not first.xpath(CONTINUATION_XPATH):
             text = _link_citations(summary[1], references)
             yield {"type": "callout", "value": {"tone": "info", "title": "L’essentiel", "text": text}}

@@ -30,7 +30,9 @@ REMOVALS = {
     "//mc:Choice[../mc:Fallback]": "",  # Word writes a drawing twice.
     "//w:tblHeader[@w:val = '0' or @w:val = 'false']": "",
     # Word's table of contents, with its title: the site makes its own.
-    "//w:sdt[w:sdtPr//w:docPartGallery/@w:val = 'Table of Contents']//w:p[w:hyperlink]": "",
+    "//w:sdt[w:sdtPr//w:docPartGallery/@w:val = 'Table of Contents']//w:p[w:hyperlink or "
+    "not(preceding-sibling::w:p) and w:pPr/w:pStyle/@w:val = /*/w:styles/w:style[w:name/@w:val = "
+    "'TOC Heading']/@w:styleId]": "",
     "//w:p[w:pPr/w:pStyle/@w:val = /*/w:styles/w:style[w:name[starts-with(@w:val, 'toc ') or @w:val = "
     "'table of figures']]/@w:styleId][.//w:r/w:tab or w:hyperlink]": "",
     "//w:p[not(../w:tcPr)][normalize-space() = 'Sommaire' or normalize-space() = 'Table des matières']": "",
@@ -40,6 +42,9 @@ MARKS = {
     "//w:pict[.//w:txbxContent//w:t]": "dessin ou zone de texte non converti, dont le texte suit",
     "//w:pict[not(.//w:txbxContent//w:t)][.//v:group or not(.//v:imagedata or .//@*[local-name() = 'hr'])]": (
         "dessin non converti"
+    ),
+    "//w:object[*[starts-with(@ProgID, 'Excel.')]]": (
+        "classeur Excel incorporé, à coller dans un tableau ou à joindre comme document"
     ),
     "//w:drawing[.//c:chart]": "graphique non converti",
     "//w:drawing[not(.//c:chart or */a:graphic/*/pic:pic/*/a:blip/@r:embed)]": "dessin non converti",

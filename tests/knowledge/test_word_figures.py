@@ -1,0 +1,87 @@
+"""The captions, pictures and marks of an imported Word document, and what a new version keeps of them."""
+
+import pytest
+from docx.oxml.ns import nsdecls
+
+from knowledge.guidelines.services.word_import import import_word_file
+from knowledge.models import GuidelinePage
+from tests import public_site
+from tests.knowledge import making
+from tests.knowledge.test_word_import import cell, paragraph, picture, run, table, upload, values
+
+TABLE = table(cell("A") + cell("1"))
+CHART = paragraph("<w:r><w:drawing><wp:inline><c:chart/></wp:inline></w:drawing></w:r>")
+
+
+def get_captions(*parts):
+    return [value["caption"] for value in values(*parts) if isinstance(value, dict)]
+
+
+def test_series_of_captions_is_read_from_the_end_that_leaves_no_doubt():
+    titles = ["Table 3a: Doses", "Tableau n° 3 bis. Suivi"]
+    first, second = map(paragraph, titles)
+    assert get_captions(first, TABLE, second, TABLE) == titles
+    assert get_captions(TABLE, first, TABLE, second) == titles
+    assert get_captions(TABLE, first, TABLE) == ["", ""]
+
+
+def test_caption_of_a_lost_chart_is_not_given_to_the_next_picture():
+    parts = CHART, paragraph("Figure 1. Survie"), picture(), paragraph("Figures 2a: Coupes")
+    assert get_captions(*parts) == ["Figures 2a: Coupes"]
+
+
+def test_text_box_on_a_picture_does_not_part_it_from_its_caption():
+    box = f"<w:r><w:pict><w:txbxContent>{paragraph('Fictif')}</w:txbxContent></w:pict></w:r>"
+    image = (
+        f"<w:r><w:drawing {nsdecls('a', 'pic', 'r')}><wp:inline><a:graphic><a:graphicData><pic:pic>"
+        '<pic:blipFill><a:blip r:embed="rId10"/></pic:blipFill></pic:pic></a:graphicData></a:graphic>'
+        "</wp:inline></w:drawing></w:r>"
+    )
+    _, _, figure, text = values(picture(), paragraph("Texte"), paragraph(box + run("Figure 1a: Âge") + image))
+    assert figure["caption"] == "Figure 1a: Âge"
+    assert text.endswith("dont le texte suit]</p><p>Fictif</p>")
+
+
+def test_embedded_workbook_is_named():
+    workbook = '<w:r><w:object><o:OLEObject xmlns:o="urn:o" ProgID="Excel.Sheet.12"/></w:object></w:r>'
+    assert "classeur Excel incorporé" in values(paragraph(workbook))[0]
+
+
+def test_title_of_the_table_of_contents_goes_with_it_in_any_language():
+    gallery = '<w:sdtPr><w:docPartObj><w:docPartGallery w:val="Table of Contents"/></w:docPartObj></w:sdtPr>'
+    content = paragraph("Contents", "TOCHeading") + paragraph("Préambule")
+    assert values(f"<w:sdt>{gallery}<w:sdtContent>{content}</w:sdtContent></w:sdt>") == ["<p>Préambule</p>"]
+
+
+@pytest.fixture
+def user(site, staff):
+    making.index(site)
+    return staff("communication_officer")
+
+
+def test_new_version_keeps_typed_descriptions_and_added_pictures(user):
+    def get_draft():
+        return GuidelinePage.objects.get().get_latest_revision_as_object()
+
+    lifecycle, _ = import_word_file(file=upload(picture(), CHART, picture("JPEG"), picture()), user=user)
+    draft = get_draft()
+    body = list(draft.body.raw_data)
+    body[0]["value"]["image"]["alt_text"], body[2]["value"]["image"]["alt_text"] = "Coupe", "Ancienne"
+    body[3]["value"]["image"]["alt_text"] = "Rappel"
+    chart = {"image": public_site.picture().pk, "alt_text": "Survie", "decorative": False}
+    draft.body = [*body[:2], {"type": "picture", "value": {"image": chart, "caption": ""}}, *body[2:]]
+    draft.save_revision()
+    import_word_file(file=upload(picture(), CHART, picture("GIF"), picture()), user=user, lifecycle=lifecycle)
+    pictures = [block.value["image"] for block in get_draft().body if block.block_type == "picture"]
+    assert [image.contextual_alt_text[:12] for image in pictures] == [
+        "Coupe",
+        "Survie",
+        "[à compléter",
+        "Rappel",
+    ]
+
+
+def test_editor_counts_identical_marks(user):
+    import_word_file(file=upload(picture(), picture("JPEG")), user=user)
+    [blocker] = GuidelinePage.objects.get().get_latest_revision_as_object().get_publication_blockers()
+    assert "(2 fois)" in blocker
