@@ -1,5 +1,7 @@
 """Tests of the guideline admin views: status list, detail page, actions and reader feedback."""
 
+import re
+
 from django.urls import reverse
 
 from association.people.models import Specialty
@@ -93,7 +95,12 @@ def test_page_editor_links_to_detail_page_and_actions(site, editor):
 
 def test_guideline_editor_can_choose_authors_by_name(site, officer):
     factories.person(first_name="Anne", last_name="Choisie")
-    assert "Choisie" in officer.get(reverse("guideline_author_chooser:choose")).text
+    url = reverse("wagtailadmin_pages:add", args=["knowledge", "guidelinepage", making.index(site).pk])
+    choosers = {
+        link: officer.get(link) for link in re.findall('data-chooser-url="([^"]+)"', officer.get(url).text)
+    }
+    assert [link for link, response in choosers.items() if response.status_code != 200] == []
+    assert "Choisie" in choosers[reverse("guideline_author_chooser:choose")].text
 
 
 def test_reviewer_is_created_on_the_spot_by_those_who_may_add_people(admin_client, officer):

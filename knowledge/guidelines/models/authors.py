@@ -2,10 +2,21 @@
 
 from django.db import models
 from modelcluster.fields import ParentalKey
-from wagtail.admin.panels import FieldRowPanel
+from wagtail.admin.panels import FieldPanel, FieldRowPanel
+from wagtail.admin.widgets.chooser import BaseChooser
 from wagtail.models import Orderable
 
 from association.people.models import Person
+
+
+class AuthorChooser(BaseChooser):
+    """The widget of the chooser that is open to whoever edits guidelines, unlike the person chooser."""
+
+    model = Person
+    icon = "user"
+    chooser_modal_url_name = "guideline_author_chooser:choose"
+    choose_one_text = "Choisir une personne"
+    choose_another_text = "Choisir une autre personne"
 
 
 class GuidelineAuthor(Orderable):
@@ -34,7 +45,7 @@ class GuidelineAuthor(Orderable):
         help_text="Affichée sous le nom. Exemple : « Oncologue, CHU ».",
     )
 
-    panels = ["person", FieldRowPanel(["role", "practice"]), "function"]
+    panels = [FieldPanel("person", widget=AuthorChooser), FieldRowPanel(["role", "practice"]), "function"]
 
     class Meta(Orderable.Meta):
         verbose_name = "auteur d’un référentiel"
