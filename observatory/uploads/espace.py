@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 from django.contrib import messages
-from django.db.models import QuerySet
+from django.db.models import QuerySet, Sum, Window
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import path
 from django.views.generic import TemplateView
 
 from association.people.espace.pages import PersonalAreaMixin
+from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.primary_keys import parse_pk
 from observatory.activity import rules
+from observatory.activity.series import RECENT_FORTNIGHT_COUNT
 from observatory.activity.services import get_due_fortnight, get_submission_status
-from observatory.models import Extract
+from observatory.models import Extract, MeetingCount
 from observatory.uploads import quality, services, views
 
 
@@ -61,6 +63,13 @@ class UploadActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
                 (board, item.cells())
                 for board, item in quality.get_submission_quality(boards, due, by_board=True).items()
             ],
+            "meetings": MeetingCount.objects.overlapping(
+                rules.first_day(due - RECENT_FORTNIGHT_COUNT + 1), today()
+            )
+            .filter(board__in=boards)
+            .annotate(board_cases=Window(Sum("cases"), partition_by="board"))
+            .select_related("board__organisation")
+            .order_by("board__title", "board_id", "-on"),
             "extracts": extracts,
             "undoable": last if last and not get_refusal(services.check_can_withdraw, last) else None,
         }

@@ -117,4 +117,5 @@ class ImportOptionsForm(forms.Form):
             self._get_submitted_value("is_removing"),
             self._get_submitted_value("is_unusual_confirmed"),
             {name: answer == "oui" for name, answer in self.data.items() if name.startswith("moved_")},
+            {key: get_submitter(board).pk for key, board in self.boards.items()},
         )

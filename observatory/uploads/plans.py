@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date, timedelta
-from itertools import pairwise
+from itertools import groupby, pairwise
 
 from django.db.models import Max, Min, Q, Sum
 from django.db.models.functions import Coalesce
@@ -46,7 +46,8 @@ class ImportOptions:
         idle_board_ids: The ids of the boards that have no row because they did not meet.
         is_removing: Whether to delete the stored meetings of these dates that the file omits.
         is_unusual_confirmed: Whether the uploader has checked the unusual counts.
-        moves: Whether each meeting that looks moved was, by the name of its question (`ImportPlan.moved`).
+        moves: The answers to `ImportPlan.moved` and `ImportPlan.twins`, by the name of their question.
+        submitters: The id of the 3C or facility that submits each of the uploader's boards, by board id.
     """
 
     first_on: date
@@ -55,6 +56,7 @@ class ImportOptions:
     is_removing: bool = False
     is_unusual_confirmed: bool = False
     moves: Mapping[str, bool] = field(default_factory=dict)
+    submitters: Mapping[int, int] = field(default_factory=dict)
 
 
 class ImportPlan:
@@ -314,11 +316,43 @@ class ImportPlan:
             and max(counts.cases, usual) > 2 * min(counts.cases, usual) + 10
         ]
 
+    @cached_property
+    def twins(self) -> dict[str, tuple[int, MeetingCount]]:
+        """The rows that may be under the wrong board, as (board id, stored meeting) by name of question.
+
+        Another board of the same submitter has a stored meeting, which the file does not repeat, with the
+        same dates and the same number of cases.
+        """
+        rows = MeetingCount.objects.overlapping(self.choices.first_on, self.choices.last_on)
+        stored = {
+            (self.choices.submitters[row.board_id], row.on, row.until, row.cases): row
+            for row in rows.filter(board__in=self.choices.submitters, cases__gt=0)[:MAX_COMPARED_MEETINGS]
+            if (row.board_id, row.on, row.rank) not in self.meetings
+        }
+        return {
+            f"moved_{row.pk}_to_{key[0]}": (key[0], row)
+            for key, counts in self.written.items()
+            if (
+                row := stored.get(
+                    (self.choices.submitters.get(key[0], 0), key[1], self.ends[key], counts.cases)
+                )
+            )
+            and row.board_id != key[0]
+        }
+
+    def list_board_totals(self) -> list[tuple[int, int, int]]:
+        """Return (board id, meetings held, cases) for each board of the file."""
+        return [
+            (board, sum(row.meetings or 0 for row in rows), sum(row.cases or 0 for row in rows))
+            for board, keys in groupby(sorted(self.meetings), key=lambda key: key[0])
+            for rows in [[self.meetings[key] for key in keys]]
+        ]
+
     @property
     def has_open_questions(self) -> bool:
-        """Whether the uploader has yet to confirm an unusual count, or to say if a meeting has moved."""
+        """Whether the uploader has yet to confirm a count or a board, or to say if a meeting has moved."""
         return bool(
-            self.moved.keys() - self.choices.moves.keys()
+            (self.moved.keys() | self.twins.keys()) - self.choices.moves.keys()
             or (not self.choices.is_unusual_confirmed and self.get_unusual_totals())
         )
 

@@ -23,7 +23,7 @@ COLUMN_HEADINGS = [
     "Dont à temps",
     "Séances tenues sur prévues",
     "Quorum atteint",
-    "Colonnes non remplies",
+    "Chiffres facultatifs non transmis",
 ]
 
 
@@ -70,7 +70,7 @@ class SubmissionQuality:
             format_share(
                 sum(total.quorums for total in with_quorum), sum(total.meetings for total in with_quorum)
             ),
-            ", ".join(blank) or "aucune",
+            ", ".join(blank) or "aucun",
         ]
 
 

@@ -146,6 +146,14 @@ class UploadCountsView(UploadViewMixin, TemplateView):
                         for name, (row, day) in plan.moved.items()
                     ],
                 ),
+                (
+                    "twins",
+                    [
+                        (key, row, self.boards[row.board_id], name, name in plan.choices.moves)
+                        for name, (key, row) in plan.twins.items()
+                    ],
+                ),
+                ("board_totals", plan.list_board_totals()),
                 ("omitted", plan.list_stored(plan.omitted)),
                 ("overlapped", plan.list_stored(plan.overlapped)),
             ):

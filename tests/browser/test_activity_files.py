@@ -198,6 +198,29 @@ def test_seventeen_shapes_give_the_right_total_or_a_question(centre, enter):
     assert files.find_patient_traces([("storage", page.evaluate("JSON.stringify(localStorage)"))]) == []
 
 
+def test_name_shared_by_two_facilities_is_never_given_to_one_in_silence(centre, signed_in):
+    north, south = (
+        making.board("RCP urologie", centre, care.facility(display_name=name)).pk
+        for name in ("Hôpital Nord", "Clinique Sud")
+    )
+    page = signed_in(care.secretary(centre))
+    page.goto("/espace/activite/deposer/")
+    lines = "RCP;Date;Dossiers;Nvx;Médecins;Quorum\n{}Uro;07/01/2025;14;5;4;oui\n{}Uro;09/01/2025;13;5;4;oui"
+    for heading, answers in (("Etab.", []), ("Où", ["« Où »"])):
+        choose(page, "a.csv", f"{heading};{lines.format('Nord;', 'Sud;')}".encode())
+        answer_questions(page, *answers)
+        assert [row["board"] for row in submit_and_stay(page)[0]] == [north, south]
+    assert page.locator(".reader__grid").evaluate("grid => grid.scrollWidth <= grid.clientWidth")
+
+    # Without a column for the facility, a line corrected by hand keeps the name from being remembered.
+    choose(page, "a.csv", lines.format("", "").encode())
+    page.get_by_label("« Uro »").select_option(str(north))
+    page.get_by_label("RCP, séance 2").select_option(str(south))
+    submit_and_stay(page)
+    choose(page, "b.csv", lines.format("", "").encode())
+    expect(page.get_by_text("Il reste 2 lignes à compléter")).to_be_visible()
+
+
 def test_grid_is_corrected_before_and_after_the_preview(centre, signed_in, sound):
     digestive, breast = making.board("RCP digestive", centre), making.board("RCP sein", centre)
     page = signed_in(care.secretary(centre))

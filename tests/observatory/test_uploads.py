@@ -19,6 +19,7 @@ from observatory.uploads.rules.rows import CountsRow, dump_rows, load_rows
 from tests.care import making as care
 from tests.cms.backoffice.forms import shown
 from tests.observatory import files, making
+from tests.observatory.test_activity import read
 from tests.queries import count_page_queries
 from tests.racing import run_race, without_locks
 
@@ -214,6 +215,9 @@ def test_secretary_can_upload_only_for_own_boards(client, manager, board):
     assert "du 8 au 21 février 2027 manquent pour 1 RCP" in page
     assert "33,3 % (1/3)" in page.replace("\u00a0", " ")
     assert "premières présentations, quorum" in page
+    assert f"{board}&nbsp;: 18 dossiers" in page
+    assert "21/01/2027 Séance non tenue" in read(client, reverse("espace_activity"))
+    assert other_board.title not in page
     assert "Les chiffres manquent pour 1 RCP" in shown(client.get("/espace/"))
     client.post(reverse("espace_activity"), {"annuler": Extract.objects.first().pk})
     assert known() == [(14, 30)]
@@ -285,6 +289,22 @@ def test_meeting_that_looks_moved_is_saved_only_with_an_answer(manager, board, a
     assert total.cases == 18 + 16 * len(kept)
     services.withdraw_extract(extract=Extract.objects.first())
     assert known() == before
+
+
+def test_meeting_stored_under_another_board_is_saved_only_once_checked(manager, board):
+    breast = making.board("RCP sein", board.centre)
+    making.deposit([(making.board("RCP ailleurs"), date(2027, 1, 14), 9)], *[date(2027, 1, 14)] * 2)
+    deposit(manager, ["12/01/2027", "RCP sein", 13, 5])
+    rows = [["12/01/2027", "RCP digestive", 13, 5], ["14/01/2027", "RCP digestive", 9, 5]]
+    assert not send(manager, [*rows, ["12/01/2027", "RCP sein", 13, 5]]).context["twins"]
+    preview = send(manager, rows)
+    assert preview.context["board_totals"] == [(board, 2, 22)]
+    assert "la ligne du 12/01/2027 est-elle sous la bonne RCP" in shown(preview)
+    ((_, _, other, question, _),) = preview.context["twins"]
+    assert other == breast
+    assert "Répondez aux questions" in shown(confirm(manager, preview))
+    confirm(manager, preview, **{question: "non"})
+    assert MeetingCount.objects.filter(board=board).count() == 2
 
 
 def test_limit_of_a_count_grows_with_the_length_of_its_period():

@@ -7,6 +7,13 @@
   const part = (name) => document.getElementById(`reader-${name}`);
   const boards = JSON.parse(part("boards").textContent);
   const IGNORED = "ignored";
+  // Remembered for a name whose lines the user gave to another board: next time, she is asked again.
+  const AMBIGUOUS = "ambiguous";
+  const COLUMN_QUESTIONS = {
+    cases: "Où est le nombre de dossiers à transmettre",
+    date: "Quelle colonne donne la date de la séance",
+    place: "Un même nom peut désigner plusieurs RCP. Une colonne les distingue-t-elle, par exemple par leur établissement",
+  };
   // With more names than this, the chosen column is not that of the boards.
   const MAX_NAMES = 400;
   const LINES_PER_PAGE = 50;
@@ -113,15 +120,14 @@
   }
 
   /** Return the column of a role, and the menu that changes it. A doubt becomes a question. */
-  function chooseColumn(layout, role, rank) {
-    const [id, doubts] = [`${layout.key}|${role}`, layout.doubts[role]];
+  function chooseColumn(layout, role, rank, doubts = layout.doubts[role]) {
+    const id = `${layout.key}|${role}`;
     const keys = new Set(["", ...Object.keys(layout.headings), layout.proposed[role] ?? "", ...(doubts ?? []), ...(role === "cases" ? [EACH_ROW] : [])]);
     const options = [...keys].map((key) => [key, describeColumn(layout, key)]);
     const answer = getAnswer(id, options);
     if (doubts && (answer === undefined || doubts.includes(answer))) {
-      const text = role === "cases" ? "Où est le nombre de dossiers à transmettre" : "Quelle colonne donne la date de la séance";
       const choices = doubts.map((key) => [key, describeColumn(layout, key)]);
-      ask(id, `${text}${layouts.length > 1 ? ` (tableau ${describeLayout(layout)})` : ""} ?`, choices);
+      ask(id, `${COLUMN_QUESTIONS[role]}${layouts.length > 1 ? ` (tableau ${describeLayout(layout)})` : ""} ?`, choices);
     }
     const key = answer ?? layout.proposed[role] ?? "";
     return { role, key, field: renderSelect(`column-${rank}-${role}`, ROLES[role], options, key, (value) => saveAnswer(id, value)) };
@@ -141,10 +147,15 @@
       return [];
     }
     const columns = Object.keys(ROLES).map((role) => chooseColumn(layout, role, rank));
+    const getRoles = () => Object.fromEntries(columns.map(({ role, key }) => [role, key]));
+    if (!layout.proposed.place && !hasOpenQuestion()) {
+      const keys = findSplittingColumns(layout, { ...getRoles(), place: "" }, (text) => matchBoard(text, boards));
+      if (keys.length) columns[Object.keys(ROLES).indexOf("place")] = chooseColumn(layout, "place", rank, [...keys, ""]);
+    }
     const renderFields = (isMain) => create("div", { className: "reader__fields" }, ...columns.filter(({ role }) => role in MAIN_ROLES === isMain).map(({ field }) => field));
     part("layouts").append(renderFields(true), create("details", {}, create("summary", {}, "Colonnes facultatives"), renderFields(false)));
     if (hasOpenQuestion()) return [];
-    const roles = Object.fromEntries(columns.map(({ role, key }) => [role, key]));
+    const roles = getRoles();
     const result = countLayout(layout, roles, findBoard, (mark) => getAnswer(`${layout.key}|${mark}`, YES_NO) === "yes");
     for (const [mark, ids] of result.marks) {
       const rows = listLines([...ids].map((row) => row.split(" ")[1]));
@@ -157,6 +168,9 @@
     }
     const unread = layout.numeric.filter((key) => !columns.some((column) => column.key.split("+").includes(key)));
     if (unread.length) notes.push(`Nombres non transmis : ${unread.map((key) => describeColumn(layout, key)).join(", ")}.`);
+    if (roles.new_patients && !roles.first_presentations) {
+      notes.push(`${describeColumn(layout, roles.new_patients)} est lu comme « Nouveaux patients ». Les « Premières présentations » comptent aussi le nouveau dossier d’un patient déjà connu : si c’est votre cas, changez-le dans « Colonnes lues dans le fichier ».`);
+    }
     const years = getDistinct(result.assumedYears).sort();
     if (years.length) notes.push(`Des dates n’ont pas d’année. Année supposée : ${years.join(" ou ")}.`);
     return result.entries.map((entry) => ({ ...entry, id: `${rank} ${entry.id}`, layoutKey: layout.key }));
@@ -178,8 +192,12 @@
     const label = getLabel(entry);
     const saved = recall(getNameKey(label));
     if (saved === IGNORED || boards.some((board) => board.id === saved)) return saved;
+    if (saved === AMBIGUOUS) return "";
     const hasOnePlace = entries.every((other) => other.name !== entry.name || other.place === entry.place);
-    const board = findBoard(label) ?? (hasOnePlace ? findBoard(entry.name) : undefined);
+    // The name alone is not enough when the file places it in the facility of other boards.
+    const namesake = hasOnePlace ? findBoard(entry.name) : undefined;
+    const isElsewhere = namesake && getWords(entry.place).some((word) => !namesake.words.includes(word) && boards.some(({ words }) => words.includes(word)));
+    const board = findBoard(label) ?? (isElsewhere ? undefined : namesake);
     return board?.id ?? (/\b(test|formation)\b/i.test(label) ? IGNORED : "");
   }
 
@@ -314,6 +332,7 @@
   form.addEventListener("submit", (event) => {
     for (const [id, answer] of answers) remember(`answer ${id}`, getStorageKey(answer));
     for (const [label, choice] of choices) remember(getNameKey(label), choice);
+    for (const line of lines) if (line.read?.board && line.board !== line.read.board && !line.isRemoved) remember(getNameKey(getLabel(line)), AMBIGUOUS);
     if (form.elements.counts) form.elements.counts.value = JSON.stringify(getRows());
     else {
       event.preventDefault();

@@ -18,6 +18,8 @@ const MAIN_ROLES = { date: "Date de la séance", board: "Nom de la RCP", place: 
 const ROLES = { ...MAIN_ROLES, ...MEASURES, until: "Fin de la période", measure: "Nature du chiffre" };
 // A role holds a column key, or several joined by « + » to add them up. The cases may instead be the rows.
 const EACH_ROW = "*";
+// A column with more values than this for one board does not name facilities.
+const MAX_PLACES = 20;
 
 const PATIENT_HEADING = /\b(prenom|naissance|ddn|nee? le|ipp|nip|nir|ins|age|sexe|initiales|identite)\b|^(nom( du)? )?patient$|^(n|no|num|numero|id)( de| du)? (dossier|patient|fiche)/;
 // A heading gets the first role whose pattern it matches.
@@ -39,7 +41,7 @@ const HEADING_PATTERNS = [
   ["cases", /\b(dossiers?|doss|fiches?|patients|pts|cas|inscrits|presentes|presentations|passages)\b/],
   ["meetings", /\b(nb|nbr|nbre|nombre)\b.*\b(seances?|reunions?|rcp)\b|^(seances|reunions)\b/],
   ["held", /\b(tenue|realisee|statut|etat)\b/],
-  ["place", /\b(etablissement|site|finess|centre|hopital|ville)\b/],
+  ["place", /\b(etablissements?|etabl?s?|etablt|ets|site|structure|finess|centre|hopital|hop|ville)\b|^clinique$/],
   ["board", /\b(rcp|reunion|comite|staff|specialite|organe|localisation|intitule|libelle)\b/],
   ["total", /\b(total|nb|nbre|nombre|valeur)\b/],
 ];
@@ -66,6 +68,35 @@ function findLayouts(sheets, fileName, findBoard) {
     layouts.get(key).tables.push(table);
   }
   return [...layouts.values()].map((layout) => Object.assign(layout, proposeRoles(layout.tables, findBoard)));
+}
+
+/**
+ * Return the keys of the unread text columns that may tell apart several boards of the same name, as a facility does.
+ * `matchName` gives the board that a text means in the directory, whatever was answered before.
+ */
+function findSplittingColumns({ tables }, roles, matchName) {
+  const read = Object.values(roles).flatMap((key) => key.split("+"));
+  const valuesByColumn = new Map();
+  for (const { columns, rows, anchor } of tables) {
+    const boardAt = columns.findIndex(({ key }) => key === roles.board);
+    columns.forEach(({ key, heading, period, label }, index) => {
+      if (boardAt < 0 || period || label || read.includes(key) || guessRole(heading) === "") return;
+      const byName = valuesByColumn.get(key) ?? valuesByColumn.set(key, new Map()).get(key);
+      let [name, value] = ["", ""];
+      for (const { cells } of rows.slice(0, 2000).filter((row) => !row.cells.slice(0, 3).some(isTotalLabel))) {
+        [name, value] = [cells[boardAt] || name, cells[index] || value];
+        if (name && /\p{L}{2}/u.test(value) && Number.isNaN(parseAnswer(value)) && !parsePeriod(value, anchor)) byName.set(name, (byName.get(name) ?? new Set()).add(value));
+      }
+    });
+  }
+  const splits = ([name, values]) => {
+    if (values.size > MAX_PLACES) return false;
+    const board = matchName(name);
+    // In a list of cases, most columns vary from one patient to the next.
+    const mayHideBoards = !board && values.size > 1 && roles.cases !== EACH_ROW;
+    return mayHideBoards || [...values].some((value) => (matchName(`${name} ${value}`) ?? board) !== board);
+  };
+  return [...valuesByColumn].filter(([, byName]) => [...byName].slice(0, 100).some(splits)).map(([key]) => key);
 }
 
 /** Return a day close to those of a worksheet, which gives their year to dates and weeks written without one. */
