@@ -43,11 +43,13 @@ class Cover:
     Attributes:
         logo: A PNG or an SVG file.
         outlines: The areas drawn under the title, by name.
+        footnote: A line printed at the foot of every other page.
     """
 
     note: str
     logo: bytes
     outlines: Mapping[str, Sequence[Ring]]
+    footnote: str = ""
 
 
 @dataclass(frozen=True)

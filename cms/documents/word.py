@@ -38,7 +38,7 @@ LIST_STYLES = {"list": "List Bullet", "enum": "List Number"}
 TEXT_WIDTH, MAX_COLUMN_CHARACTERS = 9411, 50
 #: A cell that is aligned to the right: a number with its unit, or what stands for one.
 NUMBER_PATTERN = re.compile(
-    r"[−+]?\d[\d\s,]*(%|€|jours|points?|sur\s\d+)?\*?|–?|masqué|stable|non comparable.*|rupture de série"
+    r"[−+]?\d[\d\s,]*(%|€|jours?|points?|sur\s\d+)?\*?|–?|masqué|stable|non comparable.*|rupture de série"
 )
 
 
@@ -119,6 +119,7 @@ def _add_table(document: Document, block: Block) -> None:
         6
         + min(
             MAX_COLUMN_CHARACTERS,
+            130 // len(columns),  # Long texts must leave room for the numbers, which cannot wrap.
             max(map(len, [*heading[0].split(), *(line for cell in cells for line in cell)])),
         )
         for heading, *cells in columns
@@ -133,13 +134,16 @@ def _add_table(document: Document, block: Block) -> None:
     _add_xml(document, "table", columns=layout, rows=[list(zip(row, layout, strict=True)) for row in rows])
 
 
-def _add_cover(document: Document, title: str, note: str, logo: list[int], **_: object) -> None:
+def _add_cover(
+    document: Document, title: str, note: str, logo: list[int], footnote: str, **_: object
+) -> None:
     """Put the cover and the contents before the text. The word processor computes the page numbers."""
     from docx.shared import Mm
 
     headings = [paragraph for paragraph in document.paragraphs if paragraph._p.style == "Heading1"]
     for number, heading in enumerate(headings):
         heading._p.extend(_render_xml("bookmark", number=str(number)))
+    document.sections[0].footer.paragraphs[0].insert_paragraph_before(footnote, "Footer")
     png = compile_png("cms/documents/logo.typ", {"logo": logo})
     document.add_picture(BytesIO(png), height=Mm(22))._inline.docPr.set("descr", "Logo")
     cover = _render_xml("cover", title=title, note=note, headings=[heading.text for heading in headings])
@@ -184,9 +188,12 @@ def _add_drawing(document: Document, block: Block) -> None:
 
 
 def _add_photograph(document: Document, block: Block) -> None:
+    from docx.enum.text import WD_ALIGN_PARAGRAPH
+
     picture = cast(dict, block.parts[0])
     _add_picture(document, bytes(picture["file"]), picture["width"], block.text)
     document.paragraphs[-1].paragraph_format.keep_with_next = True  # Its caption follows.
+    document.paragraphs[-1].alignment = WD_ALIGN_PARAGRAPH.CENTER
 
 
 BLOCK_WRITERS = {

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from django.db.models import TextChoices
 
 from association.records.working_days import is_working_day
-from cms.core.french import french_date
+from cms.core.french import format_thousands, french_date
 
 # A fortnight is a block of 14 days, numbered from Monday 7 January 2019. The series of Grosclaude et al.
 # (Bull Cancer 2020, doi 10.1016/j.bulcan.2020.05.001) starts on that day, and the first lockdown starts a
@@ -338,10 +338,6 @@ class PercentChange(NamedTuple):
         return f"{self.change} ({self.compared})"
 
 
-def format_figure(number: float) -> str:
-    return f"{round(number):,}".replace(",", "\u202f")
-
-
 def format_coverage(received: int, expected: int) -> str:
     """Format a share as « 28,6 % », rounded down so that only a complete one reads « 100 % »."""
     return f"{1000 * received // expected / 10:g} %".replace(".", ",") if expected else "–"
@@ -357,7 +353,7 @@ def format_percent_change(now: float, before: float | None, digits: int = 1) -> 
 
 def describe_total(total: int, unit: str, counted: int, listed: int | None) -> str:
     """Return a total with the boards it covers: « 2 557 dossiers dans 66 RCP sur 230. »"""
-    return f"{format_figure(total)} {unit} dans {counted} RCP{f' sur {listed}' if listed else ''}."
+    return f"{format_thousands(total)} {unit} dans {counted} RCP{f' sur {listed}' if listed else ''}."
 
 
 def describe_same_boards(count: int) -> str:
@@ -368,7 +364,7 @@ def describe_evolution(comparison: FortnightComparison) -> PercentChange | None:
     """Compare the boards counted at both dates, or return None if they had nothing to compare with."""
     if not comparison.common_total_before:
         return None
-    now, before = format_figure(comparison.common_total), format_figure(comparison.common_total_before)
+    now, before = format_thousands(comparison.common_total), format_thousands(comparison.common_total_before)
     compared = f"{now} contre {before} en {last_day(comparison.reference).year}"
     if (comparison.total, comparison.total_before) != (
         comparison.common_total,

@@ -14,7 +14,7 @@ from care.models import TumorBoard
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.core.french import agree
+from cms.core.french import agree, format_thousands
 from cms.mail.services import queue_email
 from observatory.activity import rules
 from observatory.activity.rules import MIN_COVERAGE, AlertLevel, FortnightComparison
@@ -244,7 +244,7 @@ def describe_change_since(bulletin: Bulletin) -> str:
     for row in reversed(bulletin.figures["rows"]):
         if (total := current_cases.get(row["fortnight"])) != row["cases"]:
             before, after = (
-                "–" if count is None else rules.format_figure(count) for count in (row["cases"], total)
+                "–" if count is None else format_thousands(count) for count in (row["cases"], total)
             )
             noun = agree(total or 0, "dossier", "dossiers")
             return f"{rules.format_fortnight(row['fortnight'])}, {after} {noun} au lieu de {before}"

@@ -17,6 +17,7 @@ from cms.backoffice.display import link
 from cms.backoffice.fields import DateField
 from cms.backoffice.views.inspection import CollapsedTableSection, TableSection
 from cms.core.dated import today
+from cms.core.french import format_thousands
 from observatory.activity import rules, services
 from observatory.activity.centres import load_centre_histories
 from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison, format_value
@@ -98,7 +99,7 @@ def build_recent_section(last: int) -> TableSection:
                 if comparison.boards
                 else "–",
                 str((is_settled and rules.describe_evolution(comparison)) or "–"),
-                rules.format_figure(assessment.gap.expected) if is_settled and assessment.gap else "–",
+                format_thousands(round(assessment.gap.expected)) if is_settled and assessment.gap else "–",
                 format_html_join(", ", '<a href="{}">{}</a>', falling),
             ]
         )

@@ -277,20 +277,23 @@ class IndicatorFigure:
     def change(self) -> str:
         """The formatted change, or the reason why two known values are not compared.
 
-        The change of a small count is a difference, « +2 », and not a percentage.
+        The change of a mean or of a small count is the difference of the printed values, « +2 »: a percentage
+        of so small a number would mostly measure its rounding.
         """
         if self.has_series_break:
             return "rupture de série"
         if self.comparison is None and self.text and self.before:
             return "non comparable" if self.current.year.is_over else "non comparable (année en cours)"
-        if (
-            self.move
-            and self.indicator.unit not in rules.RATIO_UNITS
-            and self.comparison.before.numerator < rules.MIN_PERCENT_BASE
+        unit = self.indicator.unit
+        if self.move and (
+            is_mean(self.indicator)
+            or (unit != Unit.PERCENT and self.comparison.before.numerator < rules.MIN_PERCENT_BASE)
         ):
-            gap = self.comparison.now.numerator - self.comparison.before.numerator
-            return "+" * (gap > 0) + rules.format_indicator_value(gap, self.indicator.unit)
-        return rules.format_indicator_change(self.move, self.indicator.unit)
+            now, before = (rules.round_value(value.number(unit), unit) for value in self.comparison[:2])
+            return "+" * (now > before) + rules.format_indicator_value(now - before, unit).removesuffix(
+                "s" * (abs(now - before) < 2)
+            )
+        return rules.format_indicator_change(self.move, unit)
 
     @property
     def compared(self) -> str:
@@ -313,13 +316,18 @@ class IndicatorFigure:
 
     @property
     def outcome(self) -> str:
-        """A French label that says whether the target is met. It is "" without a target or a value."""
+        """A French label that says whether the target is met. It is "" without a target or a value.
+
+        The verdict is provisional when the value is, or when it covers only part of the network.
+        """
         if self.target is None or self.number is None:
             return ""
         gap = rules.round_value(self.number, self.indicator.unit) - self.target.number
         is_met = gap <= 0 if self.indicator.lower_is_better else gap >= 0
         return ("atteinte" if is_met else "non atteinte") + (
-            "" if self.current.year.is_over else " à ce jour"
+            ", provisoire" * bool(self.reading.provisional or self.reading.coverage.limit)
+            if self.current.year.is_over
+            else " à ce jour"
         )
 
 
@@ -333,8 +341,5 @@ class YearlyFigures:
     def indicators(self) -> list[Indicator]:
         return list(Indicator.objects.filter(in_use=True).prefetch_related("definitions", "targets"))
 
-    def for_indicator(self, indicator: Indicator) -> IndicatorFigure:
-        return IndicatorFigure(indicator, self.now, self.before)
-
     def all(self) -> list[IndicatorFigure]:
-        return [self.for_indicator(indicator) for indicator in self.indicators]
+        return [IndicatorFigure(indicator, self.now, self.before) for indicator in self.indicators]

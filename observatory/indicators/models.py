@@ -153,7 +153,11 @@ class Definition(models.Model):
         ]
 
     def __str__(self):
-        return f"{self.numerator}{f', divisé par : {self.denominator}' if self.denominator else ''}"
+        return (
+            f"Rapport entre « {self.numerator} » et « {self.denominator} »"
+            if self.denominator
+            else self.numerator
+        )
 
 
 class ValueQuerySet(models.QuerySet):

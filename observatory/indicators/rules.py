@@ -100,13 +100,11 @@ def format_value(value: Value | None, unit: str) -> str:
 def get_change(now: Decimal | None, before: Decimal | None, unit: str) -> Decimal | None:
     """Return the change to a tenth, in points for a percentage and otherwise in per cent, or None.
 
-    It is computed from the two numbers as they are printed, so that a reader finds the same result, except
-    for a mean, which is too small a number to be rounded first.
+    It is computed from the two numbers as they are printed, so that a reader finds the same result.
     """
     if now is None or before is None:
         return None
-    if unit not in (Unit.MEAN, Unit.DAYS):
-        now, before = round_value(now, unit), round_value(before, unit)
+    now, before = round_value(now, unit), round_value(before, unit)
     if not before and unit != Unit.PERCENT:
         return None
     return round_value(now - before if unit == Unit.PERCENT else (now / before - 1) * 100, Unit.MEAN)

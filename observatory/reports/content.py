@@ -27,7 +27,7 @@ from observatory.indicators.sources import CHAPTER_TABLES
 from observatory.indicators.value_fields import format_plain_number, is_mean
 from observatory.models import Edition, Highlight, Lesson, Report
 from observatory.reports import rules as reports_rules
-from observatory.reports.rendering import UNKNOWN, get_figures_by_code
+from observatory.reports.rendering import UNKNOWN, describe_like_for_like, get_figures_by_code
 
 if TYPE_CHECKING:
     from wagtail.blocks import StreamValue
@@ -255,7 +255,11 @@ class EditionContent:
     def _serialize_curves(self, figures: Iterable[IndicatorFigure]) -> list[dict]:
         """Return at most one table, with the curves of the key figures and of those that have a target."""
         curves = [
-            curve | {"label": curve["label"] + "*" * bool(serialized["limit"])}
+            curve
+            | {
+                "label": curve["label"] + "*" * bool(serialized["limit"]),
+                "like_for_like": describe_like_for_like(serialized),
+            }
             for item in figures
             if (item.indicator.headline or item.target)
             and (serialized := self.by_code[item.indicator.code])
@@ -265,7 +269,8 @@ class EditionContent:
         note = (
             ""
             if is_solid
-            else "En pointillés : la période, les structures ou la définition changent d’une année à l’autre."
+            else "En pointillés : d’une année à l’autre, la période, les structures ou la définition "
+            "changent. La pente ne mesure alors pas l’évolution."
         )
         return (
             [serialize_table("D’année en année", [], [], "curves", note) | {"curves": curves}]
@@ -303,7 +308,8 @@ class EditionContent:
         ]
         return [
             (
-                f"Objectifs de {self.year} : {format_count(reached, 'cible atteinte')} sur {len(targets)}",
+                f"Objectifs de {self.year} : {format_count(reached, 'cible atteinte')} sur {len(targets)}"
+                + " (bilan provisoire)" * any(row[-1].endswith("provisoire") for row in targets),
                 ["Indicateur", "Cible", str(self.year), str(self.year - 1), "Bilan"],
                 targets,
                 "chapter_table",

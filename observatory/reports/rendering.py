@@ -24,9 +24,9 @@ UNKNOWN = "–"
 LEGEND = (
     "Un tiret signale une valeur inconnue, un astérisque un chiffre partiel. « 8 sur 9 » remplace un "
     "pourcentage de base inférieure à 20. « Masqué » : moins de cinq patients, ou un nombre qui permettrait "
-    "de les retrouver. L’évolution d’une moyenne est calculée avant arrondi. « Non comparable » : les deux "
-    "années ne couvrent pas la même période ou les mêmes structures, par exemple quand un registre a été "
-    "ouvert en cours d’année. « Rupture de série » : la définition de l’indicateur a changé."
+    "de les retrouver. « Non comparable » : les deux totaux ne couvrent pas la même période ou les mêmes "
+    "structures. La colonne « À périmètre égal » compare alors ce que les deux années ont en commun. "
+    "« Rupture de série » : la définition de l’indicateur a changé."
 )
 COLUMN_HEADINGS = [
     "Code",
@@ -51,11 +51,22 @@ def get_figures_by_code(content: dict) -> dict[str, dict]:
     return {figure["code"]: figure for chapter in content["chapters"] for figure in chapter["figures"]}
 
 
+def describe_like_for_like(figure: dict) -> str:
+    """Return « 618 contre 603, soit +2,5 % », or "" if the change comes from the two yearly totals."""
+    return (
+        " contre ".join(figure["like_for_like"][:2])
+        + (", stable" if figure["change"] == "stable" else f", soit {figure['change']}")
+        if figure["like_for_like"][:2] not in ([], [figure["value"], figure["before"]])
+        else ""
+    )
+
+
 def get_figure_table(chapter: dict, year: int) -> dict:
     """Return the figures of a chapter as a table. The lines of a cell after the first are notes.
 
-    Where the totals cover different periods or structures, the two values compared are under the change. What
-    they cover is said once, under the table, and so is each source that get_coverage_table() does not give.
+    Where the totals cover different periods or structures, the change is not beside them but in a column of
+    its own, with the two values compared. What these cover is said once, under the table, and so is each
+    source that get_coverage_table() does not give.
     """
     rows, unknown = [], [item for item in chapter["figures"] if not (item["value"] or item["before"])]
     marks: dict[str, str] = {}
@@ -68,17 +79,15 @@ def get_figure_table(chapter: dict, year: int) -> dict:
             figure["provisional"] and "provisoire",
             figure["target"] and f"cible : {figure['target']}",
         )
-        change = figure["change"] or UNKNOWN
-        if figure["like_for_like"][:2] not in ([], [figure["value"], figure["before"]]):
-            now, before, basis = figure["like_for_like"]
-            mark = marks.setdefault(basis, f"({len(marks) + 1})")
-            change = _join(change, f"{now} contre {before} {mark}")
+        if like_for_like := describe_like_for_like(figure):
+            like_for_like += " " + marks.setdefault(figure["like_for_like"][2], f"({len(marks) + 1})")
         rows.append(
             [
                 figure["label"],
                 _join(mark_partial(figure), *notes) if figure["value"] else UNKNOWN,
                 mark_partial(figure, "before") or UNKNOWN,
-                change,
+                "non comparable" if like_for_like else figure["change"] or UNKNOWN,
+                like_for_like,
             ]
         )
     note = _join(
@@ -87,8 +96,14 @@ def get_figure_table(chapter: dict, year: int) -> dict:
         f"Non disponible : {' ; '.join(item['label'] for item in unknown)}." if unknown else "",
         separator=" ",
     )
-    headings = ["Indicateur", str(year), str(year - 1), "Évolution"]
-    return {"title": chapter["title"], "headings": headings, "rows": rows, "display": "table", "note": note}
+    return {
+        "title": chapter["title"],
+        "headings": ["Indicateur", str(year), str(year - 1), "Évolution"]
+        + [f"À périmètre égal, {year} contre {year - 1}"] * bool(marks),
+        "rows": rows if marks else [row[:-1] for row in rows],
+        "display": "table",
+        "note": note,
+    }
 
 
 def _describe_coverage(figure: dict) -> tuple[str, str]:
@@ -127,8 +142,9 @@ def _make_key_figures(figures: list[dict]) -> Block:
             figure["label"],
             _join(
                 figure["provisional"] and "provisoire",
-                figure["compared"]
-                and figure["change"] + (" à périmètre égal" if figure["like_for_like"] else " en un an"),
+                f"à périmètre égal : {describe_like_for_like(figure)}"
+                if describe_like_for_like(figure)
+                else figure["compared"] and f"{figure['change']} en un an",
                 separator=", ",
             ),
         )
@@ -198,6 +214,10 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
         if chapter["key"] != Topic.FOREWORD
         for block in _make_chapter_blocks(chapter, outlines)
     ]
+    if attached := [
+        (annex["title"], "à télécharger sur le site, avec ce rapport") for annex in content["annexes"]
+    ]:
+        blocks += [Block("heading", "Documents joints"), Block("named_items", rows=attached)]
     if content["is_report"]:
         signatures = [
             ("La présidence", content["president"], "Date et signature"),
@@ -209,7 +229,6 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
                 "text", f"{approval}." if approval else f"{'…' * 16}, le {'…' * 8}", "Rapport approuvé par :"
             ),
             Block("signatures", rows=signatures),
-            Block("page_break"),
         ]
     blocks += [Block("heading", "Annexe 1 : tableaux"), Block("note", LEGEND)]
     tables = [
@@ -230,15 +249,23 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
             Block("heading", "Annexe 2 : définitions"),
             Block("table", rows=[("Indicateur", "Définition"), *definitions]),
         ]
-    if attached := [
-        (annex["title"], "à télécharger sur le site, avec ce rapport") for annex in content["annexes"]
-    ]:
-        blocks += [Block("heading", "Documents joints"), Block("named_items", rows=attached)]
     note = f"{reference}. Chiffres de {year}, calculés le {content['read_on']}. {content['basis']}"
     logo = (
         get_logo_png(NetworkSettings.current()) or Path(settings.BASE_DIR, "static/img/logo.svg").read_bytes()
     )
-    return BlockDocument(content["title"], reference, blocks, Cover(note, logo, outlines))
+    return BlockDocument(
+        content["title"],
+        reference,
+        blocks,
+        Cover(
+            note,
+            logo,
+            outlines,
+            "* Chiffre partiel : voir le tableau « Ce que couvrent les chiffres partiels »."
+            if coverage["rows"]
+            else "",
+        ),
+    )
 
 
 def get_figure_rows(content: dict) -> list[list]:

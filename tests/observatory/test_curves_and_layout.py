@@ -29,6 +29,7 @@ from observatory.reports.services.editions import freeze_edition, set_published
 from observatory.reports.services.reports import get_chapter_digest, save_chapter
 from steering.models import Project
 from steering.projects.report_tables import get_project_tables
+from tests.care import making as care
 from tests.cms.documents.reading import read as read_pdf
 from tests.observatory import making
 from tests.observatory.test_activity import read
@@ -77,6 +78,8 @@ def get_tables(topic):
         ("instances.quorum", [10, 20], [18, 19], ("18 sur 19", "")),
         ("instances.quorum", [10, 20], [18, 20], ("90 %", "+40,0 points")),
         ("annonce.acces", [10, 20], [17, 19], ("masqué", "")),
+        ("delai.traitement", [2474, 100], [2366, 100], ("23,7 jours", "−1 jour")),
+        ("rcp.medecins", [808, 100], [796, 100], ("8", "−0,1")),
     ],
 )
 def test_no_percentage_is_printed_on_a_base_under_20(code, before, now, expected):
@@ -127,6 +130,14 @@ def test_dashboard_opens_on_missed_targets_and_computes_one_year(manager):
     assert order == sorted(order)
     assert "Cibles atteintes : 1 sur 2" in read(manager, url)
     assert "120 500 (non atteinte)" in read(manager, f"{url}&tableau=1")
+
+
+def test_target_met_on_a_part_of_the_boards_is_provisional(clock):
+    clock.move_to(care.at(2027, 6, 1, 9).timestamp())
+    making.report(2026), set_target("rcp.dossiers", 10)
+    making.deposit([(making.board(), date(2026, 3, 3), 12)], date(2026, 2, 1), date(2026, 3, 31))
+    assert figure("rcp.dossiers").outcome == "atteinte, provisoire"
+    assert get_tables("evaluation")[0]["title"].endswith("(bilan provisoire)")
 
 
 def test_self_evaluation_gives_each_target_its_result_and_its_curve():

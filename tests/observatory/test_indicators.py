@@ -12,10 +12,12 @@ from hypothesis import strategies as st
 from care.models import CentreAttachment, TumorBoard
 from knowledge.guidelines.services import publication
 from observatory.indicators import rules, services
-from observatory.indicators.figures import YearlyFigures, YearMeasurements
+from observatory.indicators.figures import IndicatorFigure, YearlyFigures, YearMeasurements
 from observatory.indicators.rules import ExpectedResponse, Unit, Value, describe_response_rate
 from observatory.indicators.small_counts import get_suppressed_cells
 from observatory.indicators.sources import INDICATOR_SOURCES
+from observatory.indicators.sources.network_output import get_planned_review_tables
+from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Indicator, IndicatorValue, Lesson, PracticeAudit, Target
 from observatory.reports.content import EditionContent
 from tests.care import making as care
@@ -34,7 +36,9 @@ def usual(manager):
 
 
 def figure(code, year=2026):
-    return YearlyFigures(year).for_indicator(Indicator.objects.get(code=code))
+    return IndicatorFigure(
+        Indicator.objects.get(code=code), YearMeasurements(year), YearMeasurements(year - 1)
+    )
 
 
 def test_ratios_are_pooled_not_averaged():
@@ -285,6 +289,13 @@ def test_point_in_time_values_are_recorded_at_year_end(usual, clock):
         services.snapshot_year_end_values()
     TumorBoard.objects.update(uses_dcc=True)
     assert [figure("rcp.informatisees", year).number for year in (2027, 2028)] == [0, 100]
+
+
+def test_guideline_withdrawn_since_the_end_of_the_year_is_not_planned_for_review(site):
+    status = knowledge.published(site, on=date(2024, 1, 8), review_due=date(2026, 1, 8))
+    assert get_planned_review_tables(ReportingYear(2026))[0][2]
+    publication.withdraw(lifecycle=status, reason="Remplacé")
+    assert get_planned_review_tables(ReportingYear(2026))[0][2] == []
 
 
 def test_overdue_guideline_counts_while_under_revision(site):

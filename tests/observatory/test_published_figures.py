@@ -81,8 +81,16 @@ def test_report_prints_coverage_and_compared_values_in_text_pdf_and_csv():
         "24 843* dossiers. Une hausse de 1,4 % (23 322 contre 23 000"
     )
     words = plain(read_pdf(render_pdf(rendering.build_document(data, "Essai"))).words)
-    assert "24 843* Dossiers présentés en RCP provisoire, +1,4 % à périmètre égal" in words
-    assert "26 000* +1,4 % 23 322 contre 23 000 (1)" in words
+    assert "24 843* Dossiers présentés en RCP provisoire, à périmètre égal : 23 322 contre 23 000" in words
+    assert "* Chiffre partiel : voir le tableau" in words
+    (chapter,) = [chapter for chapter in data["chapters"] if chapter["key"] == "organisation"]
+    table = rendering.get_figure_table(chapter, 2026)
+    assert table["headings"][3:] == ["Évolution", "À périmètre égal, 2026 contre 2025"]
+    assert ["26 000*", "non comparable", "23 322 contre 23 000, soit +1,4 % (1)"] in [
+        [plain(cell) for cell in row[2:]] for row in table["rows"]
+    ]
+    assert "À périmètre égal : 23 322 contre 23 000, soit +1,4 %" in words  # Above the curve that falls.
+    assert "pour 3 RCP, dont 2 sans aucun envoi" in words
     coverage = ("32 % des quinzaines reçues", "33,3 % des quinzaines reçues", "Quinzaines reçues :")
     assert [words.count(text) for text in coverage] == [1, 1, 1]
     assert words.count("(1) Pour la même RCP et les mêmes quinzaines") == 1
@@ -161,9 +169,9 @@ def test_visits_of_a_few_months_are_not_compared_with_a_whole_year():
 
 @pytest.mark.parametrize(
     ("now", "before", "unit", "expected"),
-    [("8.0686", "7.9772", Unit.MEAN, "1.1"), ("90.26", "89.74", Unit.PERCENT, "0.6")],
+    [("8.0686", "7.9772", Unit.MEAN, "1.3"), ("90.26", "89.74", Unit.PERCENT, "0.6")],
 )
-def test_change_is_computed_from_rounded_figures_except_for_a_mean(now, before, unit, expected):
+def test_change_is_computed_from_rounded_figures(now, before, unit, expected):
     assert indicators_rules.get_change(Decimal(now), Decimal(before), unit) == Decimal(expected)
 
 

@@ -127,6 +127,7 @@ class IndicatorDashboardView(reports.ReportView):
                 if group
             ],
             "targets": len(targeted),
+            "is_provisional": any(figure.outcome.endswith("provisoire") for figure in targeted),
             "reached": sum(figure.outcome.startswith("atteinte") for figure in targeted),
         }
 

@@ -13,6 +13,7 @@ from django.utils.text import capfirst
 from association.organisations.models import Organisation
 from care.models import TumorBoard
 from cms.core.dated import today
+from cms.core.french import format_thousands
 from observatory.activity import rules
 from observatory.activity.centres import get_centre_on, get_meetings_with_centre, load_centre_histories
 from observatory.activity.rules import MIN_COVERAGE, describe_same_boards
@@ -155,8 +156,9 @@ def _describe_coverage(
     )
     share = rules.format_coverage(received, expected)
     text = (
-        f"Quinzaines reçues : {rules.format_figure(received)} sur {rules.format_figure(expected)} "
+        f"Quinzaines reçues : {format_thousands(received)} sur {format_thousands(expected)} "
         f"({share}), pour {len(boards)} RCP"
+        + (f", dont {len(boards - covered)} sans aucun envoi" if boards - covered else "")
     ) + (f", total annuel de {len(returned_by)} 3C compris" if returned_by else "")
     has_gaps = any(
         board in covered and not is_received for board, is_received in fortnights

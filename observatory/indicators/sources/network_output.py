@@ -35,15 +35,17 @@ from training.registration.models import FeedbackAnswer
 from training.registration.models.feedback import QuestionnaireStage
 
 
-def _get_review_dates(year: ReportingYear) -> dict[tuple[int, str], date]:
-    """Map the id and title of each guideline that was online to its review date at that time."""
+def _get_review_dates(year: ReportingYear) -> dict[tuple[int, str, date | None], date]:
+    """Map (id, title, day of a later withdrawal) of each guideline then online to its review date."""
     versions = GuidelineVersion.objects.filter(
         validated_on__lte=year.day, published_at__isnull=False, page__live=True, page__family="referentiel"
     )
     versions = versions.exclude(page__lifecycle__withdrawn_on__lte=year.day)
     return {
-        row[:2]: row[2]
-        for row in versions.order_by("number").values_list("page", "page__title", "review_due")
+        row[:3]: row[3]
+        for row in versions.order_by("number").values_list(
+            "page", "page__title", "page__lifecycle__withdrawn_on", "review_due"
+        )
     }
 
 
@@ -86,11 +88,16 @@ def get_adherence_ratio(year: ReportingYear) -> tuple[int, int] | None:
 def get_planned_review_tables(year: ReportingYear) -> list[tuple]:
     rows = sorted(
         (title, f"échéance{' dépassée' if is_overdue(due, year.day) else ''} : {french_date(due, 'F Y')}")
-        for (_, title), due in year.cached(_get_review_dates).items()
-        if due.year <= year.number + 1
+        for (_, title, withdrawn_on), due in year.cached(_get_review_dates).items()
+        if due.year <= year.number + 1 and not withdrawn_on
     )
     return [
-        (f"Référentiels à réviser en {year.number + 1}", ["Référentiel", "Échéance"], rows, "named_items")
+        (
+            f"Révisions de référentiels prévues en {year.number + 1}",
+            ["Référentiel", "Échéance"],
+            rows,
+            "named_items",
+        )
     ]
 
 

@@ -68,7 +68,10 @@ class ChapterForm(forms.Form):
             help_text="Pour insérer un chiffre, cliquez dessus dans « Chiffres à citer » : il restera à jour."
         )
         text.widget.options["ariaLabel"] = text.label
-        illustrations = Chapter._meta.get_field("illustrations").formfield()
+        illustrations = Chapter._meta.get_field("illustrations").formfield(
+            help_text="Ils sont imprimés après le texte, sauf une image d’une collection privée. Un tableau "
+            "prend la présentation du rapport : la première ligne sert de titres, sans gras ni fusion."
+        )
         self.fields = {"text": text, "illustrations": illustrations} | self.fields
 
     def full_clean(self) -> None:

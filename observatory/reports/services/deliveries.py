@@ -33,7 +33,6 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-RecipientType = EditionDelivery.RecipientType
 #: A larger PDF is not attached. The link in the e-mail is enough.
 MAX_ATTACHED_PDF_BYTES = 5 * 1024 * 1024
 
@@ -50,7 +49,7 @@ def get_pending_member_recipients(edition: Edition) -> dict[int, Recipient | Non
     members = list(Organisation.objects.members().values_list("pk", flat=True))
     recipient_by_member, deliveries = (
         get_organisation_recipients(members),
-        edition.deliveries.filter(to=RecipientType.MEMBER),
+        edition.deliveries.filter(to=EditionDelivery.RecipientType.MEMBER),
     )
     failed = Q(message__state__in=(State.REJECTED, State.CANCELLED)) | Q(is_queued=True, message=None)
     reached = set(
@@ -99,10 +98,12 @@ def send_edition(
             "Publiez d’abord la page « Observatoire » : l’e-mail contient un lien vers le site."
         )
     already_sent = set(
-        edition.deliveries.filter(to=RecipientType.AUTHORITY).values_list("address", flat=True)
+        edition.deliveries.filter(to=EditionDelivery.RecipientType.AUTHORITY).values_list(
+            "address", flat=True
+        )
     )
     deliveries = [
-        EditionDelivery(edition=edition, to=RecipientType.AUTHORITY, address=recipient)
+        EditionDelivery(edition=edition, to=EditionDelivery.RecipientType.AUTHORITY, address=recipient)
         for recipient in sorted(set(authorities) - already_sent)
     ]
     if members and (pending := get_pending_member_recipients(edition)):
@@ -110,7 +111,7 @@ def send_edition(
         deliveries += [
             EditionDelivery(
                 edition=edition,
-                to=RecipientType.MEMBER,
+                to=EditionDelivery.RecipientType.MEMBER,
                 organisation_id=member_id,
                 address=recipient.address if recipient else "",
             )
@@ -150,13 +151,15 @@ def write_later(edition_id: int) -> None:
 def _queue_edition_email(delivery: EditionDelivery, page_url: str) -> None:
     edition = delivery.edition
     attachments = []
-    if delivery.to == RecipientType.AUTHORITY and edition.file.size <= MAX_ATTACHED_PDF_BYTES:
+    if delivery.to == EditionDelivery.RecipientType.AUTHORITY and edition.file.size <= MAX_ATTACHED_PDF_BYTES:
         with edition.file.open("rb") as file:
             attachments = [
                 AttachmentFile(f"{edition.kind}-{edition.year}.pdf", "application/pdf", file.read())
             ]
     delivery.message = queue_email(
-        kind="observatory.requested" if delivery.to == RecipientType.REQUEST else "observatory.edition",
+        kind="observatory.requested"
+        if delivery.to == EditionDelivery.RecipientType.REQUEST
+        else "observatory.edition",
         to=delivery.address,
         template="observatory/reports/emails/edition.html",
         context={
@@ -176,7 +179,7 @@ def request_edition(*, edition: Edition, address: str, name: str) -> None:
     """E-mail an edition to a visitor who requested it and record the delivery, once per address and day."""
     lookup = {
         "edition": edition,
-        "to": RecipientType.REQUEST,
+        "to": EditionDelivery.RecipientType.REQUEST,
         "address": address.lower(),
         "asked_on": today(),
     }

@@ -10,7 +10,7 @@
   show regex("du \d+(er)? \S+ \d{4}"): box
   title
 }
-#show: letter.with(title: data.title, reference: data.reference, cover: if is-long { cover-page(data.cover) })
+#show: letter.with(title: data.title, reference: data.reference, cover: if is-long { cover-page(data.cover) }, footnote: if is-long { data.cover.footnote } else { "" })
 #show heading.where(level: 3): it => block(above: 16pt, below: 9pt, sticky: true, text(size: 11pt, it.body))
 
 #show heading.where(level: 2): it => if is-long {
@@ -23,7 +23,7 @@
   outline(title: none, target: heading.where(level: 2, outlined: true), indent: 0pt)
 }
 
-#let is-number(cell) = type(cell) == int or cell.match(regex("^[−+]?\d[\d\s,]*(%|€|jours|points?|sur\s\d+)?\*?$|^(–|masqué|stable|non comparable.*|rupture de série)$")) != none
+#let is-number(cell) = type(cell) == int or cell.match(regex("^[−+]?\d[\d\s,]*(%|€|jours?|points?|sur\s\d+)?\*?$|^(–|masqué|stable|non comparable.*|rupture de série)$")) != none
 
 // The lines of a cell after the first are a note.
 #let cell(value) = {
@@ -53,7 +53,8 @@
     set list(indent: 4pt, spacing: 0.75em)
     drawn(part.parts)
   } else if part.kind == "note" {
-    block(above: 8pt, text(size: 8.5pt, fill: soft, part.text))
+    set align(center) if index > 0 and data.blocks.at(index - 1).kind == "picture"
+    block(above: 8pt, width: 100%, text(size: 8.5pt, fill: soft, part.text))
   } else if part.kind == "page_break" {
     pagebreak(weak: true)
   } else if part.kind == "key_figures" {
@@ -65,7 +66,7 @@
       ..part.rows.map(((value, label, note)) => grid.cell(fill: teal.lighten(93%), {
         block(below: 7pt, text(size: 21pt, weight: "bold", fill: teal, value))
         block(below: 6pt, strong(label))
-        text(size: 8pt, fill: soft, note)
+        text(size: 9pt, note)
       })),
     ))
   } else if part.kind == "named_items" {
@@ -79,7 +80,7 @@
     block(breakable: false, sticky: next == "note", drawing(part))
   } else if part.kind == "picture" {
     let (file, width) = part.parts.first()
-    block(above: 14pt, sticky: next == "note", image(bytes(file), width: width * 1mm, alt: part.text))
+    block(above: 14pt, width: 100%, sticky: next == "note", align(center, image(bytes(file), width: width * 1mm, alt: part.text)))
   } else if part.kind == "facts" {
     set text(size: 9.5pt)
     block(breakable: part.rows.flatten().join().len() > 2000, grid(
@@ -105,7 +106,7 @@
     set table(fill: (_, row) => if row == 0 { teal.lighten(90%) }) if is-long
     // In a long document, a column of text is as wide as its longest cell asks for, within limits.
     let share(rank) = calc.clamp(calc.max(..part.rows.map(row => str(row.at(rank)).len())) + 6, 14, 60) * 1fr
-    let number-width = if headings.len() > 5 { auto } else if headings.len() > 4 { 21mm } else { 35mm }
+    let number-width = if headings.len() > 5 { auto } else if headings.len() > 4 { 26mm } else { 35mm }
     block(breakable: rows.len() > if is-long { 14 } else { 8 } or (is-long and rows.flatten().map(str).join().len() > 1500), sticky: is-long and next == "note" and rows.len() <= 14, table(
       columns: numeric.enumerate().map(((rank, is-number)) => if is-long {
         if is-number { number-width } else { share(rank) }

@@ -68,21 +68,28 @@
   )
 }
 
-// A curve over the years, from zero, with its values. Some are left out when they would touch.
+// A curve over the years, with its values, which go above and below it in turn when they would touch.
+// Its scale leaves out zero, and says so, when the curve would be flat. It spans at least 8% of the top value.
 #let year-curve(curve, width) = {
   let (points, target) = (curve.points, curve.target)
   let (first, last) = (points.first().year, points.last().year)
-  let highest = calc.max(0.1, ..(..points, target).filter(mark => mark != none).map(mark => float(mark.number)))
-  let (zero, side) = (29mm, 5mm)
+  let numbers = (..points, target).filter(mark => mark != none).map(mark => float(mark.number))
+  let (lowest, highest) = (calc.min(..numbers), calc.max(0.1, ..numbers))
+  let floor = if lowest < 0.7 * highest { 0 } else { calc.min(lowest - 0.45 * (highest - lowest), 0.92 * highest) }
+  let (zero, side) = (25mm, 5mm)
   let step = (width - 2 * side) / (last - first)
-  let y(mark) = zero - 23mm * float(mark.number) / highest
+  let y(mark) = zero - 19mm * (float(mark.number) - floor) / (highest - floor)
   let position(point) = (side + step * (point.year - first), y(point))
   let centred(x, y, body) = place(top + left, dx: x - 12mm, dy: y, box(width: 24mm, align(center, body)))
-  let every = calc.ceil(calc.max(..points.map(point => point.text.clusters().len())) * 1.5mm / step)
+  let every = calc.ceil((calc.max(..points.map(point => point.text.clusters().len())) * 1.4mm + 2mm) / step)
   block(below: 4pt, text(size: 9pt, {
     strong(curve.label)
     if target != none { text(fill: madder)[ #box[– cible\u{a0}: #target.text]] }
+    if floor > 0 { text(size: 7pt, fill: soft)[ #box[(échelle sans zéro)]] }
   }))
+  if curve.at("like_for_like", default: "") != "" {
+    block(above: 7pt, below: 4pt, text(size: 8pt)[À périmètre égal\u{a0}: #curve.like_for_like])
+  }
   set text(size: 7pt)
   let values = points.map(point => point.text + " en " + str(point.year)).join(", ")
   figure(alt: values, box(width: width, height: zero + 4.5mm, {
@@ -95,8 +102,9 @@
     for point in points {
       let (x, y) = position(point)
       place(top + left, dx: x - 2pt, dy: y - 2pt, circle(radius: 2pt, fill: teal))
-      if calc.rem(last - point.year, every) == 0 {
-        centred(x, y - 4mm, box(fill: white, outset: 1pt, text(weight: if point.year == last { "bold" } else { "regular" }, point.text)))
+      let is-above = calc.rem(last - point.year, every) == 0
+      if is-above or (every == 2 and y < zero - 4.5mm) {
+        centred(x, if is-above { y - 4mm } else { y + 2mm }, box(fill: white, outset: 1pt, text(weight: if point.year == last { "bold" } else { "regular" }, point.text)))
       }
       centred(x, zero + 1.8mm, text(fill: soft, str(point.year)))
     }

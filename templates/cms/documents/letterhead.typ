@@ -36,8 +36,10 @@ Démonstration~: ce document est inventé.
 ])
 }
 
-#let foot(network) = {
+#let foot(network, footnote: "") = {
 set text(size: 8pt, fill: soft)
+set par(spacing: 0.6em) if footnote != ""
+if footnote != "" { par(footnote) }
 line(length: 100%, stroke: 0.5pt + line-colour)
 let parts = (
 network.name,
@@ -56,7 +58,7 @@ context [Page #counter(page).display() sur #counter(page).final().first()],
 
 // The frame: the network's name, the title as the one heading of level one, numbered pages.
 // `cover` replaces the name and the title, and must hold that heading.
-#let letter(title: "", reference: "", cover: none, body) = {
+#let letter(title: "", reference: "", cover: none, footnote: "", body) = {
 // A document read aloud has a title (PDF/UA-1 wants one too).
 let title = if title.trim() == "" { data.network.name } else { title }
 set document(title: title, author: data.network.name)
@@ -65,7 +67,7 @@ set par(leading: 0.65em, spacing: 0.9em, justify: false)
 set page(
 paper: "a4",
 margin: (x: 22mm, top: 22mm, bottom: 26mm),
-footer: foot(data.network),
+footer: foot(data.network, footnote: footnote),
 header: if data.demo {
 align(right, text(size: 8pt, fill: madder)[Démonstration~: document inventé])
 },

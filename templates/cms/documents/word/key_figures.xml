@@ -9,7 +9,7 @@
         <w:tcPr><w:tcW w:w="4705" w:type="dxa"/><w:shd w:val="clear" w:color="auto" w:fill="EEF2F2"/></w:tcPr>
         <w:p><w:pPr><w:pStyle w:val="NoSpacing"/></w:pPr><w:r><w:rPr><w:b/><w:color w:val="{{ colour }}"/><w:sz w:val="40"/></w:rPr><w:t xml:space="preserve">{{ value }}</w:t></w:r></w:p>
         <w:p><w:pPr><w:pStyle w:val="NoSpacing"/></w:pPr><w:r><w:rPr><w:b/></w:rPr><w:t xml:space="preserve">{{ label }}</w:t></w:r></w:p>
-        <w:p><w:pPr><w:pStyle w:val="NoSpacing"/></w:pPr><w:r><w:rPr><w:rStyle w:val="SubtleEmphasis"/></w:rPr><w:t xml:space="preserve">{{ note }}</w:t></w:r></w:p>
+        <w:p><w:pPr><w:pStyle w:val="NoSpacing"/></w:pPr><w:r><w:t xml:space="preserve">{{ note }}</w:t></w:r></w:p>
       </w:tc>
       {% if forloop.last or forloop.counter|divisibleby:2 %}</w:tr>{% endif %}
     {% endfor %}
