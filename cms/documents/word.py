@@ -34,8 +34,9 @@ PARAGRAPH_STYLES = {
 #: The font attribute that each inline node of rich text turns on.
 FONT_ATTRIBUTES = {"strong": "bold", "emph": "italic", "sup": "superscript", "sub": "subscript"}
 LIST_STYLES = {"list": "List Bullet", "enum": "List Number"}
-#: The width of the text, in twentieths of a point, and the most characters by which a column is widened.
-TEXT_WIDTH, MAX_COLUMN_CHARACTERS = 9411, 50
+#: The width of the text, in twentieths of a point, and the characters that a table shares between its
+#: columns. None is widened beyond its share, which leaves room for numbers, since they cannot wrap.
+TEXT_WIDTH, TABLE_CHARACTERS = 9411, 140
 #: A cell that is aligned to the right: a number with its unit, or what stands for one.
 NUMBER_PATTERN = re.compile(
     r"[−+]?\d[\d\s,]*(%|€|jours?|points?|sur\s\d+)?\*?|–?|masqué|stable|non comparable.*|rupture de série"
@@ -118,8 +119,7 @@ def _add_table(document: Document, block: Block) -> None:
     lengths = [
         6
         + min(
-            MAX_COLUMN_CHARACTERS,
-            130 // len(columns),  # Long texts must leave room for the numbers, which cannot wrap.
+            TABLE_CHARACTERS // len(columns),
             max(map(len, [*heading[0].split(), *(line for cell in cells for line in cell)])),
         )
         for heading, *cells in columns

@@ -66,6 +66,7 @@ SHARED_FOLDERS = {
 }  # fmt: skip
 #: The classes that Wagtail and Leaflet write.
 FOREIGN_CLASS_PREFIXES = (
+    "c-sf-", "struct-block",
     "w-", "leaflet-", "sidebar", "menuitem-", "has-messages", "content-wrapper", "actions--",
 )  # fmt: skip
 #: The kinds of template, and so the names of folders that need no package of the same name.
