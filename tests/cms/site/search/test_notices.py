@@ -79,13 +79,13 @@ def three(site):
 def get_link_warnings(text):
     """Map the title of each guideline link in a page to the text that follows it."""
     warnings = {}
-    for title in ("Le neuf", "Le vieux", "Le retiré"):
+    for title in AS_THEY_ARE:
         rest = text.split(f"{title}</a>")[1].split("</li>")[0]
         warnings[title] = rest.split(">")[1].split("<")[0] if rest.strip() else ""
     return warnings
 
 
-AS_THEY_ARE = {"Le neuf": "", "Le vieux": "Révision dépassée", "Le retiré": "Retiré"}
+AS_THEY_ARE = {"Le neuf": "", "Le vieux": "Révision dépassée", "Le retiré (texte retiré)": "Retiré"}
 
 
 def test_dossier_flags_obsolete_guidelines(client, site, three):
