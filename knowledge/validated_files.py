@@ -36,7 +36,7 @@ def get_file_lock_reason(file: Model, user: User) -> str:
             f"Ce document est signé par des adhérents (« {text} ») et ne peut pas être modifié. Pour une "
             "nouvelle version, ajoutez un autre document."
         )
-    if is_document and (version := GuidelineVersion.objects.filter(pdf=file).first()):
+    if is_document and (version := GuidelineVersion.objects.filter(pdf=file.pk).first()):
         return (
             f"Ce PDF est la version {version.number} de « {version.page} » et ne peut pas être modifié. Pour "
             "une nouvelle version, cliquez sur « Publier une version validée hors du site » dans "

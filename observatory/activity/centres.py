@@ -60,7 +60,7 @@ def load_centre_histories(boards: Iterable[TumorBoard]) -> dict[int, CentreHisto
         board.pk: [
             *sorted(
                 left["facility", board.organisation_id]
-                + left["facility", board.organisation.parent_id]
+                + left["facility", board.organisation and board.organisation.parent_id]
                 + left["board", board.pk],
                 key=lambda row: row[0],
             ),

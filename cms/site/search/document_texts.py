@@ -9,7 +9,7 @@ from functools import partial
 from time import monotonic
 
 from django.db.models import F, QuerySet
-from wagtail.documents.models import Document
+from wagtail.documents.models import AbstractDocument
 
 from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import MEGABYTE, ReaderBusyError, ResourceLimits, read_with_limits
@@ -52,10 +52,10 @@ def read_new_documents() -> None:
         except (BusinessRuleError, FileNotFoundError):  # If the storage is down, the next run tries again.
             values = {"problem": UNREADABLE_MESSAGE}
         if documents.filter(pk=document.pk).exists():  # It may have gone in the meantime.
-            DocumentText(document=document, file_name=document.file.name, **values).save()
+            DocumentText(document_id=document.pk, file_name=document.file.name, **values).save()
 
 
-def _read_document(document: Document) -> dict[str, str]:
+def _read_document(document: AbstractDocument) -> dict[str, str]:
     with document.file.open("rb") as file:
         read = partial(read_file, file.read(), is_pdf=document.file_extension.lower() == "pdf")
     return read_with_limits(READING_LIMITS, read)

@@ -42,7 +42,7 @@ def render_module(
     values, items = defaultdict(list), []
     for key, raw in attributes.items():
         value = re.sub(
-            "|".join(re.escape(code) for code in ESCAPES), lambda match: ESCAPES[match[0]], str(raw)
+            "|".join(re.escape(code) for code in ESCAPES), lambda match: ESCAPES[str(match[0])], str(raw)
         )
         if str(raw).startswith("%5B%7B"):  # WPBakery writes slides and rows as URL-encoded JSON.
             with suppress(AttributeError, ValueError):

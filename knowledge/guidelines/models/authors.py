@@ -1,5 +1,7 @@
 """The authors of a guideline, which are part of the page content and so are stored with each version."""
 
+from typing import Any
+
 from django.db import models
 from modelcluster.fields import ParentalKey
 from wagtail.admin.panels import FieldPanel, FieldRowPanel
@@ -12,11 +14,10 @@ from association.people.models import Person
 class AuthorChooser(BaseChooser):
     """The widget of the chooser that is open to whoever edits guidelines, unlike the person chooser."""
 
-    model = Person
-    icon = "user"
-    chooser_modal_url_name = "guideline_author_chooser:choose"
-    choose_one_text = "Choisir une personne"
-    choose_another_text = "Choisir une autre personne"
+    model: Any = Person
+    icon: Any = "user"
+    chooser_modal_url_name: Any = "guideline_author_chooser:choose"
+    choose_one_text: Any = "Choisir une personne"
 
 
 class GuidelineAuthor(Orderable):

@@ -1,9 +1,10 @@
 """The page that lists and searches the guidelines."""
 
+from typing import Any
+
 from django.apps import apps
 from django.http import Http404
 from django.utils.text import slugify
-from wagtail.models import Page
 
 from cms.core.cleaners import fold_text
 from cms.core.page_addresses import find_free_slug
@@ -28,8 +29,8 @@ class GuidelineIndexPage(IntroducedPage):
     def permissions_for_user(self, user):
         return GuidelineIndexPagePermissions(user, self)
 
-    def add_guideline(self, title: str, **fields: object) -> Page:
-        """Create an empty draft, at a free address whatever its title, and return it."""
+    def add_guideline(self, title: str, **fields: object) -> Any:
+        """Create an empty draft GuidelinePage, at a free address whatever its title, and return it."""
         slug = find_free_slug(self, slugify(fold_text(title))[:200] or "referentiel")
         page = apps.get_model("knowledge.GuidelinePage")(title=title, slug=slug, **fields)
         return self.add_child(instance=page)

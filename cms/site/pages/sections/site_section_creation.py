@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar, cast
 
 from django.db import transaction
 from django.urls import reverse
@@ -15,6 +15,7 @@ from cms.site.pages.sections import site_sections
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
+SectionPage = TypeVar("SectionPage", bound=Page)
 
 NO_HOME_PAGE_MESSAGE = "Le site n’a pas encore de page d’accueil : lancez d’abord « manage.py init_site »."
 
@@ -46,13 +47,13 @@ def create_missing_sections(*, names: Collection[str], user: AbstractUser | None
     return created
 
 
-def get_or_create_section(model: type[Page], user: AbstractUser | None) -> Page:
+def get_or_create_section(model: type[SectionPage], user: AbstractUser | None) -> SectionPage:
     """Return the page of a section, created as a draft if it has none.
 
     The home page stays locked until the caller's transaction ends, so concurrent callers take turns.
     """
     create_missing_sections(names=[model._meta.label_lower], user=user)
-    return model.objects.get()
+    return cast("SectionPage", model.objects.get())
 
 
 def publish_new_section(page: Page) -> None:
