@@ -254,7 +254,9 @@ class TestBrowsing(DemoTestCase):
             response = self.client.get(page.url)
             assert response.status_code == 200, page
             mentions = DISCLAIMER.findall(strip_tags(response.text))
-            assert len(mentions) <= 2 or page.slug in LEGAL_SLUGS, (page, mentions)
+            # The full-size guideline could pass for a real one: its text and references say it is invented.
+            is_marked = page.slug in LEGAL_SLUGS or page.slug.startswith("adenocarcinome-du-colon")
+            assert len(mentions) <= 2 or is_marked, (page, mentions)
 
     def test_home_page_shows_members(self):
         html = self.client.get("/").content.decode()

@@ -133,7 +133,11 @@ def test_owner_is_notified_when_superuser_changes_email_or_password(client, site
     ] * warnings
 
 
-@pytest.mark.parametrize(("query", "accept"), [("&" * 1_001, "*/*"), ("", "text/html;a*0*=b;a*=c")], ids=len)
+@pytest.mark.parametrize(
+    ("query", "accept"),
+    [("&" * (settings.DATA_UPLOAD_MAX_NUMBER_FIELDS + 1), "*/*"), ("", "text/html;a*0*=b;a*=c")],
+    ids=len,
+)
 def test_unparsable_query_or_accept_header_gets_400_and_no_effect(client, site, query, accept):
     user = UserFactory()
     response = client.post(

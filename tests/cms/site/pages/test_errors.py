@@ -1,6 +1,7 @@
 """Tests of the French error pages and their reference codes."""
 
 import pytest
+from django.conf import settings
 from django.core.exceptions import PermissionDenied
 from django.test import Client, RequestFactory
 
@@ -46,7 +47,8 @@ def broken_form(client):
 
 
 def endless_form(client):
-    return client.post("/compte/login/", {f"champ{number}": "1" for number in range(1100)})
+    numbers = range(settings.DATA_UPLOAD_MAX_NUMBER_FIELDS + 1)
+    return client.post("/compte/login/", {f"champ{number}": "1" for number in numbers})
 
 
 @pytest.mark.parametrize("ask", [broken_form, endless_form])
