@@ -176,6 +176,8 @@ def test_twenty_honest_workbooks_are_read_exactly(centre, enter):
 def test_seventeen_shapes_give_the_right_total_or_a_question(centre, enter):
     for title in files.TITLES[::2]:
         making.board(title, centre)
+    for month in range(1, 13):  # Numbers of departments, which the date in a sheet's name must not match.
+        making.board("RCP thorax", centre, care.facility(display_name=f"Institut du {month:02}"))
     north = making.board("RCP sein", centre, care.facility(display_name="Hôpital Nord"))
     south = making.board("RCP sein de recours", centre, care.facility(display_name="Clinique Sud"))
     page = enter(Role.OBSERVATORY_MANAGER)

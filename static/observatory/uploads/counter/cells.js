@@ -107,7 +107,9 @@ function matchBoard(name, boards) {
   const reference = /\bR(\d{5,9})\b/i.exec(name)?.[1];
   if (reference) return boards.find((board) => board.id === Number(reference));
   // A number matters when the directory uses it: « RCP sein 2 », or the department in « RCP sein 31 ».
-  const numbers = normalize(name).split(" ").filter((word) => isNumber(word) && boards.some((board) => board.words.includes(word)));
+  // The figures of a date, as in a sheet named « RCP sein 09.11.2026 » or « sein 11 mars », are not such numbers.
+  const undated = name.replace(/\d+([./-]\d+)+|\d+ (janv|f[ée]v|mars|avr|mai|juin|juil|ao[uû]t|sept|oct|nov|d[ée]c)/gi, " ");
+  const numbers = normalize(undated).split(" ").filter((word) => isNumber(word) && boards.some((board) => board.words.includes(word)));
   const words = getWords(name);
   if (!words.length) return undefined;
   const isSimilar = (word, other) => word === other || (word.length > 2 && other.startsWith(word.slice(0, Math.max(5, word.length - 3))));
