@@ -239,8 +239,8 @@ def listings(site):
 
 def guidelines(site):
     """Create an overlong two-version guideline, an overdue one and a withdrawn one; return their URLs."""
-    trees = [("tree", making.TREE[1] | {"image": picture("Arbre"), "title": LONG[:160]})] * 2
-    trees.append(("tree", {"title": "Arbre", "outline": f"{LONG} ?\n- {LONG} -> {LONG}\n- Non -> Fin"}))
+    trees = [("tree", making.TREE[1] | {"image": picture("Arbre"), "title": LONG[:160]})]
+    outline = ("tree", {"title": "Arbre", "outline": f"{LONG} ?\n- {LONG} -> {LONG}\n- Non -> Fin"})
     attachments = [making.attachment(LONG[:120], LONG), *[making.attachment("Score", "")] * 6]
     current = making.published(
         site, title=LONG[:120], introduction=LONG, group=factories.working_group(),
@@ -255,7 +255,7 @@ def guidelines(site):
     overdue = factories.today() - timedelta(days=10)
     overdue_guideline = making.published(
         site, title="Texte à revoir", on=overdue - timedelta(days=90), review_due=overdue,
-        criteria=[], authors=[making.author(ago=200)],
+        body=[outline], criteria=[], authors=[making.author(ago=200)],
     )  # fmt: skip
     withdrawn = making.published(site, title="Autre texte")
     making.publication.withdraw(lifecycle=withdrawn, reason=LONG)

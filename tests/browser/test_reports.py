@@ -9,7 +9,7 @@ from association.membership.representatives.services import representatives
 from care.models import TumorBoard
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
-from observatory.indicators.services import install_default_indicators
+from observatory.indicators.services import install_default_indicators, store_yearly_values
 from observatory.models import Edition, Submission
 from observatory.reports.services.deliveries import queue_pending_edition_emails
 from tests import factories
@@ -111,6 +111,7 @@ def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in
     staff.get_by_role("button", name="Enregistrer et vérifier").click()
     staff.get_by_role("link", name="Revenir au rapport").click()
     sound(staff, fits=True)
+    store_yearly_values()  # As the hourly job does. Curves that change at validation must be read again.
     for action in ("Valider la version définitive", "Publier", "Envoyer"):
         staff.get_by_role("link", name=action, exact=True).first.click()
         staff.get_by_role("button", name=action, exact=True).click()

@@ -215,7 +215,9 @@ def test_edition_of_version_1_0_is_still_shown_with_its_terms():
     for stored in rendering.get_figures_by_code(edition.content).values():
         del stored["base"]
     Edition.objects.update(content=edition.content)
-    assert "30 sur 40" in read(Client(), f"/observatoire/rapports/{edition.pk}/")
+    url = f"/observatoire/rapports/{edition.pk}/"
+    assert 'href="?tableaux=1"' in Client().get(url).text
+    assert "30 sur 40" in read(Client(), f"{url}?tableaux=1")
 
 
 def test_table_is_saved_with_its_chapter_and_not_overwritten_from_an_older_page(manager):

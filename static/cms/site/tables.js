@@ -1,7 +1,7 @@
 // A table that is wider than the page says so, shades the edges that hide columns, and keeps its header and its
 // first column in view. Without this script it still scrolls.
 
-for (const scroller of document.querySelectorAll(".table-scroll:has(> table)")) {
+function assistScrolling(scroller) {
   const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
   const table = scroller.querySelector("table");
   const head = table.querySelector(".table__pinned");
@@ -57,4 +57,18 @@ for (const scroller of document.querySelectorAll(".table-scroll:has(> table)")) 
   observer.observe(table);
   scroller.addEventListener("scroll", shadeEdges);
   window.addEventListener("scroll", () => hint.hidden || moveHead());
+}
+
+// Most tables fit, and get nothing more until they no longer do.
+for (const scroller of document.querySelectorAll(".table-scroll:has(> table)")) {
+  const table = scroller.querySelector("table");
+  const observer = new ResizeObserver(() => {
+    const fits = table.offsetWidth <= scroller.offsetWidth + 1;
+    scroller.classList.toggle("table-scroll--fits", fits);
+    if (fits) return;
+    observer.disconnect();
+    requestAnimationFrame(() => assistScrolling(scroller));
+  });
+  observer.observe(scroller);
+  observer.observe(table);
 }
