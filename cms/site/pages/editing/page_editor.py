@@ -120,11 +120,16 @@ def register_page_links(features):
 
 
 @hooks.register("insert_global_admin_js")
-def load_editor_scripts():
-    """Load the script of the image form, which a chooser can open on any screen, and that of draft marks."""
+def load_image_crops_script():
+    """Load the script of the image form, which an image chooser can open on any screen."""
+    return format_html('<script src="{}" defer></script>', static("cms/site/pages/image-crops.js"))
+
+
+@hooks.register("insert_editor_js")
+def load_draft_marks_script() -> str:
+    """Load the script that highlights draft marks, on the editing screens only."""
     return format_html(
-        '<script src="{}" defer></script><script src="{}" data-pattern="{}" defer></script>',
-        static("cms/site/pages/image-crops.js"),
+        '<script src="{}" data-pattern="{}" defer></script>',
         static("cms/site/pages/draft-marks.js"),
         UNFILLED_PLACEHOLDER_PATTERN.pattern,
     )
