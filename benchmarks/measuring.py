@@ -2,12 +2,20 @@
 
 import os
 import statistics
+import sys
 import time
 
 #: With BENCH_SMOKE=1 a benchmark runs once at a tiny size: counts are valid, timings are not.
 SMOKE = os.environ.get("BENCH_SMOKE") == "1"
 #: Numbers of people at which to measure operations whose cost should be constant.
 SIZES = (20, 45) if SMOKE else (500, 50_000)
+#: When the benchmark started, in seconds since the epoch. Its subprocesses inherit the value.
+STARTED = float(os.environ.setdefault("BENCH_STARTED", str(time.time())))
+
+
+def progress(message):
+    """Print the elapsed time and a message on stderr, so that stdout keeps only the figures."""
+    print(f"[{time.time() - STARTED:4.0f} s] {message}", file=sys.stderr, flush=True)
 
 
 def timed(action):

@@ -5,18 +5,22 @@ import re
 import shutil
 import signal
 import socket
+import sqlite3
 import statistics
 import subprocess
 import sys
 import threading
 import time
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass
 from http.client import HTTPConnection
 from pathlib import Path
 
+from benchmarks.measuring import progress
+
 ROOT = Path(__file__).resolve().parent.parent
 CONNECTIONS = 8
+DATABASE = "maillage.sqlite3"
 #: The main configuration file of nginx, with the connection limits that deploy/install sets.
 NGINX = """
 daemon off;
@@ -128,6 +132,33 @@ def python(env, *arguments):
     """Run Python at the root of the project. Returns what it prints."""
     command = [sys.executable, *arguments]
     return subprocess.run(command, env=env, cwd=ROOT, check=True, stdout=subprocess.PIPE, text=True).stdout
+
+
+def prepare_demonstration(env):
+    """Fill the folder env["DATA_DIR"] with the demonstration, on SQLite, and bring it up to date.
+
+    If the demonstration is loaded in the DATA_DIR of this process, as it is after `make run`, it is copied
+    and never written to. Otherwise it is loaded. With DEMO=0 in `env`, the site is prepared empty.
+    """
+    source, target = ROOT / os.environ.get("DATA_DIR", "var/demo"), Path(env["DATA_DIR"])
+    if env.get("DEMO") == "1" and _holds_demonstration(source / DATABASE):
+        progress(f"Copying the demonstration of {source}")
+        shutil.copytree(
+            source, target, dirs_exist_ok=True, ignore=shutil.ignore_patterns(f"{DATABASE}*", "pages")
+        )
+        original, copy = sqlite3.connect(source / DATABASE), sqlite3.connect(target / DATABASE)
+        with closing(original), closing(copy):
+            original.backup(copy)
+    progress("Preparing the site")
+    python(env, "manage.py", "prepare")
+
+
+def _holds_demonstration(database):
+    if not database.exists():
+        return False
+    with closing(sqlite3.connect(database)) as link, suppress(sqlite3.OperationalError):
+        return bool(link.execute("SELECT 1 FROM people_user WHERE email LIKE '%@demo.invalid'").fetchone())
+    return False
 
 
 def load(port, path, seconds):
