@@ -8,6 +8,7 @@ from typing import Any, cast
 
 from django.conf import settings
 from django.core.exceptions import BadRequest
+from django.db import OperationalError
 from django.http import (
     HttpRequest,
     HttpResponse,
@@ -18,6 +19,7 @@ from django.http import (
 )
 from django.shortcuts import render
 from django.urls import is_valid_path
+from django.utils.datastructures import MultiValueDictKeyError
 from django.utils.deprecation import MiddlewareMixin
 from wagtail.contrib.redirects.middleware import get_redirect
 from wagtail.contrib.redirects.models import Redirect
@@ -56,7 +58,7 @@ class HeadMiddleware(MiddlewareMixin):
 
 
 class MalformedRequestMiddleware(MiddlewareMixin):
-    """Middleware that returns HTTP 400, before the view runs, for a bad charset, query or Accept header."""
+    """Middleware that returns HTTP 400 for a bad charset, query or Accept header, or for a truncated form."""
 
     def process_request(self, request: HttpRequest) -> None:
         """Reject a request whose Content-Type header declares a charset other than UTF-8.
@@ -78,16 +80,25 @@ class MalformedRequestMiddleware(MiddlewareMixin):
         except (LookupError, TypeError, ValueError):
             raise BadRequest("The Accept header is malformed.") from None
 
+    def process_exception(self, request: HttpRequest, error: Exception) -> None:
+        """Reject a form without a field that browsers always send, and that Wagtail reads without a check."""
+        if isinstance(error, MultiValueDictKeyError):
+            raise BadRequest(f"The field {error} is missing.") from error
 
-class HeavyDocumentMiddleware(MiddlewareMixin):
-    """Show a 503 page when a PDF exceeds its memory or time limit, or waits too long for the typesetter."""
+
+class BusyServerMiddleware(MiddlewareMixin):
+    """Middleware that answers 503, with advice, when a request cannot be served for now.
+
+    A PDF exceeded its memory or time limit or waited too long for the typesetter, or another write held
+    SQLite's only lock for too long.
+    """
 
     def process_exception(self, request: HttpRequest, error: Exception) -> HttpResponseBase | None:
-        return (
-            render(request, "cms/security/too_heavy.html", status=503)
-            if isinstance(error, TypesettingLimitError)
-            else None
-        )
+        if isinstance(error, TypesettingLimitError):
+            return render(request, "cms/security/too_heavy.html", status=503)
+        if isinstance(error, OperationalError) and "database is locked" in str(error):
+            return render(request, "cms/security/database_busy.html", status=503)
+        return None
 
 
 def follow_redirect(request: HttpRequest, path: str) -> HttpResponse | None:

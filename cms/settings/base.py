@@ -134,7 +134,7 @@ MIDDLEWARE = [
     "association.people.accounts.middleware.StaffAccessMiddleware",
     "association.people.accounts.group_restrictions.GroupRestrictionMiddleware",
     "cms.backoffice.middleware.ExportLogMiddleware",
-    "cms.security.middleware.HeavyDocumentMiddleware",
+    "cms.security.middleware.BusyServerMiddleware",
     "cms.core.query_filters.UnknownChoiceMiddleware",
     "cms.site.wordpress.middleware.WordPressRedirectMiddleware",
     "cms.security.middleware.RedirectMiddleware",

@@ -10,13 +10,13 @@ def get_database_config(url: str, data_dir: Path, query_seconds: int = 0) -> dic
     """Return the DATABASES entry for a URL. An empty URL means SQLite under `data_dir`.
 
     Args:
-        query_seconds: PostgreSQL's statement timeout. 0 disables it.
+        query_seconds: PostgreSQL's statement timeout. 0 disables it, as in the worker and in commands.
     """
     if not url:
-        return get_sqlite_config(data_dir / "maillage.sqlite3")
+        return get_sqlite_config(data_dir / "maillage.sqlite3", query_seconds)
     database = environ.Env.db_url_config(url)
     if database["ENGINE"].endswith("sqlite3"):
-        return get_sqlite_config(database["NAME"])
+        return get_sqlite_config(database["NAME"], query_seconds)
     database["CONN_MAX_AGE"] = 60
     database["CONN_HEALTH_CHECKS"] = True
     # An unresponsive server must raise an error rather than hang the request.
@@ -38,11 +38,14 @@ def get_shared_cache_config(url: str) -> dict:
     }
 
 
-def get_sqlite_config(path: Path | str) -> dict:
+def get_sqlite_config(path: Path | str, query_seconds: int) -> dict:
     """Return a SQLite configuration for several processes: write-ahead log and immediate write locks.
 
     With Django's defaults, concurrent writers get "database is locked". IMMEDIATE transactions and a busy
     timeout make them queue instead. With synchronous=FULL, a committed transaction survives a power cut.
+
+    An import is one transaction, which may last minutes. The worker and commands wait ten minutes for it. A
+    web request waits a little longer than `query_seconds`, and answers before the proxy gives up.
     """
     path = Path(path)
     # SQLite creates its file, but not the parent folder.
@@ -53,9 +56,9 @@ def get_sqlite_config(path: Path | str) -> dict:
         "CONN_MAX_AGE": 60,
         "OPTIONS": {
             "transaction_mode": "IMMEDIATE",
-            "timeout": 20,
+            "timeout": query_seconds + 15 if query_seconds else 600,
             "init_command": (
-                "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA busy_timeout=20000;"
+                "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL;"
                 "PRAGMA cache_size=-20000; PRAGMA temp_store=MEMORY;"
             ),
         },

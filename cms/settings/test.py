@@ -27,6 +27,7 @@ WHITENOISE_AUTOREFRESH = True
 if DATABASES["default"]["ENGINE"].endswith("sqlite3"):
     # One connection runs the statements of the whole product, and would prepare each of them again and again.
     DATABASES["default"]["OPTIONS"]["cached_statements"] = 4000
+    DATABASES["default"]["OPTIONS"]["timeout"] = 20  # A test that deadlocks fails soon.
 
 # The guards of tests/guards.py see every request of the suite.
 MIDDLEWARE = ["tests.guards.RequestGuardMiddleware", *MIDDLEWARE]

@@ -15,6 +15,7 @@ from association.custom_fields.services import delete_field
 from cms.backoffice.bulk_actions import get_listed_pks
 from cms.backoffice.roles import Role
 from cms.backoffice.views.listing import RecordIndexView
+from cms.site.pages.models import MenuAndFooterSettings
 from tests import factories
 
 pytestmark = pytest.mark.django_db
@@ -139,3 +140,11 @@ def test_telephone_number_finds_its_person_and_organisation(admin_client, typed)
     factories.person(last_name="Voisin", phone="05 61 02 24 01")
     page = admin_client.get(reverse("global_search"), {"q": typed}).text
     assert [name in page for name in ("Combiné", "Standard", "Voisin")] == [True, True, False]
+
+
+def test_form_without_its_hidden_fields_is_a_bad_request(admin_client, site):
+    menu = reverse(
+        "wagtailsettings:edit", args=["pages", "menuandfootersettings", MenuAndFooterSettings.load().pk]
+    )
+    for url in (menu, reverse("wagtailadmin_pages:copy", args=[site.home.pk])):
+        assert admin_client.post(url).status_code == 400

@@ -5,7 +5,7 @@ from django.contrib.auth.models import AnonymousUser
 from django.http import HttpResponse
 
 from cms.documents import pdf, typesetter
-from cms.security.middleware import HeavyDocumentMiddleware
+from cms.security.middleware import BusyServerMiddleware
 
 
 @pytest.fixture
@@ -55,5 +55,5 @@ def test_wait_for_busy_typesetter_times_out(make, monkeypatch, rf, site):
         make("Un")
     request = rf.get("/")
     request.user = AnonymousUser()
-    response = HeavyDocumentMiddleware(HttpResponse).process_exception(request, refused.value)
+    response = BusyServerMiddleware(HttpResponse).process_exception(request, refused.value)
     assert "Réessayez dans une minute" in response.text

@@ -1,0 +1,36 @@
+"""What happens to a write while another one, such as an import, holds SQLite's only lock."""
+
+import sqlite3
+from contextlib import closing
+
+import pytest
+from django.db import connection
+from django.urls import reverse
+
+from association.people.models import Profession
+from cms.settings.databases import get_database_config
+
+
+@pytest.mark.parametrize(("query_seconds", "wait"), [(30, 45), (0, 600)])
+def test_worker_outwaits_an_import_and_a_request_answers_before_the_proxy(tmp_path, query_seconds, wait):
+    options = get_database_config("", tmp_path, query_seconds)["OPTIONS"]
+    with closing(sqlite3.connect(":memory:", timeout=options["timeout"])) as database:
+        database.executescript(options["init_command"])
+        assert database.execute("PRAGMA busy_timeout").fetchone() == (wait * 1000,)
+
+
+@pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL locks rows, not the database.")
+@pytest.mark.django_db(transaction=True)
+def test_request_that_waited_in_vain_says_so_and_can_be_sent_again(admin_client):
+    url, data = reverse("profession:add"), {"code": "X1", "label": "Socio-esthéticienne", "order": 1}
+    admin_client.get(url)
+    connection.connection.execute("PRAGMA busy_timeout=10")
+    try:
+        with closing(sqlite3.connect(connection.settings_dict["NAME"])) as importer:
+            importer.execute("BEGIN IMMEDIATE")
+            response = admin_client.post(url, data)
+    finally:
+        connection.connection.execute("PRAGMA busy_timeout=20000")
+    assert (response.status_code, "Le site est occupé" in response.text) == (503, True)
+    admin_client.post(url, data)
+    assert Profession.objects.filter(code="X1").count() == 1
