@@ -133,7 +133,7 @@ def erase_from_submissions(rows, subject):
     for submission in addressed:
         SubmissionLink.revoke(submission)
     addressed.update(address="")
-    mentions.redact_rows(rows, "cells", "comment", "requested_corrections")
+    mentions.redact_rows(rows, "cells", "comment", "report_url", "requested_corrections")
 
 
 declare_table(
@@ -143,7 +143,7 @@ declare_table(
     account=("decided_by",),
     is_staff_work=True,
     address=("address",),
-    texts=("cells", "comment", "requested_corrections"),
+    texts=("cells", "comment", "report_url", "requested_corrections"),
     erase=erase_from_submissions,
     export_columns={"Structure": "organisation", "Année": "collection__year", "Texte": "comment"},
 )

@@ -62,6 +62,7 @@ def get_public_groups_by_kind() -> list[tuple[str, list[WorkingGroup]]]:
         WorkingGroup.Kind.SPECIALTY: "Groupes de spécialité",
         WorkingGroup.Kind.TRANSVERSAL: "Groupes transversaux",
         WorkingGroup.Kind.PROJECT: "Groupes projets",
+        WorkingGroup.Kind.UNIT: "Unités hébergées et sous-réseaux",
     }
     public_groups = list(get_public_groups())
     sections = [

@@ -4,28 +4,13 @@ Sections and their subjects are the sidebar. The screens of a subject are the ta
 are named by their URL and their permission, so this module imports none of the apps above it.
 """
 
-from django.contrib.auth.models import AbstractUser
-
 from cms.backoffice.screens import Screen, Section, Subject, make_import_screen, make_settings_screen
+from cms.backoffice.settings_menu import SETTINGS
 from cms.core.modules import Module, is_enabled
-from cms.imports.formats import get_allowed_formats
-from cms.mail.transports import is_sending_disabled
 
 EDIT_PAGES = "wagtailcore.add_page"
 #: The roles that edit the whole site have this permission. Those that edit only the newsletters do not.
 EDIT_SITE = "pages.view_theme"
-
-
-def is_superuser(user: AbstractUser) -> bool:
-    return user.is_superuser
-
-
-def can_import(user: AbstractUser) -> bool:
-    return bool(get_allowed_formats(user))
-
-
-def can_read_local_mailbox(user: AbstractUser) -> bool:
-    return is_sending_disabled() and user.has_perm("outbox.view_message")
 
 
 def get_care_label() -> str:
@@ -169,7 +154,12 @@ MEMBERS = Section(
         Screen(
             "Organisations", "organisation:index", "organisations.view_organisation", "hôpital clinique 3C"
         ),
-        Screen("Partenariats", "partnership:index", "organisations.view_partnership", "partenaires"),
+        Screen(
+            "Partenariats",
+            "partnership:index",
+            "organisations.view_partnership",
+            "partenaires cancéropôles réseaux voisins régions limitrophes",
+        ),
         Screen("Rattachements aux 3C", "centreattachment:index", "care.view_centreattachment"),
         Screen("Sites associés", "associatedsite:index", "care.view_associatedsite"),
         Screen("Activité déclarée", "declaredactivity:index", "care.view_declaredactivity"),
@@ -178,7 +168,12 @@ MEMBERS = Section(
         make_import_screen("facilities", "Importer depuis FINESS"),
     ),
     Subject(
-        Screen("Personnes", "person:index", "people.view_person", "professionnels médecins contacts"),
+        Screen(
+            "Personnes",
+            "person:index",
+            "people.view_person",
+            "professionnels médecins contacts experts compétences",
+        ),
         make_import_screen("people"),
     ),
     Subject(
@@ -231,7 +226,12 @@ ASSOCIATION = Section(
     "Vie associative",
     "clipboard-list",
     Subject(
-        Screen("Groupes de travail", "group:index", "groups.view_workinggroup", "commission"),
+        Screen(
+            "Groupes de travail",
+            "group:index",
+            "groups.view_workinggroup",
+            "commission unité hébergée sous-réseau UCOG pathologistes",
+        ),
         Screen("Membres des groupes", "grouprole:index", "groups.view_grouprole", "rôles animateur"),
         Screen("Composition", "groups_composition", "groups.view_workinggroup"),
         make_import_screen("group-roles"),
@@ -253,7 +253,12 @@ ASSOCIATION = Section(
         Screen("Prises de connaissance", "acknowledgementround:index", "steering.view_acknowledgementround"),
     ),
     Subject(
-        Screen("Instances", "body:index", "governance.view_body", "gouvernance conseil bureau"),
+        Screen(
+            "Instances",
+            "body:index",
+            "governance.view_body",
+            "gouvernance conseil bureau unité de coordination opérationnelle",
+        ),
         Screen("Sièges", "seat:index", "governance.view_seat"),
         Screen("Mandats", "mandate:index", "governance.view_mandate", "élus administrateurs président"),
         Screen("Règles", "ruleset:index", "governance.view_ruleset", "statuts quorum majorité pouvoirs"),
@@ -366,7 +371,12 @@ CARE = Section(
         Screen("Fiches par année", "knowledge_drug_sheets_by_year", "knowledge.view_drug"),
     ),
     Subject(
-        Screen("Bibliothèque", "resources:index", "knowledge.view_resource", "ressources outils brochures"),
+        Screen(
+            "Bibliothèque",
+            "resources:index",
+            "knowledge.view_resource",
+            "ressources outils brochures publications scientifiques articles",
+        ),
         Screen("Versions de documents", "document_versions:index", "knowledge.view_documentversion"),
     ),
     Subject(
@@ -397,15 +407,30 @@ OBSERVATORY = Section(
         Screen("Difficultés signalées", "difficulty:index", "observatory.view_difficulty"),
         Screen("Sentinelles", "sentinel:index", "observatory.view_sentinel", "structures sans sentinelle"),
     ),
-    Screen("Collectes", "collection:index", "observatory.view_collection", "données des 3C"),
-    Screen("Rapports d’activité", "report:index", "observatory.view_report", "rapport annuel ARS INCa"),
+    Screen(
+        "Collectes",
+        "collection:index",
+        "observatory.view_collection",
+        "données rapports des 3C questionnaire bilan évaluation des RCP coordonnateurs",
+    ),
+    Screen(
+        "Rapports d’activité",
+        "report:index",
+        "observatory.view_report",
+        "rapport annuel ARS INCa budget comptes financement",
+    ),
 )
 
 PROJECTS = Section(
     "Projets",
     "tasks",
     Subject(
-        Screen("Projets, plans et études", "project:index", "steering.view_project", "pilotage"),
+        Screen(
+            "Projets, plans et études",
+            "project:index",
+            "steering.view_project",
+            "pilotage relectures nationales correspondants",
+        ),
         Screen("Appels à projets", "call:index", "steering.view_call"),
     ),
     Subject(
@@ -414,70 +439,6 @@ PROJECTS = Section(
         label="Audits et retours d’expérience",
     ),
     Screen("Conventions", "agreement:index", "steering.view_agreement", "contrat CPOM label subvention"),
-)
-
-SETTINGS = Section(
-    "Paramètres",
-    "cogs",
-    make_settings_screen("Identité du réseau", "pages.networksettings", "nom adresse SIRET région"),
-    Screen("Modules", "modules", "core.change_moduleswitch", "activer désactiver masquer fonctionnalités"),
-    Screen("Équipe", "staff", "people.manage_roleassignment", "utilisateurs comptes rôles droits inviter"),
-    Subject(
-        Screen("Types d’organisation", "organisationtype:index", "organisations.view_organisationtype"),
-        Screen(
-            "Champs personnalisés", "customfield:index", "custom_fields.view_customfield", "étiquettes tags"
-        ),
-        Screen("Catégories FINESS", "finesscategory:index", "organisations.view_finesscategory"),
-        Screen("Localisations", "tumoursite:index", "organisations.view_tumoursite", "organes"),
-        Screen("Activités autorisées", "canceractivity:index", "organisations.view_canceractivity"),
-        Screen("Soins de support", "supportivecare:index", "organisations.view_supportivecare"),
-        Screen("Professions", "profession:index", "people.view_profession", "métiers"),
-        Screen("Spécialités", "specialty:index", "people.view_specialty"),
-        Screen("Autorités", "authority:index", "organisations.view_authority", "ARS"),
-        make_settings_screen("Territoire", "organisations.territorysettings"),
-        label="Listes de valeurs",
-    ),
-    Subject(
-        Screen("Imports", "imports:index", can_import, "tableur Excel CSV FINESS"),
-        Screen("Tout exporter", "full_export", "full_export.add_fullexport", "archive réversibilité"),
-        label="Imports et export",
-        listed_for="people.view_person",
-    ),
-    Subject(
-        Screen("E-mails envoyés", "message:index", "outbox.view_message", "messages courriels"),
-        Screen("Boîte locale", "local_mailbox", can_read_local_mailbox, "e-mails"),
-    ),
-    Subject(
-        Screen(
-            "Demandes d’effacement", "erasurerequest:index", "privacy.view_erasurerequest", "RGPD vie privée"
-        ),
-        Screen(
-            "Registre des traitements", "processingactivity:index", "privacy.view_processingactivity", "RGPD"
-        ),
-        Screen("Durées de conservation", "retention_periods", "privacy.view_retentionperiod", "RGPD"),
-        Screen("Historique des purges", "purge:index", "privacy.view_purge"),
-        label="Données personnelles",
-    ),
-    Subject(
-        Screen("Tâches de fond", "jobs_report", "jobs.view_periodicjob", "sauvegardes"),
-        Screen("Journal de sécurité", "securityevent:index", "security.view_securityevent", "connexions"),
-        Screen("Mettre le site en ligne", "launch_checklist", "jobs.view_periodicjob", "hébergement"),
-        label="Maintenance",
-    ),
-    Subject(
-        Screen("Utilisateurs", "wagtailusers_users:index", is_superuser),
-        Screen("Groupes d’utilisateurs", "wagtailusers_groups:index", is_superuser),
-        Screen("Sites", "wagtailsites:index", is_superuser),
-        Screen("Collections", "wagtailadmin_collections:index", is_superuser),
-        Screen("Workflows", "wagtailadmin_workflows:index", is_superuser),
-        Screen("Tâches de workflow", "wagtailadmin_workflows:task_index", is_superuser),
-        Screen("Suivi des workflows", "wagtailadmin_reports:workflow", is_superuser),
-        Screen("Pages verrouillées", "wagtailadmin_reports:locked_pages", is_superuser),
-        Screen("Pages vieillissantes", "wagtailadmin_reports:aging_pages", is_superuser),
-        Screen("Types de page", "wagtailadmin_reports:page_types_usage", is_superuser),
-        label="Administration technique",
-    ),
-    Screen("Corbeille", "trash:index", "backoffice.view_deletedrecord", "restaurer supprimé"),
 )
 
 HELP = Section(

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from django import forms
 from django.http import QueryDict
 
+from cms.core.cleaners import MAX_URL_LENGTH
 from observatory.indicators import value_fields
 from observatory.indicators.rules import Unit, Value
 from observatory.submissions.lines import NO_VALUE_REASONS, SubmissionLine
@@ -59,6 +60,13 @@ class SubmissionForm(forms.Form):
         "Commentaire sur l’année", 6000, rows=6, required=False,
         help_text="Réussites, difficultés, attentes. N’indiquez aucune information sur un patient.",
     )  # fmt: skip
+    report_url = forms.URLField(
+        label="Lien vers votre rapport d’activité",
+        max_length=MAX_URL_LENGTH,
+        required=False,
+        assume_scheme="https",
+        help_text="Sur votre site ou dans un espace partagé. Seul le réseau voit ce lien.",
+    )
 
     def __init__(
         self,
@@ -68,7 +76,7 @@ class SubmissionForm(forms.Form):
         lines: list[SubmissionLine],
         is_submitting: bool = False,
     ) -> None:
-        super().__init__(data, initial={"revision": submission.revision, "comment": submission.comment})
+        super().__init__(data, initial={name: getattr(submission, name) for name in self.base_fields})
         self.is_submitting = is_submitting
         self.groups: dict[str, dict[str, forms.BoundField]] = {}
         self.board_parts = [
@@ -148,7 +156,7 @@ class SubmissionForm(forms.Form):
                 (str(line.indicator), [field for field in fields.values() if field not in self.shared_totals])
                 for line, fields in self.line_parts
             ),
-            (self["comment"].label, [self["comment"]]),
+            *((self[name].label, [self[name]]) for name in ("comment", "report_url")),
         ]
         return [
             (title, invalid[0])

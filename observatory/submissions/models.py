@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from association.organisations.models import Organisation
 from cms.core.account_field import account_field
+from cms.core.cleaners import MAX_URL_LENGTH
 from cms.core.dated import today
 from observatory.indicators.models import year_field
 
@@ -64,6 +65,8 @@ class Submission(models.Model):
     #: The answers about tumour boards are under the keys that reviews.py describes.
     cells = models.JSONField("réponses", default=dict)
     comment = models.TextField("commentaire sur l’année", max_length=6000, blank=True)
+    #: A link, because an uploaded report could not be checked for patient data.
+    report_url = models.URLField("rapport d’activité", max_length=MAX_URL_LENGTH, blank=True)
     #: Incremented on each save, so that two people editing at once do not silently overwrite each other.
     revision = models.PositiveIntegerField(default=0)
     submitted_on = models.DateField("transmis le", null=True)

@@ -222,6 +222,7 @@ def save_submission(
     comment: str,
     revision: int,
     is_submitting: bool,
+    report_url: str = "",
 ) -> None:
     """Save a submission as a draft or, if `is_submitting` is true, submit it for validation.
 
@@ -239,9 +240,11 @@ def save_submission(
         raise BusinessRuleError("Ce lien a été remplacé par un lien plus récent.")
     if not submission.is_open:
         raise BusinessRuleError(SUBMISSION_CLOSED_MESSAGE)
-    if revision != submission.revision and (cells, comment) != (submission.cells, submission.comment):
+    saved = submission.cells, submission.comment, submission.report_url
+    if revision != submission.revision and (cells, comment, report_url) != saved:
         raise BusinessRuleError(EDIT_CONFLICT_MESSAGE)
-    submission.cells, submission.comment, submission.revision = cells, comment, submission.revision + 1
+    submission.cells, submission.comment, submission.report_url = cells, comment, report_url
+    submission.revision += 1
     if is_submitting:
         submission.state, submission.submitted_on = State.SUBMITTED, submission.submitted_on or today()
         record_reviews(submission)

@@ -59,7 +59,7 @@ class BaseSubmissionFormView(TemplateView):
         )
         if not form.is_valid():
             return self.show(form)
-        arguments = {name: form.cleaned_data[name] for name in ("comment", "revision")}
+        arguments = {name: form.cleaned_data[name] for name in ("comment", "report_url", "revision")}
         try:
             services.save_submission(
                 submission=self.submission, cells=form.cells(), is_submitting=form.is_submitting, **arguments

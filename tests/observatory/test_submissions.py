@@ -370,3 +370,10 @@ def test_link_revoked_during_request_saves_nothing(submission):
         services.save_submission(
             submission=submission, cells={}, comment="", revision=submission.revision, is_submitting=True
         )
+
+
+def test_link_to_the_centre_s_report_reaches_the_reviewer(manager, submission):
+    assert "À compléter" in post(submission, more={"report_url": "javascript:alert(1)"}).text
+    post(submission, more={"report_url": "3c.exemple.invalid/rapport.pdf"})
+    page = manager.get(submission.get_backoffice_url()).text
+    assert 'href="https://3c.exemple.invalid/rapport.pdf"' in page

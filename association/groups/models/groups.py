@@ -24,6 +24,7 @@ class WorkingGroup(ShippedDataModel, DatePollOwner):
         SPECIALTY = "specialty", "Groupe de spécialité"
         TRANSVERSAL = "transversal", "Groupe transversal"
         PROJECT = "project", "Groupe projet"
+        UNIT = "unit", "Unité hébergée ou sous-réseau"
 
     code = models.SlugField("code", max_length=40, unique=True, null=True, blank=True, editable=False)
     name = models.CharField("nom", max_length=120, unique=True)

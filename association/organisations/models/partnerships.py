@@ -10,6 +10,7 @@ from cms.core.dated import DatedQuerySet, ExclusiveEndMixin
 class Partnership(ExclusiveEndMixin, models.Model):
     class Kind(models.TextChoices):
         INSTITUTION = "institution", "Institution"
+        NEIGHBOUR = "neighbour", "Réseau d’une région limitrophe"
         NETWORK = "network", "Autre réseau"
         CANCEROPOLE = "canceropole", "Cancéropôle"
         RESEARCH = "research", "Recherche et registres"

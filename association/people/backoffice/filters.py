@@ -6,6 +6,7 @@ from django.db.models import Exists, OuterRef
 
 from association.custom_fields.lists import CustomFiltersMixin
 from association.organisations.models import Organisation
+from association.people.experts import get_expert_profiles
 from association.people.models import (
     Affiliation,
     Person,
@@ -13,7 +14,7 @@ from association.people.models import (
     Profession,
     Specialty,
 )
-from cms.backoffice.filters import AsOfDateFilterSet, RelatedRecordsFilter
+from cms.backoffice.filters import AsOfDateFilterSet, RelatedRecordsFilter, checkbox_filter
 from cms.core.dated import active_on_q
 
 CHECKBOXES_WIDGET = forms.CheckboxSelectMultiple
@@ -44,6 +45,7 @@ class PersonFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
     family = django_filters.ChoiceFilter(
         label="Famille de spécialités", choices=Specialty.Family, method="filter_family", empty_label="Toutes"
     )
+    expert = checkbox_filter("Compétences publiées sur le site", "filter_expert")
     department = django_filters.MultipleChoiceFilter(
         label="Département",
         choices=get_department_choices,
@@ -87,6 +89,9 @@ class PersonFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
     def filter_family(self, queryset, name, value):
         person_specialties = Person.specialties.through.objects.filter(specialty__family=value)
         return queryset.filter(Exists(person_specialties.filter(person=OuterRef("pk"))))
+
+    def filter_expert(self, queryset, name, value):
+        return queryset.filter(pk__in=get_expert_profiles().values("person")) if value else queryset
 
     def filter_department(self, queryset, name, value):
         if not value:

@@ -26,6 +26,7 @@ class Resource(models.Model):
         PROCEDURE = "procedure", "Procédure"
         PROTOCOL = "protocol", "Protocole"
         REPORT = "report", "Rapport"
+        PUBLICATION = "publication", "Publication scientifique"
         TOOL = "tool", "Outil"
         OTHER = "other", "Autre document"
 

@@ -251,7 +251,7 @@ class ReportDetailView(RecordInspectView):
         links = [
             ("Lire le brouillon (PDF)", "view", reverse("report:draft", args=[report.pk])),
             ("Télécharger (Word)", "download", reverse("report:draft", args=[report.pk], query={"word": 1})),
-            ("Saisir les comptes annuels", "edit", reverse("report:edit", args=[report.pk])),
+            ("Saisir le budget et les comptes", "edit", reverse("report:edit", args=[report.pk])),
             (
                 "Valider une version corrigée" if self.edition else "Valider la version définitive",
                 "lock",

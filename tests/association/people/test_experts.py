@@ -1,11 +1,12 @@
 """Tests that the skills register lists only people who published their specialty."""
 
+from association.people.backoffice.filters import PersonFilterSet
 from association.people.models import Specialty
 from association.people.services.public_profiles import set_public_profile
 from tests import factories
 
 
-def test_specialty_lists_only_people_who_published_it(site, client):
+def test_specialty_lists_only_people_who_published_it(site, client, rf):
     for name, published, shows in (
         ("Visible", True, True),
         ("Réservée", True, False),
@@ -17,3 +18,5 @@ def test_specialty_lists_only_people_who_published_it(site, client):
     assert "Visible" not in client.get("/personnes/").text
     page = client.get("/personnes/?specialite=SM36").text
     assert [name in page for name in ("Visible", "Réservée", "Retirée")] == [True, False, False]
+    listed = PersonFilterSet({"expert": ["yes"]}, request=rf.get("/")).qs
+    assert [person.last_name for person in listed] == ["Visible"]

@@ -116,3 +116,23 @@ def test_query_count_does_not_depend_on_results(staff_client):
     for _ in range(3):
         factories.member(college=college)
     assert count_page_queries(client, url) == baseline_queries
+
+
+@pytest.mark.parametrize(
+    ("text", "screen"),
+    [
+        ("relecture nationale", "Projets, plans et études"),
+        ("experts", "Personnes"),
+        ("réseaux limitrophes", "Partenariats"),
+        ("budget", "Rapports d’activité"),
+        ("unité de coordination", "Instances"),
+        ("UCOG", "Groupes de travail"),
+        ("publications", "Bibliothèque"),
+        ("rapport 3C", "Collectes"),
+        ("questionnaire RCP", "Collectes"),
+    ],
+)
+def test_mission_without_a_screen_of_its_own_is_found_by_its_name(rf, admin_user, text, screen):
+    request = rf.get("/", {"q": text, "type": "ecrans"})
+    request.user = admin_user
+    assert screen in get_titles(GlobalSearchView.as_view()(request).context_data)["ecrans"]

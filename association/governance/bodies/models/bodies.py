@@ -29,10 +29,11 @@ class Body(DatePollOwner):
         COMMITTEE = "committee", "Autre comité"
 
     class Role(models.TextChoices):
-        """The role of a body: it decides, executes or advises."""
+        """The role of a body: it decides, executes, operates or advises."""
 
         DECIDES = "decides", "Instance délibérative"
         EXECUTES = "executes", "Instance exécutive"
+        OPERATES = "operates", "Instance opérationnelle"
         ADVISES = "advises", "Instance consultative"
 
     name = models.CharField("nom", max_length=120, unique=True)
