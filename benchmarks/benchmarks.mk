@@ -88,6 +88,11 @@ drill-outbox: $(VENV)/.dev ## Kill senders of mail a hundred times, and count wh
 	.ci/with-postgres env $(TEST_ENV) DRILL_KILLS=100 DRILL_MESSAGES=2000 $(BIN)/pytest -q -s --create-db \
 		tests/cms/mail/test_crash.py $(PYTEST_ARGS)
 
+.PHONY: drill-years
+drill-years: $(VENV)/.dev ## A simulated network lives two years on an empty site (ARGS=--help; DATABASE=postgresql)
+	@$(if $(filter postgresql,$(DATABASE)),.ci/with-postgres) $(BIN)/python -m benchmarks.years_drill \
+		--database $(or $(DATABASE),sqlite) $(ARGS)
+
 .PHONY: audit-site
 audit-site: $(VENV)/.dev prepare ## Public pages before Lighthouse and the W3C validator (AUDIT_TOOLS: where they are)
 	$(BIN)/python -m benchmarks.audit

@@ -1,0 +1,1 @@
+"""The two-year drill: a simulated network lives on an empty site, through HTTP (docs/drill.md)."""

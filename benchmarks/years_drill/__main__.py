@@ -1,0 +1,126 @@
+"""Let a simulated network live on an empty site, once for each seed, and report what goes wrong."""
+
+import argparse
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import uuid
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
+
+import psycopg2
+
+ROOT = Path(__file__).resolve().parents[2]
+
+
+@dataclass(frozen=True)
+class Site:
+    """The data of one installation: its folder, and the URL of its database unless it is SQLite."""
+
+    folder: Path
+    url: str
+
+    def run(self, *arguments: str) -> None:
+        """Run a step of `process.py` on this site, with nothing of the caller's configuration."""
+        inherited = ("HOME", "LANG", "PATH", "SCHEMA_SNAPSHOTS_DIR")
+        environment = {name: os.environ[name] for name in inherited if name in os.environ} | {
+            "DATABASE_URL": self.url,
+            "DATA_DIR": str(self.folder),
+            "DJANGO_SETTINGS_MODULE": "benchmarks.years_drill.settings",
+            "PYTHONHASHSEED": "0",
+            "PYTHONUNBUFFERED": "1",
+            "SECRET_KEY": "only-for-the-drill-" * 3,
+            "SITE_URL": "http://localhost",
+        }
+        command = [sys.executable, "-m", "benchmarks.years_drill.process", *arguments]
+        subprocess.run(command, env=environment, cwd=ROOT, check=True)
+
+
+def parse_seeds(text: str) -> list[int]:
+    """Return the seeds of a text such as "1-5,9"."""
+    bounds = [part.split("-") for part in text.split(",")]
+    return [seed for part in bounds for seed in range(int(part[0]), int(part[-1]) + 1)]
+
+
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(prog="make drill-years ARGS=", description=__doc__)
+    parser.add_argument("--seeds", type=parse_seeds, default=[1], help="such as 7, or 1-5,9 (default: 1)")
+    parser.add_argument("--months", type=int, default=24, help="how long the network lives (default: 24)")
+    parser.add_argument("--actions", type=int, default=30, help="random actions a month (default: 30)")
+    parser.add_argument("--database", choices=["sqlite", "postgresql"], default="sqlite")
+    parser.add_argument("--missing", action="store_true", help="list the kinds of action never performed")
+    parser.add_argument("--verbose", action="store_true", help="print every step")
+    parser.add_argument("--keep", type=Path, metavar="FOLDER", help="keep each seed's files and steps there")
+    options = parser.parse_args()
+    if options.database == "postgresql" and not os.environ.get("DATABASE_URL"):
+        parser.error("PostgreSQL needs DATABASE_URL: make drill-years DATABASE=postgresql starts a server")
+    return options
+
+
+@contextmanager
+def create_site(folder: Path, database: str, original: Site | None = None) -> Iterator[Site]:
+    """Yield a blank site, or a copy of another. A PostgreSQL database is dropped afterwards."""
+    if original:
+        shutil.rmtree(folder, ignore_errors=True)
+        shutil.copytree(original.folder, folder, symlinks=True)
+    if database == "sqlite":
+        yield Site(folder, "")
+        return
+    server, name = os.environ["DATABASE_URL"], f"drill_{uuid.uuid4().hex[:12]}"
+    template = f" TEMPLATE {urlsplit(original.url).path[1:]}" if original else ""
+    with closing(psycopg2.connect(urlsplit(server)._replace(path="/postgres").geturl())) as connection:
+        connection.autocommit = True
+        connection.cursor().execute(f"CREATE DATABASE {name}{template}")
+        try:
+            yield Site(folder, urlsplit(server)._replace(path=f"/{name}").geturl())
+        finally:
+            connection.cursor().execute(f"DROP DATABASE {name} WITH (FORCE)")
+
+
+def run_seeds(folder: Path, options: argparse.Namespace) -> Iterator[dict[str, Any]]:
+    """Install one empty site, and yield the result of each seed on a copy of it."""
+    with create_site(folder / f"empty-{options.database}", options.database) as empty:
+        if not (empty.folder / "maillage.sqlite3").exists():  # An earlier run may have kept it.
+            empty.run("install")
+        for seed in options.seeds:
+            with create_site(folder / f"seed-{seed}", options.database, empty) as site:
+                plan = {name: getattr(options, name) for name in ("months", "actions", "verbose")}
+                site.run("live", json.dumps({"seed": seed, **plan}))
+                yield json.loads((site.folder / "result.json").read_text())
+
+
+def main() -> int:
+    options = parse_options()
+    with tempfile.TemporaryDirectory(prefix="drill-") as temporary:
+        results = list(run_seeds((options.keep or Path(temporary)).resolve(), options))
+    kinds = results[0]["kinds"]
+    performed = {kind for result in results for kind in result["performed"]}
+    violations = {kind for result in results for kind in result["violations"]}
+    if options.missing:
+        print("Never performed:", *(kind for kind in kinds if kind not in performed), sep="\n  ")
+    for kind in sorted(violations):
+        seeds = ", ".join(str(result["seed"]) for result in results if kind in result["violations"])
+        print(f"Violation (seed {seeds}): {kind}")
+    figures = {
+        "seeds": options.seeds,
+        "actions": sum(result["actions"] for result in results),
+        "action_kinds": len(performed),
+        "action_kinds_total": len(kinds),
+        "violations": len(violations),
+        "database": options.database,
+        "months": options.months,
+        "digests": [result["digest"] for result in results],
+    }
+    print(json.dumps(figures))
+    return 1 if violations else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,133 @@
+"""What runs behind the site: the periodic jobs, the tasks, the mail sender and the log of errors."""
+
+import email
+import email.policy
+import logging
+import re
+import traceback
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import datetime
+from email.message import EmailMessage
+from functools import cached_property, partial
+from pathlib import Path
+from typing import cast
+
+from django.conf import settings
+from django.utils import timezone
+from django_tasks_db.models import DBTaskResult
+
+from cms.mail import transports
+from cms.mail.queues import QUEUES_BY_NAME
+from cms.mail.sender import drain
+from cms.ops.jobs import registry
+from cms.ops.jobs.heartbeat import register_worker
+from cms.ops.jobs.models import PeriodicJob, Worker
+from cms.ops.jobs.runner import run_due_jobs
+from cms.ops.jobs.worker import QueueWorker
+
+
+@dataclass
+class Mail:
+    """An e-mail that the mail server accepted, for the address `to`, in lower case."""
+
+    to: str
+    raw: bytes
+    sent_at: datetime
+
+    @cached_property
+    def message(self) -> EmailMessage:
+        return cast(EmailMessage, email.message_from_bytes(self.raw, policy=email.policy.default))
+
+    @property
+    def subject(self) -> str:
+        return str(self.message["Subject"])
+
+    @cached_property
+    def text(self) -> str:
+        body = self.message.get_body(("plain", "html"))
+        return cast(EmailMessage, body).get_content().replace("\r\n", "\n") if body else ""
+
+    @cached_property
+    def links(self) -> list[str]:
+        """The distinct paths of our site that the text links to, in order."""
+        paths = re.findall(re.escape(settings.SITE_URL) + r"(/[^\s<>\"]*)", self.text)
+        return list(dict.fromkeys(path.rstrip(".,;)]") for path in paths))
+
+
+class MailServer(transports.LocalTransport):
+    """A connection to a mail server that accepts everything, and adds it to a mailbox."""
+
+    def __init__(self, mailbox: list[Mail]) -> None:
+        self.mailbox, self.recipient, self.content = mailbox, "", b""
+
+    def send_rcpt_to(self, recipient: str) -> None:  # type: ignore[override]
+        self.recipient = recipient
+
+    def send(self, content: bytes) -> None:  # type: ignore[override]
+        self.content = content
+
+    def read_final_reply(self) -> tuple[int, str]:
+        self.mailbox.append(Mail(self.recipient.lower(), self.content, timezone.now()))
+        return 250, "OK"
+
+
+class Background:
+    """The work of `manage.py worker`, done in turn with the requests so that a seed replays."""
+
+    def __init__(self, mailbox: list[Mail]) -> None:
+        transports.SmtpTransport = partial(MailServer, mailbox)  # type: ignore[misc,assignment]
+        self.worker = register_worker(Worker.Kind.WORKER)
+        self.has_run = False
+
+    def run_due_jobs(self) -> None:
+        """Run each job that is due once, as a worker does after a pause."""
+        later = set(PeriodicJob.objects.filter(due_at__gt=timezone.now()).values_list("name", flat=True))
+        run_due_jobs(self.worker, [job for job in registry.get_jobs() if job.name not in later])
+        self.has_run = True
+
+    def run_tasks_and_send(self) -> None:
+        if DBTaskResult.objects.ready().exists():
+            QueueWorker(batch=True).run_as_worker(self.worker)
+        for queue in QUEUES_BY_NAME.values():
+            if queue.has_work():
+                drain(queue)
+
+
+def locate(error: BaseException) -> str:
+    """Return the type of an error, and the innermost function of the project that it went through."""
+    frames = traceback.extract_tb(error.__traceback__)
+    own = [
+        frame
+        for frame in frames
+        if frame.filename.startswith(str(settings.BASE_DIR))
+        and not re.search("site-packages|middleware|database_writes|years_drill/probe", frame.filename)
+    ]
+    frame = (own or frames)[-1]
+    path = Path(frame.filename.removeprefix(f"{settings.BASE_DIR}/"))
+    return f"{type(error).__name__} in {path}, {frame.name}()"
+
+
+class ErrorLog(logging.Handler):
+    """A handler that makes a violation of each logged error: a 500, a failed job or task, a lost e-mail."""
+
+    #: The clock jumps by days, so the health report always finds jobs late.
+    IGNORED_LOGGER = "cms.ops.monitoring.tasks"
+
+    def __init__(self, report: Callable[[str, str], None]) -> None:
+        super().__init__(logging.ERROR)
+        self.report = report
+
+    @classmethod
+    def install(cls, report: Callable[[str, str], None]) -> None:
+        logging.getLogger().addHandler(cls(report))
+
+    def emit(self, record: logging.LogRecord) -> None:
+        if record.name == self.IGNORED_LOGGER:
+            return
+        subject = "server error" if record.name == "django.request" else "failure"
+        if record.exc_info and (error := record.exc_info[1]):
+            trace = "".join(traceback.format_exception(error, limit=-8, chain=False))
+            self.report(f"{subject}: {locate(error)}", f"{record.getMessage()}\n{trace}")
+        else:
+            self.report(f"{subject}: {record.msg}", record.getMessage())

@@ -1,0 +1,233 @@
+"""The state of one seed: its clock, its agenda, its staff, its steps and its violations."""
+
+import heapq
+import itertools
+import random
+import time
+import traceback
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from datetime import UTC, date, datetime, timedelta
+from datetime import time as time_of_day
+from hashlib import sha256
+from typing import Any
+
+from allauth.account.models import EmailAddress
+from django.core.exceptions import ObjectDoesNotExist
+from django.db import connection
+from django.test.client import ClientHandler
+from django.utils import timezone
+
+from association.people.models import User
+from association.people.services import staff
+from benchmarks.years_drill.background import Background, ErrorLog, Mail, locate
+from benchmarks.years_drill.browser import PASSWORD, Browser
+from benchmarks.years_drill.kinds import SUPERUSER, find_kinds
+from benchmarks.years_drill.pages import Refused
+from benchmarks.years_drill.probe import install_probe
+from benchmarks.years_drill.values import Values
+from cms.backoffice.roles import Role
+
+Event = Callable[["Drill"], object]
+#: How many of the steps that led to a violation are printed with it.
+PRINTED_STEPS = 12
+
+
+def add_months(day: date, count: int) -> date:
+    """Return the same day of the month, `count` months later. The day must exist in every month."""
+    year, month = divmod(day.year * 12 + day.month - 1 + count, 12)
+    return day.replace(year=year, month=month + 1)
+
+
+class Drill:
+    """One life of the network. The same seed always takes the same steps.
+
+    Attributes:
+        random: The only source of chance that events may use.
+        month: The number of the current month, from 1.
+        mailbox: What the sender has handed to the mail server, oldest first.
+        notes: What events and checks need to remember, under keys of their own.
+        listeners: Functions that are called with "before_backup" and "after_restore".
+        performed: How many times each kind of action was accepted.
+    """
+
+    def __init__(self, *, seed: int, months: int, clock: Any, verbose: bool = False) -> None:
+        self.seed, self.months, self.clock, self.verbose = seed, months, clock, verbose
+        self.random = random.Random(seed)
+        self.values = Values(self.random)
+        self.start = self.today
+        self.end = add_months(self.start, months)
+        self.month = 1
+        self.mailbox: list[Mail] = []
+        self.notes: dict[str, Any] = {}
+        self.listeners: list[Callable[[str], object]] = []
+        self.steps: list[str] = []
+        self.violations: Counter[str] = Counter()
+        self.kinds = find_kinds()
+        self.performed: Counter[str] = Counter()
+        self.action_count = self.refused_event_count = 0
+        self.handler = ClientHandler()
+        self._agenda: list[tuple[datetime, int, Event]] = []
+        self._numbers = itertools.count(1)
+        self._staff: dict[str, User] = {}
+        self._browsers: dict[int, Browser] = {}
+        install_probe()
+        ErrorLog.install(self.report)
+        self.background = Background(self.mailbox)
+        for role in (SUPERUSER, *Role):
+            self._hire(role)
+
+    # Time.
+
+    @property
+    def now(self) -> datetime:
+        return timezone.localtime()
+
+    @property
+    def today(self) -> date:
+        return timezone.localdate()
+
+    def schedule(self, when: date | datetime, event: Event) -> None:
+        """Call `event(drill)` at a time, or at 9 o'clock on a date. A past time means as soon as possible."""
+        if not isinstance(when, datetime):
+            when = timezone.make_aware(datetime.combine(when, time_of_day(9)))
+        heapq.heappush(self._agenda, (when.astimezone(UTC), next(self._numbers), event))
+
+    def tick(self, seconds: int = 2) -> None:
+        """Move the clock a little, and run nothing."""
+        self.clock.shift(seconds)
+
+    def wait(self, duration: timedelta) -> None:
+        """Move the clock, then run what has become due."""
+        self.clock.shift(duration)
+        self.run_jobs()
+
+    def run_jobs(self) -> None:
+        """Run each periodic job that is due, once, then the tasks and the mail sender."""
+        self.background.run_due_jobs()
+        self.send_mail()
+
+    def send_mail(self) -> None:
+        """Run the queued tasks, then the mail sender."""
+        self.tick(1)
+        self.background.run_tasks_and_send()
+
+    # People.
+
+    def as_role(self, role: str) -> Browser:
+        """Return the browser of the person who has a role, or of the "superuser".
+
+        If an action has closed their account or ended their role, somebody else is hired.
+        """
+        holder = User.objects.filter(pk=self._staff[role].pk, is_active=True)
+        if role == SUPERUSER:
+            holder = holder.filter(is_superuser=True)
+        else:
+            holder = holder.filter(groups__name=Role(role).label)
+        user = holder.first()
+        if user is None or (role != SUPERUSER and staff.get_expired_role_groups(user)):
+            user = self._hire(role)
+        return self.as_user(user, name=str(role))
+
+    def as_user(self, user: User, name: str = "") -> Browser:
+        """Return the browser of an account, which gets the password of the drill."""
+        if not user.check_password(PASSWORD):
+            user.set_password(PASSWORD)
+            user.save(update_fields=["password"])
+        if user.pk not in self._browsers:
+            self._browsers[user.pk] = Browser(self, name or f"account {user.pk}", next(self._numbers))
+        self._browsers[user.pk].email = user.email
+        return self._browsers[user.pk]
+
+    def visitor(self) -> Browser:
+        """Return a new browser, with no account and an IP address of its own."""
+        return Browser(self, "visitor", next(self._numbers))
+
+    def _hire(self, role: str) -> User:
+        first_name, last_name, email = self.values.person()
+        user = User(email=email, first_name=first_name, last_name=last_name)
+        user.is_superuser = role == SUPERUSER
+        user.set_password(PASSWORD)
+        user.save()
+        EmailAddress.objects.create(user=user, email=email, verified=True, primary=True)
+        if role != SUPERUSER:
+            staff.grant_role(user=user, role=role, by=None)
+        self._staff[role] = user
+        self.note(f"{email} is hired as {role}")
+        return user
+
+    # What happened.
+
+    def note(self, text: str) -> None:
+        """Add a line to the steps."""
+        self.steps.append(f"{self.now:%Y-%m-%d %H:%M:%S} {text}")
+        if self.verbose:
+            print(self.steps[-1])
+
+    def count_action(self, view_name: str) -> None:
+        """Count a form that the site accepted."""
+        self.action_count += 1
+        if view_name in self.kinds:
+            self.performed[view_name] += 1
+
+    def report(self, kind: str, detail: str) -> None:
+        """Record a violation. The first of each kind is printed, with the steps that led to it."""
+        self.violations[kind] += 1
+        if self.violations[kind] == 1:
+            print(f"\nVIOLATION {kind}", detail.rstrip(), sep="\n")
+            print(f"Seed {self.seed}, month {self.month}, after step {len(self.steps)}:")
+            print(*(f"  {step[:400]}" for step in self.steps[-PRINTED_STEPS:]), sep="\n")
+            print(f"To replay it, run the same command with --seeds {self.seed} --verbose.\n")
+        self.note(f"violation: {kind}")
+
+    def get_result(self) -> dict[str, Any]:
+        return {
+            "seed": self.seed,
+            "actions": self.action_count,
+            "kinds": list(self.kinds),
+            "performed": sorted(self.performed),
+            "violations": dict(self.violations),
+            "digest": sha256("\n".join(self.steps).encode()).hexdigest()[:12],
+        }
+
+    # The life of the network.
+
+    def live(self, checks: Iterable[Event]) -> None:
+        """Play the agenda month by month, and run the checks after each month."""
+        for self.month in range(1, self.months + 1):  # noqa: B020
+            end = timezone.make_aware(datetime.combine(add_months(self.start, self.month), time_of_day(8)))
+            while self._agenda and self._agenda[0][0] < end:
+                when, _, event = heapq.heappop(self._agenda)
+                self._play(when, event)
+            self._play(end, lambda drill: None)
+            for check in checks:
+                with self.surviving():
+                    check(self)
+            print(
+                f"Seed {self.seed}, month {self.month:2}: {self.action_count} actions of "
+                f"{len(self.performed)} kinds out of {len(self.kinds)}, {len(self.mailbox)} e-mails, "
+                f"{self.refused_event_count} events given up, {len(self.violations)} violations, "
+                f"{time.process_time():.0f} s of CPU"
+            )
+
+    def _play(self, when: datetime, event: Event) -> None:
+        with self.surviving():
+            if when > self.now or not self.background.has_run:
+                self.wait(max(when - timezone.now(), timedelta()))
+        with self.surviving():
+            event(self)
+        with self.surviving():
+            self.send_mail()
+
+    @contextmanager
+    def surviving(self) -> Iterator[None]:
+        """Let the drill go on after the block. The site may refuse it; any other error is a violation."""
+        try:
+            yield
+        except (Refused, ObjectDoesNotExist) as error:
+            self.refused_event_count += 1
+            self.note(f"given up: {error}")
+        except Exception as error:  # noqa: BLE001
+            self.report(f"drill: {locate(error)}", traceback.format_exc(limit=-8))
+            connection.close_if_unusable_or_obsolete()
