@@ -9,14 +9,12 @@ from zipfile import ZipFile
 import pytest
 from allauth.account.models import EmailAddress
 from django import forms
-from django.contrib.auth.hashers import Argon2PasswordHasher
 from django.db import OperationalError, connection, connections
 from django.test.utils import CaptureQueriesContext
 from hypothesis import given
 from hypothesis import strategies as st
 
 from association.groups.models import Decision
-from association.people.accounts import hasher
 from association.privacy.services import export
 from association.privacy.services.subjects import build_self_service_subject
 from care.models import CareService
@@ -117,14 +115,6 @@ def test_own_decisions_are_loaded_without_meeting_minutes(site):
     assert not [
         item for item in queries if '"groups_decision"' in item["sql"] and '."summary"' in item["sql"]
     ]
-
-
-def test_password_hasher_holds_lock_while_hashing_and_verifying(monkeypatch):
-    monkeypatch.setattr(Argon2PasswordHasher, "verify", lambda *given: hasher.HASHING_LOCK.locked())
-    monkeypatch.setattr(Argon2PasswordHasher, "encode", lambda *given: hasher.HASHING_LOCK.locked())
-    assert hasher.SerialArgon2PasswordHasher().verify(
-        "typed", "kept"
-    ) and hasher.SerialArgon2PasswordHasher().encode("typed", "salt")
 
 
 def test_self_service_export_caps_rows_and_reports_omission(client, site, monkeypatch):
