@@ -169,6 +169,11 @@ lock: $(VENV)/bin/python ## Pin the dependencies of pyproject.toml in requiremen
 	$(LOCK) -c requirements/base.txt --extra redis -o requirements/redis.txt
 	$(LOCK) -c requirements/base.txt --extra s3 -o requirements/s3.txt
 
+.PHONY: snapshots
+snapshots: $(VENV)/.dev ## Add the new migrations to the schema snapshots, which fill an empty database; needs PostgreSQL
+	DATABASE_URL= $(BIN)/python -m tests.cms.ops.installation.releases snapshot
+	DATABASE_URL= .ci/with-postgres $(BIN)/python -m tests.cms.ops.installation.releases snapshot
+
 .PHONY: freeze-release
 freeze-release: $(VENV)/.dev ## Freeze the schema snapshots, a small database and the migrations of a release; needs PostgreSQL
 	DATABASE_URL= $(BIN)/python -m tests.cms.ops.installation.releases
@@ -198,7 +203,7 @@ IN_NEXT := --no-print-directory VENV=$(NEXT)/venv TEST_DATA=$(NEXT)/tests
 # What replaces a newly deprecated feature is often missing from the pinned version: list it, but do not fail.
 LIST_DEPRECATIONS := -W default::DeprecationWarning -W default::PendingDeprecationWarning
 
-# Slow tests create dozens of databases. The migrations written since the last release are applied once, here.
+# Slow tests create dozens of databases. The migrations that the snapshots lack are applied once, here.
 $(TEST_SCHEMA)/%.sql: cms/ops/installation/snapshots/%.sql $(VENV)/.dev $(shell find $(APPS) -path '*/migrations/0*.py')
 	rm -rf $@.data && mkdir -p $@.data
 	DATABASE_URL= DEMO=0 DATA_DIR=$@.data $(if $(filter postgresql,$*),.ci/with-postgres) \

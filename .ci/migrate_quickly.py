@@ -1,8 +1,9 @@
 """`manage.py migrate --one-by-one` on an empty database, several times faster.
 
 After each operation Django builds again every model that is related, however remotely, to the one it changed:
-here, nearly all of them. This builds the changed model and its direct neighbours only. A release writes
-the snapshots without it, so an error of this shortcut shows as a difference in .ci/same-schema.
+here, nearly all of them. This builds the changed model and its direct neighbours only. An error of this
+shortcut shows in the upgrade test, which compares the tables of a new site with those of an upgraded one, and
+in .ci/same-schema, since a release writes the snapshots without it.
 """
 
 import sys

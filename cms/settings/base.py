@@ -170,7 +170,7 @@ DATABASES = {
     )
 }
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
-# The SQL that fills an empty database. The migrations written since the last release are applied after it.
+# The SQL that fills an empty database. The migrations that it lacks are applied after it.
 SCHEMA_SNAPSHOTS_DIR = Path(
     env.str("SCHEMA_SNAPSHOTS_DIR", default=str(BASE_DIR / "cms/ops/installation/snapshots"))
 )

@@ -2,5 +2,5 @@
 
 `snapshots/` has one SQL file per database engine, with every table, index and initial row that the migrations
 create. `manage.py migrate` loads it into an empty database, then applies any later migrations. A database
-that already has tables is migrated as usual. Only `make freeze-release` rewrites the files.
+that already has tables is migrated as usual. `make snapshots` and each release rewrite the files.
 """

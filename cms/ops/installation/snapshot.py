@@ -1,4 +1,4 @@
-"""The schema snapshot: the tables of the last release as SQL, dumped once and loaded into empty databases."""
+"""The schema snapshot: what the migrations create, as SQL, dumped once and loaded into empty databases."""
 
 import re
 from datetime import UTC, datetime

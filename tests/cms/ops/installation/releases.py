@@ -1,17 +1,20 @@
 """The frozen state of each release: a snapshot and a small database for each engine, and checksums.
 
-`make freeze-release` runs this module. The functions that need Django run in a process of their own, on a
-throwaway database.
+`make freeze-release` and `make snapshots` run this module. The functions that need Django run in a process
+of their own, on a throwaway database.
 """
 
 import hashlib
 import lzma
 import os
+import re
+import runpy
 import subprocess
 import sys
 import tempfile
 import tomllib
 import uuid
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from importlib import import_module
@@ -25,6 +28,8 @@ SNAPSHOTS_DIR = ROOT / "cms/ops/installation/snapshots"
 CHECKSUMS_PATH = RELEASED_DIR / "migrations.sha256"
 #: The key that encrypts the secrets of the frozen databases. It can never change.
 FROZEN_KEY = "only-for-the-frozen-databases-only-for-the-frozen-databases"
+#: PostgreSQL moves the casts and parentheses of a condition once it has read it from its own dump.
+REWORDING_PATTERN = re.compile(r"::(character varying|text)(\[\])?|[()]")
 
 
 def get_checksum(path: Path) -> str:
@@ -48,9 +53,9 @@ def empty_database(folder: Path) -> Iterator[str]:
             server.cursor().execute(f"DROP DATABASE {name} WITH (FORCE)")
 
 
-def run_on_empty_site(function: str, version: str) -> None:
-    """Call a function of this module with a version, in a new process that has an empty database."""
-    code = f"from tests.cms.ops.installation import releases; releases.{function}({version!r})"
+def run_on_empty_site(function: str, *arguments: str) -> None:
+    """Call a function of this module in a new process that has an empty database."""
+    code = f"from tests.cms.ops.installation import releases; releases.{function}(*{arguments!r})"
     with tempfile.TemporaryDirectory() as folder, empty_database(Path(folder)) as url:
         environment = os.environ | {
             "DJANGO_SETTINGS_MODULE": "cms.settings.dev",
@@ -116,9 +121,45 @@ def check_upgrade(version: str) -> None:
     assert len(paths) > 50
     statuses = {path: client.get(path, follow=True).status_code for path in paths}
     assert set(statuses.values()) == {200}, {path: code for path, code in statuses.items() if code != 200}
+    check_same_tables_as_new_site()
 
 
-def freeze_snapshot(version: str) -> None:
+def get_definitions() -> Counter[str]:
+    """Return the statements that create the tables, indexes, constraints and triggers of the database."""
+    from cms.ops.installation import snapshot
+
+    statements = re.split(r";\n(?=[A-Z]{4})", snapshot.dump().removesuffix(";\n"))
+    definitions = [text for text in statements if text.startswith(("CREATE", "ALTER"))]
+    return Counter(REWORDING_PATTERN.sub("", text) for text in definitions)
+
+
+def check_same_tables_as_new_site() -> None:
+    """Replace this database, which went through each migration, with a new one, and compare their tables."""
+    from django.core.management import call_command
+    from django.db import connection
+
+    upgraded = get_definitions()
+    if connection.vendor == "postgresql":
+        connection.cursor().execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
+    else:
+        connection.close()
+        connection.settings_dict["NAME"] = f"{connection.settings_dict['NAME']}.new"
+    for command in ("migrate", "createcachetable"):
+        call_command(command, verbosity=0)
+    new = get_definitions()
+    assert len(new) > 1000
+    assert new == upgraded, {"only in a new site": new - upgraded, "only after an upgrade": upgraded - new}
+
+
+def refresh_snapshot() -> None:
+    """Apply every migration to the empty database, with a shortcut, and save it as the snapshot."""
+    from cms.ops.installation import snapshot
+
+    runpy.run_path(str(ROOT / ".ci/migrate_quickly.py"))
+    snapshot.get_path().write_text(snapshot.dump())
+
+
+def freeze_snapshot() -> None:
     """Apply every migration to the empty database, without any shortcut, and save it as the snapshot."""
     from django.core.management import call_command
 
@@ -137,13 +178,26 @@ def freeze_release() -> None:
         sys.exit(f"Version {version} is already frozen: change the version in pyproject.toml first.")
     if f"{version}-{vendor}.sql.xz" in frozen:
         return  # An earlier run stopped at the other engine.
-    run_on_empty_site("freeze_snapshot", version)
+    run_on_empty_site("freeze_snapshot")
     subprocess.run([".ci/same-schema"], cwd=ROOT, check=True)
     run_on_empty_site("freeze_database", version)
+    write_checksums()
+
+
+def write_checksums() -> None:
+    """Record the snapshots and the migrations that they include. A recorded migration keeps its checksum."""
+    lines = map(str.split, CHECKSUMS_PATH.read_text().splitlines())
+    known = {ROOT / name: checksum for checksum, name in lines if name.endswith(".py")}
     migrations = [path for app in ROOT.glob("*/__init__.py") for path in app.parent.rglob("migrations/0*.py")]
-    paths = sorted([*migrations, *SNAPSHOTS_DIR.glob("*.sql")])
-    CHECKSUMS_PATH.write_text("".join(f"{get_checksum(path)}  {path.relative_to(ROOT)}\n" for path in paths))
+    checksums = {path: get_checksum(path) for path in [*migrations, *SNAPSHOTS_DIR.glob("*.sql")]} | known
+    CHECKSUMS_PATH.write_text(
+        "".join(f"{checksums[path]}  {path.relative_to(ROOT)}\n" for path in sorted(checksums))
+    )
 
 
 if __name__ == "__main__":
-    freeze_release()
+    if sys.argv[1:] == ["snapshot"]:
+        run_on_empty_site("refresh_snapshot")
+        write_checksums()
+    else:
+        freeze_release()

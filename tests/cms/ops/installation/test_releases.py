@@ -18,7 +18,7 @@ def test_database_of_released_version_is_upgraded_and_serves_its_pages(version):
 def test_released_migrations_and_their_snapshots_are_unchanged():
     """Sites never apply a migration twice, so a correction must be a new migration.
 
-    The snapshots were compared with the migrations at the release, and agree for as long as neither changes.
+    The snapshots were written from these migrations, and agree with them for as long as neither changes.
     """
     lines = [line.split() for line in releases.CHECKSUMS_PATH.read_text().splitlines()]
     assert {releases.ROOT / name for _, name in lines} > set(releases.SNAPSHOTS_DIR.glob("*.sql"))
