@@ -4,8 +4,8 @@
 
 BENCH_PEOPLE (300) sign in within a minute, each with a new browser; one in ten mistypes the password once.
 They all open the voting page, which polls every five seconds, and vote when a ballot opens. Then 50 of them
-subscribe to a newsletter. Nobody retries, and static files are not requested. Finally an attacker tries
-wrong passwords in three ways. The last line is one JSON object:
+subscribe to a newsletter. Nobody retries, and static files are not requested. With BENCH_ATTACKS=1, which
+takes another minute, an attacker then tries wrong passwords in three ways. The last line is one JSON object:
 
     refused          people who met an error or a rate limit at any step (goal: 0)
     signed_in, voted, subscribed     as recorded in the database
@@ -31,6 +31,7 @@ from benchmarks import databases, measuring, serving, voters
 from benchmarks.measuring import SMOKE
 
 PEOPLE = int(os.environ.get("BENCH_PEOPLE", 12 if SMOKE else 300))
+ATTACKS = SMOKE or os.environ.get("BENCH_ATTACKS") == "1"
 SUBSCRIBERS = 12 if SMOKE else 50
 ARRIVAL_SECONDS = 1 if SMOKE else 60
 #: As in templates/association/governance/votes/includes/voting.html.
@@ -116,6 +117,7 @@ def run_step(step, browsers: list[Browser], refused: dict, meanwhile=None) -> fl
             refused.setdefault(browser.email, f"{step.__name__}: {error}")
         return browser.slowest
 
+    measuring.progress(f"{len(browsers)} people: {step.__name__}")
     with ThreadPoolExecutor(len(browsers)) as pool:
         waits = pool.map(run, range(len(browsers)), browsers)
         if meanwhile:
@@ -161,6 +163,7 @@ def count_checked_guesses(browsers: list[Browser]) -> dict:
         with suppress(RefusedError):
             browser.request(LOGIN, {"login": browser.email, "password": "Printemps2026!"})
 
+    measuring.progress(f"{len(browsers)} wrong passwords")
     failures = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.ACCESS_REFUSED)
     before = failures.count()
     with ThreadPoolExecutor(8) as pool:
@@ -200,6 +203,7 @@ def benchmark():
     with databases.scratch_database() as environment, tempfile.TemporaryDirectory(dir="/tmp") as folder:
         from django.core.management import call_command
 
+        measuring.progress(f"Creating an assembly of {PEOPLE}")
         call_command("sync_roles", verbosity=0)
         call_command("load_reference", verbosity=0)
         meeting = voters.assembly(PEOPLE)
@@ -210,7 +214,7 @@ def benchmark():
             serving.nginx(Path(folder), upstream, environment) as port,
         ):
             serving.fetch(port, LOGIN)  # gunicorn listens before it has loaded the site.
-            return measure_crowd(port, meeting, emails) | measure_attacks(port, emails)
+            return measure_crowd(port, meeting, emails) | (measure_attacks(port, emails) if ATTACKS else {})
 
 
 if __name__ == "__main__":

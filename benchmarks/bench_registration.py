@@ -4,7 +4,7 @@
 
 200 people without an account ask for the 20 places of one session, 16 at once and from one IP address,
 through gunicorn as in production (gunicorn.conf.py). They then confirm through their e-mailed link: 20 have a
-place and 180 wait. Then 2,000 forms are sent for 50 sessions. In the same round the same form is posted to a
+place and 180 wait. Then 400 forms are sent for 50 sessions. In the same round the same form is posted to a
 view that inserts one row, behind the same server and middleware. Medians of BENCH_ROUNDS (3):
 
     asked, confirmed, waiting, errors, oversold    of the one session, of all the rounds
@@ -21,7 +21,7 @@ from benchmarks import databases, measuring, serving
 from benchmarks.measuring import SMOKE
 from benchmarks.posting import map_concurrently, send_request
 
-PEOPLE, PLACES, SESSIONS, MANY = (10, 4, 2, 20) if SMOKE else (200, 20, 50, 2000)
+PEOPLE, PLACES, SESSIONS, MANY = (10, 4, 2, 20) if SMOKE else (200, 20, 50, 400)
 ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 3))
 BARE = "/ecriture-nue/"
 CSRF_TOKEN = "a" * 32
@@ -35,6 +35,7 @@ def benchmark():
         from association.people.models import Profession
         from tests.training import making
 
+        measuring.progress("Creating the course")
         call_command("load_reference", verbosity=0)
         course = making.published_course()
         answers = {

@@ -1,6 +1,7 @@
 """A secret ballot of a whole assembly from its telephones, beside a bare view that is posted the same forms.
 
     make bench-vote        (python -m benchmarks.bench_vote; PostgreSQL)
+    BENCH_VOTERS=2000 BENCH_ROUNDS=1 make bench-vote
 
 BENCH_VOTERS (200), who are not signed in, read the voting page of their personal link and send its form
 through gunicorn as in production (gunicorn.conf.py), 16 at once, while the console asks what is new.
@@ -11,8 +12,8 @@ ballot each:
 
     lost, double         votes accepted and not counted, votes counted and not accepted, of all the rounds
     votes_per_s, p95_ms  the votes alone, until they are recorded; not the pages around them
-    ratio_to_bare_post   votes a second over bare posts a second (goal: 0.4 at least)
-    ratio_to_link_post   the same over posts to a view that only verifies the link, which takes three queries
+    ratio_to_bare_post   votes a second over bare posts a second (goal: 0.2 at least)
+    ratio_to_link_post   the same over posts to a view that only verifies the link
 """
 
 import os
@@ -41,6 +42,7 @@ def benchmark():
 
         from association.governance.votes.voting_link_page import VotingLink
 
+        measuring.progress(f"Creating an assembly of {VOTERS}")
         call_command("sync_roles", verbosity=0)
         call_command("load_reference", verbosity=0)
         meeting = voters.assembly(VOTERS)

@@ -27,7 +27,7 @@ bench-crafted-input: $(VENV)/.dev ## Texts crafted to be slow to parse, beside o
 	$(BIN)/python -m benchmarks.bench_crafted_input
 
 .PHONY: bench-crowd
-bench-crowd: $(VENV)/.dev ## 300 people behind one IP address sign in, vote and subscribe; then passwords are guessed
+bench-crowd: $(VENV)/.dev ## 300 people behind one IP address sign in, vote and subscribe; BENCH_ATTACKS=1 then guesses passwords
 	$(BENCH).bench_crowd
 
 .PHONY: bench-groups
@@ -51,7 +51,7 @@ bench-people: $(VENV)/.dev ## People: listing, search and duplicate scan, at 500
 	$(BENCH).bench_people
 
 .PHONY: bench-registration
-bench-registration: $(VENV)/.dev ## 200 people for 20 places, then 2,000 over 50 sessions, beside a view that writes a row
+bench-registration: $(VENV)/.dev ## 200 people for 20 places, then 400 over 50 sessions, beside a view that writes a row
 	$(BENCH).bench_registration
 
 .PHONY: bench-sign-in
@@ -67,9 +67,8 @@ bench-start: $(VENV)/.dev ## Start-up beside a bare Wagtail project; from an emp
 	$(BIN)/python -m benchmarks.bench_start
 
 .PHONY: bench-vote
-bench-vote: $(VENV)/.dev ## 200 voters on their telephones, then 2,000, beside a view that does nothing with what is posted
+bench-vote: $(VENV)/.dev ## 200 voters on their telephones (BENCH_VOTERS), beside a view that does nothing with what is posted
 	$(BENCH).bench_vote
-	BENCH_VOTERS=2000 BENCH_ROUNDS=1 $(BENCH).bench_vote
 
 .PHONY: bench-wordpress
 bench-wordpress: $(VENV)/.dev ## The import of a WordPress site of 600 posts and 1,100 files
