@@ -87,8 +87,12 @@ def create_site(folder: Path, database: str, original: Site | None = None) -> It
 def run_seeds(folder: Path, options: argparse.Namespace) -> Iterator[dict[str, Any]]:
     """Install one empty site, and yield the result of each seed on a copy of it."""
     with create_site(folder / f"empty-{options.database}", options.database) as empty:
-        if not (empty.folder / "maillage.sqlite3").exists():  # An earlier run may have kept it.
+        # An earlier run may have kept the site, which then serves until a migration is written.
+        migrations = "\n".join(sorted(map(str, ROOT.glob("[a-z]*/**/migrations/0*.py"))))
+        installed = empty.folder / "migrations.txt"
+        if empty.url or not installed.exists() or installed.read_text() != migrations:
             empty.run("install")
+            installed.write_text(migrations)
         for seed in options.seeds:
             with create_site(folder / f"seed-{seed}", options.database, empty) as site:
                 plan = {name: getattr(options, name) for name in ("months", "actions", "verbose")}
@@ -103,6 +107,8 @@ def main() -> int:
     kinds = results[0]["kinds"]
     performed = {kind for result in results for kind in result["performed"]}
     violations = {kind for result in results for kind in result["violations"]}
+    if len({(result["seed"], result["digest"]) for result in results}) > len(set(options.seeds)):
+        violations.add("a seed that was run twice took other steps")
     if options.missing:
         print("Never performed:", *(kind for kind in kinds if kind not in performed), sep="\n  ")
     for kind in sorted(violations):

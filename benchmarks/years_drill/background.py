@@ -26,6 +26,9 @@ from cms.ops.jobs.models import PeriodicJob, Worker
 from cms.ops.jobs.runner import run_due_jobs
 from cms.ops.jobs.worker import QueueWorker
 
+#: These jobs read whole tables, and would take half of the drill's time. They run once a month.
+SLOW_JOBS = {"merging.scan", "observatory.curves", "purge", "rebuild_search", "report_health"}
+
 
 @dataclass
 class Mail:
@@ -80,9 +83,10 @@ class Background:
         self.worker = register_worker(Worker.Kind.WORKER)
         self.has_run = False
 
-    def run_due_jobs(self) -> None:
+    def run_due_jobs(self, *, with_slow_jobs: bool) -> None:
         """Run each job that is due once, as a worker does after a pause."""
         later = set(PeriodicJob.objects.filter(due_at__gt=timezone.now()).values_list("name", flat=True))
+        later |= set() if with_slow_jobs else SLOW_JOBS
         run_due_jobs(self.worker, [job for job in registry.get_jobs() if job.name not in later])
         self.has_run = True
 

@@ -103,9 +103,9 @@ class Drill:
         self.clock.shift(duration)
         self.run_jobs()
 
-    def run_jobs(self) -> None:
+    def run_jobs(self, *, with_slow_jobs: bool = False) -> None:
         """Run each periodic job that is due, once, then the tasks and the mail sender."""
-        self.background.run_due_jobs()
+        self.background.run_due_jobs(with_slow_jobs=with_slow_jobs)
         self.send_mail()
 
     def send_mail(self) -> None:
@@ -200,7 +200,7 @@ class Drill:
             while self._agenda and self._agenda[0][0] < end:
                 when, _, event = heapq.heappop(self._agenda)
                 self._play(when, event)
-            self._play(end, lambda drill: None)
+            self._play(end, lambda drill: drill.run_jobs(with_slow_jobs=True))
             for check in checks:
                 with self.surviving():
                     check(self)

@@ -53,7 +53,7 @@ TODAY, RECENT, PAST, SOON, LATER, DISTANT = (0, 0), (-10, -1), (-400, -30), (1, 
 ENDING = re.compile(r"(^|[_-])(ends?|until|last|to|due|deadline|expires?|closes?|review|next)($|_)")
 HAPPENED = re.compile(r"(ed|paid|sent|held|done)_(on|at)$|since|birth")
 #: Fields that only a robot fills.
-TRAP = "ancestor-or-self::*[@aria-hidden='true' or @tabindex='-1']"
+TRAP = "ancestor::*[@aria-hidden='true'] | self::*[@tabindex='-1']"
 
 
 def encode(value: Any, control: Control | None = None) -> list[str | Upload]:
@@ -185,9 +185,8 @@ class Filler:
         """Draw the choices again, with all the optional fields one time and without any the next."""
         for control in controls:
             if control.is_required:
-                if control.name in self.invented or (
-                    self.optional and not is_field_blamed and control.options
-                ):
+                may_change = self.optional and not is_field_blamed and self.random.random() < 0.5
+                if control.name in self.invented or may_change:
                     self._invent(control)
             elif self.attempt == 2:
                 if control.name in self.invented:
@@ -208,7 +207,7 @@ class Filler:
 
     def _is_missing(self, control: Control) -> bool:
         """Return whether a field must be filled. A spare row of a formset may stay blank."""
-        if control.bound is not None and control.bound.form.empty_permitted:
+        if control.bound is not None and control.bound.form.empty_permitted and not control.is_added:
             return False
         has_file = control.type == "file" and control.bound is not None and control.bound.initial
         return control.is_required and control.is_empty and not has_file
@@ -255,9 +254,10 @@ class Filler:
             "pdf": values.pdf,
             "docx": values.word_file,
             "csv": values.spreadsheet,
-            "image": values.image,
+            "png": values.image,
         }
-        for kind in sorted(makers, key=lambda kind: kind not in accepted):
+        kinds = self.random.sample(list(makers), len(makers)) if self.attempt else list(makers)
+        for kind in sorted(kinds, key=lambda kind: kind not in accepted):
             yield makers[kind]()
 
     def _propose_texts(self, control: Control) -> Iterator[object]:
@@ -274,10 +274,10 @@ class Filler:
         yield from (make(self.values) for make in FALLBACKS)
 
     def _draw_day(self, name: str) -> date:
-        if self.attempt:
-            periods = [TODAY, TODAY, RECENT, PAST, SOON, LATER, DISTANT]
-        elif ENDING.search(name):
-            periods = [LATER, LATER, DISTANT]
+        if ENDING.search(name):
+            periods = [TODAY, SOON, LATER, DISTANT] if self.attempt else [LATER, DISTANT]
+        elif self.attempt:
+            periods = [TODAY, TODAY, RECENT, PAST, SOON, SOON, LATER]
         else:
             periods = [TODAY, TODAY, RECENT] if HAPPENED.search(name) else [TODAY, TODAY, SOON]
         return self.values.day(*self.random.choice(periods))
@@ -295,7 +295,7 @@ def _is_accepted(control: Control, value: object) -> bool:
         return True
     typed = SimpleUploadedFile(value.name, value.content) if isinstance(value, Upload) else _format(value)
     try:
-        cleaned = bound.field.clean(typed)
+        cleaned = bound.field.clean([typed] if control.is_multiple else typed)
         if isinstance(bound.form, forms.ModelForm) and isinstance(cleaned, str | int):
             for model_field in bound.form._meta.model._meta.fields:
                 if model_field.name == bound.name:

@@ -19,10 +19,10 @@ MAX_FORMS = 3
 
 
 class Outsiders:
-    """Visitors who prefer the kinds of page that have been visited least.
+    """Visitors who prefer the kinds of page that were visited least, and those where something can be done.
 
     Attributes:
-        urls: The URLs that nobody has opened yet, by view, oldest first.
+        urls: The URLs that nobody has opened yet, by section and view, oldest first.
     """
 
     def __init__(self, drill: Drill) -> None:
@@ -34,7 +34,9 @@ class Outsiders:
         self.public_forms = [
             route.pattern
             for route in routes()
-            if not route.parameters and "anonymous" in roles.get(route.pattern, ())
+            if not route.parameters
+            and "anonymous" in roles.get(route.pattern, ())
+            and "." not in route.pattern
         ]
 
     def visit(self, count: int) -> None:
@@ -48,17 +50,19 @@ class Outsiders:
             self.read_count = len(self.drill.mailbox)
             names = [name for name, urls in self.urls.items() if urls]
             name = self.random.choices(names, [(1 + self.visits[name]) ** -2 for name in names])[0]
-            self.visits[name] += 1
+            action_count = self.drill.action_count
             with self.drill.surviving():
                 self._answer(self.urls[name].pop())
+            self.visits[name] += 1 if self.drill.action_count > action_count else 3
 
     def _add(self, url: str) -> None:
         if not url.startswith("/") or url.startswith(IGNORED_PATHS):
             return
         try:
-            urls = self.urls[resolve(url.partition("?")[0].partition("#")[0]).view_name]
+            name = resolve(url.partition("?")[0].partition("#")[0]).view_name
         except Resolver404:
             return
+        urls = self.urls[f"{url.split('/')[1]} {name}"]
         if url not in urls[-20:]:
             urls.append(url)
 

@@ -58,6 +58,7 @@ class Control:
         values: What the browser would send if nobody touched it.
         options: The labels of a select, or of radio buttons or checkboxes, by value.
         bound: The Django field behind it, if there is one.
+        is_added: Whether it belongs to a row that was just added to a formset.
     """
 
     name: str
@@ -66,6 +67,7 @@ class Control:
     bound: BoundField | None
     values: list[str] = field(default_factory=list)
     options: dict[str, str] = field(default_factory=dict)
+    is_added: bool = False
 
     @property
     def is_multiple(self) -> bool:
@@ -157,8 +159,10 @@ class Form:
         for name, blank in self._all_controls.items():
             if name.startswith(f"{prefix}-{ROW_PLACEHOLDER}-"):
                 name = name.replace(ROW_PLACEHOLDER, index, 1)
-                self.controls[name] = Control(**vars(blank) | {"name": name})
+                self.controls[name] = Control(**vars(blank) | {"name": name, "is_added": True})
         total.values = [str(int(index) + 1)]
+        if order := self.controls.get(f"{prefix}-{index}-ORDER"):
+            order.values = total.values
 
     @cached_property
     def buttons(self) -> list[Button]:

@@ -17,7 +17,7 @@ from django.utils.html import strip_tags
 
 #: A write to any table but those that every request may touch.
 BUSINESS_WRITE = re.compile(
-    r'\s*(INSERT( OR IGNORE)? INTO|UPDATE|DELETE FROM) "(?!django_session|django_cache|usersessions|security_)'
+    r'\s*(INSERT( OR IGNORE)? INTO|UPDATE|DELETE FROM) "(?!django_(session|cache)|usersessions|security_)'
 )
 
 

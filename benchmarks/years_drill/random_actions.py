@@ -5,7 +5,7 @@ from collections import Counter, defaultdict, deque
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import timedelta
-from functools import partial
+from functools import cache, partial
 from os.path import commonprefix
 from urllib.parse import urlencode
 
@@ -140,7 +140,7 @@ class Wanderer:
         """Return the newest records of the viewset of an action."""
         if hasattr(kind.viewset, "get_queryset"):
             request = RequestFactory().get("/admin/")
-            request.user = User(is_superuser=True)
+            request.user = User.objects.filter(is_superuser=True).earliest("pk")
             return list(kind.viewset.get_queryset(request).order_by("-pk")[:SEARCHED_RECORDS])
         model = getattr(kind.viewset, "model", None)
         return list(model._default_manager.order_by("-pk")[:SEARCHED_RECORDS]) if model else []
@@ -174,9 +174,7 @@ class Wanderer:
         """Open a page that is seldom visited, and whose code is close to that of an action."""
 
         def weigh(name: str) -> float:
-            view = resolve(self.places[name][0].partition("?")[0]).func
-            viewset = getattr(view, "view_initkwargs", {}).get("viewset")
-            module = (type(viewset) if viewset else getattr(view, "view_class", view)).__module__
+            module = _get_module(self.places[name][0])
             closeness = len(commonprefix([module.split("."), kind.view_class.__module__.split(".")]))
             return 30 ** min(closeness, 2) / (1 + self.visits[name])
 
@@ -216,6 +214,8 @@ class Wanderer:
         form = offer.form
         if form is None:
             page = browser.get(offer.url)
+            if not page.forms and (steps := self._get_next_steps(page, offer.kind)):
+                page = browser.get(self.random.choice(steps))
             if get_view_name(page.url) != offer.kind.name or not page.forms:
                 self._read(page)
                 raise Refused(f"{offer.url} shows no form. {' '.join(page.messages)}")
@@ -234,6 +234,14 @@ class Wanderer:
             page = browser.submit(page)
         self.drill.send_mail()
         return page
+
+    def _get_next_steps(self, page: Page, kind: Kind) -> list[str]:
+        """Return the choices of a page that asks which sort of record is meant before showing its form."""
+        urls = [offer.url for offer in self._read(page) if offer.kind is kind and offer.url != page.url]
+        for option in page.main.xpath(".//form[@method='get']//*[self::option or @type='radio'][@value!='']"):
+            query = urlencode({option.xpath("string(ancestor-or-self::*/@name)"): option.get("value")})
+            urls.append(f"{page.url.partition('?')[0]}?{query}")
+        return urls
 
     def _add_lacking(self, models: Sequence[type[Model]], needed_by: Kind) -> None:
         """Add the records that a form had nothing to choose from, through their own « Ajouter » forms."""
@@ -273,6 +281,14 @@ class Wanderer:
 def _remember(urls: deque[str], url: str) -> None:
     if url not in urls:
         urls.append(url)
+
+
+@cache
+def _get_module(url: str) -> str:
+    """Return the name of the module that declares the screen of a URL."""
+    view = resolve(url.partition("?")[0]).func
+    viewset = getattr(view, "view_initkwargs", {}).get("viewset")
+    return (type(viewset) if viewset else getattr(view, "view_class", view)).__module__
 
 
 def _get_list_url(kind: Kind) -> str:
