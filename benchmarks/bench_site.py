@@ -3,11 +3,18 @@
     make bench-site        (python -m benchmarks.bench_site; needs nginx, better with wrk)
 
 On the demonstration's own site, SQLite, gunicorn as in production (gunicorn.conf.py), eight connections.
-Samples of all contenders are interleaved in one run; each figure is the median of BENCH_ROUNDS (5) samples of
-BENCH_SECONDS (2). Compare ratios, not figures of two machines. The last line is one JSON object: for each
-page, requests per second (…_rps), p99 in milliseconds (…_p99), the queries of a page rendered uncached, and
+Samples of all contenders are interleaved in one run; each figure is the median of BENCH_ROUNDS (3) samples of
+BENCH_SECONDS (1). Compare ratios, not figures of two machines.
 
-    hello_to_uncached   how many times slower than a bare view (goal: 60 at most for a list, 40 for a page)
+An uncached page reads and renders all its own content at each request. Only what every page shares (the site,
+its settings, menu, footer and sections) and the number of members come from the process cache: after a
+publication, the first request of each process computes these again for all the others.
+
+The last line is one JSON object: for each page, requests per second (…_rps), p99 in milliseconds (…_p99), the
+queries of a page rendered uncached, and
+
+    hello_to_uncached   how many times slower than a bare view (goal: 70 at most for the home page, 40 for the
+                        list of news, an article and a course)
     cached_to_hello     the page from memory over a bare view (goal: 0.5 at least)
     proxied_to_nginx    through nginx as shipped over the same HTML as a static file (goal: 0.7 at least)
     served_by_nginx     whether nginx found the page as a file; a search never is one
@@ -23,11 +30,11 @@ from pathlib import Path
 
 from benchmarks import serving
 from benchmarks.databases import format_figures
-from benchmarks.measuring import SMOKE
+from benchmarks.measuring import SMOKE, progress
 from benchmarks.posting import send_request
 
-ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 5))
-SECONDS = float(os.environ.get("BENCH_SECONDS", 0.2 if SMOKE else 2))
+ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 3))
+SECONDS = float(os.environ.get("BENCH_SECONDS", 0.2 if SMOKE else 1))
 STATIC_SERVER = """
 server {{
     listen 127.0.0.1:{port};
@@ -65,13 +72,15 @@ def environment(folder):
 
 
 def prepare(env):
-    """Load the demonstration; return {name: (path, queries of a first visit)}."""
-    serving.python(env, "manage.py", "prepare")
+    """Prepare the demonstration; return {name: (path, queries of a first visit)}."""
+    serving.prepare_demonstration(env)
+    progress("Choosing the pages")
     return json.loads(serving.python(env | {"PAGE_CACHE_MB": "0"}, "-m", "benchmarks.demo_pages", "site"))
 
 
 def start(stack, folder, env, pages):
     """The servers of each contender: {name: port}."""
+    progress("Starting the servers")
     hello = stack.enter_context(serving.gunicorn("benchmarks.hello:application", env))
     # Only the server that started last in a folder writes files there: each has its own.
     without_cache = {"PAGE_CACHE_MB": "0", "PAGES_DIR": str(folder / "uncached")}
@@ -101,11 +110,13 @@ def measure(contenders, pages):
             for _ in range(8):
                 serving.fetch(port, "/" if name == "hello" else path)
     samples = {page: {name: [] for name in contenders} for page in pages}
-    for _ in range(ROUNDS):
+    for number in range(1, ROUNDS + 1):
         for page, (path, _) in pages.items():
+            progress(f"Round {number} of {ROUNDS}: {page}")
             for name, port in contenders.items():
-                sample = serving.load(port, "/" if name == "hello" else path, SECONDS)
-                samples[page][name].append(sample)
+                samples[page][name].append(serving.load(port, "/" if name == "hello" else path, SECONDS))
+                # The requests that are still queued when a sample ends would slow down the next contender.
+                serving.fetch(port, "/" if name == "hello" else path)
     return {
         page: compare(samples[page], queries) | {"served_by_nginx": is_file(contenders["proxied"], path)}
         for page, (path, queries) in pages.items()

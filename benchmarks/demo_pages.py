@@ -22,11 +22,8 @@ from wagtail.models import Site  # noqa: E402
 
 from cms.site.pages.models.base import BasePage  # noqa: E402
 
-MEASURED = {
-    "home": "pages.HomePage",
-    "news_index": "pages.NewsIndexPage",
-    "detail": "knowledge.GuidelinePage",
-}
+MEASURED = {"home": "pages.HomePage", "news_index": "pages.NewsIndexPage"}
+LONG_GUIDELINE_SLUG = "adenocarcinome-du-colon-du-diagnostic-a-la-surveillance"
 SEARCH = "/recherche/?q=cancer"
 #: Pages found through a link: name, type of the linking page, and URL pattern.
 LINKED = [
@@ -44,15 +41,28 @@ OTHERS = {
 client = Client(headers={"host": "localhost"})
 
 
-def get_first_page_url(model):
+def get_first_page_url(model, **filters):
     """Return the URL of the first live public page of a type, or None."""
-    page = model.objects.live().public().order_by("path").first()
+    page = model.objects.live().public().filter(**filters).order_by("path").first()
     return page and page.get_url(current_site=Site.objects.get(is_default_site=True))
 
 
 def measured():
     paths = {name: get_first_page_url(apps.get_model(label)) for name, label in MEASURED.items()}
-    return {name: (path, queries(path)) for name, path in (paths | {"search": SEARCH}).items() if path}
+    paths |= {
+        "article": get_first_page_url(apps.get_model("pages.NewsPage"), image__isnull=False),
+        "course": get_open_course_url(),
+        "guideline": get_first_page_url(apps.get_model("knowledge.GuidelinePage"), slug=LONG_GUIDELINE_SLUG),
+        "search": SEARCH,
+    }
+    return {name: (path, queries(path)) for name, path in paths.items() if path}
+
+
+def get_open_course_url():
+    """Return the URL of the catalogue's first course whose page asks a guest for a workplace, or None."""
+    catalogue = get_first_page_url(apps.get_model("catalogue.CataloguePage"))
+    links = re.findall(rf'href="({catalogue}[\w-]+/)"', client.get(catalogue).text) if catalogue else []
+    return next((url for url in links if 'name="organisation"' in client.get(url).text), None)
 
 
 def queries(path):
