@@ -65,7 +65,8 @@ def test_nurse_without_account_goes_from_the_link_to_her_certificate(course, ope
     nurse.fill("Nom", "Martin")
     nurse.fill("Adresse e-mail", ADDRESS)
     nurse.choose("Profession", Profession.objects.get(code="60"))
-    nurse.fill("Lieu d’exercice", page.locator("datalist option[value*=Albi]").get_attribute("value"))
+    nurse.fill("Lieu d’exercice", "ch alb")
+    page.get_by_role("option", name="Centre hospitalier d’Albi").click()
     nurse.tap("button", "M’inscrire")
     expect(page.get_by_text("Votre place est retenue pendant 30 minutes")).to_be_visible()
 

@@ -4,7 +4,6 @@ from functools import lru_cache
 
 from django import forms
 from django.db.models import Q
-from django.utils.html import format_html, format_html_join
 
 from association.organisations.models import Organisation
 from association.organisations.rules.duplicates import get_significant_words
@@ -12,6 +11,8 @@ from association.records.names import normalize_for_search
 from cms.core import shared_cache
 from cms.core.cleaners import normalize_line
 from cms.core.dated import today
+
+MAX_SUGGESTIONS = 20
 
 
 def get_facilities_by_name() -> dict[frozenset[str], dict[int, Organisation]]:
@@ -46,27 +47,28 @@ def find_facility(text: str) -> Organisation | None:
     return facilities[0] if len(facilities) == 1 else None
 
 
+def suggest_workplaces(text: str) -> list[str]:
+    """Return the labels of the facilities whose name, acronym or town starts with each typed word."""
+    typed = _get_words(text[:200])
+    labels = {
+        format_workplace(facility)
+        for words, namesakes in get_facilities_by_name().items()
+        if typed and all(any(word.startswith(start) for word in words) for start in typed)
+        for facility in namesakes.values()
+    }
+    return sorted(labels, key=lambda label: (len(_get_words(label)), label))[:MAX_SUGGESTIONS]
+
+
 @lru_cache(maxsize=4096)
 def _get_words(name: str) -> frozenset[str]:
     return get_significant_words(normalize_for_search(name))
 
 
 class WorkplaceInput(forms.TextInput):
-    """A text input with a <datalist>, which browsers filter without JavaScript."""
+    """A text input that shows an organisation as its suggestion does. site-search.js fetches the others."""
 
     def format_value(self, value):
         return format_workplace(value) if isinstance(value, Organisation) else super().format_value(value)
-
-    def render(self, name, value, attrs=None, renderer=None):
-        list_id = f"{name}-suggestions"
-        namesakes = get_facilities_by_name().values()
-        labels = dict.fromkeys(format_workplace(item) for group in namesakes for item in group.values())
-        return format_html(
-            '{}<datalist id="{}">{}</datalist>',
-            super().render(name, value, {**(attrs or {}), "list": list_id, "autocomplete": "off"}, renderer),
-            list_id,
-            format_html_join("", '<option value="{}"></option>', ((label,) for label in labels)),
-        )
 
 
 class WorkplaceField(forms.CharField):

@@ -1,9 +1,13 @@
 """Tests of the workplace field."""
 
 import pytest
+from django.urls import reverse
 
 from tests.factories import OrganisationFactory
-from training.registration.workplace import WorkplaceField
+from tests.public_site import reserve
+from tests.training import making
+from training.catalogue.models import CataloguePage
+from training.registration.workplace import WorkplaceField, suggest_workplaces
 
 pytestmark = pytest.mark.django_db
 
@@ -19,9 +23,24 @@ def test_workplace_is_recognised_unless_it_is_ambiguous_or_private():
     assert field.clean("hopital du lac (Pau)") == field.clean("hdl") == entity
     for text in ("Hôpital du Lac", "Laboratoire Discret", ""):
         assert field.clean(text) == text
-    assert field.widget.render("workplace", entity).count("<option") == 2
+    assert 'value="Hôpital du Lac (Pau)"' in field.widget.render("workplace", entity)
+    assert suggest_workplaces("hopital du l") == ["Hôpital du Lac (Dax)", "Hôpital du Lac (Pau)"]
+    assert suggest_workplaces("lac PAU") == suggest_workplaces("hd") == ["Hôpital du Lac (Pau)"]
+    assert suggest_workplaces("discret") == suggest_workplaces("du") == suggest_workplaces("") == []
 
 
 def test_workplace_is_recognised_by_its_usual_abbreviation():
     hospital = OrganisationFactory(display_name="Centre hospitalier Albi", city="Albi", finess="810000014")
     assert WorkplaceField().clean("CH d'Albi") == hospital
+
+
+def test_forms_fetch_workplaces_that_only_readers_of_the_catalogue_get(client, site, course):
+    OrganisationFactory(display_name="Hôpital du Lac", city="Pau", finess="640000014")
+    session = making.session(course)
+    url = reverse("workplace_suggestions", args=[session.pk])
+    for query in ({}, {"plusieurs": "1"}):
+        html = client.get(reverse("session_sign_up", args=[session.pk]), query).text
+        assert f'data-workplaces="{url}"' in html and "Hôpital du Lac" not in html
+    assert client.get(url, {"q": "lac"}).json() == {"suggestions": [{"title": "Hôpital du Lac (Pau)"}]}
+    reserve(CataloguePage.objects.get())
+    assert client.get(url, {"q": "lac"}).status_code == 404

@@ -1,7 +1,7 @@
 """The views that receive the sign-up form of the course page, and the page where a guest confirms it."""
 
 from django.contrib import messages
-from django.http import HttpRequest
+from django.http import HttpRequest, JsonResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import path
 from django.utils import timezone
@@ -9,6 +9,7 @@ from django.utils.datastructures import MultiValueDict
 from django.utils.decorators import method_decorator
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt, csrf_protect
+from django.views.decorators.http import require_safe
 from django.views.generic import TemplateView
 
 from association.people.espace.pages import get_linked_person
@@ -29,6 +30,7 @@ from training.registration.rules.seats import HOLD_DURATION
 from training.registration.services import guests, orders
 from training.registration.services.links import RegistrationLink
 from training.registration.services.registering import CLOSED_SESSION_MESSAGES, register
+from training.registration.workplace import suggest_workplaces
 
 SUCCESS_MESSAGES = {
     State.PENDING: "Votre demande a bien été reçue. Vous recevrez un e-mail dès sa validation.",
@@ -230,7 +232,16 @@ class ConfirmSignUpView(PersonalLinkMixin, SignUpPage):
         return redirect(RegistrationLink(registration).path)
 
 
+@require_safe
+def workplace_suggestions(request: HttpRequest, pk: int) -> JsonResponse:
+    """Return the workplaces that match ?q=, for site-search.js, to those who may see the session."""
+    get_public_session_or_404(request, pk)
+    labels = suggest_workplaces(request.GET.get("q", ""))
+    return JsonResponse({"suggestions": [{"title": label} for label in labels]})
+
+
 urlpatterns = [
     path("formation/session/<int:pk>/", SignUpView.as_view(), name="session_sign_up"),
+    path("formation/session/<int:pk>/lieux/", workplace_suggestions, name="workplace_suggestions"),
     path("inscription/confirmer/<str:token>/", ConfirmSignUpView.as_view(), name="sign_up_confirm"),
 ]

@@ -1,4 +1,4 @@
-// Suggestions shown while one types a search or a town (a combobox with its list). The forms work without them.
+// Suggestions shown while one types a search, a town or a workplace (a combobox with its list). The forms work without them.
 const WAIT = 180;
 const SHORTEST = 2;
 
@@ -46,7 +46,7 @@ function follow(input, holder, source, choose) {
     }
   }
 
-  function optionFor({ title, kind }, number) {
+  function optionFor({ title, kind = "" }, number) {
     const option = document.createElement("li");
     const name = document.createElement("span");
     const sort = document.createElement("span");
@@ -132,17 +132,30 @@ document.querySelectorAll("[data-suggestions]").forEach((form) => {
   follow(form.querySelector("input[type=search]"), form, form.dataset.suggestions, ({ url }) => window.location.assign(url));
 });
 
+// Returns the element that holds the suggestions of a form field, just under it.
+function addHolder(input) {
+  const holder = document.createElement("div");
+  holder.className = "field-suggestions";
+  input.after(holder);
+  return holder;
+}
+
+document.querySelectorAll("[data-workplaces] input[name=organisation]").forEach((input) => {
+  input.autocomplete = "off";
+  follow(input, addHolder(input), input.form.dataset.workplaces, ({ title }) => {
+    input.value = title;
+    input.dispatchEvent(new Event("change", { bubbles: true }));
+  });
+});
+
 // A search names its town field "commune", and a postal address names it "city".
 const townsUrl = document.currentScript.dataset.towns;
 document.querySelectorAll("input[name=commune], input[name=city]").forEach((input) => {
   const postcodeInput = input.form.elements.postcode;
-  const holder = document.createElement("div");
-  holder.className = "town-suggestions";
-  input.after(holder);
   if (!postcodeInput) {
     input.autocomplete = "off";
   }
-  follow(input, holder, townsUrl, ({ title: town, kind: postcode }) => {
+  follow(input, addHolder(input), townsUrl, ({ title: town, kind: postcode }) => {
     input.value = postcodeInput ? town : `${town} (${postcode})`;
     // A postcode that was typed is kept: it may be a CEDEX code, or one of the town's other postcodes.
     if (postcodeInput && (!postcodeInput.value || postcodeInput.value === postcodeInput.dataset.suggested)) {
