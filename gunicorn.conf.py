@@ -18,6 +18,8 @@ threads = int(os.environ.get("WEB_THREADS", "4"))
 preload_app = workers > 1
 # Collecting while the site loads would leave holes in the shared pages, which each worker would then fill.
 gc.disable()
+# A page allocates thousands of objects that die with it. By default, they are scanned every 700 allocations.
+gc.set_threshold(20_000)
 
 # Each start invalidates the page cache, because the code or the data may have been replaced.
 raw_env = [f"STARTED_AT={time.time_ns()}"]

@@ -115,6 +115,7 @@ urlpatterns = [
     path("", include("training.catalogue.public")),
     path("", include("training.charter.public")),
     path("", include("cms.site.pages.urls")),
+    re_path(wagtail_urls.serve_pattern, views.serve_page, name="wagtail_serve"),
     path("", include(wagtail_urls)),
 ]
 

@@ -1,20 +1,41 @@
-"""Error pages that show the request's reference, robots.txt, security.txt and the upload check for nginx."""
+"""The view of Wagtail pages, error pages, robots.txt, security.txt and the upload check for nginx."""
 
+from copy import copy
 from datetime import timedelta
 from email.utils import parseaddr
 
 from django.conf import settings
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
 from django.template.loader import render_to_string
 from django.utils import timezone
 from django.views.decorators.http import require_safe
+from wagtail.models import Site
+from wagtail.views import serve
 
+from cms.core.shared_cache import cached
 from cms.security.denials import log_access_denied
 from cms.site.pages.models import NetworkSettings
 
 #: RFC 9116 §2.5.5 recommends that a security.txt expire in less than a year.
 SECURITY_TXT_LIFETIME = timedelta(days=180)
+
+
+def serve_page(request: HttpRequest, path: str) -> HttpResponseBase:
+    """Call Wagtail's view with the site already found, which saves each page up to three queries.
+
+    Wagtail looks for the site and the root paths in these two attributes before it reads the database.
+    """
+    site, request._wagtail_cached_site_root_paths = cached(
+        f"site of {request.get_host()} {request.get_port()}",
+        lambda: (Site.find_for_request(request), Site.get_site_root_paths()),
+    )
+    request._wagtail_site = site = copy(site)
+    if site:
+        site.root_page = root = copy(site.root_page)
+        if path:  # On the way to another page, the blocks of the home page are not needed.
+            root.specific = root.specific_deferred
+    return serve(request, path)
 
 
 def page_not_found(request, exception=None):

@@ -13,7 +13,7 @@ from knowledge.guidelines import authors_and_reviewers
 from knowledge.guidelines.blocks import CaseClass
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import PublicStatus
-from knowledge.guidelines.sections import add_anchors, get_sections, is_summary
+from knowledge.guidelines.sections import add_anchors, get_headings, is_summary
 
 if TYPE_CHECKING:
     from wagtail.blocks import StructValue
@@ -154,7 +154,7 @@ def _build_displayed_text(text, lifecycle, version, people, versions, groups_pag
 
 def load_stream_fields(text: GuidelinePage) -> dict[str, Any]:
     """Load the text, clinical situations and attachments, as arguments for DisplayedText."""
-    sections = get_sections(text.body.raw_data)
+    sections = get_headings(text.body.raw_data)
     blocks = list(text.body.stream_block.to_python(add_anchors(text.body.raw_data, sections)))
     essentials = [block for block in blocks if is_summary({"type": block.block_type, "value": block.value})]
     # Several such boxes each sum up their own chapter, and would mislead away from it.

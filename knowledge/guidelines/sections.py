@@ -67,6 +67,13 @@ def get_sections(blocks: Iterable[dict]) -> list[Section]:
     return sections
 
 
+def get_headings(blocks: Iterable[dict]) -> list[Section]:
+    """Return the same sections as `get_sections`, without their text, which takes long to extract."""
+    texts = (block["value"] or "" for block in blocks if block["type"] in TEXT_BLOCKS)
+    headings = "".join(match[0] for text in texts for match in HEADING_PATTERN.finditer(text))
+    return get_sections([{"type": "paragraph", "value": headings}])
+
+
 def _set_anchors(sections: list[Section]) -> None:
     """Name each section after its title without its number, under its parent's name if the title recurs."""
     slugs = [slugify(HEADING_NUMBER_PATTERN.sub("", section.title))[:60] for section in sections]

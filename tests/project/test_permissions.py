@@ -169,7 +169,8 @@ def test_only_expected_url_patterns_are_duplicated():
     admin = ["/admin/account/", "/admin/collections/<int:pk>/", "/admin/redirects/import/"]
     admin += ["/admin/reports/site-history/", "/admin/reports/site-history/results/"]
     admin += ["/admin/reports/workflow_tasks/", "/admin/reports/workflow_tasks/results/"]
-    assert duplicated == ["/admin/login/", "/_util/login/", *shared, *admin, "/documents/<a>/<b>", *wrapped]
+    served = ["/documents/<a>/<b>", *wrapped, "/<a>"]  # Our view of pages wraps Wagtail's.
+    assert duplicated == ["/admin/login/", "/_util/login/", *shared, *admin, *served]
 
 
 def test_permission_table_has_no_errors_and_restricts_admin_urls():

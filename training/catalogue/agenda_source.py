@@ -57,7 +57,11 @@ def get_agenda_sessions(search: agenda.AgendaQuery) -> QuerySet[CourseSession]:
     """Return the past or upcoming sessions for an agenda search, in display order."""
     sessions = (
         CourseSession.objects.online().dated().with_other_venue_flag().select_related("course__provider")
-    )
+    ).only(
+        "uid", "starts_at", "ends_at", "cancelled_on", "updated_at", "modality", "place", "address", "city",
+        "course__slug", "course__kind", "course__summary", "course__audience",
+        "course__provider__name", "course__provider__is_network",
+    )  # fmt: skip
     if search.past:
         return sessions.filter(ends_at__lt=search.now).order_by("-starts_at", "pk")
     return sessions.filter(ends_at__gte=search.now).order_by("starts_at", "pk")

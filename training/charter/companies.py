@@ -9,6 +9,7 @@ from html import unescape
 from typing import NamedTuple
 
 from django.db.models import F, QuerySet, Value
+from django.db.models.functions import JSONArray
 from django.utils.html import strip_tags
 from django.utils.timezone import localdate
 
@@ -21,14 +22,22 @@ from training.charter.models.funding import FundingLine
 from training.charter.rules.company_names import find_companies, get_usual_name, identify_employer
 from training.registration.rules.lifecycle import State
 
-#: The texts of a course that the site shows as they are now, rather than as they were signed.
-UNSIGNED_TEXT_FIELDS = (
-    "summary", "programme", "price_note", "prerequisites", "evaluation", "complements", "teaching_methods",
-    "accessibility_contact", "provider__name", "sessions__place", "sessions__address",
-    "sessions__slots__place", "sessions__slots__address", "team__subject",
-    "sign_up_terms__questions__label", "sign_up_terms__questions__options__label",
-    "sign_up_terms__questions__options__room", "sign_up_terms__questions__options__speakers",
-    "team__trainer__qualifications", "sessions__registration_url", "website",
+#: The texts of a course that may name a company, by relation: one part of a query each. Except for the
+#: title and the objectives, the site shows them as they are now, rather than as they were signed.
+TEXT_FIELDS = (
+    (
+        "title", "objectives", "summary", "programme", "price_note", "prerequisites", "evaluation",
+        "complements", "teaching_methods", "accessibility_contact", "website", "provider__name",
+    ),
+    (
+        "sessions__place", "sessions__address", "sessions__registration_url",
+        "sessions__slots__place", "sessions__slots__address",
+    ),
+    ("team__subject", "team__trainer__qualifications"),
+    (
+        "sign_up_terms__questions__label", "sign_up_terms__questions__options__label",
+        "sign_up_terms__questions__options__room", "sign_up_terms__questions__options__speakers",
+    ),
 )  # fmt: skip
 
 
@@ -40,12 +49,14 @@ def _get_companies() -> dict[str, str | None]:
 def get_named_companies(course_ids: Collection[int]) -> dict[int, list[str]]:
     """Return the companies that the public text of each course names, by course id, in one query."""
     courses = Course.objects.filter(pk__in=course_ids).order_by()
-    selections = [courses.values_list("pk", name) for name in ("title", "objectives", *UNSIGNED_TEXT_FIELDS)]
+    selections = [courses.values_list("pk", JSONArray(*names)) for names in TEXT_FIELDS]
     # The names of the funders come in the same query, under an id that no course has.
-    funders = Funder.objects.filter(kind=Funder.Kind.INDUSTRY).order_by().values_list(Value(0), "name")
+    funders = (
+        Funder.objects.filter(kind=Funder.Kind.INDUSTRY).order_by().values_list(Value(0), JSONArray("name"))
+    )
     texts: dict[int, set[str]] = defaultdict(set)
-    for course_id, text in funders.union(*selections):
-        texts[course_id].add(text or "")
+    for course_id, row in funders.union(*selections):
+        texts[course_id].update(filter(None, row))
     companies = sorted(texts[0])
     return {
         course_id: find_companies(" ; ".join(map(_to_plain_text, sorted(texts[course_id]))), companies)

@@ -4,6 +4,7 @@ from django import template
 
 from association.membership.directory.models import MembersPage
 from association.membership.models import College
+from cms.core.shared_cache import cached
 from cms.site.pages.sections.site_sections import get_section_page
 
 register = template.Library()
@@ -13,5 +14,7 @@ register = template.Library()
 def members_summary(context) -> dict | None:
     """Return the number of members and the URL of their directory, or None without either."""
     page = get_section_page(context["request"], MembersPage)
-    total = page and sum(college.member_count for college in College.objects.with_member_count())
+    total = page and cached(
+        "member count", lambda: sum(college.member_count for college in College.objects.with_member_count())
+    )
     return {"url": page.get_url(context["request"]), "total": total} if total else None

@@ -92,11 +92,11 @@ def _read_cell(cell: HtmlElement, format_text: Callable[[str], str]) -> str:
 def _read_content(element: HtmlElement, format_text: Callable[[str], str]) -> str:
     """Rebuild the content of an element from bare tags and escaped text, with newlines between its lines."""
     spaces = str.maketrans("\t\r\n", "   ")
-    content = format_text((element.text or "").translate(spaces))
+    content = format_text(element.text.translate(spaces)) if element.text else ""
     for child in element:
         is_text = isinstance(child.tag, str) and child.tag not in ("script", "style")
         content += _wrap(child, _read_content(child, format_text)) if is_text else ""
-        content += format_text((child.tail or "").translate(spaces))
+        content += format_text(child.tail.translate(spaces)) if child.tail else ""
     return content
 
 

@@ -1,7 +1,10 @@
 """Registration of the site's back-office screens and Wagtail hooks."""
 
+from functools import lru_cache
+
 from django.urls import path
 from wagtail import hooks
+from wagtail.images.image_operations import FillOperation, FormatOperation, WidthHeightOperation
 
 from cms.site.pages import backoffice as backoffice
 from cms.site.pages.backoffice import news_categories, site_sections_viewset, themes
@@ -20,3 +23,12 @@ def register_urls():
 @hooks.register("register_admin_viewset")
 def register_viewsets():
     return [news_listing, event_listing, site_sections_viewset, themes, news_categories]
+
+
+#: Wagtail parses a filter spec again for each picture shown, by introspection. An operation never changes.
+IMAGE_OPERATIONS = {
+    "fill": lru_cache(FillOperation),
+    "format": lru_cache(FormatOperation),
+    "width": lru_cache(WidthHeightOperation),
+}
+hooks.register("register_image_operations", IMAGE_OPERATIONS.items, order=1)

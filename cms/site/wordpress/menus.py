@@ -7,7 +7,7 @@ from uuid import uuid4
 
 from wagtail.models import Page
 
-from cms.site.pages.layout.menu_and_footer import iter_page_ids
+from cms.site.pages.blocks.chosen_objects import iter_chosen_ids
 from cms.site.wordpress.plan import Plan, Section
 from cms.site.wordpress.wxr import Post
 
@@ -36,7 +36,7 @@ def build_menu(plan: Plan, get_link: Callable[[Post], dict], lists: Collection[P
         [{**entry, "links": _make_blocks(plan, "item", entry["links"], MAX_SUBENTRIES)} for entry in entries]
     )
     room = MAX_ENTRIES - len(lists)
-    linked = set(iter_page_ids(entries[:room]))
+    linked = set(iter_chosen_ids(entries[:room], "page"))
     entries[room:room] = [
         {"label": page.title[:40], "page": page.pk, "links": []}
         for page in lists

@@ -31,8 +31,8 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count
 from cms.imports.bounded_reading import IMPORT_LIMITS, read_with_limits
 from cms.ops.jobs.recovery import RecoveryOutcome, on_recovery, resumable
+from cms.site.pages.blocks.chosen_objects import iter_chosen_ids
 from cms.site.pages.images.renditions import create_renditions
-from cms.site.pages.layout.menu_and_footer import iter_page_ids
 from cms.site.pages.legal.legal_pages import create_legal_pages
 from cms.site.pages.models import NetworkSettings, NewsCategory, NewsPage
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
@@ -252,7 +252,9 @@ def _find_used_records(batch: WordPressImport) -> set[tuple[int, str]]:
     sources = list(targets.keys() - {pages[path] for path in unedited})
     used = {
         (page_type, str(pk))
-        for pk in iter_page_ids(list(row.menu.raw_data) for row in MenuAndFooterSettings.objects.all())
+        for pk in iter_chosen_ids(
+            [list(row.menu.raw_data) for row in MenuAndFooterSettings.objects.all()], "page"
+        )
     }
     sources += used
     while sources:

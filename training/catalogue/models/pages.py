@@ -48,7 +48,7 @@ class CataloguePage(RoutablePageMixin, BasePage):
             context_overrides={
                 "offered_course": offered,
                 "course": offered.course,
-                "structured_data": describe_course(offered, f"{self.full_url}{slug}/"),
+                "structured_data": describe_course(offered, f"{self.get_full_url(request)}{slug}/"),
                 "guidelines": filter_public_pages(offered.course.guidelines.all()),
                 "certified": offered.course.is_training
                 and offered.course.provider.is_certified(timezone.localdate()),

@@ -16,6 +16,7 @@ register = template.Library()
 MAX_NEXT_COURSES = 3
 #: How many sessions are read to find that many different courses.
 MAX_SESSIONS_READ = 30
+CARD_FIELDS = ("starts_at", "modality", "place", "address", "city", "course__slug", "course__summary")
 
 
 @register.simple_tag(takes_context=True)
@@ -25,7 +26,7 @@ def next_courses(context) -> dict | None:
     if not url:
         return None
     sessions = CourseSession.objects.online().not_cancelled().filter(starts_at__gt=timezone.now())
-    sessions = sessions.exclude(course__kind=Course.Kind.EVENT).select_related("course")
+    sessions = sessions.exclude(course__kind=Course.Kind.EVENT).select_related("course").only(*CARD_FIELDS)
     first_sessions = {}
     for session in sessions.order_by("starts_at", "pk")[:MAX_SESSIONS_READ]:
         first_sessions.setdefault(session.course_id, session)

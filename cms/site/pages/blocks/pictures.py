@@ -1,10 +1,9 @@
 """Image blocks."""
 
-from copy import copy
-
 from wagtail import blocks
 from wagtail.images.blocks import ImageBlock, ImageChooserBlock
 
+from cms.site.pages.blocks.chosen_objects import load_chosen
 from cms.site.pages.blocks.groups import MEDIA_BLOCK_GROUP
 
 
@@ -14,8 +13,8 @@ class SiteImageChooserBlock(ImageChooserBlock):
     def bulk_to_python(self, values):
         """Return a separate copy of the image for each ID, because each use has its own alt text."""
         ids = [self.pk_field.to_python(value) for value in values]
-        images = self.model_class.objects.select_related("credit").prefetch_related("renditions").in_bulk(ids)
-        return [copy(images.get(pk)) for pk in ids]
+        rows = self.model_class.objects.select_related("credit").prefetch_related("renditions")
+        return load_chosen("image", ids, rows.in_bulk)
 
 
 class SiteImageBlock(ImageBlock):

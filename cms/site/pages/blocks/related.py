@@ -1,11 +1,10 @@
 """A block of links to related pages of the site."""
 
-from copy import copy
-
 from django.db.models import Q
 from wagtail import blocks
 from wagtail.models import Page
 
+from cms.site.pages.blocks.chosen_objects import load_chosen
 from cms.site.pages.blocks.groups import LINKS_BLOCK_GROUP
 from cms.site.pages.layout.navigation import filter_public_pages, get_public_page_ids
 
@@ -14,9 +13,12 @@ class OpenPageChooserBlock(blocks.PageChooserBlock):
     """A page chooser that loads all chosen pages and their `is_open` (live and unrestricted) in one query."""
 
     def bulk_to_python(self, values):
-        chosen = Page.objects.filter(pk__in=values)
-        pages = chosen.annotate(is_open=Q(pk__in=filter_public_pages(chosen).values("pk"))).in_bulk()
-        return [copy(pages.get(pk)) for pk in values]
+        return load_chosen("page", values, _load_pages)
+
+
+def _load_pages(ids: set[int]) -> dict[int, Page]:
+    chosen = Page.objects.filter(pk__in=ids).order_by()
+    return chosen.annotate(is_open=Q(pk__in=filter_public_pages(chosen).values("pk"))).in_bulk()
 
 
 def is_page_public(page: Page) -> bool:

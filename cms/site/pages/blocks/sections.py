@@ -18,7 +18,6 @@ from cms.site.pages.blocks.links import LinkBlock, make_block_error
 from cms.site.pages.blocks.people import PersonBlock
 from cms.site.pages.blocks.pictures import SiteImageChooserBlock
 from cms.site.pages.blocks.related import OpenPageChooserBlock, is_page_public
-from cms.site.pages.layout.navigation import filter_public_pages
 
 LAYOUT_GROUP = "Mise en page"
 AUTOMATIC_GROUP = "Mis à jour automatiquement"
@@ -124,7 +123,7 @@ class AudiencesBlock(SectionBlock):
 
 
 class FeaturedItemBlock(blocks.StructBlock):
-    page = blocks.PageChooserBlock(label="page")
+    page = OpenPageChooserBlock(label="page")
     image = SiteImageChooserBlock(label="image", required=False, help_text="Par défaut : l’image de la page.")
 
     class Meta:
@@ -144,9 +143,9 @@ class FeaturedBlock(SectionBlock):
 
     def get_context(self, value, parent_context=None):
         """Build one card for each public page, with one query per page type."""
-        items = [item for item in value["items"] if item["page"]]
-        chosen = Page.objects.filter(pk__in=[item["page"].pk for item in items])
-        pages = {page.pk: page for page in filter_public_pages(chosen).specific()}
+        items = [item for item in value["items"] if item["page"] and is_page_public(item["page"])]
+        chosen = Page.objects.filter(pk__in=[item["page"].pk for item in items]).order_by()
+        pages = {page.pk: page for page in chosen.specific()}
         cards = [(pages[item["page"].pk], item["image"]) for item in items if item["page"].pk in pages]
         image_ids = {
             page.pk: page.share_image_id or getattr(page, "image_id", None)

@@ -11,6 +11,7 @@ from django.http import HttpRequest
 from wagtail.models import Page, Site
 
 from cms.core.shared_cache import cached
+from cms.site.pages.blocks.chosen_objects import iter_chosen_ids
 from cms.site.pages.blocks.menu_and_footer import SOCIAL_NETWORKS
 from cms.site.pages.layout.navigation import MenuItem, filter_public_pages, get_aria_current
 from cms.site.pages.models import AlertBanner, NetworkSettings
@@ -64,7 +65,7 @@ class SiteFrame:
         )
         root = None if menu else _get_root_page(request)
         page_ids = {
-            *iter_page_ids([menu, footer]),
+            *iter_chosen_ids([menu, footer], "page"),
             *network.get_footer_page_ids(),
             AlertBanner.for_network(network).link_page_id,
         }
@@ -137,14 +138,3 @@ def _fetch_public_pages(page_ids: set[int], root: Page | None) -> dict[int, Page
     if root:
         condition |= Q(show_in_menus=True, path__startswith=root.path, depth__lte=root.depth + 2)
     return {page.pk: page for page in filter_public_pages(Page.objects.filter(condition)).order_by("path")}
-
-
-def iter_page_ids(raw: object) -> Iterator[int]:
-    """Yield the ids of the pages referenced at any depth in raw StreamField data."""
-    if isinstance(raw, dict):
-        if raw.get("page"):
-            yield raw["page"]
-        raw = raw.values()
-    if not isinstance(raw, str | int | float | None):
-        for child in raw:
-            yield from iter_page_ids(child)

@@ -172,9 +172,9 @@ class BasePage(EditableWhenScheduledMixin, Page):
     def other_versions(self) -> list[PageVersion]:
         """The page's original, translations and easy-read version.
 
-        Routing sets `version_count` (page_lookup.py), so that a page without versions costs no query.
+        Routing sets `has_versions` (page_lookup.py), so that a page without versions costs no query.
         """
-        original_id = getattr(self, "original_id", None) or (getattr(self, "version_count", 0) and self.pk)
+        original_id = getattr(self, "original_id", None) or (getattr(self, "has_versions", False) and self.pk)
         return get_other_versions(self, original_id) if original_id else []
 
     @property

@@ -55,8 +55,11 @@ class EventIndexPage(IntroducedPage):
 
 class EventQuerySet(PageQuerySet):
     def for_agenda(self, search: AgendaQuery) -> Self:
-        """Return the public events that match an agenda query, sorted and limited, without StreamFields."""
-        events = filter_public_pages(self).defer_streamfields()
+        """Return the public events that match an agenda query, sorted and limited, with an entry's fields."""
+        events = filter_public_pages(self).only(
+            "translation_key", "title", "url_path", "last_published_at", "audience", "starts_at", "ends_at",
+            "all_day", "summary", "place", "address", "organiser", "cancelled",
+        )  # fmt: skip
         events = (
             events.filter(ends_at__lt=search.now) if search.past else events.filter(ends_at__gte=search.now)
         )

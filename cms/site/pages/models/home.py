@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from django.http import HttpRequest
 
+from cms.site.pages.blocks.chosen_objects import load_blocks
 from cms.site.pages.blocks.sections import COMPOSED_PAGE_BLOCKS, SectionBlock
 from cms.site.pages.fields import BodyField
 from cms.site.pages.models.base import BasePage
@@ -51,7 +52,7 @@ class ComposedPage(BasePage):
         abstract = True
 
     def get_context(self, request, *args, **kwargs):
-        runs = groupby(self.body, key=lambda block: isinstance(block.block, SectionBlock))
+        runs = groupby(load_blocks(self.body), key=lambda block: isinstance(block.block, SectionBlock))
         return super().get_context(request, *args, **kwargs) | {
             "block_runs": [(is_section, list(run)) for is_section, run in runs],
             "block_types": {block.block_type for block in self.body},

@@ -6,8 +6,9 @@ from datetime import date
 from typing import Self
 
 from django.db import models
-from django.db.models import Case, Q, When
+from django.db.models import Q
 from django.http import HttpRequest
+from django.shortcuts import get_object_or_404
 from django.utils import timezone
 from wagtail.admin.panels import FieldRowPanel, MultiFieldPanel
 from wagtail.models import PageManager
@@ -20,10 +21,15 @@ from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models.base import IntroducedPage
 from cms.site.pages.models.news_category import NewsCategory
 from cms.site.pages.models.theme import ThemedPage
+from cms.site.pages.serving.page_lookup import HAS_VERSIONS
 from cms.site.pages.syndication.news_archive import NewsArchive
 
 PER_PAGE = 12
 MAX_RELATED_NEWS = 3
+#: What a card or a feed shows of a news page. Each further column adds to the cost of a listing.
+LISTED_FIELDS = (
+    "title", "url_path", "audience", "published_on", "summary", "image", "category__name",
+)  # fmt: skip
 
 
 class NewsQuerySet(PageQuerySet):
@@ -31,7 +37,7 @@ class NewsQuerySet(PageQuerySet):
         """Return the public news, latest first, loading only what a listing shows."""
         return (
             filter_public_pages(self)
-            .defer_streamfields()
+            .only(*LISTED_FIELDS)
             .select_related("image", "category")
             .prefetch_related("image__renditions")
             .order_by("-published_on", "-pk")
@@ -50,6 +56,20 @@ class NewsIndexPage(IntroducedPage):
 
     class Meta:
         verbose_name = "rubrique des actualités"
+
+    def route(self, request, path_components):
+        """Load a news page with its image and category, which Wagtail's routing would load one by one."""
+        if not path_components:
+            return super().route(request, path_components)
+        request.pages_walked = (*getattr(request, "pages_walked", ()), self)
+        pages = NewsPage.objects.select_related("image__credit", "category").annotate(
+            has_versions=HAS_VERSIONS
+        )
+        slug, *rest = path_components
+        page = get_object_or_404(
+            pages.prefetch_related("image__renditions"), slug=slug, url_path=f"{self.url_path}{slug}/"
+        )
+        return page.route(request, rest)
 
     def get_context(self, request, *args, **kwargs):
         archive = NewsArchive(self.counts(), request.GET.get("annee", ""), request.GET.get("categorie", ""))
@@ -134,37 +154,13 @@ class NewsPage(ThemedPage):
         return super().get_context(request, *args, **kwargs) | {"related_news": self.related()}
 
     def related(self) -> list[NewsPage]:
-        """Return the latest public news that shares this page's category or one of its themes.
-
-        This page is fetched along with them, so that two queries load every image and category, its own
-        included.
-        """
+        """Return the latest public news that shares this page's category or one of its themes."""
         is_similar = Q(themes__in=NewsPage.themes.through.objects.filter(newspage=self.pk).values("theme"))
         if self.category_id:
             is_similar |= Q(category=self.category_id)
-        similar_ids = filter_public_pages(NewsPage.objects.filter(is_similar).exclude(pk=self.pk)).values(
-            "pk"
-        )
-        self_first = Case(When(pk=self.pk, then=0), default=1)
-        rows = (
-            NewsPage.objects.filter(Q(pk=self.pk) | Q(pk__in=similar_ids))
-            .defer_streamfields()
-            .select_related("image__credit", "category")
-            .prefetch_related("image__renditions")
-            .order_by(self_first, "-published_on", "-pk")
-        )
-        news = list(rows[: MAX_RELATED_NEWS + 1])
-        for row in news:
-            if row.pk == self.pk:
-                self._reuse_loaded_relations(row)
-        return [row for row in news if row.pk != self.pk][:MAX_RELATED_NEWS]
-
-    def _reuse_loaded_relations(self, row: NewsPage) -> None:
-        """Copy the image and category loaded on the stored page, unless a previewed draft changed them."""
-        if row.image_id == self.image_id:
-            self.image = row.image
-        if row.category_id == self.category_id:
-            self.category = row.category
+        similar = filter_public_pages(NewsPage.objects.filter(is_similar).exclude(pk=self.pk))
+        links = similar.only("title", "url_path", "published_on").distinct()
+        return list(links.order_by("-published_on", "-pk")[:MAX_RELATED_NEWS])
 
     def index_url(self, request: HttpRequest) -> str:
         """Return the URL of the news index, derived from this page's URL to avoid a query."""

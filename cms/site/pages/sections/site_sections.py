@@ -9,6 +9,7 @@ The back-office screen « Rubriques du site » shows which ones exist and create
 
 from __future__ import annotations
 
+from copy import copy
 from dataclasses import dataclass, field
 
 from django.core.exceptions import ImproperlyConfigured
@@ -16,6 +17,7 @@ from django.http import Http404, HttpRequest
 from wagtail.models import Page, Site
 
 from cms.core.modules import is_available
+from cms.core.shared_cache import cached
 from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import HomePage
 from cms.site.pages.restrictions.page_restrictions import IsUnrestricted, get_page_restrictions
@@ -78,13 +80,15 @@ def get_sections_with_pages() -> list[tuple[SiteSection, Page | None]]:
 
 
 def get_section_page(request: HttpRequest, model: type[Page]) -> Page | None:
-    """Return the public section page of this type (as a base Page), or None, in one query per request."""
+    """Return the public section page of this type (as a base Page), or None, in one query at most."""
     if not hasattr(request, "section_pages"):
-        pages = filter_public_pages(
-            Page.objects.type(*(section.page for section in get_all_sections()))
-        ).order_by("-path")
-        request.section_pages = {page.specific_class: page for page in pages}
-    return request.section_pages.get(model)
+        request.section_pages = cached("section pages", _load_section_pages)
+    return copy(request.section_pages.get(model))
+
+
+def _load_section_pages() -> dict[type[Page], Page]:
+    pages = filter_public_pages(Page.objects.type(*(section.page for section in get_all_sections())))
+    return {page.specific_class: page for page in pages.order_by("-path")}
 
 
 def require_section_access(request: HttpRequest, *models: type[Page]) -> None:

@@ -7,7 +7,7 @@ import re
 from collections.abc import Sequence
 from itertools import accumulate
 
-from django.db.models import Count
+from django.db.models.expressions import RawSQL
 from django.http import Http404, HttpRequest
 from wagtail.contrib.routable_page.models import RoutablePageMixin
 from wagtail.models import Page
@@ -16,6 +16,9 @@ from cms.site.pages.layout.navigation import filter_public_pages
 
 #: Deeper paths fall back to Wagtail's routing, one level at a time.
 MAX_PREFETCHED_LEVELS = 6
+#: Whether a page has a translation or an easy-read version. The ORM would take longer to write it than the
+#: database to run it.
+HAS_VERSIONS = RawSQL("EXISTS (SELECT 1 FROM pages_standardpage WHERE original_id = wagtailcore_page.id)", ())
 
 
 def find_child(request: HttpRequest | None, page: Page, slugs: Sequence[str]) -> Page | None:
@@ -41,12 +44,8 @@ def _fetch_pages_along_path(page: Page, slugs: Sequence[str]) -> dict[str, Page]
     """Return the existing pages along a path of slugs below a page, by url_path."""
     url_paths = list(accumulate((f"{slug}/" for slug in slugs), initial=page.url_path))[1:]
     # The filter on slug uses an index. The one on url_path then keeps only the exact matches.
-    candidates = Page.objects.child_of(page) if len(slugs) == 1 else Page.objects.descendant_of(page)
-    candidates = candidates.annotate(version_count=Count("language_versions"))
-    return {
-        descendant.url_path: descendant
-        for descendant in candidates.filter(slug__in=set(slugs), url_path__in=url_paths)
-    }
+    pages = Page.objects.filter(slug__in=set(slugs), url_path__in=url_paths).order_by()
+    return {descendant.url_path: descendant for descendant in pages.annotate(has_versions=HAS_VERSIONS)}
 
 
 # Lookup of a page by its path, for views served below it (feeds, calendars).

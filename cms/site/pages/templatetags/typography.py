@@ -12,6 +12,8 @@ register = template.Library()
 NARROW_NBSP = "\u202f"
 NO_BREAK_SPACE = "\u00a0"
 HONORIFICS = {"Dr", "Pr", "Me", "M", "Mme"}
+#: Most titles and table cells have none of the characters that `typographic` acts on.
+CHANGED_CHARACTER_PATTERN = re.compile(r"[';!?:«»]|\d ")
 #: Matches optional spaces, then ; ! or ? at the end of a word. The lookbehinds let a match start only at the
 #: beginning of a run, so that thousands of spaces or marks do not take quadratic time.
 SPACE_BEFORE_PUNCTUATION_PATTERN = re.compile(
@@ -33,12 +35,13 @@ def typographic(text: object, autoescape: bool = True) -> str:
     if isinstance(text, SafeString) and "</a>" in text:
         return text
     text = str(text)
-    text = re.sub(r"(?<=\w)'(?=\w)", "’", text)
-    text = SPACE_BEFORE_PUNCTUATION_PATTERN.sub(NARROW_NBSP + r"\1", text)
-    text = re.sub(r"(?<=\S)[ \u202f]+:(?=\s|$)", NO_BREAK_SPACE + ":", text)
-    text = re.sub(r"«[ \u00a0\u202f]*", "«" + NO_BREAK_SPACE, text)
-    text = re.sub(r"(?<![ \u00a0\u202f])[ \u00a0\u202f]*»", NO_BREAK_SPACE + "»", text)
-    text = re.sub(r"(?<=\d) (?=(?:h|min|%|€)(?!\w))", NO_BREAK_SPACE, text)
+    if CHANGED_CHARACTER_PATTERN.search(text):
+        text = re.sub(r"(?<=\w)'(?=\w)", "’", text)
+        text = SPACE_BEFORE_PUNCTUATION_PATTERN.sub(NARROW_NBSP + r"\1", text)
+        text = re.sub(r"(?<=\S)[ \u202f]+:(?=\s|$)", NO_BREAK_SPACE + ":", text)
+        text = re.sub(r"«[ \u00a0\u202f]*", "«" + NO_BREAK_SPACE, text)
+        text = re.sub(r"(?<![ \u00a0\u202f])[ \u00a0\u202f]*»", NO_BREAK_SPACE + "»", text)
+        text = re.sub(r"(?<=\d) (?=(?:h|min|%|€)(?!\w))", NO_BREAK_SPACE, text)
     return mark_safe(conditional_escape(text)) if autoescape else text  # noqa: S308
 
 
