@@ -157,6 +157,7 @@ def nurse_pays_her_seat(page, session, sound):
 def office_orders_for_eight(page, session, sound):
     page.goto(reverse("session_sign_up", args=[session.pk]))
     page.get_by_label("Lieu d’exercice").fill("Clinique du Parc")
+    page.get_by_label("Lieu d’exercice").blur()
     for rank, name in enumerate(TEAM):
         if rank:
             page.get_by_role("button", name="Ajouter une personne").click()

@@ -55,6 +55,7 @@ def sign_up(page, congress, sound):
     page.get_by_label("Adresse e-mail", exact=True).fill(ADDRESS)
     page.get_by_label("Profession").select_option(str(Profession.objects.get(code="60").pk))
     page.get_by_label("Lieu d’exercice").fill(str(hospital))
+    page.get_by_label("Lieu d’exercice").blur()  # The suggestions would cover the next fields.
     expect(page.get_by_label("Douleur (complet)")).to_be_disabled()
     page.get_by_label("Nutrition (encore 2 places)").check()
     page.get_by_label("Déjeuner").check()
