@@ -1,12 +1,20 @@
-"""Time of every entry of the back-office menu on the demonstration, beside a bare Django view.
+"""Time of the back office's pages on the demonstration, beside the median entry of the menu.
 
     make bench-backoffice        (python -m benchmarks.bench_backoffice [part of a URL ...])
 
-The demonstration is that of DATA_DIR if it is loaded there; otherwise it is loaded in a temporary folder. The
-entries are read from the sidebar of a superuser. Each figure is the median processor time of several whole
-requests, in milliseconds, so that other work on the machine matters little. The bare view returns two words
-through Django's own middleware, and is measured between the pages.
-median_ratio, p95_ratio: the median page and the 95th percentile, over the bare view. max_ms: the slowest.
+It works on a copy of the demonstration of DATA_DIR, or loads one. A superuser opens four groups of pages:
+
+    menu      the home page and the links of the sidebar
+    tabs      the other screens of the menu: tabs, reports, imports and settings
+    details   for each list, the detail page of the record to which the most rows refer
+    editors   Wagtail's editor on the home page and on the longest guideline
+
+Each figure is the median processor time of several whole requests, in milliseconds, so that other work on the
+machine matters little. The bare view returns two words through Django's own middleware.
+
+median_ms, p95_ms: the median and the 95th percentile of the menu. median_ratio, p95_ratio: the same over the
+bare view. home_to_median (target 2), max_to_median (target 4), slowest: for the menu and its tabs. The details
+and the editors have their own `max_to_median` and `slowest`, over the same median.
 """
 
 import gc
@@ -17,20 +25,23 @@ import statistics
 import sys
 import tempfile
 import time
-from pathlib import Path
+from collections import Counter
+from types import SimpleNamespace
 
 import django
+from django.apps import apps
 from django.conf import settings
 from django.http import HttpResponse
 from django.test import Client, override_settings
 from django.test.client import ClientHandler
-from django.urls import path
+from django.urls import path, reverse
 
 from benchmarks import serving
-from benchmarks.measuring import SMOKE
+from benchmarks.measuring import SMOKE, progress
 
 ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 3))
 SIDEBAR = re.compile(r'<script id="wagtail-sidebar-props"[^>]*>(.*?)</script>', re.DOTALL)
+HOME = "/admin/"
 HEADERS = {"host": "localhost"}
 
 urlpatterns = [path("", lambda request: HttpResponse("hello world"))]
@@ -51,56 +62,117 @@ class BareHandler(ClientHandler):
 
 def main():
     with tempfile.TemporaryDirectory() as folder:
-        os.environ.update(
-            DATABASE_URL="", DJANGO_SETTINGS_MODULE="cms.settings.dev", DEMO="0" if SMOKE else "1"
-        )
-        os.environ["LOG_LEVEL"] = "ERROR"
-        if SMOKE or not Path(os.environ.get("DATA_DIR", folder), "maillage.sqlite3").exists():
-            os.environ["DATA_DIR"] = folder
-            serving.python(os.environ, "manage.py", "prepare")
+        env = {
+            "DATABASE_URL": "",
+            "DATA_DIR": folder,
+            "DJANGO_SETTINGS_MODULE": "cms.settings.dev",
+            "DEMO": "0" if SMOKE else "1",
+            "LOG_LEVEL": "ERROR",
+        }
+        serving.prepare_demonstration(os.environ | env)
+        os.environ.update(env)
         django.setup()
-        times, bare_ms = measure(sys.argv[1:])
-    for url, milliseconds in sorted(times.items(), key=lambda item: item[1]):
-        print(f"  {milliseconds:7.1f}  {url}")
-    ordered = sorted(times.values())
-    median_ms, p95_ms = statistics.median(ordered), ordered[len(ordered) * 95 // 100]
+        user, client = sign_in()
+        groups = find_pages(user, client, sys.argv[1:])
+        times, bare_ms = measure(client, [url for urls in groups.values() for url in urls])
+    menu = sorted(times[url] for url in groups["menu"])
+    median_ms, p95_ms = statistics.median(menu), menu[len(menu) * 95 // 100]
+    for name, urls in groups.items():
+        print(name)
+        for url in sorted(urls, key=times.get):
+            print(f"  {times[url]:7.1f} ms  {times[url] / median_ms:5.1f} x  {url}")
+
+    def summarise(urls):
+        slowest = max(urls, key=times.get, default=None)
+        ratios = [times[url] / median_ms for url in urls]
+        return {
+            "pages": len(urls),
+            "over_four_times": sum(ratio > 4 for ratio in ratios),
+            "max_to_median": round(max(ratios, default=0), 2),
+            "slowest": slowest,
+        }
+
     figures = {
-        "pages": len(ordered),
         "bare_ms": bare_ms,
         "median_ms": median_ms,
         "p95_ms": p95_ms,
         "median_ratio": median_ms / bare_ms,
         "p95_ratio": p95_ms / bare_ms,
-        "max_ms": ordered[-1],
+        "home_to_median": times[HOME] / median_ms,
     }
-    print(json.dumps({name: round(value, 2) for name, value in figures.items()}))
+    figures = {name: round(value, 2) for name, value in figures.items()}
+    apart = {name: summarise(groups[name]) for name in ("details", "editors")}
+    print(json.dumps(figures | summarise(groups["menu"] + groups["tabs"]) | apart))
 
 
-def measure(url_parts):
-    """Return the milliseconds of each menu entry by URL, and those of the bare view."""
-    client, bare_client = sign_in(), Client(headers=HEADERS)
+def find_pages(user, client, url_parts):
+    """Return the URLs of each group. Each page is opened once, which compiles its templates.
+
+    Args:
+        url_parts: If there are any, only the home page and the URLs that contain one of them are kept.
+    """
+    from cms.backoffice.menu import get_screens
+
+    def open_pages(name, urls):
+        kept = [url for url in urls if url == HOME or not url_parts or any(part in url for part in url_parts)]
+        progress(f"Opening the {name}: {len(kept)} pages")
+        return {url: find_largest_record(get_page(client, url)) for url in kept}
+
+    sidebar = json.loads(SIDEBAR.search(get_page(client, HOME).text)[1])
+    menu = open_pages("menu", dict.fromkeys([HOME, *find_urls(sidebar)]))
+    screens = get_screens(SimpleNamespace(user=user))
+    tabs = open_pages("tabs", [screen.url for screen in screens if screen.url not in menu])
+    details = open_pages("details", dict.fromkeys(filter(None, (menu | tabs).values())))
+    editors = open_pages("editors", find_editors())
+    return {"menu": list(menu), "tabs": list(tabs), "details": list(details), "editors": list(editors)}
+
+
+def find_largest_record(response):
+    """Return the detail URL of a list's record to which the most rows refer, or None if it is not a list."""
+    from cms.backoffice.views.listing import RecordIndexView
+
+    view = (getattr(response, "context_data", None) or {}).get("view")
+    if not isinstance(view, RecordIndexView):
+        return None
+    references = Counter()
+    for relation in view.model._meta.related_objects:
+        references.update(relation.related_model._base_manager.values_list(relation.field.name, flat=True))
+    keys = view.get_base_queryset().prefetch_related(None).values_list("pk", flat=True)
+    key = max(keys, key=references.__getitem__, default=None)
+    return None if key is None else view.get_record_url("inspect", view.model(pk=key))
+
+
+def find_editors():
+    """Return the URLs of the editor of the home page and of the guideline with the longest text."""
+    guidelines = apps.get_model("knowledge.GuidelinePage").objects.all()
+    longest = sorted(guidelines, key=lambda page: len(page.to_json()))[-1:]
+    pages = [*apps.get_model("pages.HomePage").objects.order_by("path")[:1], *longest]
+    return [reverse("wagtailadmin_pages:edit", args=[page.pk]) for page in pages]
+
+
+def measure(client, urls):
+    """Return the milliseconds of each page by URL, and those of the bare view."""
+    bare_client = Client(headers=HEADERS)
     bare_client.handler = BareHandler()
-    sidebar = json.loads(SIDEBAR.search(client.get("/admin/").text)[1])
-    urls = [url for url in find_urls(sidebar) if not url_parts or any(part in url for part in url_parts)]
     times, bare_times = {url: [] for url in urls}, []
-    for url in times:  # The first request compiles the templates.
-        time_request(client, url)
     gc.freeze()  # Otherwise, a full collection of the loaded code would be charged to a page at random.
-    for _ in range(ROUNDS):
+    for number in range(1, ROUNDS + 1):
+        progress(f"Round {number} of {ROUNDS}: {len(times)} pages")
         for url, samples in times.items():
             samples.append(time_request(client, url))
-            bare_times += [time_request(bare_client, "/") for _ in range(5)]
+            bare_times += [time_request(bare_client, "/") for _ in range(2)]
     return {url: statistics.median(samples) for url, samples in times.items()}, statistics.median(bare_times)
 
 
 def sign_in():
-    """Return a test client signed in as the first superuser, who is created if the site is empty."""
+    """Return the first superuser, who is created if the site is empty, and a client signed in as them."""
     from association.people.models import User
 
     user = User.objects.filter(is_superuser=True, is_active=True).order_by("pk").first()
+    user = user or User.objects.create(email="mesure@demo.invalid", is_superuser=True)
     client = Client(headers=HEADERS)
-    client.force_login(user or User.objects.create(email="mesure@demo.invalid", is_superuser=True))
-    return client
+    client.force_login(user)
+    return user, client
 
 
 def find_urls(node):
@@ -114,10 +186,15 @@ def find_urls(node):
             yield from find_urls(child)
 
 
-def time_request(client, url):
-    start = time.process_time()
+def get_page(client, url):
     response = client.get(url, follow=True)
     assert response.status_code == 200, (url, response.status_code)
+    return response
+
+
+def time_request(client, url):
+    start = time.process_time()
+    get_page(client, url)
     return (time.process_time() - start) * 1000
 
 
