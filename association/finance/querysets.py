@@ -28,13 +28,52 @@ def round_sum(expression: Any) -> Round:
     return Round(expression, 2, output_field=MONEY_FIELD)
 
 
-def sum_related(model: type[models.Model], relation: str, column: str, **filters: object) -> Round:
-    """Return an expression that sums a column over the rows of a reverse relation, or gives 0."""
+def sum_related(
+    model: type[models.Model], relation: str, column: str, path: str = "", **filters: object
+) -> Round:
+    """Return an expression that sums a column over the rows of a reverse relation, or gives 0.
+
+    Args:
+        path: The lookup that leads from the annotated rows to `model`, such as "invoice__".
+    """
     related: Any = model._meta.get_field(relation)
     key = related.field.name
-    rows = related.related_model.objects.filter(**{key: OuterRef("pk")}, **filters).order_by()
+    rows = related.related_model.objects.filter(**{key: OuterRef(f"{path}pk")}, **filters).order_by()
     sums = rows.values(key).annotate(sum=Sum(column)).values("sum")
     return round_sum(Coalesce(Subquery(sums, output_field=MONEY_FIELD), ZERO))
+
+
+def build_balance(model: type[models.Model], on: date | None, path: str = "") -> dict[str, Any]:
+    """Return the annotations of `InvoiceQuerySet.with_balance()`. Each may refer to those before it.
+
+    Args:
+        model: The model of invoices.
+        path: The lookup that leads from the annotated rows to their invoice, such as "invoice__".
+    """
+    until, is_invoice = on or date.max, Q((f"{path}corrected_invoice", None))
+    balance = F(f"{path}total") - F("paid_sum") - F("credited_sum") - F("written_off_sum")
+    unpaid_state = Case(
+        When(Q((f"{path}due_on__lt", on or today())), then=Value(InvoiceState.LATE.value)),
+        When(paid_sum__gt=0, then=Value(InvoiceState.PARTLY.value)),
+        default=Value(InvoiceState.TO_PAY.value),
+    )
+    return {
+        "paid_sum": sum_related(
+            model, "allocations", "amount", path, payment__cancelled_on=None, payment__received_on__lte=until
+        ),
+        "credited_sum": sum_related(model, "credit_notes", "total", path),
+        "written_off_sum": sum_related(
+            model, "write_offs", "amount", path, reversed_on=None, written_off_on__lte=until
+        ),
+        "outstanding_sum": Case(When(is_invoice, then=round_sum(balance)), default=ZERO),
+        "state": Case(
+            When(~is_invoice, then=Value(InvoiceState.CREDIT_NOTE.value)),
+            When(outstanding_sum__gt=0, then=unpaid_state),
+            When(written_off_sum__gt=0, then=Value(InvoiceState.WRITTEN_OFF.value)),
+            When(paid_sum=0, credited_sum__gt=0, then=Value(InvoiceState.CREDITED.value)),
+            default=Value(InvoiceState.PAID.value),
+        ),
+    }
 
 
 class CustomerRecordQuerySet(QuerySet):
@@ -68,36 +107,7 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
         """
         if on is None and "outstanding_sum" in self.query.annotations:
             return self
-        until = on or date.max
-        balance = F("total") - F("paid_sum") - F("credited_sum") - F("written_off_sum")
-        annotated = self.annotate(
-            paid_sum=sum_related(
-                self.model,
-                "allocations",
-                "amount",
-                payment__cancelled_on=None,
-                payment__received_on__lte=until,
-            ),
-            credited_sum=sum_related(self.model, "credit_notes", "total"),
-            written_off_sum=sum_related(
-                self.model, "write_offs", "amount", reversed_on=None, written_off_on__lte=until
-            ),
-            outstanding_sum=Case(When(corrected_invoice=None, then=round_sum(balance)), default=ZERO),
-        )
-        unpaid_state = Case(
-            When(due_on__lt=on or today(), then=Value(InvoiceState.LATE.value)),
-            When(paid_sum__gt=0, then=Value(InvoiceState.PARTLY.value)),
-            default=Value(InvoiceState.TO_PAY.value),
-        )
-        return annotated.annotate(
-            state=Case(
-                When(corrected_invoice__isnull=False, then=Value(InvoiceState.CREDIT_NOTE.value)),
-                When(outstanding_sum__gt=0, then=unpaid_state),
-                When(written_off_sum__gt=0, then=Value(InvoiceState.WRITTEN_OFF.value)),
-                When(paid_sum=0, credited_sum__gt=0, then=Value(InvoiceState.CREDITED.value)),
-                default=Value(InvoiceState.PAID.value),
-            )
-        )
+        return self.annotate(**build_balance(self.model, on))
 
     def unpaid(self, on: date | None = None) -> Self:
         """Return the invoices that have an outstanding balance, overdue or not."""

@@ -4,33 +4,28 @@ from datetime import date
 from typing import Self
 
 from django.db import models
-from django.db.models import Case, F, OuterRef, Q, Subquery, Value, When
+from django.db.models import Case, F, Q, Value, When
 from django.db.models.functions import Coalesce
 
 from association.finance.models import Invoice
-from association.finance.querysets import ZERO, round_sum
+from association.finance.querysets import build_balance, round_sum
 from association.membership.dues.rules import DueState
 
 
 class DueQuerySet(models.QuerySet):
     def with_balance(self, on: date | None = None) -> Self:
         """Annotate the sums and dates of each due's invoice, and its `state`, a DueState value."""
-        invoice = Invoice.objects.filter(pk=OuterRef("invoice")).with_balance(on).order_by()
-        return self.annotate(
-            called_on=F("invoice__issued_on"),
-            due_on=F("invoice__due_on"),
-            paid_sum=Coalesce(Subquery(invoice.values("paid_sum")), ZERO),
-            credited_sum=Coalesce(Subquery(invoice.values("credited_sum")), ZERO),
-            outstanding_sum=Coalesce(
-                Subquery(invoice.values("outstanding_sum")), round_sum(F("amount") - F("reduction"))
-            ),
-            state=Case(
-                When(invoice__isnull=False, then=Subquery(invoice.values("state"))),
+        balance = build_balance(Invoice, on, "invoice__")
+        balance |= {
+            "outstanding_sum": Coalesce(balance["outstanding_sum"], round_sum(F("amount") - F("reduction"))),
+            "state": Case(
+                When(invoice__isnull=False, then=balance["state"]),
                 When(amount=0, reduction_reason="", then=Value(DueState.NOTHING.value)),
                 When(amount=F("reduction"), then=Value(DueState.EXEMPT.value)),
                 default=Value(DueState.TO_CALL.value),
             ),
-        )
+        }
+        return self.annotate(called_on=F("invoice__issued_on"), due_on=F("invoice__due_on"), **balance)
 
     def in_state(self, *states: DueState, on: date | None = None) -> Self:
         return self.with_balance(on).filter(state__in=states)
