@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass
+from datetime import timedelta
 
 from django.db.models import Exists, OuterRef, Q
 
@@ -34,9 +35,7 @@ class DirectoryGaps:
 
     def __init__(self) -> None:
         boards = TumorBoard.objects.running().with_last_confirmation()
-        boards = boards.select_related("organisation", "centre", "code").prefetch_related(
-            "sites", "co_organisers"
-        )
+        boards = boards.prefetch_related("organisation", "centre", "code", "sites", "co_organisers")
         self.boards = list(boards.order_by("organisation__search_text", "title", "pk"))
         self.public = [board for board in self.boards if board.validated_on]
 
@@ -73,6 +72,9 @@ class DirectoryGaps:
 
     def get_service_gaps(self) -> list[DataGap]:
         services = CareService.objects.running().with_last_confirmation().select_related("organisation")
+        # Only the services that may have a gap are loaded. A month has at least 28 days.
+        is_old = Q(known_on__lte=today() - timedelta(days=28 * rules.CALL_AFTER_MONTHS))
+        services = services.filter(is_old | Q(validated_on=None) | Q(review_on__lte=today()))
         services = list(services.order_by("organisation__search_text", "title", "pk"))
         pending_ids = set(
             Change.objects.filter(state__in=Change.PENDING_STATES).values_list("entry", flat=True)

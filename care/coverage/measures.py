@@ -54,10 +54,10 @@ class RegionalCoverage:
     def __init__(self):
         self.departments = list(network_departments())
         self.towns, self.people = [], defaultdict(dict)
-        for department in self.departments:
-            for town in get_department_towns(department.code):
-                self.people[department.code][len(self.towns)] = town.population
-                self.towns.append(town)
+        towns = [(town, item.code) for item in self.departments for town in get_department_towns(item.code)]
+        for town, code in sorted(towns, key=lambda pair: pair[0].longitude):
+            self.people[code][len(self.towns)] = town.population
+            self.towns.append(town)
         self.population = {
             department.code: sum(self.people[department.code].values()) for department in self.departments
         }
@@ -88,7 +88,7 @@ class RegionalCoverage:
             }
         population_beyond = {
             limit: {
-                department.code: count_unreached(self.people[department.code], indexes)[1]
+                department.code: count_unreached(self.people[department.code], indexes)
                 for department in self.departments
             }
             for limit, indexes in reached.items()
@@ -144,19 +144,17 @@ class RegionalCoverage:
 
 def _iter_measured_cares() -> Iterator[tuple]:
     """Yield the arguments of RegionalCoverage._measure() for each supportive care and kind of service."""
+    # Many services share an organisation, which a join would load again for each.
     services = [
         service
-        for service in get_public_services().prefetch_related("care_types")
+        for service in get_public_services().select_related(None).prefetch_related("organisation")
         if service.is_recruiting and not service.is_suspended
     ]
-    offering = defaultdict(list)
-    for service in services:
-        for care in service.care_types.all():
-            offering[care.pk].append(service)
+    offered = set(get_public_services().order_by().values_list("pk", "care_types"))
     for care in SupportiveCare.objects.filter(in_use=True, basket__in=MEASURED_CARES):
         # Fertility centres are measured below, as a kind of service.
         if care.code != "preservation-fertilite":
-            yield care.code, care.label, offering[care.pk]
+            yield care.code, care.label, [service for service in services if (service.pk, care.pk) in offered]
     for kind in SERVICE_KINDS_BY_CODE.values():
         if kind.is_measured:
             yield (

@@ -1,7 +1,9 @@
 """Distance calculations that count the inhabitants who live far from a set of places."""
 
+from bisect import bisect
 from collections.abc import Sequence
-from math import cos, radians
+from math import cos, hypot, radians
+from operator import itemgetter
 
 from care.facilities.rules import EARTH_RADIUS_KM
 
@@ -15,23 +17,27 @@ def find_towns_within(
 
     Positions are (latitude, longitude) in degrees. The flat approximation is three times faster than a
     spherical one and differs by less than 0.5% up to 60 km in France.
+
+    Args:
+        towns: Their positions, sorted from west to east. Only those in a band around the place are tried.
     """
     latitude, longitude = place
     radius, longitude_scale = limit / KM_PER_DEGREE, cos(radians(latitude))
+    first, end = (
+        bisect(towns, longitude + side * radius / longitude_scale, key=itemgetter(1)) for side in (-1, 1)
+    )
     return {
         index
-        for index, (town_latitude, town_longitude) in enumerate(towns)
-        if abs(latitude_gap := town_latitude - latitude) <= radius
-        and latitude_gap**2 + ((town_longitude - longitude) * longitude_scale) ** 2 <= radius**2
+        for index, (town_latitude, town_longitude) in enumerate(towns[first:end], first)
+        if hypot(town_latitude - latitude, (town_longitude - longitude) * longitude_scale) <= radius
     }
 
 
-def count_unreached(populations: dict[int, int], reached: set[int]) -> tuple[int, int]:
-    """Return the number of towns that are not reached, and their total population.
+def count_unreached(populations: dict[int, int], reached: set[int]) -> int:
+    """Return the total population of the towns that are not reached.
 
     Args:
         populations: Inhabitants by town index.
         reached: The indexes of the towns that are reached.
     """
-    unreached = populations.keys() - reached
-    return len(unreached), sum(populations[index] for index in unreached)
+    return sum(map(populations.__getitem__, populations.keys() - reached))

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable
 from datetime import date, timedelta
 from math import ceil
+from operator import attrgetter
 from typing import Any, NamedTuple
 
 from association.records.working_days import is_working_day
@@ -29,11 +30,12 @@ class Measure(NamedTuple):
 
     def compute(self, meetings: Iterable[Any]) -> float | None:
         """Return the total or the mean, or None if no meeting reports the measure."""
-        known = [row for row in meetings if getattr(row, self.field) is not None]
+        read = attrgetter(self.field)
         if not self.is_mean:
-            return sum(getattr(row, self.field) for row in known) if known else None
-        held = sum(row.meetings or 0 for row in known)
-        return sum(getattr(row, self.field) for row in known if row.meetings) / held if held else None
+            known = [value for value in map(read, meetings) if value is not None]
+            return sum(known) if known else None
+        held = [row for row in meetings if row.meetings and read(row) is not None]
+        return sum(map(read, held)) / sum(row.meetings for row in held) if held else None
 
 
 MEASURES = {
@@ -125,6 +127,13 @@ class PeriodComparison:
                 missing |= split
             if now & before & ~missing and not (self.is_weekly and missing):
                 self.missing[board] = missing
+        self._compared = {
+            (side, board): [
+                row for row in side.meetings[board] if not mask or self.is_compared(side, board, row.on)
+            ]
+            for side in self.periods
+            for board, mask in self.missing.items()
+        }
 
     def describe_coverage(self, compared: Iterable[int], listed: Collection[int]) -> str:
         """Return the share of the listed boards' days that are compared, as a percentage."""
@@ -137,12 +146,7 @@ class PeriodComparison:
 
     def get_meetings(self, period: PeriodActivity, boards: Iterable[int]) -> list[Any]:
         """Return the rows of these boards that are compared, in one of the two periods."""
-        return [
-            row
-            for board in boards
-            for row in period.meetings[board]
-            if self.is_compared(period, board, row.on)
-        ]
+        return [row for board in boards for row in self._compared.get((period, board), ())]
 
     def compare(self, measure: Measure, boards: Collection[int]) -> ComparedMeasure:
         """Compare a measure over the boards that report it in both periods.
@@ -152,7 +156,7 @@ class PeriodComparison:
         boards = [
             board
             for board in self.missing.keys() & boards
-            if all(_is_reported(measure, self.get_meetings(period, [board])) for period in self.periods)
+            if all(_is_reported(measure, self._compared[period, board]) for period in self.periods)
         ]
         now, before = (self._compute(measure, period, boards) for period in self.periods)
         return ComparedMeasure(now, before, boards)
@@ -195,7 +199,7 @@ class PeriodComparison:
 def _is_reported(measure: Measure, meetings: list[Any]) -> bool:
     if measure.is_mean:
         return measure.compute(meetings) is not None
-    return all(getattr(row, measure.field) is not None for row in meetings)
+    return None not in map(attrgetter(measure.field), meetings)
 
 
 def format_value(value: float | None) -> str:

@@ -93,8 +93,12 @@ def build_scopes(
 
 def load_boards() -> dict[int, TumorBoard]:
     """Return the boards of the directory by id, with what `build_scopes()` reads."""
-    boards = TumorBoard.objects.validated().select_related("organisation__department", "centre")
-    return boards.prefetch_related("sites").in_bulk()
+    # Many boards share a facility or a 3C, which a join would load again for each.
+    return (
+        TumorBoard.objects.validated()
+        .prefetch_related("organisation__department", "centre", "sites")
+        .in_bulk()
+    )
 
 
 def get_latest_submitted_fortnight(until: int) -> int | None:

@@ -12,6 +12,7 @@ from django.utils.html import format_html, format_html_join
 from django.utils.text import capfirst
 
 from association.organisations.models import Organisation
+from care.models import TumorBoard
 from cms.backoffice import reports
 from cms.backoffice.display import link
 from cms.backoffice.fields import DateField
@@ -76,9 +77,10 @@ def get_comparison_url(scope_key: str, first: int, last: int) -> str:
     return reverse("observatory_activity", query=query)
 
 
-def build_recent_section(last: int) -> TableSection:
+def build_recent_section(last: int, boards: dict[int, TumorBoard]) -> TableSection:
     """Build the table of the fortnights up to `last`, with the 3Cs and cancer sites that are falling."""
     series = FortnightlySeries(last)
+    series.boards = boards
     region, *parts = series.scopes.values()
     rows = []
     for rank, assessment in enumerate(series.get_assessments(region)):
@@ -107,7 +109,7 @@ def build_recent_section(last: int) -> TableSection:
     return TableSection("Les dernières quinzaines de la région", headings, rows)
 
 
-def get_monitoring_context(day: date) -> dict:
+def get_monitoring_context(day: date, boards: dict[int, TumorBoard]) -> dict:
     """Return the open alerts, the late submissions, the last bulletin and the fortnights up to a day."""
     last = get_latest_submitted_fortnight(
         min(rules.get_fortnight(day), rules.get_last_ended_fortnight(today()))
@@ -116,7 +118,7 @@ def get_monitoring_context(day: date) -> dict:
     delay = ObservatorySettings.current().publishing_days
     moved = bulletin and services.describe_change_since(bulletin)
     return {
-        "recent": None if last is None else build_recent_section(last),
+        "recent": None if last is None else build_recent_section(last, boards),
         "has_counts": Extract.objects.filter(withdrawn_on=None).exists(),
         "alerts": Alert.objects.filter(cause=""),
         "late": list_submitter_names(services.get_late_boards(due)),
@@ -275,7 +277,7 @@ class ActivityView(reports.ReportView):
                 "sections": [*(part for part in parts if part.rows), totals],
                 "last_year": today().year - 1,
             }
-            | get_monitoring_context(period.last if "au" in self.request.GET else today())
+            | get_monitoring_context(period.last if "au" in self.request.GET else today(), self.boards)
         )
 
     def get_export_table(self):

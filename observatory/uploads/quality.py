@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections import defaultdict
 from dataclasses import dataclass, field
+from datetime import datetime, time
 
 from django.db.models import Count, Min, Model, QuerySet
+from django.utils.timezone import make_aware
 
 from care.models import BoardSession, TumorBoard
 from observatory.activity import rules
@@ -90,9 +92,12 @@ def get_submission_quality(
         row[:2]: row[2]
         for row in recent.values_list("board", "fortnight").annotate(Min("extract__received_on"))
     }
-    days = rules.first_day(fortnights[0]), rules.last_day(last)
+    # On SQLite, a filter on `starts_at__date` would call Python for every session of every year.
+    start, end = (
+        make_aware(datetime.combine(rules.first_day(n), time.min)) for n in (fortnights[0], last + 1)
+    )
     planned = defaultdict(int)
-    sessions = BoardSession.objects.held().filter(board__in=boards, starts_at__date__range=days)
+    sessions = BoardSession.objects.held().filter(board__in=boards, starts_at__gte=start, starts_at__lt=end)
     for board, day, count in (
         sessions.values_list("board", "starts_at__date").annotate(Count("pk")).order_by()
     ):
@@ -101,16 +106,16 @@ def get_submission_quality(
     histories = load_centre_histories(boards := boards.select_related("organisation", "centre"))
     for board in boards:
         for number in fortnights:
-            key, end = (board.pk, number), rules.last_day(number)
-            if since.get(board.pk, last + 1) > number or (key not in totals and board.is_paused(end)):
+            key, day = (board.pk, number), rules.last_day(number)
+            if since.get(board.pk, last + 1) > number or (key not in totals and board.is_paused(day)):
                 continue
             quality = by_group[
-                board if by_board else get_centre_on(histories[board.pk], end) or board.organisation
+                board if by_board else get_centre_on(histories[board.pk], day) or board.organisation
             ]
             quality.expected += 1
             if total := totals.get(key):
                 quality.totals.append(total)
-                quality.on_time += (arrived[key] - end).days <= deadline_days
+                quality.on_time += (arrived[key] - day).days <= deadline_days
                 if planned[key] and total.meetings is not None:
                     quality.planned, quality.held = (
                         quality.planned + planned[key],

@@ -33,11 +33,15 @@ def test_invalid_place_is_rejected(typed):
         clean_area(typed)
 
 
-def test_coverage_counts_towns_and_population_beyond_60_km():
+def test_coverage_counts_population_beyond_60_km():
     towns = [(44 + km / 111.1951, 3) for km in (20, 59, 60, 75)]
-    assert count_unreached(
-        dict(enumerate((1000, 2000, 3000, 4000))), find_towns_within(towns, (44, 3), 60)
-    ) == (1, 4000)
+    populations = dict(enumerate((1000, 2000, 3000, 4000)))
+    assert count_unreached(populations, find_towns_within(towns, (44, 3), 60)) == 4000
+
+
+def test_towns_within_reach_are_found_among_those_further_west_and_east():
+    towns = [(44, 3 + km / 80) for km in (-200, -61, -59, 0, 59, 61, 200)]  # A degree is 80 km there.
+    assert find_towns_within(towns, (44, 3), 60) == {2, 3, 4}
 
 
 @given(st.floats(41, 51), st.floats(-1, 1), st.floats(-1, 1))

@@ -232,6 +232,13 @@ class Organisation(CustomValuesModel, ClusterableModel):
         ]
         indexes = [models.Index(fields=["department", "kind"])]
 
+    def __init__(self, *values, **fields):
+        """Skip modelcluster's search for inline rows in `fields` if there are none, as for a loaded row.
+
+        It walks all the relations of the model for each instance, which doubles the cost of loading one.
+        """
+        (super() if fields else super(ClusterableModel, self)).__init__(*values, **fields)
+
     def __str__(self):
         return self.display_name or self.name
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections import defaultdict
 from dataclasses import dataclass
 from datetime import date
+from itertools import groupby
 
 from dateutil.relativedelta import relativedelta
-from django.db.models import Min, Model, QuerySet, Sum
-from django.db.models.functions import ExtractYear, TruncMonth
+from django.db.models import Model, QuerySet, Sum
 from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.formats import date_format
@@ -79,10 +79,8 @@ def get_year_period(number: int) -> MonthRange:
 
 def get_years_with_monthly_data() -> list[int]:
     """Return the years that have monthly figures, counted or entered, and the current one, latest first."""
-    days = PageVisits.objects.annotate(year=ExtractYear("day")).values_list("year", flat=True)
-    months = Downloads.objects.annotate(year=ExtractYear("month")).values_list("year", flat=True)
     entered = HistoricalFigure.objects.filter(month__gt=0).values_list("year", flat=True)
-    years = {number for queryset in (days, months, entered) for number in queryset.distinct().order_by()}
+    years = {*_sum_by_year(PageVisits, "day"), *_sum_by_year(Downloads, "month"), *entered}
     return sorted(years | {timezone.localdate().year}, reverse=True)
 
 
@@ -91,17 +89,9 @@ def get_monthly_totals(period: MonthRange) -> list[MonthTotals]:
 
     A figure entered by hand is used only where this site counted nothing for that measure and month.
     """
-    first = TruncMonth("day")
     counted = {
-        "visits": dict(
-            _filter_by_period(period, PageVisits, "day")
-            .annotate(first=first)
-            .values_list("first")
-            .annotate(Sum("count"))
-        ),
-        "downloads": dict(
-            _filter_by_period(period, Downloads, "month").values_list("month").annotate(Sum("count"))
-        ),
+        "visits": _sum_by_month(_filter_by_period(period, PageVisits, "day"), "day"),
+        "downloads": _sum_by_month(_filter_by_period(period, Downloads, "month"), "month"),
         "visitors": dict(
             _filter_by_period(period, MonthlyVisitors, "month").values_list("month", "estimate")
         ),
@@ -224,12 +214,22 @@ def _filter_by_period(period: MonthRange, model: type[Model], date_field: str) -
     return _get_rows(model).filter(**{f"{date_field}__gte": period.start, f"{date_field}__lt": period.end})
 
 
+def _sum_by_month(rows: QuerySet, date_field: str) -> dict[date, int]:
+    """Return the total of each month, by its first day and in order.
+
+    The database only groups by day, because SQLite would call Python to truncate the date of every row.
+    """
+    totals: dict[date, int] = defaultdict(int)
+    for day, total in rows.values_list(date_field).annotate(Sum("count")).order_by(date_field):
+        totals[day.replace(day=1)] += total
+    return totals
+
+
 def _sum_by_year(model: type[Model], date_field: str) -> dict[int, tuple[int, str]]:
-    counted = _get_rows(model).annotate(year=ExtractYear(date_field)).values_list("year")
-    totals = {}
-    for number, total, first in counted.annotate(Sum("count"), Min(date_field)).order_by("year"):
+    months, totals = _sum_by_month(_get_rows(model), date_field), {}
+    for number, (first, *others) in groupby(months, key=lambda month: month.year):
         partial_note = "" if totals or first.month == 1 else f"depuis {date_format(first, 'F')}"
         if number == timezone.localdate().year:
             partial_note = "en cours"
-        totals[number] = (total, partial_note)
+        totals[number] = (sum(months[month] for month in (first, *others)), partial_note)
     return totals
