@@ -188,7 +188,11 @@ class WriteToRegistrantsView(ListActionView):
     @cached_property
     def registrations(self) -> list[Registration]:
         """The listed registrations. Somebody who cancelled and registered again counts once."""
-        rows = self.get_listed_records().filter(person__isnull=False)
+        rows = (
+            self.get_listed_records()
+            .filter(person__isnull=False)
+            .prefetch_related("session__slots__trainers__person")
+        )
         return list({(row.session_id, row.person_id): row for row in rows}.values())
 
     @cached_property
