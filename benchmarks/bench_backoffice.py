@@ -13,8 +13,8 @@ Each figure is the median processor time of several whole requests, in milliseco
 machine matters little. The bare view returns two words through Django's own middleware.
 
 median_ms, p95_ms: the median and the 95th percentile of the menu. median_ratio, p95_ratio: the same over the
-bare view. home_to_median (target 2), max_to_median (target 4), slowest: for the menu and its tabs. The details
-and the editors have their own `max_to_median` and `slowest`, over the same median.
+bare view. home_to_median (target 2), max_to_median (target 4), slowest: for the menu and its tabs. The
+details and the editors have their own `max_to_median` and `slowest`, over the same median.
 """
 
 import gc
@@ -41,6 +41,7 @@ from benchmarks.measuring import SMOKE, progress
 
 ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 3))
 SIDEBAR = re.compile(r'<script id="wagtail-sidebar-props"[^>]*>(.*?)</script>', re.DOTALL)
+JOBS = ("home_overviews", "observatory.curves")
 HOME = "/admin/"
 HEADERS = {"host": "localhost"}
 
@@ -73,6 +74,7 @@ def main():
         os.environ.update(env)
         django.setup()
         user, client = sign_in()
+        run_jobs()
         groups = find_pages(user, client, sys.argv[1:])
         times, bare_ms = measure(client, [url for urls in groups.values() for url in urls])
     menu = sorted(times[url] for url in groups["menu"])
@@ -103,6 +105,16 @@ def main():
     figures = {name: round(value, 2) for name, value in figures.items()}
     apart = {name: summarise(groups[name]) for name in ("details", "editors")}
     print(json.dumps(figures | summarise(groups["menu"] + groups["tabs"]) | apart))
+
+
+def run_jobs():
+    """Run the jobs that compute figures ahead, as the worker of a running site has."""
+    from cms.ops.jobs.registry import get_jobs
+
+    for job in get_jobs():
+        if job.name in JOBS:
+            progress(f"Running the job {job.name}")
+            job.function()
 
 
 def find_pages(user, client, url_parts):

@@ -15,7 +15,8 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, field
 from enum import IntEnum
 from itertools import islice
-from typing import TYPE_CHECKING, Protocol
+from operator import methodcaller
+from typing import TYPE_CHECKING, Any
 
 from django.db.models import QuerySet
 from django.urls import reverse
@@ -74,6 +75,8 @@ class DashboardPanel:
     is_owned: bool = False
     #: The roles in charge, if the task is a colleague's. It is set by `get_panels()`.
     assigned_to: str = ""
+    #: The permission under which the panel is registered. It is set by `get_panels()`.
+    permission: str = ""
 
     @property
     def listed_urls(self) -> list[str]:
@@ -86,28 +89,24 @@ class DashboardPanel:
         return max(self.count - len(self.entries or self.lines), 0)
 
 
-class HasDetailPage(Protocol):
-    def get_backoffice_url(self) -> str: ...
-
-
 def build_panel(
     title: str,
-    records: Iterable[HasDetailPage],
+    records: Iterable[Any],
     url: str,
     is_urgent: bool = False,
     describe: Callable[..., str] = str,
+    *,
+    get_url: Callable[..., str] = methodcaller("get_backoffice_url"),
+    max_lines: int = MAX_PANEL_LINES,
 ) -> DashboardPanel:
     """Build a panel that counts records and links the first few to their detail pages.
 
-    A queryset is counted in SQL, and only the listed rows are fetched. `describe` labels each of them.
+    A queryset is counted in SQL, and only the listed rows are fetched. `describe` labels each of them, and
+    `get_url` gives its link.
     """
     rows = records if isinstance(records, QuerySet) else list(records)
     count = rows.count() if isinstance(rows, QuerySet) else len(rows)
-    lines = (
-        [(describe(record), record.get_backoffice_url()) for record in rows[:MAX_PANEL_LINES]]
-        if count
-        else []
-    )
+    lines = [(describe(record), get_url(record)) for record in rows[:max_lines]] if count else []
     return DashboardPanel(title, count, url, lines, is_urgent)
 
 
@@ -214,6 +213,7 @@ def get_panels(
                 and (panel := source.build(user))
                 and panel.count
             ):
+                panel.permission = source.permission
                 if source.permission not in own and not panel.is_owned:
                     in_charge = roles.get_roles_granted(source.permission)
                     panel.assigned_to = ", ".join(role.label for role in in_charge)

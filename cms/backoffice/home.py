@@ -1,17 +1,58 @@
-"""The back-office home page, and « Toutes les tâches », which lists the tasks that do not fit on it."""
+"""The back-office home page, and « Toutes les tâches », which lists the tasks that do not fit on it.
 
+A user's own tasks are computed at each visit. What an administrator only keeps an eye on is an `Overview`,
+which the worker computes every five minutes.
+"""
+
+from dataclasses import dataclass
+from datetime import timedelta
+
+from django.contrib.auth import get_user_model
+from django.db.models import Q
 from django.http import HttpRequest
 from django.utils import timezone
 from django.views.generic import TemplateView
+from wagtail import hooks
 from wagtail.admin.ui.components import Component
 from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 
 from cms.backoffice import dashboard, first_steps, overview, roles
-from cms.core.french import french_date
+from cms.core import precomputed
+from cms.core.french import french_date, french_time
 
 #: The panels of Wagtail that are kept for those who write pages. Its panel of pages to review is never kept,
 #: because it repeats a task.
 PAGE_EDITOR_PANELS = ("user_objects_in_workflow_moderation", "recent_edits", "locked_pages")
+
+
+@dataclass(frozen=True)
+class Overview:
+    """What the worker found for one administrator. It grants nothing: permissions are checked at each visit.
+
+    Attributes:
+        figures: The key figures, each with the permission that it needs.
+        task_permissions: The permissions of the high-priority tasks that the administrator had to see. Among
+            the tasks of colleagues, the home page only computes these, so one that is done vanishes at once.
+        has_steps: Whether the onboarding checklist was unfinished.
+    """
+
+    figures: list[tuple[str, overview.Figure]]
+    task_permissions: set[str]
+    has_steps: bool
+
+
+def store_overviews() -> None:
+    """Compute and keep the overview of each administrator."""
+    hooks.search_for_hooks()  # The apps register their tasks and figures with their hooks.
+    is_administrator = Q(is_superuser=True) | Q(groups__name=roles.Role.NETWORK_ADMINISTRATOR.label)
+    for user in get_user_model().objects.filter(is_administrator, is_active=True).distinct():
+        tasks = dashboard.get_user_panels(user, *roles.get_responsibilities(user), dashboard.Priority.HIGH)
+        found = Overview(
+            overview.get_figures(user, timezone.localdate()),
+            {task.permission for task in tasks},
+            bool(first_steps.get_steps(user)),
+        )
+        precomputed.store(f"overview:{user.pk}", found, lifetime=timedelta(minutes=15))
 
 
 class TodayPanel(Component):
@@ -36,9 +77,16 @@ class TodayPanel(Component):
         groups = [group.name for group in self.user.groups.all()]
         is_administrator = self.user.is_superuser or roles.Role.NETWORK_ADMINISTRATOR.label in groups
         today = timezone.localdate()
-        steps = first_steps.get_steps(self.user)
+        found, computed_at = (
+            precomputed.load(f"overview:{self.user.pk}") if is_administrator else (None, None)
+        )
+        figures = (
+            found.figures if found else overview.get_figures(self.user, today) if is_administrator else []
+        )
+        steps = first_steps.get_steps(self.user) if not found or found.has_steps else []
         is_dismissed = not self.shows_dismissed_steps and first_steps.is_dismissed_by(self.user)
-        panels = dashboard.get_home_panels(self.user, self.own_permissions, self.team_permissions)
+        watched = self.team_permissions & found.task_permissions if found else self.team_permissions
+        panels = dashboard.get_home_panels(self.user, self.own_permissions, watched)
         return {
             "first_name": self.user.first_name,
             "day": french_date(today, "l j F Y"),
@@ -49,7 +97,8 @@ class TodayPanel(Component):
             "are_steps_dismissed": is_dismissed,
             "dashboard_panels": panels,
             "quick_links": dashboard.get_quick_links(self.own_permissions, self.team_permissions),
-            "figures": overview.get_figures(self.user, today) if is_administrator else [],
+            "figures": [figure for permission, figure in figures if self.user.has_perm(permission)],
+            "computed_at": french_time(computed_at),
             "deadlines": overview.get_deadlines(self.user, today, panels) if is_administrator else [],
         }
 

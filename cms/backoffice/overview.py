@@ -126,10 +126,13 @@ def count_last_year(
     return Figure(label, "sur 12 mois", value, previous, url)
 
 
-def get_figures(user: AbstractUser, today: date) -> list[Figure]:
-    """Return the figures that the user may see, except those that are zero in both periods."""
-    figures = [build(today) for _, permission, build in _figures if user.has_perm(permission)]
-    return [figure for figure in figures if figure and (figure.value or figure.previous)]
+def get_figures(user: AbstractUser, today: date) -> list[tuple[str, Figure]]:
+    """Return the (permission, figure) pairs that the user may see, unless both periods count zero."""
+    return [
+        (permission, figure)
+        for _, permission, build in _figures
+        if user.has_perm(permission) and (figure := build(today)) and (figure.value or figure.previous)
+    ]
 
 
 def get_deadlines(user: AbstractUser, today: date, tasks: Iterable[DashboardPanel]) -> list[Deadline]:

@@ -1,5 +1,6 @@
-"""The nightly job that empties the trash."""
+"""The jobs that empty the trash and that prepare the home page of administrators."""
 
+from cms.backoffice.home import store_overviews
 from cms.backoffice.trash.services import purge_expired_trash
 from cms.ops.jobs.registry import periodic
 
@@ -9,3 +10,8 @@ from cms.ops.jobs.registry import periodic
 )
 def purge_trash():
     purge_expired_trash()
+
+
+periodic("home_overviews", label="Calcul des chiffres de la page d’accueil", cron="*/5 * * * *")(
+    store_overviews
+)

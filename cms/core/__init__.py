@@ -2,6 +2,6 @@
 
 The main entry points are `errors.BusinessRuleError`, the audit log (`audit.record` and the `AuditEntry`
 model), the import of each app's plug-in modules (`discovery`), the optional parts of the product (`modules`),
-rows with a validity period (`dated`), French formatting (`french`) and the cleaning of user input
-(`cleaners`).
+rows with a validity period (`dated`), French formatting (`french`), the cleaning of user input
+(`cleaners`) and the figures that the worker computes ahead (`precomputed`).
 """

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from datetime import datetime, timedelta
 from decimal import Decimal
 
 from dateutil.relativedelta import relativedelta
+from django.db.models import Max
 from django.urls import reverse
 from django.utils.functional import cached_property
 
+from cms.core import precomputed
 from cms.core.french import format_count
 from observatory.indicators import rules
 from observatory.indicators.measurements import Measurement, build_reading, get_whole_year_values
@@ -73,6 +76,30 @@ class YearMeasurements:
             for indicator_id in submission.indicator_ids:
                 requests[indicator_id][submission.organisation_id] = submission
         return requests
+
+    @property
+    def _stored_name(self) -> str:
+        """The name of the stored readings. It changes when a value of the year is recorded or corrected."""
+        last = IndicatorValue.objects.filter(year=self.year.number).aggregate(last=Max("pk"))["last"]
+        return f"indicators:{self.year.number}:{last}"
+
+    def store(self, indicators: Iterable[Indicator]) -> None:
+        """Keep the readings of the computed indicators among these, for `reuse_stored()`."""
+        precomputed.store(
+            self._stored_name,
+            {
+                item.pk: self.for_indicator(item)
+                for item in indicators
+                if (source := INDICATOR_SOURCES.get(item.code)) and source.is_stored
+            },
+            lifetime=timedelta(hours=2),
+        )
+
+    def reuse_stored(self) -> datetime | None:
+        """Take the readings that the worker stored, if any, and return their time for the screen to show."""
+        readings, computed_at = precomputed.load(self._stored_name)
+        self._read |= readings or {}
+        return computed_at
 
     def by_organisation(self, indicator: Indicator) -> dict[int, Measurement]:
         """Map each organisation id to its recorded value, or else to the value computed for it."""

@@ -159,12 +159,15 @@ def store_yearly_values(*conditions: Q) -> None:
     """Compute the indicators again for each year that a report's curves may show, and store what changed.
 
     Args:
-        conditions: They select the indicators. By default, all are computed.
+        conditions: They select the indicators. By default, all are computed, and their readings are also
+            kept for the dashboard and for the page of a report.
     """
     years = [YearMeasurements(year) for year in range(today().year - CURVE_YEARS - 2, today().year + 1)]
-    for indicator in (
-        Indicator.objects.filter(*conditions).distinct().prefetch_related("definitions", "targets")
-    ):
+    indicators = Indicator.objects.filter(*conditions).distinct().prefetch_related("definitions", "targets")
+    # This comes first, so that a value recorded meanwhile cannot be missed by readings that bear its number.
+    for measurements in () if conditions else years:
+        measurements.store(indicators)
+    for indicator in indicators:
         values = {
             str(now.year.number): [figure["value"], figure["totals_comparable"]]
             for before, now in pairwise(years)

@@ -21,6 +21,7 @@ from cms.documents.blocks import render_pdf
 from cms.documents.word import render_docx
 from observatory.indicators import services
 from observatory.indicators.curves import get_curve
+from observatory.indicators.figures import YearMeasurements
 from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Edition, Indicator
 from observatory.reports import rendering
@@ -130,6 +131,42 @@ def test_dashboard_opens_on_missed_targets_and_computes_one_year(manager):
     assert order == sorted(order)
     assert "Cibles atteintes : 1 sur 2" in read(manager, url)
     assert "120 500 (non atteinte)" in read(manager, f"{url}&tableau=1")
+
+
+def test_dashboard_dates_stored_figures_while_table_and_typed_values_are_current(manager):
+    def get_cases(**query):
+        response = manager.get(reverse("observatory_dashboard", query={"annee": 2026} | query))
+        [cases] = (
+            item
+            for item in response.context["view"].content.figures.all()
+            if item.indicator.code == "rcp.dossiers"
+        )
+        return cases.text, "Chiffres calculés à" in response.text
+
+    def add_cases(number):
+        making.deposit([(making.board(), date(2026, 3, 3), number)], date(2026, 2, 1), date(2026, 3, 31))
+
+    add_cases(12)
+    services.store_yearly_values()
+    add_cases(30)
+    assert get_cases() == ("12", True)
+    assert get_cases(tableau=1) == ("42", False)
+    assert figure("rcp.dossiers").text == "42"
+    making.value("rcp.dossiers", 2026, 50)
+    assert get_cases() == ("50", False)
+
+
+def test_report_page_dates_stored_figures_but_counts_the_accounts_at_once(manager):
+    report = making.report(2026)
+    services.store_yearly_values()
+    assert "Textes vérifiés avec les chiffres de" in read(manager, report.get_backoffice_url())
+    measurements, income = YearMeasurements(2026), Indicator.objects.get(code="finances.produits")
+    assert measurements.reuse_stored()
+    with CaptureQueriesContext(connection) as queries:
+        measurements.for_indicator(Indicator.objects.get(code="membres.nombre"))
+        assert len(queries) == 1
+        measurements.for_indicator(income)
+        assert len(queries) > 1
 
 
 def test_target_met_on_a_part_of_the_boards_is_provisional(clock):

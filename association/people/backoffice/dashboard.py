@@ -23,23 +23,23 @@ def people_without_email_panel(user: User) -> dashboard.DashboardPanel:
 
 @dashboard.register(permission="people.change_person")
 def pending_profiles_panel(user: User) -> dashboard.DashboardPanel:
-    people = Person.objects.exclude(to_confirm="").filter(public_profile__published=True)
-    return dashboard.DashboardPanel(
+    return dashboard.build_panel(
         "Fiches publiques en attente de confirmation d’identité",
-        people.count(),
+        Person.objects.exclude(to_confirm="").filter(public_profile__published=True),
         reverse("person:index", query={"lacking": "recognition"}),
-        [(str(person), person.get_backoffice_url()) for person in people[:5]],
+        max_lines=5,
     )
 
 
 @dashboard.register(permission="people.manage_roleassignment")
 def unlinked_accounts_panel(user: User) -> dashboard.DashboardPanel:
-    accounts = get_unlinked_accounts()
-    return dashboard.DashboardPanel(
+    return dashboard.build_panel(
         "Comptes sans fiche associée",
-        accounts.count(),
+        get_unlinked_accounts(),
         reverse("staff_unlinked"),
-        [(account.email, reverse("staff_unlinked")) for account in accounts[:5]],
+        describe=lambda account: account.email,
+        get_url=lambda account: reverse("staff_unlinked"),
+        max_lines=5,
     )
 
 

@@ -17,40 +17,30 @@ if TYPE_CHECKING:
 @dashboard.register(permission="outbox.resolve_message", priority=dashboard.Priority.HIGH)
 def uncertain_messages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     messages = Message.objects.filter(state=State.UNCERTAIN)
-    return dashboard.DashboardPanel(
-        "E-mails dont l’envoi est à vérifier",
-        messages.count(),
-        reverse("message:index", query={"state": State.UNCERTAIN}),
-        _get_links(messages),
-        is_urgent=True,
-    )
+    return _build_panel("E-mails dont l’envoi est à vérifier", messages, State.UNCERTAIN, is_urgent=True)
 
 
 @dashboard.register(permission="outbox.resolve_message", priority=dashboard.Priority.HIGH)
 def blocked_messages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     messages = Message.objects.blocked()
-    return dashboard.DashboardPanel(
-        "E-mails bloqués par une erreur technique",
-        messages.count(),
-        reverse("message:index", query={"state": State.QUEUED}),
-        _get_links(messages),
-        is_urgent=True,
-    )
+    return _build_panel("E-mails bloqués par une erreur technique", messages, State.QUEUED, is_urgent=True)
 
 
 @dashboard.register(permission="outbox.resolve_message")
 def rejected_messages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
-    messages = Message.objects.filter(state=State.REJECTED)
-    return dashboard.DashboardPanel(
-        "E-mails non distribués",
-        messages.count(),
-        reverse("message:index", query={"state": State.REJECTED}),
-        _get_links(messages),
+    return _build_panel(
+        "E-mails non distribués", Message.objects.filter(state=State.REJECTED), State.REJECTED
     )
 
 
-def _get_links(messages: QuerySet[Message]) -> list[tuple[str, str]]:
-    return [
-        (f"{message} ({message.address})", message.get_backoffice_url())
-        for message in messages.defer("text", "html")[:5]
-    ]
+def _build_panel(
+    title: str, messages: QuerySet[Message], state: str, is_urgent: bool = False
+) -> dashboard.DashboardPanel:
+    return dashboard.build_panel(
+        title,
+        messages.defer("text", "html"),
+        reverse("message:index", query={"state": state}),
+        is_urgent,
+        lambda message: f"{message} ({message.address})",
+        max_lines=5,
+    )

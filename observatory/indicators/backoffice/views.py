@@ -15,7 +15,7 @@ from cms.backoffice.views.inspection import CollapsedTableSection, Notice, Recor
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
-from cms.core.french import french_date
+from cms.core.french import french_date, french_time
 from observatory.indicators import inca_grid, rules
 from observatory.indicators.backoffice import actions
 from observatory.indicators.curves import get_curve
@@ -50,8 +50,8 @@ def render_source(figure: IndicatorFigure) -> str:
 class IndicatorDashboardView(reports.ReportView):
     """The dashboard of the year in the `annee` query parameter. Its export is the INCa grid.
 
-    It computes that year alone and draws the stored ones. With `tableau`, it also computes the year before,
-    to give the changes, and lists the validated versions.
+    It shows what the worker computed for that year, and draws the stored years. With `tableau`, it computes
+    that year and the one before, to give the changes, and lists the validated versions.
     """
 
     model = Indicator
@@ -95,6 +95,7 @@ class IndicatorDashboardView(reports.ReportView):
 
     def get_context_data(self, **kwargs):
         figures, is_table = self.content.figures.all(), "tableau" in self.request.GET
+        computed_at = None if is_table else self.content.figures.now.reuse_stored()
         targeted = sorted(
             (figure for figure in figures if figure.target),
             key=lambda figure: not figure.outcome.startswith("non"),
@@ -111,6 +112,7 @@ class IndicatorDashboardView(reports.ReportView):
             "years": range(today().year, today().year - YEARS_SHOWN, -1),
             "has_indicators": bool(figures),
             "is_table": is_table,
+            "computed_at": french_time(computed_at),
             "sections": self.build_table_sections() if is_table else [],
             "versions": [section for section in versions if section.rows],
             "groups": [

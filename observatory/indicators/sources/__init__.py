@@ -40,6 +40,7 @@ class IndicatorSource:
         is_dated: Whether `read` can stop on any day (Year.until). If not, an unfinished year is not compared.
         compare: Takes two Years and returns a Comparison of what they have in common, or None.
         counted_in: The code of the indicator that counts the meetings which this figure comes from.
+        is_stored: Whether the worker computes it ahead. It must not if it is typed on a page that shows it.
     """
 
     read: Callable
@@ -49,6 +50,7 @@ class IndicatorSource:
     is_dated: bool = True
     compare: Callable | None = None
     counted_in: str = ""
+    is_stored: bool = True
 
 
 def _meeting_source(name: str) -> IndicatorSource:
@@ -136,8 +138,12 @@ INDICATOR_SOURCES = {
     "formations.entreprises": IndicatorSource(
         network_output.get_industry_funding_ratio, "training_independence", is_dated=False
     ),
-    "finances.produits": IndicatorSource(network_output.get_income, "report:index", is_dated=False),
-    "finances.charges": IndicatorSource(network_output.get_spending, "report:index", is_dated=False),
+    "finances.produits": IndicatorSource(
+        network_output.get_income, "report:index", is_dated=False, is_stored=False
+    ),
+    "finances.charges": IndicatorSource(
+        network_output.get_spending, "report:index", is_dated=False, is_stored=False
+    ),
 }
 
 #: These indicators reflect the state on the day they are read, so they are recorded at the end of each year.

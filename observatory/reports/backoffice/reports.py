@@ -17,7 +17,7 @@ from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.uploaded_documents import DocumentField
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection, get_transition_buttons
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.french import format_count, french_date
+from cms.core.french import format_count, french_date, french_time
 from cms.core.rich_text import html_to_text
 from observatory.indicators.backoffice.actions import year_field
 from observatory.models import Chapter, Edition, Report
@@ -215,7 +215,11 @@ class DraftFileView(PermissionCheckedMixin, View):
 class ReportDetailView(RecordInspectView):
     @cached_property
     def content(self):
-        return EditionContent(Edition.Kind.REPORT, self.object.year)
+        """The content, with the figures that the worker stored. Drafts and versions compute their own."""
+        content = EditionContent(Edition.Kind.REPORT, self.object.year)
+        times = [year.reuse_stored() for year in (content.figures.now, content.figures.before)]
+        self.computed_at = min(filter(None, times), default=None)
+        return content
 
     @cached_property
     def edition(self) -> Edition | None:
@@ -228,16 +232,21 @@ class ReportDetailView(RecordInspectView):
         return []
 
     def get_summary(self):
+        chapters = self.content.chapters
+        checked = (
+            f" Textes vérifiés avec les chiffres de {french_time(self.computed_at)}."
+            if self.computed_at
+            else ""
+        )
         if edition := self.edition:
             published = f", publiée le {french_date(edition.published_on)}" if edition.published_on else ""
             return (
                 f"Version {edition.number} validée le {french_date(edition.frozen_on)}{published}. Les "
-                "chapitres ci-dessous ne servent plus qu’à préparer une correction."
+                f"chapitres ci-dessous ne servent plus qu’à préparer une correction.{checked}"
             )
-        chapters = self.content.chapters
         return (
             f"{format_count(sum(bool(row.text and row.written_at) for row in chapters), 'chapitre écrit')} "
-            f"sur {len(chapters)}. Les chiffres sont mis à jour automatiquement."
+            f"sur {len(chapters)}. Les chiffres sont mis à jour automatiquement.{checked}"
         )
 
     def get_notices(self):

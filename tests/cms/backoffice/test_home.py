@@ -11,7 +11,9 @@ from association.membership.services import memberships
 from association.people.models import User
 from cms.backoffice import dashboard, overview
 from cms.backoffice.dashboard import Priority
+from cms.backoffice.home import store_overviews
 from cms.backoffice.roles import Role
+from cms.core.modules import Module
 from cms.site.pages.models import NewsIndexPage, NewsPage
 from tests.cms.backoffice.forms import shown
 from tests.factories import OrganisationFactory, UserFactory, candidate, founding_texts, member
@@ -181,6 +183,59 @@ def test_key_figures_are_for_administrators_and_match_their_list(staff_client):
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
     [figure] = client.get("/admin/").context["figures"]
     assert client.get(figure.url).context["items_count"] == figure.value == 1
+
+
+def test_stored_key_figures_are_dated_and_follow_current_permissions(
+    staff_client, staff, switch_off, monkeypatch
+):
+    def get_values():
+        return [figure.value for figure in client.get("/admin/").context["figures"]]
+
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    assert "relevés à" not in home(client)
+    sent = ["first"]
+    monkeypatch.setattr(overview, "_figures", [])
+    overview.register_figure(permission="sending.view_campaign", order=1)(
+        lambda today: overview.Figure("Envois", "à ce jour", len(sent), 0, "/")
+    )
+    store_overviews()
+    sent.append("second")
+    assert get_values() == [1]
+    assert "relevés à" in home(client)
+    switch_off(Module.NEWSLETTERS)
+    assert get_values() == []
+    switch_off()
+    store_overviews()
+    assert get_values() == [2]
+    User.objects.get(pk=client.session["_auth_user_id"]).groups.set(
+        staff(Role.NEWSLETTER_MANAGER).groups.all()
+    )
+    assert get_values() == []
+
+
+def test_only_new_tasks_of_colleagues_wait_for_the_worker(staff_client, staff, monkeypatch):
+    staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    home(client)
+    theirs = ("theirs", Priority.HIGH, "membership.decide_membership", True)
+    mine = ("mine", Priority.HIGH, "privacy.decide_erasurerequest", False)
+    register_panels(monkeypatch)
+    store_overviews()
+    register_panels(monkeypatch, theirs, mine)
+    assert get_titles(client) == ["mine"]
+    assert get_titles(client, reverse("all_tasks")) == ["mine", "theirs"]
+    store_overviews()
+    assert get_titles(client) == ["mine", "theirs"]
+    register_panels(monkeypatch)  # Both are done.
+    assert get_titles(client) == []
+
+
+def test_unfinished_checklist_stays_current_after_the_worker_ran(client, switch_off):
+    client.force_login(UserFactory(is_superuser=True))
+    store_overviews()
+    done = client.get("/admin/").context["steps_done"]
+    switch_off()  # The modules are now chosen.
+    assert client.get("/admin/").context["steps_done"] == done + 1
 
 
 def test_yearly_figure_compares_two_periods_of_365_days():

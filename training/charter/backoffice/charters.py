@@ -324,15 +324,13 @@ def _build_panel(
     title: str, charters: QuerySet[FundingCharter], view_name: str = "inspect", **query: str
 ) -> dashboard.DashboardPanel:
     """Build a dashboard panel whose entries link to `view_name`, and whose list is filtered by `query`."""
-    rows = charters.select_related("course")[:MAX_PANEL_ENTRIES]
-    return dashboard.DashboardPanel(
+    return dashboard.build_panel(
         title,
-        charters.count(),
+        charters.select_related("course"),
         reverse("fundingcharter:index", query=query),
-        [
-            (charter.course.title, reverse(f"fundingcharter:{view_name}", args=[charter.pk]))
-            for charter in rows
-        ],
+        describe=lambda charter: charter.course.title,
+        get_url=lambda charter: reverse(f"fundingcharter:{view_name}", args=[charter.pk]),
+        max_lines=MAX_PANEL_ENTRIES,
     )
 
 
@@ -387,13 +385,13 @@ def undeclared_companies_panel(user: User) -> dashboard.DashboardPanel | None:
 @dashboard.register(permission="charter.review_funder")
 def funder_kinds_panel(user: User) -> dashboard.DashboardPanel:
     """List the funders for which someone else has requested a change of kind."""
-    waiting = Funder.objects.exclude(requested_kind="").exclude(asked_by=user)
-    entries = [
-        (funder.name, reverse("funder:confirmer-nature", args=[funder.pk]))
-        for funder in waiting[:MAX_PANEL_ENTRIES]
-    ]
-    return dashboard.DashboardPanel(
-        "Natures de financeurs à confirmer", waiting.count(), reverse("funder:index"), entries
+    return dashboard.build_panel(
+        "Natures de financeurs à confirmer",
+        Funder.objects.exclude(requested_kind="").exclude(asked_by=user),
+        reverse("funder:index"),
+        describe=lambda funder: funder.name,
+        get_url=lambda funder: reverse("funder:confirmer-nature", args=[funder.pk]),
+        max_lines=MAX_PANEL_ENTRIES,
     )
 
 

@@ -3,7 +3,7 @@
 import csv
 import re
 from collections.abc import Collection, Mapping
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 
 from association.records.names import normalize_with_homoglyphs
@@ -37,6 +37,7 @@ def get_main_companies() -> dict[str, str]:
     }
 
 
+@lru_cache(maxsize=2000)
 def get_usual_name(name: str) -> str:
     """Return the shipped name of a company (« MSD » for « Merck Sharp & Dohme SAS »), or else its own."""
     companies, words = get_main_companies(), get_short_name(name).split()
@@ -46,6 +47,7 @@ def get_usual_name(name: str) -> str:
     )
 
 
+@lru_cache(maxsize=2000)
 def get_short_name(name: str) -> str:
     """Return the distinctive words of a company's name, in lower case and without accents."""
     words = normalize_with_homoglyphs(name).split()

@@ -42,9 +42,9 @@ def build_pages_panel(
     **options,
 ) -> dashboard.DashboardPanel:
     """Build a panel of pages, with one query for the count and one for the first few pages."""
-    count = pages.count()
-    lines = [(get_label(page), get_page_edit_url(page)) for page in pages[:MAX_PANEL_ROWS]] if count else []
-    return dashboard.DashboardPanel(title, count, url, lines, **options)
+    return dashboard.build_panel(
+        title, pages, url, describe=get_label, get_url=get_page_edit_url, max_lines=MAX_PANEL_ROWS, **options
+    )
 
 
 @dashboard.register(permission="editorial.switch_crisis", priority=dashboard.Priority.HIGH)
