@@ -54,6 +54,10 @@ bench-people: $(VENV)/.dev ## People: listing, search and duplicate scan, at 500
 bench-registration: $(VENV)/.dev ## 200 people for 20 places, then 400 over 50 sessions, beside a view that writes a row
 	$(BENCH).bench_registration
 
+.PHONY: bench-rush
+bench-rush: $(VENV)/.dev ## 30 public pages with one confirmed sign-up a second, beside the same pages alone
+	$(BIN)/python -m benchmarks.bench_rush
+
 .PHONY: bench-sign-in
 bench-sign-in: $(VENV)/.dev ## Sign-in, sign-up and password reset for a known address, beside an unknown one
 	$(BENCH).bench_sign_in

@@ -22,7 +22,6 @@ DISCOVERED_MODULES = {
     "first_steps": "what a new network does first, on the home page of the back office (cms.backoffice)",
     "feed": "a feed in RSS and JSON (cms.site.pages.syndication.feed_items)",
     "health_checks": "what /health/ looks at (cms.ops.jobs.health)",
-    "ignored_tables": "tables no public page shows: writing there empties no cache (cms.site.page_cache)",
     "mail_kinds": "kinds of messages (cms.mail.kinds)",
     "espace_menu": "the menu and the cards of Mon espace (association.people.espace)",
     "membership_traces": "what shows that a membership was no mistake (association.membership)",

@@ -185,7 +185,7 @@ CACHES = {
     # Image renditions are not cached: their table is prefetched with the images and is as fast as the cache.
     "renditions": {"BACKEND": "django.core.cache.backends.dummy.DummyCache"},
 }
-# Valkey or Redis holds only the version of the page cache, so the site works without it.
+# Valkey or Redis holds only the versions of the page cache, so the site works without it.
 if _cache_url := env.str("CACHE_URL", default=""):
     CACHES["shared"] = get_shared_cache_config(_cache_url)
 

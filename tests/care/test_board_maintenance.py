@@ -22,7 +22,7 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.modules import Module
 from cms.mail.models import Message
-from cms.site.page_cache.sql_statements import may_change_pages
+from cms.site.page_cache.sql_statements import get_written_table
 from tests import factories
 from tests.care import making
 from tests.care.making import at, fresh
@@ -165,7 +165,8 @@ def test_yearly_confirmations_invalidate_the_page_cache_only_once(board, client)
             client.post(link, {"exact": "oui"})
         confirmations.publish_confirmations()
         confirmations.publish_confirmations()
-    assert sum(may_change_pages(query["sql"]) for query in queries) == 1
+    never_shown = (None, "membership_confirmation", "care_entryconfirmation")
+    assert sum(get_written_table(query["sql"]) not in never_shown for query in queries) == 1
     assert {fresh(tumour_board).confirmed_on for tumour_board in boards} == {date(2027, 3, 1)}
 
 

@@ -30,6 +30,7 @@ EXPECTED = {
     "observatory": {},
     "people": {},
     "registration": {"asked": 10, "confirmed": 4, "waiting": 6, "errors": 0, "oversold": 0},
+    "rush": {"stale": 0, "errors": 0},
     "sign_in": {},
     "site": {"home.served_by_nginx": True, "search.served_by_nginx": False},
     "start": {},

@@ -10,6 +10,7 @@ from training.registration.services import cancelling, changes, feedback, guests
 @periodic("registration.places", label="Places de formation à proposer", cron="*/5 * * * *")
 def expire_seat_offers() -> None:
     cancelling.expire_overdue_offers()
+    guests.release_expired_holds()
 
 
 @periodic("registration.untold", label="Inscrits à prévenir", cron="*/5 * * * *")

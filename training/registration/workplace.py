@@ -1,5 +1,6 @@
 """The workplace field of the sign-up form, which suggests the known facilities while typing."""
 
+from copy import copy
 from functools import lru_cache
 
 from django import forms
@@ -29,7 +30,7 @@ def get_facilities_by_name() -> dict[frozenset[str], dict[int, Organisation]]:
                 index.setdefault(_get_words(name), {})[facility.pk] = facility
         return index
 
-    return shared_cache.cached(f"registration.facilities.{today()}", load)
+    return shared_cache.cached(f"registration.facilities.{today()}", load, copy=False)
 
 
 def format_workplace(facility: Organisation) -> str:
@@ -44,7 +45,7 @@ def find_facility(text: str) -> Organisation | None:
     """
     matches = get_facilities_by_name().get(_get_words(text), {}) if text else {}
     facilities = [facility for facility in matches.values() if facility.parent_id not in matches]
-    return facilities[0] if len(facilities) == 1 else None
+    return copy(facilities[0]) if len(facilities) == 1 else None
 
 
 def suggest_workplaces(text: str) -> list[str]:

@@ -1,9 +1,9 @@
 """A full-page cache for visitors without a session, which never serves a stale page.
 
 Only responses marked as identical for everybody are cached: pages without view restrictions, and views
-decorated with `@cacheable()` (cms/site/pages/serving/cacheable.py). Any committed database write invalidates
-the whole cache, except writes to the tables that each app lists in its ignored_tables.py.
+decorated with `@cacheable()` (cms/site/pages/serving/cacheable.py). The tables that a page reads are noted
+while it is rendered, and a committed write to one of them invalidates it. Nothing has to be declared.
 
-`middleware` serves and stores pages, `database_writes` detects writes, `versions` invalidates the cache, and
-`files` writes pages to disk for nginx. The app has no models.
+`middleware` serves and stores pages, `database_writes` watches the SQL, `dependencies` notes what is read,
+`versions` says what has changed, and `files` writes pages to disk for nginx. The app has no models.
 """

@@ -7,8 +7,11 @@ from django.http import HttpRequest, HttpResponse, HttpResponseBase, HttpRespons
 from django.utils.cache import get_conditional_response, has_vary_header, patch_cache_control
 from django.utils.http import http_date
 
+from cms.site.page_cache import versions
+from cms.site.page_cache.dependencies import Dependencies
+
 #: The approximate memory that a cached page uses in addition to its body.
-OVERHEAD_BYTES = 2_000
+OVERHEAD_BYTES = 6_000
 #: The headers that a 304 response repeats (RFC 9110 §15.4.5).
 NOT_MODIFIED_HEADERS = (
     "Cache-Control",
@@ -25,13 +28,14 @@ class CachedPage:
     """The body and headers of a cached response.
 
     Attributes:
-        written_at: The Last-Modified time, in whole Unix seconds. It is 0 as long as a page of the previous
-            cache version could have the same value. Browsers and nginx compare this date for equality, so two
+        written_at: The Last-Modified time, in whole Unix seconds. It is 0 as long as the previous version of
+            the page could have the same value. Browsers and nginx compare this date for equality, so two
             versions must never share it.
         own_headers: The headers of the response, without Content-Length, ETag and Last-Modified.
     """
 
-    def __init__(self, response: HttpResponse) -> None:
+    def __init__(self, response: HttpResponse, dependencies: Dependencies) -> None:
+        self.dependencies = dependencies
         self.written_at = 0
         self.body = bytes(response.content)
         self.headers = {
@@ -44,14 +48,15 @@ class CachedPage:
         self.headers["ETag"] = self.etag
         self.size = len(self.body) + OVERHEAD_BYTES
 
-    def set_last_modified(self, version_opened_at: float) -> bool:
-        """Set Last-Modified once no page of the previous version can have the same value.
+    def set_last_modified(self) -> bool:
+        """Set Last-Modified once no previous version of the page can have the same value.
 
         Returns:
             Whether this call set it.
         """
         now = int(time.time())
-        if self.written_at or now <= int(version_opened_at):
+        changed_at = max(map(versions.get_start_time, filter(None, self.dependencies.snapshot.values())))
+        if self.written_at or now <= int(changed_at):
             return False
         self.written_at = now
         self.headers = self.headers | {"Last-Modified": http_date(now)}

@@ -1,21 +1,21 @@
-"""Invalidation of the page cache on database writes.
+"""Invalidation of the page cache on database writes, and the record of reads.
 
 An execute wrapper is installed on each connection as it opens, so it sees the ORM and raw SQL alike,
-including in management commands and workers. Invalidation takes two steps: the cache is suspended before a
-write becomes visible, and resumes with a new version afterwards. A transaction that is rolled back
+including in management commands and workers. Invalidation takes two steps: the written tables lose their
+version before the write becomes visible, and get a new one afterwards. A transaction that is rolled back
 invalidates nothing.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from typing import TYPE_CHECKING
 
 from django.db import connections
 from django.db.utils import InterfaceError, OperationalError
 
-from cms.site.page_cache import versions
-from cms.site.page_cache.sql_statements import may_change_pages
+from cms.site.page_cache import dependencies, versions
+from cms.site.page_cache.sql_statements import EVERYTHING, get_written_table
 
 if TYPE_CHECKING:
     from django.db.backends.base.base import BaseDatabaseWrapper
@@ -26,31 +26,35 @@ class WriteWatcher:
 
     def __init__(self, connection: BaseDatabaseWrapper) -> None:
         self.connection = connection
-        self.pending = False
+        self.pending: set[str] = set()
         self._commit, self._rollback = connection.commit, connection.rollback
         connection.commit, connection.rollback = self.commit, self.rollback
 
     def __call__(self, execute, sql, params, many, context):
-        if not may_change_pages(sql):
+        dependencies.note_statement(sql)
+        table = get_written_table(sql, params)
+        if table is None:
             return execute(sql, params, many, context)
         if self.connection.in_atomic_block or not self.connection.autocommit:
-            self.pending = True
+            self.pending.add(table)
             return execute(sql, params, many, context)
-        return self.run_with_cache_suspended(execute, sql, params, many, context)
+        return self.run_with_cache_suspended([table], execute, sql, params, many, context)
 
     def commit(self) -> None:
         if not self.pending:
             return self._commit()
-        self.pending = False
-        return self.run_with_cache_suspended(self._commit)
+        tables, self.pending = self.pending, set()
+        return self.run_with_cache_suspended(tables, self._commit)
 
     def rollback(self) -> None:
         self._rollback()
-        self.pending = False
+        self.pending = set()
 
-    def run_with_cache_suspended(self, operation: Callable, *arguments: object) -> object:
-        """Run an operation that commits a write, with the page cache suspended until it ends."""
-        marker = versions.begin_write()
+    def run_with_cache_suspended(
+        self, tables: Collection[str], operation: Callable, *arguments: object
+    ) -> object:
+        """Run an operation that commits a write, with the cache of its tables suspended until it ends."""
+        marker = versions.begin_write(tables)
         try:
             result = operation(*arguments)
         except (OperationalError, InterfaceError):
@@ -72,7 +76,12 @@ def install_write_watcher(connection: BaseDatabaseWrapper, **kwargs) -> None:
         # It goes first in the list, because Django's execute_wrapper() pops the last wrapper when it exits.
         connection.execute_wrappers.insert(0, connection.page_writes)
     else:
-        watcher.pending = False  # The uncommitted writes of the lost connection were rolled back.
+        watcher.pending = set()  # The uncommitted writes of the lost connection were rolled back.
+
+
+def get_usable_snapshot() -> versions.Snapshot:
+    """Return the current versions, or none if this thread sees data that it has not committed."""
+    return {EVERYTHING: None} if has_uncommitted_writes() else versions.get_snapshot()
 
 
 def has_uncommitted_writes() -> bool:

@@ -3,7 +3,7 @@
     PAGES_DIR/<version>/<hash of the headers>/<host>/<path>/index.html
 
 nginx reads them through PAGES_DIR/current, under the hash of the headers it was configured with. It does not
-find a page that has other headers or belongs to another version, and passes that request to Django.
+find a page that has other headers or that a write has deleted, and passes that request to Django.
 """
 
 from __future__ import annotations
@@ -15,16 +15,18 @@ import re
 import tempfile
 from collections.abc import Iterable, Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.conf import settings
 from django.http import HttpRequest
 from django.http.request import split_domain_port
 
 from cms.site.page_cache import versions
+from cms.site.page_cache.sql_statements import EVERYTHING
 
 if TYPE_CHECKING:
     from cms.site.page_cache.cached_page import CachedPage
+    from cms.site.page_cache.stores import FolderStore
 
 
 logger = logging.getLogger(__name__)
@@ -59,7 +61,7 @@ def hash_headers(headers: Mapping[str, str]) -> str:
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
-def write_page(request: HttpRequest, version: str, page: CachedPage) -> None:
+def write_page(request: HttpRequest, page: CachedPage) -> None:
     """Write an HTML page to the folder of its version, unless its URL is not one that nginx can serve."""
     host = split_domain_port(request.get_host())[0]
     if (
@@ -71,7 +73,12 @@ def write_page(request: HttpRequest, version: str, page: CachedPage) -> None:
         or versions.get_store().last_start() != settings.PAGE_CACHE_START
     ):
         return
-    parts = [version, hash_headers(page.own_headers), host, *request.path.strip("/").split("/")]
+    parts = [
+        page.dependencies.snapshot[EVERYTHING],
+        hash_headers(page.own_headers),
+        host,
+        *request.path.strip("/").split("/"),
+    ]
     try:
         folder = make_public_folders(Path(settings.PAGES_DIR), [part for part in parts if part])
         _write_atomically(folder, page)
@@ -99,7 +106,7 @@ def _write_atomically(folder: Path, page: CachedPage) -> None:
             file.write(page.body)
             os.fchmod(file.fileno(), 0o644)
         os.utime(temporary_path, (page.written_at, page.written_at))
-        Path(temporary_path).replace(folder / "index.html")
-    except OSError:
+        store = cast("FolderStore", versions.get_store())
+        store.publish(Path(temporary_path), folder / "index.html", page.dependencies)
+    finally:
         Path(temporary_path).unlink(missing_ok=True)
-        raise

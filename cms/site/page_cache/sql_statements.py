@@ -1,7 +1,15 @@
-"""Pure rules that decide whether an SQL statement may change a public page."""
+"""The rules that tell which tables an SQL statement reads or writes. In doubt, they answer too much."""
 
 import re
-from collections.abc import Collection
+from functools import cache, lru_cache
+
+from django.apps import apps
+from wagtail.models.sites import SITE_ROOT_PATHS_CACHE_KEY
+
+#: The name that stands for all tables. Every page depends on it.
+EVERYTHING = "*"
+#: The name that stands for data whose changes are not followed. What reads it is never cached.
+UNTRACKED = "?"
 
 HARMLESS_KEYWORDS = frozenset(
     [
@@ -39,38 +47,85 @@ SINGLE_COLUMN_UPDATE_PATTERN = re.compile(
     re.IGNORECASE,
 )
 
-#: The tables that no public page reads, each with the SQL verbs to ignore. Other apps add their own.
-_IGNORED_TABLES: dict[str, frozenset[str]] = {}
-#: The (table, column) pairs whose update is ignored if the statement sets no other column.
-_IGNORED_COLUMNS: set[tuple[str, str]] = set()
-ALL_WRITE_VERBS = frozenset({"INSERT", "REPLACE", "UPDATE", "DELETE"})
+WORD_PATTERN = re.compile(r"\w+")
+#: This matches the name after FROM or JOIN, unless it is a function or, as in EXTRACT(), a column's table.
+RELATION_PATTERN = re.compile(r"\b(?:FROM|JOIN)\s+[\"`]?(\w+)\b(?![\"`]?[.(])", re.IGNORECASE)
+#: This matches the name that a WITH clause gives to a subquery.
+SUBQUERY_NAME_PATTERN = re.compile(r"\b(\w+)\"?\s*(?:\([\w\s,\"]*\)\s*)?\bAS\s*(?:MATERIALIZED\s*)?\(", re.I)
+
+#: These are written at each request or every few seconds, so their writes are spared the cost of a version.
+#: A table that is listed here by mistake only costs speed.
+UNTRACKED_TABLES = frozenset(
+    {
+        "core_auditentry",
+        "django_session",
+        "django_tasks_database_dbtaskresult",
+        "jobs_lastresult",
+        "jobs_periodicjob",
+        "jobs_worker",
+        "outbox_attachment",
+        "outbox_message",
+        "outbox_messageevent",
+        "security_securityevent",
+        "usersessions_usersession",
+    }
+)
+#: Each of these columns has a version of its own: updating it alone spares the pages that do not read it.
+BUSY_COLUMNS = {"catalogue_coursesession": "registered_seats", "people_user": "last_login"}
+#: Each table that is filled from another one, with that source. SQLite's triggers fill the search index. The
+#: default cache holds rate limits and tokens, which no page shows, and Wagtail's copy of the sites' URLs.
+DERIVED_TABLES = {
+    "wagtailsearch_indexentry_fts": "wagtailsearch_indexentry",
+    "django_cache": "wagtailcore_site",
+}
 
 
-def register_ignored_tables(*tables: str, verbs: Collection[str] = ALL_WRITE_VERBS) -> None:
-    """Register tables that no page shows, so that these SQL verbs on them do not invalidate the cache."""
-    for table in tables:
-        _IGNORED_TABLES[table] = frozenset(verbs)
+@cache
+def get_tracked_names() -> frozenset[str]:
+    """Return all that has a version: the tables of the models, each busy "table.column", and EVERYTHING."""
+    tables = {model._meta.db_table for model in apps.get_models(include_auto_created=True)}
+    columns = map(".".join, BUSY_COLUMNS.items())
+    return frozenset({*tables, *columns, EVERYTHING} - UNTRACKED_TABLES - DERIVED_TABLES.keys())
 
 
-def register_ignored_column(table: str, column: str) -> None:
-    """Register a column that no page shows, so that updating it alone does not invalidate the cache."""
-    _IGNORED_COLUMNS.add((table, column))
+def get_written_table(sql: object, params: object = ()) -> str | None:
+    """Return the tracked name that a statement changes, or None if it cannot change a page.
 
-
-def may_change_pages(sql: object) -> bool:
-    """Return whether a statement may change a page. Any statement not known to be harmless may."""
+    The result is EVERYTHING for any statement or table that is not understood.
+    """
     if not isinstance(sql, str):  # SQL objects composed with the driver are used for schema changes.
-        return True
+        return EVERYTHING
     first = FIRST_WORD_PATTERN.match(sql)
-    keyword = first[1].upper() if first else ""
-    if keyword in HARMLESS_KEYWORDS:
-        return False
+    if first and first[1].upper() in HARMLESS_KEYWORDS:
+        return None
     target = WRITE_STATEMENT_PATTERN.match(sql)
-    if target is None:  # WITH… UPDATE, COPY, TRUNCATE, ALTER…
-        return True
-    if (update := SINGLE_COLUMN_UPDATE_PATTERN.match(sql)) and (
-        update["table"],
-        update["column"],
-    ) in _IGNORED_COLUMNS:
-        return False
-    return target["verb"].upper() not in _IGNORED_TABLES.get(target["table"], ())
+    if target is None or ";" in sql.rstrip("; \n"):  # WITH… UPDATE, COPY, TRUNCATE, several statements…
+        return EVERYTHING
+    table, verb = target["table"], target["verb"].upper()
+    if table == "django_cache":
+        is_site_change = verb == "DELETE" and SITE_ROOT_PATHS_CACHE_KEY in str(params)
+        return DERIVED_TABLES[table] if is_site_change else None
+    # A rendition is inserted while its page is rendered. Deleting one invalidates the pages that use it.
+    if table in UNTRACKED_TABLES or (table, verb) == ("wagtailimages_rendition", "INSERT"):
+        return None
+    if (update := SINGLE_COLUMN_UPDATE_PATTERN.match(sql)) and update["column"] == BUSY_COLUMNS.get(table):
+        return f"{table}.{update['column']}"
+    return table if table in get_tracked_names() else EVERYTHING
+
+
+@lru_cache(maxsize=512)
+def get_read_tables(sql: str) -> frozenset[str]:
+    """Return the tracked names that a statement mentions anywhere, in a join or a subquery too.
+
+    The result includes UNTRACKED if the statement reads any other table, or a view.
+    """
+    text = sql.lower()
+    words, tracked = set(WORD_PATTERN.findall(text)), get_tracked_names()
+    tables = (words & tracked) | {source for table, source in DERIVED_TABLES.items() if table in words}
+    relations = set(RELATION_PATTERN.findall(text)) - set(SUBQUERY_NAME_PATTERN.findall(text))
+    if words & UNTRACKED_TABLES or relations.difference(tracked, DERIVED_TABLES):
+        tables.add(UNTRACKED)
+    for table, column in BUSY_COLUMNS.items():
+        if table in words and (column in words or "*" in text.replace("count(*)", "")):
+            tables.add(f"{table}.{column}")
+    return frozenset(tables)

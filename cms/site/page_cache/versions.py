@@ -1,26 +1,36 @@
-"""The version of the page cache. Each database change starts a new one, which invalidates all pages.
+"""The versions of the tables, which say whether a cached page is current.
 
-`begin` is called before a write is committed, and suspends the cache: nothing is stored or served. `end` is
-called afterwards, and starts a new version. A page is stored under the version that was read before it was
-rendered, so a page rendered during a write is never served from the cache. Both stores follow this protocol:
-the folder on one machine, and the shared cache on several.
+`begin_write` is called before a write is committed, and leaves its tables without a version: no page that
+reads them is served from the cache. `end_write` is called afterwards, and gives them new, unique versions. A
+page keeps the versions that were read before it was rendered, so one that is rendered during a write never
+matches. Both stores follow this protocol: the folder on one machine, and the shared cache on several.
+
+The version of EVERYTHING is the version of the whole cache. It changes at a restart, at midnight, at a
+scheduled change, and with any SQL that is not understood.
 """
 
 from __future__ import annotations
 
 import secrets
 import time
+from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
 from functools import cache, lru_cache
-from typing import TYPE_CHECKING, TextIO
+from typing import TYPE_CHECKING, Any
 
 from django.conf import settings
 from django.utils import timezone
 from django.utils.module_loading import import_string
 
+from cms.site.page_cache.sql_statements import EVERYTHING
+
 if TYPE_CHECKING:
     from cms.site.page_cache.stores import FolderStore, SharedStore
 
+
+#: The version of each table at one moment, None during a write. One that is absent has not been written since
+#: the version of EVERYTHING began.
+Snapshot = Mapping[str, str | None]
 
 #: After this time, which is longer than any commit, the write of a dead process is considered finished.
 WRITE_TIMEOUT_SECONDS = 60
@@ -35,30 +45,33 @@ def get_store() -> FolderStore | SharedStore:
     return import_string(STORE_CLASS_PATHS[settings.PAGE_CACHE_STORE])()
 
 
-def get_current_version() -> str | None:
-    """Return the version under which pages are stored and served, or None to bypass the cache.
-
-    The result is None during a write, and when this call replaces a version that expired at midnight.
-    """
-    version = get_store().current()
+def get_snapshot() -> Snapshot:
+    """Return the current versions, after replacing that of the whole cache if it expired at midnight."""
+    snapshot = get_store().current()
+    version = snapshot[EVERYTHING]
     if version is not None and time.time() >= get_expiry_time(version):
         invalidate()
-        return None
-    return version
+        return {EVERYTHING: None}
+    return snapshot
 
 
-def begin_write() -> TextIO | str:
-    """Suspend the cache before a write. Return a marker to pass to `end`, even if the write fails."""
-    return get_store().begin()
+def get_current_version() -> str | None:
+    """Return the version of the whole cache, or None if the cache must be bypassed."""
+    return get_snapshot()[EVERYTHING]
 
 
-def end_write(marker: TextIO | str) -> None:
-    """End a write. The cache resumes with a new version once no other write is in progress."""
+def begin_write(tables: Collection[str] = (EVERYTHING,)) -> Any:
+    """Suspend the cache of some tables. Return a marker to pass to `end_write`, even if the write fails."""
+    return get_store().begin(tables)
+
+
+def end_write(marker: Any) -> None:
+    """End a write. Each of its tables gets a new version once no other write to it is in progress."""
     get_store().end(marker)
 
 
-def abandon_write(marker: TextIO | str) -> None:
-    """Give up on a write whose outcome is unknown. The cache stays suspended until its marker times out."""
+def abandon_write(marker: Any) -> None:
+    """Give up on a write whose outcome is unknown. Its tables stay suspended until its marker times out."""
     get_store().abandon(marker)
 
 

@@ -51,7 +51,7 @@ def get_public_catalogue_url() -> str:
 def get_public_session_or_404(request: HttpRequest, pk: int) -> CourseSession:
     """Return a dated session of the network that this visitor may see on the site.
 
-    The instance is shared between requests and must not be modified. The services reload it under a lock.
+    The instance comes from a cache. The services reload it under a lock.
     """
     if not get_public_catalogue_url():
         require_section_access(request, CataloguePage)

@@ -256,6 +256,11 @@ def _get_or_create_guest(
     return person
 
 
+def release_expired_holds() -> None:
+    """Clear the holds that have run out, so that cached course pages no longer offer the waiting list."""
+    SignUpRequest.objects.filter(held_until__lte=timezone.now()).update(held_until=None)
+
+
 def delete_expired_requests(now: datetime | None = None) -> None:
     """Delete the requests that were not confirmed in time, and those of anonymised or old registrations."""
     now = now or timezone.now()

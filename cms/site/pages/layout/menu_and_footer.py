@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from copy import copy
 from dataclasses import dataclass, replace
 
 from django.db.models import Q
@@ -30,7 +29,7 @@ def get_site_frame(request: HttpRequest, network: NetworkSettings) -> SiteFrame:
 
     The copy also has `place`, a string that identifies the marked items and keys the cached menu fragment.
     """
-    frame = copy(cached(f"frame of {request.get_host()}", lambda: SiteFrame(request, network)))
+    frame = cached(f"frame of {request.get_host()}", lambda: SiteFrame(request, network))
     frame.menu = [_mark_current(item, request) for item in frame.menu]
     entries = (entry for item in frame.menu for entry in (item, *item.children))
     frame.place = " ".join(f"{entry.current} {entry.url}" for entry in entries if entry.current)
@@ -90,13 +89,15 @@ class SiteFrame:
             for account in social
             if account["kind"] in names
         ]
+        self._public_ids = set(self._pages)
+        del self._pages, self._items  # Each request copies the frame.
 
     def get_public_ids(self, pages: Iterable[Page]) -> set[int]:
         """Return the ids of the public pages among these, without a query.
 
         Unlike get_public_page_ids(), this knows only the pages that the menu, footer or banner link to.
         """
-        return {page.pk for page in pages} & self._pages.keys()
+        return {page.pk for page in pages} & self._public_ids
 
     def _iter_default_menu(self, root: Page | None) -> Iterator[MenuItem]:
         """Yield the home page's children that have `show_in_menus` set, each with its own such children."""

@@ -9,9 +9,10 @@ register = template.Library()
 
 @register.simple_tag(takes_context=True)
 def shared_part(context: template.Context, name: str, place: str = "") -> str:
-    """Render a template once per host, and reuse the HTML until the database changes.
+    """Render a template once per host, and reuse the HTML until its data changes.
 
-    The template must produce the same output for every visitor.
+    The template must produce the same output for every visitor, and use no row of its context but the
+    settings and the site frame.
 
     Args:
         name: The template's name.

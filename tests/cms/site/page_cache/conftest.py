@@ -1,4 +1,5 @@
 import pytest
+from django.core.cache import caches
 
 from cms.site.page_cache import versions
 from tests.public_site import make_site
@@ -8,6 +9,14 @@ from tests.public_site import make_site
 def site(transactional_db):
     """Create the site with real commits, because uncommitted data is never cached."""
     return make_site()
+
+
+@pytest.fixture
+def shared_server(settings):
+    """Stand in for the Valkey server of several machines."""
+    backend = "django.core.cache.backends.locmem.LocMemCache"
+    settings.CACHES = settings.CACHES | {"shared": {"BACKEND": backend, "OPTIONS": {"MAX_ENTRIES": 10_000}}}
+    caches["shared"].clear()
 
 
 @pytest.fixture(autouse=True)

@@ -115,7 +115,7 @@ def test_a_scheduled_publication_is_seen_once_its_job_has_run(visit, site):
 def test_nginx_serves_stale_page_when_version_bump_is_disabled(visit, site, monkeypatch):
     """This control shows that the other tests of this file would detect a stale page."""
     wait_until_cached(visit, MISSIONS)
-    monkeypatch.setattr(database_writes, "may_change_pages", lambda sql: False)
+    monkeypatch.setattr(database_writes, "get_written_table", lambda sql, params: None)
     site.missions.title = "Nos missions à tous"
     site.missions.save_revision().publish()
     response, text = visit(MISSIONS)
@@ -151,9 +151,7 @@ def test_private_pages_errors_and_forms_are_not_cached(visit, site, pages_dir):
             assert not is_served_by_nginx(response), path
             assert "Service fermé lundi" not in text
     cached_files = sorted(
-        str(path.relative_to(pages_dir / "current"))
-        for path in pages_dir.glob("current/**/*")
-        if path.is_file()
+        str(path.relative_to(pages_dir / "current")) for path in pages_dir.glob("current/**/*.html")
     )
     assert all("/localhost/actualites/" in path for path in cached_files), cached_files
 
@@ -217,6 +215,17 @@ def test_page_rendered_during_write_is_not_cached(visit, site, pages_dir):
     assert not is_served_by_nginx(visit(MISSIONS)[0])
     versions.end_write(mark)
     assert not is_served_by_nginx(visit(MISSIONS)[0])
+
+
+def test_nginx_keeps_serving_the_pages_that_a_write_does_not_concern(visit, site):
+    add_member("Clinique des Cèdres")
+    wait_until_cached(visit, MISSIONS, "/adherents/")
+    mark = versions.begin_write([Organisation._meta.db_table])
+    assert is_served_by_nginx(visit(MISSIONS)[0])
+    assert not is_served_by_nginx(visit("/adherents/")[0])
+    versions.end_write(mark)
+    assert is_served_by_nginx(visit(MISSIONS)[0])
+    wait_until_cached(visit, "/adherents/")
 
 
 def test_static_url_never_reaches_django(visit):

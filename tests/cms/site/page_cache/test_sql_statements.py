@@ -2,22 +2,38 @@
 
 import pytest
 from django.apps import apps
-from hypothesis import given
-from hypothesis import strategies as st
+from django.db import connection
 
-from cms.site.page_cache import sql_statements
-from cms.site.page_cache.sql_statements import may_change_pages
+from cms.site.page_cache import process_cache, sql_statements
+from cms.site.page_cache.sql_statements import EVERYTHING, UNTRACKED, get_read_tables, get_written_table
+
+THEME, SESSION = "pages_theme", "catalogue_coursesession"
+SEATS = f"{SESSION}.registered_seats"
+
+
+@pytest.mark.parametrize(
+    ("sql", "table"),
+    [
+        ('INSERT INTO "pages_newspage" ("a") VALUES (%s)', "pages_newspage"),
+        ('insert or ignore into "pages_theme" values (1)', THEME),
+        ("UPDATE pages_theme SET name = 'django_session';", THEME),
+        ('UPDATE ONLY "pages_theme" SET x = 1', THEME),
+        ('DELETE FROM "wagtailimages_rendition" WHERE id = 1', "wagtailimages_rendition"),
+        (f'UPDATE "{SESSION}" SET "registered_seats" = %s WHERE id = %s', SEATS),
+        (f'UPDATE "{SESSION}" SET "registered_seats" = %s, "capacity" = %s WHERE id = %s', SESSION),
+        (f'UPDATE "{SESSION}" SET "capacity" = %s WHERE "registered_seats" = %s', SESSION),
+    ],
+)
+def test_write_names_its_table(sql, table):
+    assert get_written_table(sql) == table
 
 
 @pytest.mark.parametrize(
     "sql",
     [
-        'INSERT INTO "pages_newspage" ("a") VALUES (%s)',
-        'insert or ignore into "pages_theme" values (1)',
-        "UPDATE pages_theme SET name = 'django_session'",
-        'UPDATE ONLY "pages_theme" SET x = 1',
-        'DELETE FROM "wagtailcore_page" WHERE id = 1',
-        'DELETE FROM "wagtailimages_rendition" WHERE id = 1',
+        "DELETE FROM unknown_table",
+        'DELETE FROM "public"."pages_theme"',
+        "DELETE FROM django_session; DELETE FROM pages_theme",
         'TRUNCATE "django_session", "pages_theme"',
         'WITH moved AS (DELETE FROM "django_session") INSERT INTO pages_theme SELECT 1',
         "COPY pages_theme FROM STDIN",
@@ -25,14 +41,12 @@ from cms.site.page_cache.sql_statements import may_change_pages
         "MERGE INTO pages_theme USING x ON true",
         "/* a remark */ UPDATE pages_theme SET x = 1",
         "DO $$ BEGIN PERFORM 1; END $$",
-        'UPDATE "people_user" SET "last_login" = %s, "is_active" = %s WHERE "people_user"."id" = %s',
-        'UPDATE "people_user" SET "is_active" = %s WHERE "people_user"."last_login" = %s',
         "",
         object(),
     ],
 )
-def test_statements_that_may_change_pages(sql):
-    assert may_change_pages(sql)
+def test_statement_that_is_not_understood_changes_everything(sql):
+    assert get_written_table(sql) == EVERYTHING
 
 
 @pytest.mark.parametrize(
@@ -48,24 +62,56 @@ def test_statements_that_may_change_pages(sql):
         'UPDATE "django_session" SET expire_date = %s',
         'INSERT INTO "wagtailimages_rendition" ("image_id") VALUES (%s)',
         'DELETE FROM "outbox_message" WHERE id = 3',
-        'INSERT INTO "wagtailforms_formsubmission" ("page_id") VALUES (%s)',
-        'UPDATE "people_user" SET "last_login" = %s WHERE "people_user"."id" = %s',
     ],
 )
 def test_statements_that_cannot_change_pages(sql):
-    assert not may_change_pages(sql)
+    assert get_written_table(sql) is None
 
 
-@given(
-    verb=st.sampled_from(["INSERT INTO", "UPDATE", "DELETE FROM"]),
-    table=st.from_regex(r"[a-z_]{1,30}", fullmatch=True),
+def test_default_cache_changes_pages_only_when_wagtail_forgets_the_site_urls():
+    sql = 'DELETE FROM "django_cache" WHERE "cache_key" IN (%s)'
+    assert get_written_table(sql, [":1:attempts"]) is None
+    assert get_written_table(sql, [":2:wagtail_site_root_paths"]) == "wagtailcore_site"
+
+
+@pytest.mark.parametrize(
+    ("sql", "tables"),
+    [
+        ("SELECT 1", set()),
+        (
+            "SELECT (WITH a(id) AS (SELECT id FROM pages_theme), b AS (SELECT 1) SELECT 1 FROM a JOIN b)",
+            {THEME},
+        ),
+        ('SELECT 1 FROM "pages_theme" JOIN "auth_group" T3 ON true', {THEME, "auth_group"}),
+        ("SELECT (SELECT 1 FROM PAGES_THEME, auth_group)", {THEME, "auth_group"}),
+        ('SELECT EXTRACT(YEAR FROM U0."day") FROM "pages_theme" U0 JOIN json_each(x)', {THEME}),
+        (f'SELECT COUNT(*) FROM "{SESSION}"', {SESSION}),
+        (f'SELECT 1 FROM "{SESSION}" ORDER BY "registered_seats"', {SESSION, SEATS}),
+        (f"SELECT * FROM {SESSION}", {SESSION, SEATS}),
+        ("SELECT 1 FROM wagtailsearch_indexentry_fts", {"wagtailsearch_indexentry"}),
+        ('SELECT "value" FROM "django_cache"', {"wagtailcore_site"}),
+        ("SELECT 1 FROM pages_theme, core_auditentry", {THEME, UNTRACKED}),
+        ('SELECT 1 FROM "some_view"', {UNTRACKED}),
+    ],
 )
-def test_undeclared_table_counts_as_page_data(verb, table):
-    assert may_change_pages(f'{verb} "{table}" …') == (table not in sql_statements._IGNORED_TABLES)
+def test_read_names_all_its_tables(sql, tables):
+    assert get_read_tables(sql) == tables
 
 
-def test_ignored_tables_exist():
-    """Writes to a renamed table would silently invalidate the cache again and slow the site down."""
+def test_named_tables_exist():
     tables = {model._meta.db_table for model in apps.get_models(include_auto_created=True)}
-    outside_models = {"django_cache"}
-    assert set(sql_statements._IGNORED_TABLES) <= tables | outside_models
+    named = {*sql_statements.UNTRACKED_TABLES, *sql_statements.BUSY_COLUMNS, *process_cache.REQUEST_TABLES}
+    assert named | set(sql_statements.DERIVED_TABLES.values()) <= tables
+
+
+def test_database_writes_no_table_by_itself(db):
+    """A trigger or a cascade would change a table that no statement names. Add it to DERIVED_TABLES."""
+    queries = {
+        "sqlite": "SELECT name FROM sqlite_master WHERE (type = 'trigger' OR sql LIKE '% ON DELETE %' "
+        "OR sql LIKE '% ON UPDATE %') AND name NOT LIKE '%_wagtailsearch_indexentry_fts'",
+        "postgresql": "SELECT tgname FROM pg_trigger WHERE NOT tgisinternal UNION SELECT conname "
+        "FROM pg_constraint WHERE contype = 'f' AND (confdeltype <> 'a' OR confupdtype <> 'a')",
+    }
+    with connection.cursor() as cursor:
+        cursor.execute(queries[connection.vendor])
+        assert cursor.fetchall() == []

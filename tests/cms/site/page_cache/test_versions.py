@@ -1,12 +1,12 @@
-"""Tests of the page cache version, which changes with every committed write and nothing else."""
+"""Tests of the versions of the tables, which change with every committed write and nothing else."""
 
-import os
 import signal
 import subprocess
 import threading
 from datetime import timedelta
 
 import pytest
+from django.core.cache import caches
 from django.core.management import call_command
 from django.db import connection, transaction
 from django.db.utils import IntegrityError
@@ -14,26 +14,36 @@ from django.test import Client
 from django.utils import timezone
 
 from cms.site.page_cache import tasks, versions
-from cms.site.page_cache.stores import MARKER_KEYS, OVERFLOW_MARKER_KEY, FolderStore, SharedStore
+from cms.site.page_cache.accel_redirect import expose_to_nginx
+from cms.site.page_cache.sql_statements import EVERYTHING
+from cms.site.page_cache.stores import (
+    MARKER_KEYS,
+    OVERFLOW_MARKER_KEY,
+    VERSION_KEY_PREFIX,
+    FolderStore,
+    SharedStore,
+)
 from cms.site.pages.models import NetworkSettings, StandardPage, Theme
 from cms.site.pages.serving import scheduled_changes
 from tests import scratch
 from tests.cms.site.page_cache.servers import site_environment
 
+THEMES, NETWORK = Theme._meta.db_table, NetworkSettings._meta.db_table
+
 
 @pytest.fixture
 def moved(transactional_db):
-    """Return a function that runs a callable and reports whether the cache version changed.
+    """Return a function that runs a callable and reports whether any version changed.
 
     It also asserts that the cache is enabled before and after the call.
     """
     versions.invalidate()
 
     def run(action):
-        before = versions.get_current_version()
+        before = versions.get_snapshot()
         action()
-        after = versions.get_current_version()
-        assert None not in (before, after)
+        after = versions.get_snapshot()
+        assert None not in (*before.values(), *after.values())
         return before != after
 
     return run
@@ -75,12 +85,12 @@ def test_reads_and_session_writes_keep_version(moved):
 
 def test_version_is_unchanged_until_commit(moved):
     def write():
-        before = versions.get_current_version()
+        before = versions.get_snapshot()
         with transaction.atomic():
             theme()
             with transaction.atomic():
                 theme("B")
-            assert versions.get_current_version() == before
+            assert versions.get_snapshot() == before
 
     assert moved(write)
 
@@ -113,13 +123,16 @@ def test_failed_write_reenables_cache(moved):
     moved(refused)
 
 
-def test_no_version_during_write(moved):
-    first, second = versions.begin_write(), versions.begin_write()
-    assert versions.get_current_version() is None
+@pytest.mark.parametrize("table", [EVERYTHING, THEMES])
+def test_no_version_during_write(moved, table):
+    first, second = versions.begin_write([table]), versions.begin_write([table])
+    assert versions.get_snapshot()[table] is None
     versions.end_write(first)
-    assert versions.get_current_version() is None
+    assert versions.get_snapshot()[table] is None
+    versions.invalidate()
+    assert versions.get_snapshot()[table] is None
     versions.end_write(second)
-    assert versions.get_current_version() is not None
+    assert versions.get_snapshot()[table] is not None
 
 
 def test_writes_from_another_process_bump_version(moved, tmp_path):
@@ -128,9 +141,9 @@ def test_writes_from_another_process_bump_version(moved, tmp_path):
     writer = scratch.python("-m", "tests.cms.site.page_cache.drill", "write", "20", env=env)
     seen = {}
     while writer.poll() is None:
-        version = versions.get_current_version()
+        version = versions.get_snapshot().get(NETWORK)
         name = NetworkSettings.objects.get().name
-        if version is not None and versions.get_current_version() == version:
+        if version is not None and versions.get_snapshot().get(NETWORK) == version:
             # Reads made under the same version must return the same data.
             assert seen.setdefault(version, name) == name
     assert writer.returncode == 0
@@ -138,42 +151,30 @@ def test_writes_from_another_process_bump_version(moved, tmp_path):
     assert NetworkSettings.objects.get().name == "Nom 19"
 
 
-def test_process_killed_after_commit_leaves_no_stale_page(moved, tmp_path):
+def test_process_killed_after_commit_leaves_no_stale_page(moved, tmp_path, monkeypatch):
     NetworkSettings.objects.create()
-    before = versions.get_current_version()
+    before = versions.get_snapshot()[NETWORK]
     env = site_environment(tmp_path, 8000)
     process = scratch.python("-m", "tests.cms.site.page_cache.drill", "die", env=env)
     assert process.wait(timeout=60) == -signal.SIGKILL
     assert NetworkSettings.objects.get().name == "Nom d’un mourant"
-    assert versions.get_current_version() is None  # The cache is disabled, so every request reaches Django.
-    theme()  # Other writes do not re-enable it.
-    assert versions.get_current_version() is None
-    expire_pending_writes(tmp_path / "pages")
-    versions.get_current_version()
-    assert versions.get_current_version() not in (None, before)
+    assert versions.get_snapshot()[NETWORK] is None  # Every page that reads the table is rendered.
+    NetworkSettings.objects.update(name="Autre nom")  # Other writes do not end that.
+    assert versions.get_snapshot()[NETWORK] is None
+    monkeypatch.setattr(versions, "WRITE_TIMEOUT_SECONDS", 0)
+    assert versions.get_snapshot()[NETWORK] not in (None, before)
 
 
-def test_cache_stays_disabled_while_slow_writer_is_alive(moved, tmp_path):
+def test_cache_stays_disabled_while_slow_writer_is_alive(moved, tmp_path, monkeypatch):
     env = site_environment(tmp_path, 8000)
     writer = scratch.python("-m", "tests.cms.site.page_cache.drill", "hold", env=env, stdout=subprocess.PIPE)
     assert writer.stdout.readline() == b"held\n"
-    expire_pending_writes(tmp_path / "pages")
-    versions.get_current_version()
+    monkeypatch.setattr(versions, "WRITE_TIMEOUT_SECONDS", 0)
     theme()
     assert versions.get_current_version() is None
     writer.kill()
     writer.communicate()
-    expire_pending_writes(tmp_path / "pages")
-    versions.get_current_version()
     assert versions.get_current_version() is not None
-
-
-def expire_pending_writes(pages_dir):
-    """Simulate the delay after which a dead process's pending write counts as finished."""
-    past = timezone.now().timestamp() - versions.WRITE_TIMEOUT_SECONDS - 1
-    for marker in (pages_dir / "changes").iterdir():
-        os.utime(marker, (past, past))
-    os.utime(pages_dir / "current", (past, past), follow_symlinks=False)
 
 
 def test_restart_invalidates_cache(moved):
@@ -184,13 +185,29 @@ def test_restart_invalidates_cache(moved):
     assert moved(lambda: store.register_start(""))  # A manual start has no identifier.
 
 
-def test_cache_directory_can_be_emptied_at_any_time(moved, tmp_path):
+def test_lost_or_damaged_versions_are_replaced(tmp_path):
     store = FolderStore(tmp_path / "elsewhere")
-    assert store.current() is None
-    assert store.current() is not None
-    (tmp_path / "elsewhere" / "current").unlink()
-    store.current()
-    assert store.current() is not None
+    seen = [store.current()[EVERYTHING]]
+    store.state_path.unlink()
+    seen.append(store.current()[EVERYTHING])
+    store.state_path.write_text(store.state_path.read_text().replace("{}", '{"":[]}'))
+    seen.append(store.current()[EVERYTHING])
+    assert len(set(seen) - {None}) == 3
+    assert store.link.readlink().name == seen[-1]
+
+
+def test_link_for_nginx_follows_a_replaced_file_and_expires(settings, rf, tmp_path, pages_dir, monkeypatch):
+    settings.PAGE_FILES = True
+    request, path = rf.get("/", headers={"X-Sends-Files": "yes"}), tmp_path / "rapport.pdf"
+    for text in ("first", "second"):
+        path.unlink(missing_ok=True)
+        path.write_text(text)
+        link = pages_dir / expose_to_nginx(request, path).split("/", 2)[2]
+        versions.get_store().sweep()
+        assert link.read_text() == text
+    monkeypatch.setattr(versions, "WRITE_TIMEOUT_SECONDS", -1)
+    versions.get_store().sweep()
+    assert not link.exists()
 
 
 def test_old_versions_are_deleted_from_disk(moved, pages_dir):
@@ -198,7 +215,7 @@ def test_old_versions_are_deleted_from_disk(moved, pages_dir):
     (old / "page").mkdir(parents=True)
     tasks.expire_cached_pages()
     assert old.exists()
-    theme()
+    versions.invalidate()
     tasks.expire_cached_pages()
     assert not old.exists()
 
@@ -228,11 +245,11 @@ def test_flush_command_bumps_version(moved):
 def test_version_changes_on_commit_without_autocommit(moved):
     connection.set_autocommit(False)
     try:
-        before = versions.get_current_version()
+        before = versions.get_snapshot()
         theme()
-        assert versions.get_current_version() == before
+        assert versions.get_snapshot() == before
         connection.commit()
-        assert versions.get_current_version() != before
+        assert versions.get_snapshot() != before
     finally:
         connection.rollback()  # PostgreSQL cannot enable autocommit inside a transaction.
         connection.set_autocommit(True)
@@ -246,53 +263,52 @@ def test_page_write_bumps_version(moved, site):
 class TestShared:
     """Tests of SharedStore, which keeps the version in a cache shared by several machines."""
 
-    @pytest.fixture(autouse=True)
-    def caches(self, settings, tmp_path):
-        backend = "django.core.cache.backends.filebased.FileBasedCache"
-        settings.CACHES = settings.CACHES | {"shared": {"BACKEND": backend, "LOCATION": tmp_path / "cache"}}
-
     @pytest.fixture
-    def machines(self):
-        return SharedStore(), SharedStore()
+    def machines(self, shared_server):
+        here, there = SharedStore(), SharedStore()
+        here.current()
+        return here, there
 
     def test_each_machine_sees_writes_of_the_other(self, machines):
         here, there = machines
-        here.current()
         before = there.current()
-        assert before == here.current() is not None
-        marker = here.begin()
-        assert there.current() is None
-        other_marker = there.begin()
+        assert before == here.current()
+        marker = here.begin([THEMES])
+        assert there.current() == before | {THEMES: None}
+        other_marker = there.begin([THEMES])
         here.end(marker)
-        assert here.current() is None
+        assert here.current()[THEMES] is None
         there.end(other_marker)
-        assert here.current() == there.current() not in (None, before)
+        assert here.current()[THEMES] == there.current()[THEMES] not in (None, before[THEMES])
 
     def test_unfinished_write_bumps_version_after_timeout(self, machines, monkeypatch):
         here, there = machines
-        here.current()
-        before = there.current()
+        before = there.current()[THEMES]
         monkeypatch.setattr(versions, "WRITE_TIMEOUT_SECONDS", 0.5)
-        here.begin()
-        assert there.current() is None
+        here.begin([THEMES])
+        assert there.current()[THEMES] is None
         threading.Event().wait(0.6)
-        assert there.current() not in (None, before)
+        assert there.current()[THEMES] not in (None, before)
 
-    def test_marker_overflow_keeps_cache_disabled(self, machines, monkeypatch):
+    def test_marker_overflow_keeps_cache_disabled(self, machines):
         here, there = machines
-        monkeypatch.setattr(versions, "WRITE_TIMEOUT_SECONDS", 5)
-        markers = [here.begin() for _ in range(len(MARKER_KEYS) + 1)]
-        assert markers[-1] == OVERFLOW_MARKER_KEY
+        markers = [here.begin([THEMES]) for _ in range(len(MARKER_KEYS) + 1)]
+        assert markers[-1][0] == OVERFLOW_MARKER_KEY
         for marker in markers:
             here.end(marker)
-        assert there.current() is None
+        assert there.current()[EVERYTHING] is None
 
     def test_cleared_cache_gets_new_version(self, machines):
-        from django.core.cache import caches
-
         here, there = machines
-        here.current()
-        before = here.current()
+        before = here.current()[EVERYTHING]
         caches["shared"].clear()
         there.current()
-        assert here.current() not in (None, before)
+        assert here.current()[EVERYTHING] not in (None, before)
+
+    def test_evicted_version_of_a_table_is_replaced(self, machines):
+        here, there = machines
+        before = there.current()[THEMES]
+        here.end(here.begin([THEMES]))
+        caches["shared"].delete(VERSION_KEY_PREFIX + THEMES)
+        assert there.current()[EVERYTHING] is None
+        assert there.current()[THEMES] not in (None, before)

@@ -10,7 +10,7 @@ from django.core.management import call_command
 from django.db import transaction
 from django.test import Client
 from django.utils import timezone
-from wagtail.models import PageViewRestriction
+from wagtail.models import PageViewRestriction, Site
 
 from association.organisations.models import Organisation
 from association.people.models import User
@@ -126,7 +126,7 @@ def test_session_and_cache_writes_keep_cached_pages(visit):
 
 def test_page_is_stale_when_version_bump_is_disabled(site, visit, monkeypatch):
     """Control test: it shows that the tests above can detect a stale page."""
-    monkeypatch.setattr(database_writes, "may_change_pages", lambda sql: False)
+    monkeypatch.setattr(database_writes, "get_written_table", lambda sql, params: None)
     visit("/le-reseau/missions/")
     publish_title(site.missions, "Nos missions à tous")
     assert "Nos missions à tous" not in visit("/le-reseau/missions/")[0].text
@@ -266,10 +266,22 @@ def test_other_host_is_not_served_from_cache(visit):
     assert visit(NEWS, HTTP_HOST="autre.invalid")[1] > 0
 
 
-def test_account_created_by_command_invalidates_cache(visit):
-    visit(NEWS)
+def test_write_invalidates_only_the_pages_that_read_its_table(visit):
+    add_member("Clinique des Cèdres")
+    for path in (NEWS, "/adherents/"):
+        visit(path)
     User.objects.create_user("quelquun@exemple.invalid", "un mot de passe")
-    assert visit(NEWS)[1] > 0
+    Organisation.objects.update(display_name="Clinique des Tilleuls")
+    assert visit(NEWS)[1] == 0
+    assert visit("/adherents/")[1] > 0
+
+
+def test_new_host_name_appears_although_wagtail_caches_it(visit):
+    visit(f"{NEWS}flux.rss")
+    wagtail_site = Site.objects.get()
+    wagtail_site.hostname = "nouveau.invalid"
+    wagtail_site.save()
+    assert "nouveau.invalid" in visit(f"{NEWS}flux.rss")[0].text
 
 
 def test_leading_zeros_create_no_extra_cache_file():
