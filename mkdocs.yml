@@ -52,6 +52,7 @@ nav:
   - Development:
       - CONTRIBUTING.md
       - docs/architecture.md
+      - docs/drill.md
       - Design decisions:
           - Dependencies: docs/decisions.md
           - Platform: docs/decisions/platform.md

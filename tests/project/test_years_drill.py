@@ -1,0 +1,70 @@
+"""The engine of the two-year drill: one short seed, and the faults that it must notice."""
+
+import json
+import logging
+import subprocess
+
+import pytest
+from django.test import Client
+
+from benchmarks.years_drill.background import Background, ErrorLog
+from benchmarks.years_drill.kinds import find_kinds
+from cms.backoffice.roles import Role
+from cms.backoffice.viewsets import RecordViewSet
+from cms.mail import transports
+from cms.ops.jobs import registry
+from cms.site.page_cache.middleware import PageCacheMiddleware
+from tests import scratch
+from tests.project.routes import routes
+
+
+def fail(*args, **kwargs):
+    raise ZeroDivisionError
+
+
+@pytest.fixture
+def violations(db):
+    """The kinds of violation that the drill reads in the log."""
+    kinds = []
+    handler = ErrorLog(lambda kind, detail: kinds.append(kind))
+    logging.getLogger().addHandler(handler)
+    yield kinds
+    logging.getLogger().removeHandler(handler)
+
+
+@pytest.mark.slow
+def test_short_seed_finds_no_violation(tmp_path):
+    arguments = ("-m", "benchmarks.years_drill", "--months", "1", "--actions", "10")
+    with scratch.python(*arguments, env=scratch.environment(tmp_path, ""), stdout=subprocess.PIPE) as process:
+        output = process.communicate(timeout=900)[0].decode()
+    figures = json.loads(output.splitlines()[-1])
+    assert (process.returncode, figures["violations"]) == (0, 0), output
+    assert figures["actions"] >= figures["action_kinds"] >= 10
+
+
+def test_server_error_is_a_violation(violations, monkeypatch, caplog):
+    monkeypatch.setattr(PageCacheMiddleware, "get_cache_key", fail)
+    with caplog.at_level(logging.ERROR, "django.request"):
+        Client(raise_request_exception=False).get("/")
+    assert violations == ["server error: ZeroDivisionError in tests/project/test_years_drill.py, fail()"]
+
+
+def test_failed_job_is_a_violation(violations, monkeypatch):
+    monkeypatch.setattr(registry, "_jobs", {"a": registry.JobDefinition("a", "Tâche", "* * * * *", fail)})
+    monkeypatch.setattr(transports, "SmtpTransport", transports.SmtpTransport)  # The drill replaces it.
+    Background([]).run_due_jobs(with_slow_jobs=False)
+    assert violations == ["failure: ZeroDivisionError in tests/project/test_years_drill.py, fail()"]
+
+
+def test_every_transition_of_a_viewset_is_a_kind_of_action():
+    kinds = find_kinds()
+    viewsets = {getattr(route.view, "view_initkwargs", {}).get("viewset") for route in routes()}
+    transitions = {
+        viewset.get_url_name(transition.slug)
+        for viewset in viewsets
+        if isinstance(viewset, RecordViewSet)
+        for transition in viewset.transitions
+    }
+    assert {"invoice:avoir"} < transitions < set(kinds)
+    assert Role.ACCOUNTANT in kinds["invoice:avoir"].roles
+    assert Role.COMMUNICATION_OFFICER not in kinds["invoice:avoir"].roles
