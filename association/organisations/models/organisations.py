@@ -219,7 +219,9 @@ class Organisation(CustomValuesModel, ClusterableModel):
             ),
             models.CheckConstraint(
                 condition=models.Q(latitude__isnull=True, longitude__isnull=True)
-                | models.Q(latitude__range=(-90, 90), longitude__range=(-180, 180)),
+                # A comparison with NULL is unknown, which a constraint lets through.
+                | models.Q(latitude__isnull=False, longitude__isnull=False)
+                & models.Q(latitude__range=(-90, 90), longitude__range=(-180, 180)),
                 name="organisation_position_whole_and_in_range",
                 violation_error_message="Indiquez à la fois la latitude et la longitude, en degrés.",
             ),

@@ -65,6 +65,13 @@ def test_detail_shows_address_sites_and_memberships(staffer):
     assert "15 mars 2024" in page
 
 
+@pytest.mark.parametrize("coordinate", ["latitude", "longitude"])
+def test_half_a_position_is_refused(staffer, coordinate):
+    url = reverse("organisation:edit", args=[OrganisationFactory().pk])
+    response = staffer.post(url, edit_data(staffer, url, **{coordinate: "4"}))
+    assert "Indiquez à la fois la latitude et la longitude" in shown(response)
+
+
 def test_application_is_offered_only_when_eligible(staffer):
     label = "Enregistrer une candidature"
     parent = OrganisationFactory()
