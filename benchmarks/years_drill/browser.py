@@ -24,7 +24,7 @@ PASSWORD = "sept hérons sur la berge, un matin"
 IDLE_TIME = timedelta(hours=12)
 MAX_REDIRECTS = 10
 #: How many times a form is sent before giving up.
-MAX_ATTEMPTS = 4
+MAX_ATTEMPTS = 5
 
 
 class Browser:
@@ -77,11 +77,12 @@ class Browser:
         pressed = button if isinstance(button, Button) else form.find_button(label)
         pressed = pressed or Button("", form.action, {})
         filler = Filler(self.drill.values, overrides, optional)
+        origin = form.page
         if fill:
             filler.fill(form)
         for _ in range(MAX_ATTEMPTS):
             data = pressed.data | filler.get_data(form)
-            page = self._post(pressed.action, data, pressed.data | filler.get_typed(form), form.page)
+            page = self._post(pressed.action, data, pressed.data | filler.get_typed(), origin)
             if not page.errors:
                 return page
             form = next((again for again in page.forms if again.action == form.action), form)

@@ -19,8 +19,9 @@ from django.db import connection
 from django.test.client import ClientHandler
 from django.utils import timezone
 
-from association.people.models import User
+from association.people.models import Person, User
 from association.people.services import staff
+from association.people.services.public_profiles import confirm_identity
 from benchmarks.years_drill.background import Background, ErrorLog, Mail, locate
 from benchmarks.years_drill.browser import PASSWORD, Browser
 from benchmarks.years_drill.kinds import SUPERUSER, find_kinds
@@ -153,6 +154,8 @@ class Drill:
         EmailAddress.objects.create(user=user, email=email, verified=True, primary=True)
         if role != SUPERUSER:
             staff.grant_role(user=user, role=role, by=None)
+        for person in Person.objects.filter(user=user, to_confirm=Person.ToConfirm.IDENTITY):
+            confirm_identity(person=person)
         self._staff[role] = user
         self.note(f"{email} is hired as {role}")
         return user

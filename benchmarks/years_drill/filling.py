@@ -19,7 +19,7 @@ from benchmarks.years_drill.values import Values
 
 #: The texts that suit a field, by a pattern of its name and label. The first that the field accepts is typed.
 TEXTS: list[tuple[str, Callable[[Values], object]]] = [
-    ("e-?mail|adresses", Values.email),
+    ("e-?mail|courriel|adresses", Values.email),
     ("first_name|prénom", Values.first_name),
     ("last_name", Values.last_name),
     ("siret", Values.siret),
@@ -29,6 +29,7 @@ TEXTS: list[tuple[str, Callable[[Values], object]]] = [
     ("phone", Values.phone),
     ("url|website|link", Values.url),
     ("post(al_)?code", lambda values: "21000"),
+    ("city|town", lambda values: "Dijon"),
     ("iban", lambda values: "FR7630006000011234567890189"),
     ("bic", lambda values: "AGRIFRPP"),
     ("password", lambda values: f"un long secret, {values.last_name()}"),
@@ -126,11 +127,14 @@ class Filler:
     def __init__(self, values: Values, overrides: Mapping[str, Any], optional: float) -> None:
         self.values, self.random, self.overrides, self.optional = values, values.random, overrides, optional
         self.invented: dict[str, Any] = {}
+        #: The first values of the fields that were filled without need.
+        self.extras: dict[str, list[str]] = {}
+        self.errors: dict[str, str] = {}
         self.attempt = 0
         #: The models of the required fields that have nothing to choose from.
         self.lacking: list[type[Model]] = []
 
-    def get_typed(self, form: Form) -> dict[str, Any]:
+    def get_typed(self) -> dict[str, Any]:
         """Return the values that differ from those that the form came with, as a step shows them."""
         typed = {name: encode(value) for name, value in {**self.invented, **self.overrides}.items()}
         return {name: items[0] if len(items) == 1 else items for name, items in typed.items()}
@@ -162,37 +166,43 @@ class Filler:
                 form.add_row(prefix)
         for control in self._get_free_controls(form):
             chance = self.optional if control.is_empty or control.options else self.optional / 3
-            if self._is_missing(control) or self.random.random() < chance:
+            if self._is_missing(control):
+                self._invent(control)
+            elif self.random.random() < chance:
+                self.extras[control.name] = control.values
                 self._invent(control)
 
     def correct(self, form: Form) -> bool:
         """Change what the site may have refused in the form that it shows again. Return False if nothing."""
         self.attempt += 1
+        self.errors = form.page.field_errors
         before, controls = dict(self.invented), self._get_free_controls(form)
-        errors = form.page.field_errors
-        blamed = [control for control in controls if re.sub(r"_\d$", "", control.name) in errors]
-        blamed += [control for control in controls if control.name in errors and control not in blamed]
+        blamed = [control for control in controls if self._get_error(control)]
+        if self.attempt == 2 and self.extras:  # Optional fields often go together: leave them all alone.
+            for control in controls:
+                if not control.is_required and control.name in self.invented:
+                    self.invented[control.name] = self.extras.get(control.name, "")
+            blamed = [control for control in blamed if control.is_required]
+        elif not blamed:
+            blamed = [control for control in controls if self._may_be_at_fault(control)]
         for control in blamed:
             if control.is_required or control.is_empty or self.random.random() < 0.4:
                 self._invent(control)
             else:
                 self.invented[control.name] = None if control.options else ""
-        if not blamed or self.attempt > 1:
-            self._try_otherwise([control for control in controls if control not in blamed], bool(blamed))
         return self.invented != before
 
-    def _try_otherwise(self, controls: list[Control], is_field_blamed: bool) -> None:
-        """Draw the choices again, with all the optional fields one time and without any the next."""
-        for control in controls:
-            if control.is_required:
-                may_change = self.optional and not is_field_blamed and self.random.random() < 0.5
-                if control.name in self.invented or may_change:
-                    self._invent(control)
-            elif self.attempt == 2:
-                if control.name in self.invented:
-                    self.invented[control.name] = None if control.options else ""
-            elif control.is_empty and not is_field_blamed and (self.optional or control.type == "checkbox"):
-                self._invent(control)
+    def _get_error(self, control: Control) -> str:
+        """Return the error of a field. An input named "date_0" is a part of the field "date"."""
+        return self.errors.get(control.name) or self.errors.get(re.sub(r"_\d$", "", control.name), "")
+
+    def _may_be_at_fault(self, control: Control) -> bool:
+        """Guess whether a field is behind an error that names none."""
+        if control.name in self.invented:
+            return control.is_required or self.random.random() < 0.5
+        if self.optional:
+            return self.random.random() < 0.5
+        return control.type == "checkbox" and control.is_empty and "confirm" in control.name
 
     def _get_free_controls(self, form: Form) -> list[Control]:
         return [
@@ -249,20 +259,21 @@ class Filler:
             yield self.random.choice(options)
 
     def _propose_files(self, control: Control) -> Iterator[Upload]:
-        values, accepted = self.values, control.element.get("accept", "")
+        values, accepted = self.values, f"{control.element.get('accept')} {self._get_error(control)}".lower()
         makers = {
             "pdf": values.pdf,
             "docx": values.word_file,
             "csv": values.spreadsheet,
+            "xml": values.wordpress_export,
             "png": values.image,
         }
-        kinds = self.random.sample(list(makers), len(makers)) if self.attempt else list(makers)
-        for kind in sorted(kinds, key=lambda kind: kind not in accepted):
+        for kind in sorted(makers, key=lambda kind: kind not in accepted):
             yield makers[kind]()
 
     def _propose_texts(self, control: Control) -> Iterator[object]:
         bound = control.bound
-        description = f"{control.name} {control.type} {bound.label if bound is not None else ''}".lower()
+        label = bound.label if bound is not None else ""
+        description = f"{control.name} {control.type} {label} {self._get_error(control)}".lower()
         if bound is not None and "confirm" in control.name:  # It names the word to type.
             yield from re.findall(r"\b[A-Z]{5,}\b", f"{bound.label} {bound.help_text}")
         yield from (make(self.values) for pattern, make in TEXTS if re.search(pattern, description))

@@ -13,7 +13,7 @@ from benchmarks.years_drill.pages import Page
 from tests.project.routes import routes
 
 #: Signing in is the business of `Browser`, and the rest is not for people.
-IGNORED_PATHS = ("/admin/", "/compte/", "/espace/", "/api/", "/static/", "/media/", "/_util/")
+IGNORED_PATHS = ("/admin/", "/compte/", "/espace/", "/api/", "/static/", "/media/", "/_util/", "/helloasso/")
 #: How many forms in a row one visitor fills.
 MAX_FORMS = 3
 

@@ -14,6 +14,7 @@ from stdnum import luhn
 
 from benchmarks.years_drill.pages import Upload
 from tests.images import png
+from tests.wordpress_export import make_export, make_item
 
 FIRST_NAMES = ("Anne", "Benoît", "Chloé", "Driss", "Élise", "Farid", "Gaëlle", "Hugo", "Inès", "Jean-Luc")
 #: Three of these make a last name that nobody else has, and that no other text contains.
@@ -92,6 +93,10 @@ class Values:
 
     def word_file(self) -> Upload:
         return Upload(f"{self.code()}.docx", _build_word_file())
+
+    def wordpress_export(self) -> Upload:
+        post = make_item(next(self._numbers), self.title(), f"/{self.code()}/", f"<p>{self.sentence()}</p>")
+        return Upload(f"{self.code()}.xml", make_export([post]).read())
 
     def spreadsheet(self) -> Upload:
         rows = [("Prénom", "Nom", "E-mail"), self.person(), self.person()]
