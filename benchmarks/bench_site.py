@@ -4,7 +4,7 @@
 
 On the demonstration's own site, SQLite, gunicorn as in production (gunicorn.conf.py), eight connections.
 Samples of all contenders are interleaved in one run; each figure is the median of BENCH_ROUNDS (3) samples of
-BENCH_SECONDS (1). Compare ratios, not figures of two machines.
+BENCH_SECONDS (1), or twice that for an uncached page. Compare ratios, not figures of two machines.
 
 An uncached page reads and renders all its own content at each request. Only what every page shares (the site,
 its settings, menu, footer and sections) and the number of members come from the process cache: after a
@@ -114,13 +114,19 @@ def measure(contenders, pages):
         for page, (path, _) in pages.items():
             progress(f"Round {number} of {ROUNDS}: {page}")
             for name, port in contenders.items():
-                samples[page][name].append(serving.load(port, "/" if name == "hello" else path, SECONDS))
-                # The requests that are still queued when a sample ends would slow down the next contender.
-                serving.fetch(port, "/" if name == "hello" else path)
+                seconds = 2 * SECONDS if name == "uncached" else SECONDS
+                samples[page][name].append(take_sample(port, "/" if name == "hello" else path, seconds))
     return {
         page: compare(samples[page], queries) | {"served_by_nginx": is_file(contenders["proxied"], path)}
         for page, (path, queries) in pages.items()
     }
+
+
+def take_sample(port, path, seconds):
+    """Load-test a page, again and for longer if a busy machine has answered nothing in that time."""
+    sample = serving.load(port, path, seconds)
+    serving.fetch(port, path)  # The requests that are still queued would slow down the next contender.
+    return sample if sample.rps else take_sample(port, path, 2 * seconds)
 
 
 def is_file(port, path):
