@@ -7,7 +7,7 @@ help-benchmarks:
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-20s %s\n", $$1, $$2}' benchmarks/benchmarks.mk
 
 .PHONY: bench-backoffice
-bench-backoffice: $(VENV)/.dev ## Every entry of the back-office menu on the demonstration, beside a bare view
+bench-backoffice: $(VENV)/.dev ## Every screen of the back-office menu, the largest records and two editors, beside the median
 	$(BIN)/python -m benchmarks.bench_backoffice
 
 .PHONY: bench-backup
