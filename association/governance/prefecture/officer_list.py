@@ -23,6 +23,7 @@ class ListedOfficer:
     person: Person
     details: OfficerDetails
     offices: list[str] = field(default_factory=list)
+    body_ids: set[int] = field(default_factory=set)
 
     @property
     def is_complete(self) -> bool:
@@ -43,9 +44,11 @@ def get_officers() -> list[ListedOfficer]:
         details = getattr(person, "officer_details", None) or OfficerDetails(
             person=person, profession=str(next(professions, ""))[:120]
         )
-        officers.setdefault(person.pk, ListedOfficer(person, details)).offices.append(
-            describe_office(mandate.seat)
-        )
+        officer = officers.setdefault(person.pk, ListedOfficer(person, details))
+        # Offices come first, and whoever holds one in a body is a member of it.
+        if mandate.seat.office or mandate.seat.body_id not in officer.body_ids:
+            officer.offices.append(describe_office(mandate.seat))
+        officer.body_ids.add(mandate.seat.body_id)
     return list(officers.values())
 
 

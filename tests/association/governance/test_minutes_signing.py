@@ -8,6 +8,7 @@ from django.core.files.base import ContentFile
 from django.urls import reverse
 from django.utils import timezone
 
+from association.governance.meetings.backoffice.approvals import get_approval_notices
 from association.governance.meetings.services import (
     approvals,
     attendance,
@@ -230,6 +231,16 @@ def test_approved_minutes_are_signed_only_as_they_were_voted(meeting):
         sign(meeting, "minutes")
     meeting = minutes.attach_signed_minutes(meeting=meeting, signed=ContentFile(b"%PDF-1.7 scan"))
     assert meeting.register_entry.record["minutes"] == file_hash(b"%PDF-1.7 scan")
+
+
+def test_voted_minutes_of_version_1_0_say_how_to_sign_instead_of_offering_a_link(meeting):
+    hold_next(meeting)
+    assert not get_refusal(approvals.check_awaits_signers, reload_meeting(meeting))
+    Meeting.objects.update(minutes_hash="")
+    meeting = reload_meeting(meeting)
+    refusal = get_refusal(approvals.check_awaits_signers, meeting)
+    assert "signer sur papier" in refusal
+    assert [notice.text for notice in get_approval_notices(meeting)] == [refusal]
 
 
 @pytest.mark.parametrize("is_voted", [True, False])

@@ -261,3 +261,8 @@ def test_election_of_a_meeting_convened_outside_can_be_prepared_and_defaults_to_
     election = prepare_election(meeting, "Petit", "Bureau 0")
     url = reverse("console:open_vote", args=[meeting.pk], query={"texte": election.pk})
     assert 'value="papier" checked' in secretary.get(url).text
+
+
+def test_officer_is_not_also_listed_as_a_plain_member_of_the_same_body(board):
+    mandate(seat(Body.objects.get(kind="executive"), "Membre"), Person.objects.get(last_name="Martin"))
+    assert get_officers()[0].offices == ["Présidence (Bureau)", "Membre (CA)"]

@@ -16,6 +16,7 @@ from association.governance.meetings.services.minutes_approval import get_minute
 from association.governance.models import Approval, Meeting
 from association.people.models import Person
 from cms.backoffice.views.inspection import Notice
+from cms.core.errors import get_refusal
 from cms.core.french import add_article, elide, french_date
 
 Subject = Approval.Subject
@@ -34,6 +35,8 @@ def get_approval_notices(meeting: Meeting) -> list[Notice]:
     subjects = {State.DRAFT: [Subject.AGENDA], State.DRAFTED: approvals.SIGNATURE_SUBJECTS}.get(
         meeting.state, []
     )
+    if meeting.state == State.DRAFTED and (refusal := get_refusal(approvals.check_signable_online, meeting)):
+        return [Notice(refusal)]
     rows = meeting.approvals.filter(subject__in=subjects).select_related("person")
     is_unsigned = meeting.state == State.DRAFTED and not (meeting.signed_hash or meeting.minutes_approved_on)
     return list(map(_make_notice, rows)) or ([Notice(NEXT_STEPS_MESSAGE, "info")] if is_unsigned else [])
