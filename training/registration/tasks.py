@@ -4,7 +4,7 @@ from cms.documents.stored_pdfs import MAX_FILES_PER_RUN, store_pdf
 from cms.ops.jobs.registry import periodic
 from training.registration.documents import render_certificate
 from training.registration.models import Certificate
-from training.registration.services import cancelling, changes, feedback, guests, notifications
+from training.registration.services import cancelling, certificates, changes, feedback, guests, notifications
 
 
 @periodic("registration.places", label="Places de formation à proposer", cron="*/5 * * * *")
@@ -46,6 +46,7 @@ def delete_expired_requests() -> None:
 @periodic("registration.store_files", label="Archiver les PDF des certificats", cron="*/5 * * * *")
 def store_certificates() -> None:
     """Store the PDF of the certificates that have none. Those that nobody signs wait for a signatory."""
+    certificates.record_verified_names()
     missing = Certificate.objects.filter(file="", revoked_at=None, registration__person__isnull=False)
     signed = missing.exclude(registration__session__course__provider__signatory="")
     for certificate in signed[:MAX_FILES_PER_RUN]:

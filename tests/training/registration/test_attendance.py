@@ -34,6 +34,7 @@ from training.registration.services.attendance_sheet_link import (
     get_session_trainers,
     send_attendance_sheet_links,
 )
+from training.registration.services.certificates import find_certificate
 from training.registration.services.session_documents import add_session_document
 from training.registration.tasks import store_certificates
 
@@ -265,6 +266,21 @@ def test_certificate_is_stored_once_it_has_a_signatory_and_then_stays_as_it_is(s
     assert "Léa Roux" in read(certificate_pdf(Certificate.objects.get())).words
     Certificate.objects.update(revoked_at=factories.now())
     assert "Retiré le" in read(certificate_pdf(Certificate.objects.get())).words
+
+
+def test_certificate_is_stored_anew_once_its_declared_name_is_verified(session):
+    person = attendance.get_expected_registrations(session)[0].person
+    Person.objects.filter(pk=person.pk).update(to_confirm="identity")
+    TrainingProvider.objects.update(signatory="Léa Roux, présidente")
+    with after(session):
+        complete_session(session, True, False)
+    store_certificates()
+    assert "déclarés" in read(certificate_pdf(Certificate.objects.get())).words
+    confirm_identity(person=person)
+    store_certificates()
+    TrainingProvider.objects.update(signatory="Paul Blanc, président")
+    words = read(certificate_pdf(find_certificate(Certificate.objects.get().code))).words
+    assert "Léa Roux" in words and "déclarés" not in words
 
 
 def test_event_is_closed_without_signatures_once_each_half_day_is_marked(session):

@@ -97,6 +97,21 @@ def reissue_certificate(*, registration: Registration, user: User | None = None)
     return _issue(registration, slots, user)
 
 
+@transaction.atomic
+def record_verified_names() -> None:
+    """Take the warning off the certificates whose self-declared name staff have since verified.
+
+    Their PDF is then stored anew, once. A certificate that no longer matches its checksum is left as it is.
+    """
+    declared = Certificate.objects.filter(content__declared=True, revoked_at=None)
+    for code in declared.exclude(registration__person__to_confirm="identity").values_list("code", flat=True):
+        certificate = find_certificate(code)
+        if certificate and not certificate.has_self_declared_name:
+            certificate.content["declared"] = False
+            certificate.checksum, certificate.file = compute_checksum(certificate.content), ""
+            certificate.save(update_fields=["content", "checksum", "file"])
+
+
 def _revoke(certificate: Certificate, reason: str, user: User | None) -> None:
     certificate.revoked_at, certificate.revocation_reason = timezone.now(), reason
     certificate.save(update_fields=["revoked_at", "revocation_reason"])
