@@ -8,6 +8,7 @@ import subprocess
 import sys
 import tempfile
 import uuid
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
@@ -18,6 +19,7 @@ from urllib.parse import urlsplit
 import psycopg2
 
 ROOT = Path(__file__).resolve().parents[2]
+STEP_OUTCOMES = ("done_steps", "skipped_steps")
 
 
 @dataclass(frozen=True)
@@ -111,6 +113,9 @@ def main() -> int:
         violations.add("a seed that was run twice took other steps")
     if options.missing:
         print("Never performed:", *(kind for kind in kinds if kind not in performed), sep="\n  ")
+    done, skipped = (sum((Counter(row[key]) for row in results), Counter()) for key in STEP_OUTCOMES)
+    for step, count in sorted(skipped.items()):
+        print(f"Ordinary step skipped {count} times out of {count + done[step]}: {step}")
     for kind in sorted(violations):
         seeds = ", ".join(str(result["seed"]) for result in results if kind in result["violations"])
         print(f"Violation (seed {seeds}): {kind}")
@@ -120,6 +125,8 @@ def main() -> int:
         "action_kinds": len(performed),
         "action_kinds_total": len(kinds),
         "violations": len(violations),
+        "ordinary_steps": done.total(),
+        "ordinary_steps_skipped": skipped.total(),
         "database": options.database,
         "months": options.months,
         "digests": [result["digest"] for result in results],

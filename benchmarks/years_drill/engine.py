@@ -51,6 +51,8 @@ class Drill:
         notes: What events and checks need to remember, under keys of their own.
         listeners: Functions that are called with "before_backup" and "after_restore".
         performed: How many times each kind of action was accepted.
+        done_steps: How many times each step of the ordinary year went to its end.
+        skipped_steps: How many times the site refused each.
     """
 
     def __init__(self, *, seed: int, months: int, clock: Any, verbose: bool = False) -> None:
@@ -67,6 +69,8 @@ class Drill:
         self.violations: Counter[str] = Counter()
         self.kinds = find_kinds()
         self.performed: Counter[str] = Counter()
+        self.done_steps: Counter[str] = Counter()
+        self.skipped_steps: Counter[str] = Counter()
         self.action_count = self.refused_event_count = 0
         self.handler = ClientHandler()
         self._agenda: list[tuple[datetime, int, Event]] = []
@@ -190,6 +194,8 @@ class Drill:
             "actions": self.action_count,
             "kinds": list(self.kinds),
             "performed": sorted(self.performed),
+            "done_steps": dict(self.done_steps),
+            "skipped_steps": dict(self.skipped_steps),
             "violations": dict(self.violations),
             "digest": sha256("\n".join(self.steps).encode()).hexdigest()[:12],
         }

@@ -1,0 +1,84 @@
+"""The ordinary year of a small network, which is lived again each year with other sizes and dates.
+
+People act through HTTP. They read the database only to find a record, as they would in a list.
+"""
+
+from datetime import date, datetime, time, timedelta
+
+from django.utils import timezone
+
+from association.governance.models import Body
+from benchmarks.years_drill.calendar import meetings, money, network, newsletters, observatory, training
+from benchmarks.years_drill.calendar.steps import plan_step
+from benchmarks.years_drill.engine import Drill
+
+
+def plan(drill: Drill) -> None:
+    """Schedule the founding of the network, then each of its years."""
+    plan_founding(drill, member_count=drill.random.randint(7, 10))
+    for year in range(drill.start.year, drill.end.year + 1):
+        _plan_year(drill, year)
+
+
+def plan_founding(drill: Drill, *, member_count: int) -> None:
+    """Schedule what turns the empty site into that of a network, on its first day."""
+    for step in (
+        network.describe_network,
+        network.open_site_sections,
+        money.set_up_invoicing,
+        network.create_colleges,
+        network.adopt_founding_texts,
+        *[network.admit_member] * member_count,
+        network.open_representative_account,
+        meetings.create_bodies,
+        training.set_up_provider,
+        newsletters.create_newsletter,
+        observatory.create_boards,
+        observatory.validate_directories,
+    ):
+        plan_step(drill, drill.start, step)
+
+
+def _plan_year(drill: Drill, year: int) -> None:
+    def pick(month: int, first: int = 10, last: int = 26) -> date:
+        """Return a weekday of this month, between two of its days."""
+        days = [date(year, month, number) for number in range(first, last + 1)]
+        return drill.random.choice([day for day in days if day.weekday() < 5])
+
+    if year > drill.start.year:
+        plan_step(drill, pick(1, 3, 7), money.close_year, year - 1)
+        plan_step(drill, pick(1, 3, 7), observatory.publish_report, year - 1)
+    plan_step(drill, pick(1), money.call_dues)
+    for month in range(1, 13):
+        evening = timezone.make_aware(datetime.combine(pick(month, 25, 28), time(17)))
+        plan_step(drill, evening, money.import_statement)
+    for month in (4, 7, 10):
+        plan_step(drill, pick(month), money.remind_debtors)
+    plan_step(drill, pick(drill.random.randint(2, 5)), money.deposit_bad_cheque)
+    plan_step(drill, pick(9), money.invoice_sponsor)
+
+    for month in drill.random.sample(range(2, 12), 2):
+        plan_step(drill, pick(month), network.admit_member)
+    plan_step(drill, pick(3), network.open_representative_account)
+    plan_step(drill, pick(drill.random.randint(4, 11)), network.visit_espace)
+    plan_step(drill, pick(9), network.rename_member)
+
+    for month, kind in (
+        (2, Body.Kind.EXECUTIVE_BOARD),
+        (4, Body.Kind.BOARD),
+        (10, Body.Kind.EXECUTIVE_BOARD),
+    ):
+        meetings.plan_board_meeting(drill, kind, pick(month))
+    meetings.plan_assembly(drill, pick(6))
+
+    for month, price in ((3, 0), (5, 120), (11, drill.random.choice([0, 90]))):
+        training.plan_course(drill, pick(month), price=price, seats=drill.random.randint(3, 5))
+    plan_step(drill, pick(12), network.erase_former_trainee)
+
+    for month in (2, 5, 9, 12):
+        day = pick(month)
+        plan_step(drill, day - timedelta(days=1), newsletters.subscribe)
+        plan_step(drill, day, newsletters.send_issue)
+        plan_step(drill, day + timedelta(days=1), newsletters.opt_out)
+    for month in (3, 6, 9, 12):
+        plan_step(drill, pick(month, 24, 28), observatory.upload_counts)

@@ -1,0 +1,223 @@
+"""The governing bodies: their seats, the meetings of the boards, and the general assembly."""
+
+from datetime import date, datetime, timedelta
+
+from association.governance.models import AgendaItem, Ballot, Body, Meeting, Participant, Resolution, Seat
+from benchmarks.years_drill.browser import Browser
+from benchmarks.years_drill.calendar.network import get_representatives
+from benchmarks.years_drill.calendar.steps import at, choose, find_links, plan_step, press, take_step, url
+from benchmarks.years_drill.checks.public_pages import watching
+from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.memory import get_memory, make_secret
+from benchmarks.years_drill.pages import Refused
+from cms.backoffice.roles import Role
+
+HOUR = 18
+OFFICES = {
+    Body.Kind.EXECUTIVE_BOARD: ("president", "secretary", "treasurer"),
+    Body.Kind.BOARD: ("", "", "", "", ""),
+}
+
+
+def _get_secretary(drill: Drill) -> Browser:
+    return drill.as_role(Role.GOVERNANCE_SECRETARY)
+
+
+def create_bodies(drill: Drill) -> None:
+    """Create the usual bodies, and seat the first representatives on the two boards."""
+    secretary = _get_secretary(drill)
+    secretary.submit(url("body:proposer"), {"start_on": drill.today})
+    for kind, offices in OFFICES.items():
+        body = Body.objects.get(kind=kind)
+        secretary.submit(url("body:creer-sieges", body), {"without_college": len(offices)})
+        mandates: dict[str, object] = {"start_on": drill.today, "origin": "election"}
+        for seat, person, office in zip(
+            body.seats.order_by("pk"), get_representatives(), offices, strict=False
+        ):
+            mandates |= {f"{seat.pk}-person": person, f"{seat.pk}-office": office}
+        secretary.submit(url("body:mandats", body), mandates)
+
+
+# What every meeting goes through.
+
+
+def _prepare(drill: Drill, kind: str, day: date) -> Meeting:
+    """Plan a meeting, and add two texts to its usual agenda."""
+    body = choose(drill, Body.objects.in_use().filter(kind=kind).order_by("pk")[:1], "such body")
+    secretary, title = _get_secretary(drill), f"{body.short_name} du {day:%d/%m/%Y}"
+    schedule = {
+        "on": day,
+        "begins": f"{HOUR}:00",
+        "ends": f"{HOUR + 3}:00",
+        "mode": "on_site",
+        "place": "Siège",
+    }
+    secretary.submit(url("meeting:add"), {"body": body, "title": title} | schedule)
+    meeting = Meeting.objects.filter(title=title).latest("pk")
+    for _ in range(2):
+        item = {"new-title": drill.values.title(), "new-text": drill.values.sentence()}
+        secretary.submit(url("meeting:ordre-du-jour", meeting), item)
+    return meeting
+
+
+def _draft_minutes(drill: Drill, meeting: Meeting) -> None:
+    _get_secretary(drill).submit(url("meeting:proces-verbal", meeting))
+    plan_step(drill, drill.today + timedelta(days=drill.random.randint(1, 3)), sign_minutes, meeting)
+
+
+def sign_minutes(drill: Drill, meeting: Meeting) -> None:
+    """Have the chair and the secretary sign from their e-mail."""
+    since = drill.now
+    _get_secretary(drill).submit(url("meeting:faire-signer", meeting))
+    for link in find_links(drill, "/seances/presidence/", since=since).values():
+        drill.visitor().submit(link, button="Signer le procès-verbal")
+
+
+# The boards.
+
+
+def plan_board_meeting(drill: Drill, kind: str, day: date) -> None:
+    plan_step(drill, day - timedelta(days=10), convene_board, kind, day)
+
+
+def convene_board(drill: Drill, kind: str, day: date) -> None:
+    meeting = _prepare(drill, kind, day)
+    _get_secretary(drill).submit(url("meeting:convoquer", meeting))
+    plan_step(drill, at(day, HOUR), hold_board_meeting, meeting)
+
+
+def hold_board_meeting(drill: Drill, meeting: Meeting) -> None:
+    """Hold the meeting on its single page: everybody comes, and each text is adopted by a show of hands."""
+    secretary = _get_secretary(drill)
+    page = secretary.submit(url("console:short", meeting), button="Tous présents")
+    page = secretary.submit(page, button="Ouvrir la séance")
+    for name, control in page.form(field="chair").controls.items():
+        if name.startswith("text_") and not control.is_empty:
+            page = secretary.submit(page, {"action": f"adopt:{name}"}, button="Adopté à l’unanimité")
+    notes = [name for name in page.form(field="chair").controls if name.startswith("notes_")]
+    page = secretary.submit(page, dict.fromkeys(notes[-1:], make_secret(drill)), button="Lever la séance")
+    if page.url.startswith(url("console:close_meeting", meeting)):
+        press(secretary, page.url, {"lever": "1"})
+    _draft_minutes(drill, meeting)
+
+
+# The general assembly.
+
+
+def plan_assembly(drill: Drill, day: date) -> None:
+    plan_step(drill, day - timedelta(days=20), convene_assembly, day)
+
+
+def convene_assembly(drill: Drill, day: date) -> None:
+    meeting = _prepare(drill, Body.Kind.ASSEMBLY, day)
+    take_step(drill, prepare_election, meeting)
+    since = drill.now
+    _get_secretary(drill).submit(url("meeting:convoquer", meeting))
+    links = _match_convocations(drill, meeting, since)
+    plan_step(drill, day - timedelta(days=5), answer_convocations, links)
+    plan_step(drill, at(day, HOUR), hold_assembly, meeting, links)
+
+
+def prepare_election(drill: Drill, meeting: Meeting) -> None:
+    """Put the presidency up for election, between two people who hold no office."""
+    secretary = _get_secretary(drill)
+    seat = choose(drill, Seat.objects.active().filter(office="president").order_by("pk")[:1], "presidency")
+    secretary.submit(url("meeting:ordre-du-jour", meeting), {"new-title": "Élection", "new-kind": "election"})
+    secretary.submit(url("meeting:election", meeting, tous=1), {"seats": seat})
+    election = Resolution.objects.get(item__meeting=meeting, seats=seat)
+    for person in get_representatives().exclude(mandates__seat__office__in=Seat.Office.values)[:2]:
+        secretary.submit(url("resolution:candidat", election), {"person": person})
+
+
+def _match_convocations(drill: Drill, meeting: Meeting, since: datetime) -> dict[Participant, str]:
+    """Return the link that each voting member received."""
+    links = find_links(drill, "/seances/", since=since)
+    members = meeting.participants.filter(no_vote_reason="", person__isnull=False).order_by("pk")
+    return {row: links[email] for row in members if (email := row.person.preferred_email) in links}
+
+
+def answer_convocations(drill: Drill, links: dict[Participant, str]) -> None:
+    """Have the members answer: the last three stay away, and two of them give a proxy if they can."""
+    members = list(links)
+    coming, giving = members[:-3], members[-3:-1]
+    answers: dict[Participant, dict] = {member: {"kind": "present"} for member in coming}
+    for giver in giving:
+        if colleagues := [member for member in coming if member.college_id == giver.college_id]:
+            answers[giver] = {"kind": "proxy", "holder": drill.random.choice(colleagues)}
+    for member in members:
+        take_step(drill, answer_convocation, links[member], answers.get(member, {"kind": "absent"}))
+
+
+def answer_convocation(drill: Drill, link: str, answer: dict) -> None:
+    visitor = drill.visitor()
+    visitor.get(link)
+    press(visitor, link, answer)
+
+
+def hold_assembly(drill: Drill, meeting: Meeting, links: dict[Participant, str]) -> None:
+    """Check the members in, have them vote on their phones, and close the meeting."""
+    secretary, present = _get_secretary(drill), list(links)[:-3]
+    secretary.get(url("console:console", meeting))
+    for member in present:
+        take_step(drill, check_in, member)
+    page = press(secretary, url("console:action", meeting), {"ouvrir": "1"})
+    if page.url.startswith(url("console:officers", meeting)):
+        secretary.submit(page)
+    phones = [f"{links[member]}voter/" for member in present]
+    for resolution in Resolution.objects.filter(item__meeting=meeting, state="prepared").order_by("pk"):
+        take_step(drill, elect if resolution.is_election else vote_on_text, resolution, phones)
+    for item in meeting.items.filter(kind="patients"):
+        press(secretary, url("console:action", meeting), {"silence": item})
+    press(secretary, url("console:close_meeting", meeting), {"lever": "1"})
+    _draft_minutes(drill, meeting)
+
+
+def check_in(drill: Drill, member: Participant) -> None:
+    press(_get_secretary(drill), url("console:presence", member.meeting_id), {"arrive": member})
+
+
+def vote_on_text(drill: Drill, resolution: Resolution, phones: list[str]) -> None:
+    ballot = _open_ballot(drill, resolution, "nominatif")
+    choices = drill.random.choices(["for", "against", "blanc"], [6, 3, 1], k=len(phones))
+    cast = [
+        choice for phone, choice in zip(phones, choices, strict=True) for _ in _vote(drill, phone, choice)
+    ]
+    get_memory(drill).votes[ballot.pk] = (cast.count("for"), cast.count("against"))
+    _close_ballot(drill, ballot)
+
+
+def elect(drill: Drill, election: Resolution, phones: list[str]) -> None:
+    """Hold a secret ballot, in which only the last voter prefers the second candidate, and proclaim it."""
+    ballot = _open_ballot(drill, election, "secret")
+    for phone in phones:
+        _vote(drill, phone, ballot.options[-1 if phone == phones[-1] else 0])
+    _close_ballot(drill, ballot)
+    with watching(drill, "/instances/"):
+        _get_secretary(drill).submit(url("console:proclaim", election.item.meeting_id, texte=election))
+
+
+def _open_ballot(drill: Drill, resolution: Resolution, way: str) -> Ballot:
+    secretary, item = _get_secretary(drill), AgendaItem.objects.get(pk=resolution.item_id)
+    press(secretary, url("console:action", item.meeting_id), {"point": item})
+    secretary.submit(url("console:open_vote", item.meeting_id, texte=resolution), {"comment": way})
+    return resolution.ballots.latest("pk")
+
+
+def _vote(drill: Drill, phone: str, choice: str) -> list[str]:
+    """Vote for a member and for those who gave it their proxy, and return one item for each vote cast."""
+    voter = drill.visitor()
+    try:
+        form = voter.get(phone).form(field="choix")
+        electors = list(form.controls["pour"].options) or form.controls["pour"].values
+        voter.submit(form, {"choix": choice, "pour": electors}, fill=False)
+    except Refused as refusal:  # The others still vote.
+        drill.note(f"no vote: {refusal}")
+        return []
+    return electors
+
+
+def _close_ballot(drill: Drill, ballot: Ballot) -> None:
+    secretary, votes = _get_secretary(drill), url("console:votes", ballot.resolution.item.meeting_id)
+    press(secretary, votes, {"clore": ballot})
+    if Ballot.objects.get(pk=ballot.pk).running:
+        press(secretary, votes, {"terminer": ballot})

@@ -1,0 +1,141 @@
+"""The network itself: its identity, its public pages, its members and their people."""
+
+from django.db.models import QuerySet
+from wagtail.models import Page
+
+from association.membership.models import College, Membership, MembershipRules
+from association.organisations.models import Organisation
+from association.people.models import Person, User
+from association.privacy.models import ErasureRequest
+from benchmarks.years_drill.browser import PASSWORD, Browser
+from benchmarks.years_drill.calendar.steps import choose, find_link, url
+from benchmarks.years_drill.checks.erasure import remember_people
+from benchmarks.years_drill.checks.public_pages import watching
+from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.memory import make_secret
+from cms.backoffice.roles import Role
+
+COLLEGES = {"hopitaux": "Hôpitaux", "cliniques": "Cliniques"}
+PUBLISHED_SECTIONS = (
+    *("actualites", "adherents", "agenda", "aide", "cancers", "etablissements", "financement-formations"),
+    *("formations", "groupes", "instances", "lettres", "observatoire", "plan-du-site", "rcp", "referentiels"),
+)
+
+
+def describe_network(drill: Drill) -> None:
+    identity = {"name": "Onco Exemple", "siren": "732829320", "address": "1 place de l’Exemple\n21000 Dijon"}
+    drill.as_role(Role.NETWORK_ADMINISTRATOR).submit(
+        url("wagtailsettings:edit", "pages", "networksettings"),
+        identity | {"email": "bonjour@reseau.invalid"},
+    )
+
+
+def open_site_sections(drill: Drill) -> None:
+    """Create every section of the site, and publish the main ones."""
+    editor = drill.as_role(Role.NETWORK_ADMINISTRATOR)
+    form = editor.get(url("site_sections:index")).form(field="wanted")
+    editor.submit(form, {"wanted": list(form.controls["wanted"].options)})
+    drafts = Page.objects.filter(live=False, slug__in=PUBLISHED_SECTIONS).order_by("pk")
+    query = "&".join(f"id={page.pk}" for page in drafts)
+    editor.submit(f"{url('wagtail_bulk_action', 'wagtailcore', 'page', 'publish')}?{query}")
+
+
+def create_colleges(drill: Drill) -> None:
+    for slug, name in COLLEGES.items():
+        values = {"name": name, "short_name": name, "slug": slug}
+        drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR).submit(url("college:add"), values)
+
+
+def adopt_founding_texts(drill: Drill) -> None:
+    for kind in MembershipRules.current().required_texts:
+        text = {"kind": kind, "version": "1", "adopted_on": drill.today}
+        drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR).submit(url("foundingtext:add"), text)
+
+
+def admit_member(drill: Drill) -> None:
+    """Record a facility, admit it, have it sign, and name its representative."""
+    secretary, name = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR), f"Clinique {drill.values.last_name()}"
+    college = choose(drill, College.objects.filter(slug__in=COLLEGES).order_by("pk"), "college")
+    address = {"street": "2 rue Neuve", "postcode": "21000", "city": "Dijon", "notes": make_secret(drill)}
+    billing = {"siret": drill.values.siret(), "sector": "private", "billing_email": drill.values.email()}
+    secretary.submit(url("organisation:add"), {"name": name, "kind": "legal_entity"} | address | billing)
+    organisation = Organisation.objects.get(name=name)
+    secretary.submit(
+        url("membership:add"), {"organisation": organisation, "college": college, "on": drill.today}
+    )
+    membership = Membership.objects.get(organisation=organisation)
+    with watching(drill, "/adherents/"):
+        secretary.submit(url("membership:admit", membership), {"on": drill.today})
+        for _ in MembershipRules.current().required_texts:
+            signature = {"signed_on": drill.today, "signatory": "La direction", "capacity": "Direction"}
+            secretary.submit(url("membership:sign", membership), signature)
+    person = _create_person(drill, secretary)
+    secretary.submit(url("person:affilier", person), {"organisation": organisation, "function": "Direction"})
+    mandate = {"organisation": organisation, "person": person, "kind": "holder", "start_on": drill.today}
+    secretary.submit(url("representative:add"), mandate)
+
+
+def _create_person(drill: Drill, secretary: Browser) -> Person:
+    first_name, last_name, email = drill.values.person()
+    form = secretary.get(url("person:add")).form(field="last_name")
+    form.add_row("emails")
+    names = {"first_name": first_name, "last_name": last_name, "notes": make_secret(drill)}
+    secretary.submit(form, names | {"emails-0-address": email, "professions": "Médecin"})
+    return Person.objects.get(last_name=last_name)
+
+
+def get_representatives() -> QuerySet[Person]:
+    """Return the people who represent an active member and can be written to, oldest first."""
+    people = Person.objects.filter(
+        representations__end_on=None,
+        representations__organisation__memberships__status="active",
+        emails__isnull=False,
+        departed_on=None,
+    )
+    return people.distinct().order_by("pk")
+
+
+def open_representative_account(drill: Drill) -> None:
+    person = choose(drill, get_representatives().filter(user=None), "representative without an account")
+    visitor, email, since = drill.visitor(), person.preferred_email, drill.now
+    names = {"first_name": person.first_name, "last_name": person.last_name}
+    visitor.submit(url("account_signup"), names | {"email": email, "password1": PASSWORD})
+    visitor.submit(find_link(drill, "/compte/confirm-email/", since=since, to=email))
+
+
+def sign_in_to_espace(drill: Drill) -> Browser:
+    """Return the browser of a professional who has an account."""
+    users = User.objects.filter(is_active=True, person__in=get_representatives()).order_by("pk")
+    return drill.as_user(choose(drill, users, "professional with an account"))
+
+
+def visit_espace(drill: Drill) -> None:
+    """Have a representative correct their profile, and fetch their organisation's documents."""
+    representative = sign_in_to_espace(drill)
+    representative.submit(url("espace_profile_edit"), {"phone": drill.values.phone()})
+    representative.get(representative.get(url("espace_organisation")).link("attestation"))
+    invoices = url("espace_invoices")
+    for _, link in representative.get(invoices).links:
+        if link.startswith(invoices) and link != invoices:
+            representative.get(link)
+
+
+def rename_member(drill: Drill) -> None:
+    """Give a member another name, which nothing that was already issued may take."""
+    member = choose(drill, Membership.objects.active().order_by("pk"), "member")
+    name = f"Hôpital {drill.values.last_name()}"
+    with watching(drill, "/adherents/"):
+        drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR).submit(
+            url("organisation:edit", member.organisation), {"name": name, "display_name": name}
+        )
+
+
+def erase_former_trainee(drill: Drill) -> None:
+    """Erase somebody who attended a course, as they asked by post."""
+    trainees = Person.objects.filter(registrations__state="attended", representations=None)
+    person = choose(drill, trainees.distinct().order_by("pk"), "former trainee")
+    remember_people(drill)
+    administrator = drill.as_role(Role.NETWORK_ADMINISTRATOR)
+    administrator.submit(url("erasure_receive"), {"person": person, "received_on": drill.today})
+    request = ErasureRequest.objects.get(person=person, state="waiting")
+    administrator.submit(url("erasurerequest:effacer", request), {"confirmation": "EFFACER"})

@@ -1,0 +1,70 @@
+"""The steps of the ordinary year. One that the site refuses is skipped and counted, and the year goes on."""
+
+from collections.abc import Callable, Iterable
+from datetime import date, datetime, time
+from typing import Any, TypeVar
+
+from django.urls import reverse
+from django.utils import timezone
+
+from benchmarks.years_drill.browser import Browser
+from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.pages import Page, Refused
+
+Item = TypeVar("Item")
+
+
+def plan_step(drill: Drill, when: date | datetime, step: Callable[..., object], *arguments: object) -> None:
+    """Schedule `step(drill, *arguments)`."""
+    drill.schedule(when, lambda drill: take_step(drill, step, *arguments))
+
+
+def take_step(drill: Drill, step: Callable[..., object], *arguments: object) -> None:
+    """Call `step(drill, *arguments)` now, and count it as done or skipped."""
+    outcome = drill.skipped_steps
+    with drill.surviving():
+        step(drill, *arguments)
+        outcome = drill.done_steps
+    outcome[step.__name__] += 1
+
+
+def at(day: date, hour: int) -> datetime:
+    return timezone.make_aware(datetime.combine(day, time(hour)))
+
+
+def url(name: str, *arguments: Any, **query: Any) -> str:
+    """Return the path of a URL name. A record stands for its ID."""
+    return reverse(
+        name,
+        args=[getattr(argument, "pk", argument) for argument in arguments],
+        query={key: getattr(value, "pk", value) for key, value in query.items()},
+    )
+
+
+def press(browser: Browser, path: str, data: dict[str, Any]) -> Page:
+    """Post what a button of the page would, and raise `Refused` unless the site accepts it."""
+    page = browser.post(path, data)
+    if page.errors:
+        raise Refused(f"{path}: {' '.join(page.errors)}")
+    return page
+
+
+def choose(drill: Drill, items: Iterable[Item], what: str) -> Item:
+    """Return one of these ordered items at random, or raise `Refused` if there is none."""
+    if not (candidates := list(items)):
+        raise Refused(f"There is no {what}.")
+    return drill.random.choice(candidates)
+
+
+def find_links(drill: Drill, prefix: str, *, since: datetime, to: str = "") -> dict[str, str]:
+    """Return, by recipient, the last link that starts with this path in the e-mails received since a time."""
+    drill.send_mail()
+    mails = [mail for mail in drill.mailbox if mail.sent_at >= since and to in ("", mail.to)]
+    return {mail.to: link for mail in mails for link in reversed(mail.links) if link.startswith(prefix)}
+
+
+def find_link(drill: Drill, prefix: str, *, since: datetime, to: str) -> str:
+    """Return the link of `find_links()` for one address, or raise `Refused`."""
+    if link := find_links(drill, prefix, since=since, to=to).get(to):
+        return link
+    raise Refused(f"{to} received no link to {prefix}")

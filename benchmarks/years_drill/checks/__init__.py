@@ -1,0 +1,28 @@
+"""What must hold after each simulated month.
+
+A check works out by itself what is expected, from the rows of the database, from what the site serves, and
+from `memory.Memory`. It calls no rule or service of the product. `tests/project/drill_faults.py` plants a
+fault for each.
+"""
+
+from collections.abc import Callable
+
+from benchmarks.years_drill.checks import documents, erasure, ledger, mail, public_pages, seats, tasks, votes
+from benchmarks.years_drill.engine import Drill
+
+CHECKS: list[Callable[[Drill], None]] = [
+    # This one comes first: signing in is a write, which could clear the cache.
+    public_pages.check_cached_pages,
+    public_pages.check_private_records,
+    documents.check_documents,
+    ledger.check_entries,
+    ledger.check_bank,
+    seats.check_sessions,
+    seats.check_offices,
+    votes.check_decisions,
+    mail.check_duplicates,
+    mail.check_opt_outs,
+    mail.check_links,
+    erasure.check_erased_people,
+    tasks.check_tasks,
+]

@@ -1,0 +1,102 @@
+"""What was issued keeps its bytes: each document is downloaded every month, and compared with the first time."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from hashlib import sha256
+
+from django.urls import reverse
+
+from association.finance.journal.models import FinancialYear, JournalExport
+from association.finance.models import Invoice
+from association.governance.models import Meeting, ReplacedMinutes
+from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.kinds import SUPERUSER
+from observatory.reports.models import Edition
+from training.registration.models import Certificate
+
+
+@dataclass(frozen=True)
+class Document:
+    """A file that has left the network. A correction is another document, with another `name`.
+
+    Attributes:
+        url: Where staff download it. It is empty if the document was withdrawn in a way that leaves a record.
+    """
+
+    kind: str
+    name: str
+    url: str
+
+
+def list_invoices() -> Iterator[Document]:
+    """Yield the invoices. New references for Chorus Pro make a new file, and the former one is kept."""
+    for invoice in Invoice.objects.exclude(number__startswith="H").order_by("pk").prefetch_related("files"):
+        url = reverse("invoice:pdf", args=[invoice.pk])
+        former = sorted(file.pk for file in invoice.files.all() if file.replaced_on)
+        for rank, version in enumerate([*(f"?version={pk}" for pk in former), ""], 1):
+            yield Document("invoice", f"{invoice.number}, file {rank}", url + version)
+
+
+def list_certificates() -> Iterator[Document]:
+    """Yield the certificates. One that warns of a self-declared name loses the warning once it is verified."""
+    for certificate in Certificate.objects.order_by("pk"):
+        url = reverse("registration:certificate", args=[certificate.registration_id])
+        for is_declared in (True, False):
+            is_current = certificate.content["declared"] == is_declared and not certificate.revoked_at
+            name = f"{certificate.code}, {'declared' if is_declared else 'verified'} name"
+            yield Document("certificate", name, url if is_current else "")
+
+
+def list_minutes() -> Iterator[Document]:
+    """Yield the minutes once their last signature is in, and the versions that a correction replaced."""
+    for meeting in Meeting.objects.exclude(signed_hash="", minutes_approved_on=None).order_by("pk"):
+        signature_count = meeting.approvals.exclude(subject="agenda").exclude(approved_at=None).count()
+        is_signed = meeting.signed_hash and (signature_count != 1 or not meeting.secretary)
+        if is_signed or meeting.state == "approved":
+            url = reverse("meeting:minutes", args=[meeting.pk])
+            yield Document("minutes", f"meeting {meeting.pk}, version {meeting.minutes_version}", url)
+    for former in ReplacedMinutes.objects.order_by("pk"):
+        url = reverse("meeting:minutes", args=[former.meeting_id], query={"remplace": former.pk})
+        yield Document("minutes", f"meeting {former.meeting_id}, version {former.version}", url)
+
+
+def list_journals(drill: Drill) -> Iterator[Document]:
+    """Yield the exports and the journals of the closed years. Reopening a year withdraws its journal."""
+    url = reverse("finance_journal", query={"export": "fec"})
+    for export in JournalExport.objects.order_by("pk"):
+        yield Document("journal", f"export {export.pk}", f"{url}&batch={export.pk}")
+    closed = dict(FinancialYear.objects.exclude(closed_on=None).values_list("pk", "year"))
+    closings: dict[int, int] = drill.notes.setdefault("closings", {})
+    closings |= closed
+    for pk, year in closings.items():
+        period = f"{url}&start={year}-01-01&end={year}-12-31"
+        yield Document("journal", f"{year}, closing {pk}", period if pk in closed else "")
+
+
+def list_reports() -> Iterator[Document]:
+    for edition in Edition.objects.order_by("pk"):
+        yield Document("report", f"edition {edition.pk}", reverse("edition:file", args=[edition.pk, "pdf"]))
+
+
+def list_documents(drill: Drill) -> list[Document]:
+    return [*list_invoices(), *list_certificates(), *list_minutes(), *list_journals(drill), *list_reports()]
+
+
+def check_documents(drill: Drill) -> None:
+    """Report each issued document that has changed, cannot be downloaded, or is gone."""
+    digests: dict[tuple[str, str], str] = drill.notes.setdefault("digests", {})
+    documents = {(document.kind, document.name): document.url for document in list_documents(drill)}
+    for kind, name in [key for key in digests if key not in documents]:
+        drill.report(f"{kind} is gone", name)
+        del digests[kind, name]
+    staff = drill.as_role(SUPERUSER)
+    for (kind, name), url in documents.items():
+        if not url:
+            continue
+        page = staff.get(url)
+        digest = sha256(page.content).hexdigest()
+        if page.status != 200 or page.is_html:
+            drill.report(f"{kind} cannot be downloaded", f"{name}: {url} answers {page.status}")
+        elif digests.setdefault((kind, name), digest) != digest:
+            drill.report(f"{kind} has changed", f"{name}: {url}")
+            digests[kind, name] = digest

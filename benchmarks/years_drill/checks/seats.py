@@ -1,0 +1,44 @@
+"""No session gives more seats than it has, and no seat or office of a body has two holders."""
+
+from collections import defaultdict
+from datetime import date
+from itertools import combinations
+
+from django.db.models import Count, Q
+
+from association.governance.models import Mandate
+from benchmarks.years_drill.engine import Drill
+from training.catalogue.models import CourseSession
+
+SEATED_STATES = ("confirmed", "offered", "attended", "absent")
+#: The offices that a network has one of, on either of its boards.
+SINGLE_OFFICES, BOARDS = ("president", "secretary", "treasurer"), ("board", "executive")
+
+
+def check_sessions(drill: Drill) -> None:
+    seated = Count("registrations", filter=Q(registrations__state__in=SEATED_STATES))
+    for session in CourseSession.objects.exclude(capacity=None).annotate(seated=seated).order_by("pk"):
+        taken = session.seated + session.external_seats_taken
+        if session.seated and taken > session.capacity:
+            drill.report(
+                "session is oversold", f"Session {session.pk}: {taken} for {session.capacity} seats."
+            )
+
+
+def check_offices(drill: Drill) -> None:
+    """Report a seat that has had two holders on one day, and an office that has two today."""
+    rivals: dict[str, list[Mandate]] = defaultdict(list)
+    for mandate in Mandate.objects.filter(kind="holder").select_related("seat__body").order_by("pk"):
+        seat, body = mandate.seat, mandate.seat.body
+        rivals[f"seat {seat.pk}"].append(mandate)
+        is_current = mandate.start_on <= drill.today < (mandate.end_on or date.max)
+        if is_current and seat.office in SINGLE_OFFICES and body.in_use:
+            rivals[f"{seat.office} of {'the network' if body.kind in BOARDS else body}"].append(mandate)
+    for name, mandates in rivals.items():
+        for first, second in combinations(mandates, 2):
+            if max(first.start_on, second.start_on) < min(
+                first.end_on or date.max, second.end_on or date.max
+            ):
+                drill.report(
+                    "office has two holders", f"Mandates {first.pk} and {second.pk} hold the {name}."
+                )

@@ -1,0 +1,55 @@
+"""What the people around the network know by themselves. The checks compare the site with it."""
+
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from decimal import Decimal
+from typing import NamedTuple
+
+from benchmarks.years_drill.engine import Drill
+
+
+class BankOperation(NamedTuple):
+    """A line of a statement. Money that comes in is positive, in euros."""
+
+    day: date
+    label: str
+    amount: Decimal
+
+
+class OptOut(NamedTuple):
+    """A reader's request to receive no more of the newsletter whose List-Id header has this identifier."""
+
+    email: str
+    list_id: str
+    at: datetime
+
+
+@dataclass
+class Memory:
+    """The facts of one life that the site is not trusted to tell.
+
+    Attributes:
+        bank: Every operation on the network's account.
+        imported_count: How many of the first operations were on a statement that the site accepted.
+        votes: How many members voted (for, against) each text, by resolution ID.
+        secrets: Words that were typed only in private places, such as internal notes.
+        identifiers: The last names and e-mail addresses that each person has had, by person ID.
+    """
+
+    bank: list[BankOperation] = field(default_factory=list)
+    imported_count: int = 0
+    votes: dict[int, tuple[int, int]] = field(default_factory=dict)
+    opt_outs: list[OptOut] = field(default_factory=list)
+    secrets: list[str] = field(default_factory=list)
+    identifiers: dict[int, set[str]] = field(default_factory=dict)
+
+
+def get_memory(drill: Drill) -> Memory:
+    return drill.notes.setdefault("memory", Memory())
+
+
+def make_secret(drill: Drill) -> str:
+    """Return a sentence to type in a private place. No public page may ever show it."""
+    word = drill.values.last_name()
+    get_memory(drill).secrets.append(word)
+    return f"À garder pour nous : dossier {word}."
