@@ -30,6 +30,7 @@ from newsletter.sending.services.past_campaigns import (
     get_latest_campaign_per_audience,
 )
 from training.catalogue.models import Course
+from training.catalogue.offer import get_offered_courses
 
 if TYPE_CHECKING:
     from wagtail.blocks import StreamValue
@@ -181,10 +182,12 @@ def find_new_content(
     fresh = fresh.filter(guidelinepage__lifecycle__withdrawn_on=None)
     online = Course.objects.online().filter(charters__published_at__gt=since).distinct()
     courses = online.exclude(pk__in=draft.courses.union(*(other.courses for other in received)))
+    # A course that has no date to come would prevent the issue from being sent.
+    offered = get_offered_courses(courses, now or timezone.now()) if is_available(Course) else {}
     new_content = NewContent(
         since,
         list(fresh.order_by("-first_published_at").specific()[:MAX_SUGGESTIONS]),
-        list(courses[:MAX_SUGGESTIONS]) if is_available(Course) else [],
+        [row.course for row in offered.values() if row.next_session][:MAX_SUGGESTIONS],
     )
     for other in others:
         if other not in received:

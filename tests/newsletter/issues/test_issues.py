@@ -250,6 +250,11 @@ def test_picked_training_accepts_custom_text_and_is_not_suggested_twice(site, ne
     assert (item.title, item.text) == ("Dire la maladie", "En une journée.")
 
 
+def test_course_that_has_no_date_to_come_is_not_suggested(issue):
+    making.session(making.published_course(), days=-2)
+    assert whats_new.find_new_content(issue).courses == []
+
+
 def test_no_course_is_suggested_while_training_is_off(issue, switch_off):
     course = making.published_course()
     making.session(course, days=20)
