@@ -29,8 +29,8 @@ class Site:
     folder: Path
     url: str
 
-    def run(self, *arguments: str) -> None:
-        """Run a step of `process.py` on this site, with nothing of the caller's configuration."""
+    def run(self, *arguments: str, module: str = "benchmarks.years_drill.process") -> None:
+        """Run a step of `process.py`, or another module, on this site, without the caller's configuration."""
         inherited = ("HOME", "LANG", "PATH", "SCHEMA_SNAPSHOTS_DIR")
         environment = {name: os.environ[name] for name in inherited if name in os.environ} | {
             "DATABASE_URL": self.url,
@@ -41,7 +41,7 @@ class Site:
             "SECRET_KEY": "only-for-the-drill-" * 3,
             "SITE_URL": "http://localhost",
         }
-        command = [sys.executable, "-m", "benchmarks.years_drill.process", *arguments]
+        command = [sys.executable, "-m", module, *arguments]
         subprocess.run(command, env=environment, cwd=ROOT, check=True)
 
 

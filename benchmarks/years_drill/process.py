@@ -6,9 +6,10 @@ import json
 import os
 import random
 import sys
-from contextlib import redirect_stderr
+from collections.abc import Iterator
+from contextlib import contextmanager, redirect_stderr
 from datetime import UTC, datetime, timedelta
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import django
 import time_machine
@@ -17,6 +18,9 @@ from django.core.management import call_command
 from django.db.models import Value
 from django.db.models.functions import Now
 from django.utils import timezone
+
+if TYPE_CHECKING:
+    from benchmarks.years_drill.engine import Drill
 
 #: A Monday, at 9 o'clock in Paris. The real date plays no part, so a seed replays on any day.
 START = datetime(2029, 1, 8, 8, tzinfo=UTC)
@@ -45,16 +49,23 @@ def install() -> None:
         call_command("prepare", skip_checks=True, stdout=io.StringIO())
 
 
-def live(*, seed: int, months: int, actions: int, verbose: bool) -> None:
-    """Live one seed, and leave `result.json` and `steps.txt` in the site's folder."""
+@contextmanager
+def start_drill(*, seed: int, months: int, verbose: bool = False) -> Iterator["Drill"]:
+    """Set Django up on the first morning, and yield a drill that has nothing scheduled yet."""
     seed_system_randomness(seed)
     move_database_clock()
     with time_machine.travel(START, tick=False) as clock:
         django.setup()
-        from benchmarks.years_drill import calendar, checks, random_actions, upheavals
         from benchmarks.years_drill.engine import Drill
 
-        drill = Drill(seed=seed, months=months, clock=clock, verbose=verbose)
+        yield Drill(seed=seed, months=months, clock=clock, verbose=verbose)
+
+
+def live(*, seed: int, months: int, actions: int, verbose: bool) -> None:
+    """Live one seed, and leave `result.json` and `steps.txt` in the site's folder."""
+    with start_drill(seed=seed, months=months, verbose=verbose) as drill:
+        from benchmarks.years_drill import calendar, checks, random_actions, upheavals
+
         calendar.plan(drill)
         if actions:
             upheavals.plan(drill, random_actions.plan(drill, actions))

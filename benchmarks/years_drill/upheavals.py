@@ -10,6 +10,7 @@ from django.core.management import call_command
 from django.test.client import ClientHandler
 from django.urls import reverse
 
+from benchmarks.years_drill.checks.erasure import remember_people
 from benchmarks.years_drill.engine import Drill, add_months
 from benchmarks.years_drill.random_actions import Wanderer
 from cms.backoffice.roles import Role
@@ -27,6 +28,7 @@ def merge(drill: Drill, wanderer: Wanderer) -> None:
 
 def erase(drill: Drill, wanderer: Wanderer) -> None:
     """Receive somebody's request for erasure, and grant it."""
+    remember_people(drill)
     drill.as_role(Role.NETWORK_ADMINISTRATOR).submit(reverse("erasure_receive"))
     wanderer.pursue(drill.kinds["erasurerequest:effacer"])
 

@@ -131,8 +131,8 @@ def rename_member(drill: Drill) -> None:
 
 
 def erase_former_trainee(drill: Drill) -> None:
-    """Erase somebody who attended a course, as they asked by post."""
-    trainees = Person.objects.filter(registrations__state="attended", representations=None)
+    """Erase somebody who had a seat at a course, as they asked by post."""
+    trainees = Person.objects.filter(registrations__state__in=("attended", "absent"), representations=None)
     person = choose(drill, trainees.distinct().order_by("pk"), "former trainee")
     remember_people(drill)
     administrator = drill.as_role(Role.NETWORK_ADMINISTRATOR)

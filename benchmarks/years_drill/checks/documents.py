@@ -1,4 +1,4 @@
-"""What was issued keeps its bytes: each document is downloaded every month, and compared with the first time."""
+"""What was issued keeps its bytes: each document is downloaded every month, and compared."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -38,7 +38,7 @@ def list_invoices() -> Iterator[Document]:
 
 
 def list_certificates() -> Iterator[Document]:
-    """Yield the certificates. One that warns of a self-declared name loses the warning once it is verified."""
+    """Yield the certificates. The warning about a self-declared name goes once it is verified."""
     for certificate in Certificate.objects.order_by("pk"):
         url = reverse("registration:certificate", args=[certificate.registration_id])
         for is_declared in (True, False):
@@ -54,10 +54,10 @@ def list_minutes() -> Iterator[Document]:
         is_signed = meeting.signed_hash and (signature_count != 1 or not meeting.secretary)
         if is_signed or meeting.state == "approved":
             url = reverse("meeting:minutes", args=[meeting.pk])
-            yield Document("minutes", f"meeting {meeting.pk}, version {meeting.minutes_version}", url)
+            yield Document("copy of minutes", f"meeting {meeting.pk}, version {meeting.minutes_version}", url)
     for former in ReplacedMinutes.objects.order_by("pk"):
         url = reverse("meeting:minutes", args=[former.meeting_id], query={"remplace": former.pk})
-        yield Document("minutes", f"meeting {former.meeting_id}, version {former.version}", url)
+        yield Document("copy of minutes", f"meeting {former.meeting_id}, version {former.version}", url)
 
 
 def list_journals(drill: Drill) -> Iterator[Document]:

@@ -36,18 +36,23 @@ def _take_new_mail(drill: Drill, reader: str) -> list[Mail]:
 
 
 def check_duplicates(drill: Drill) -> None:
-    """Report the same text sent twice to an address, unless somebody asked for it again in between."""
     last_by_text: dict[tuple[str, str, str], Mail] = drill.notes.setdefault("last mail", {})
     for mail in _take_new_mail(drill, "mail compared"):
-        is_issue = bool(get_list_id(mail))
-        key = (mail.to, mail.subject, "" if is_issue else mail.text)
+        # Each copy of a newsletter has links of its own.
+        key = (mail.to, mail.subject, get_list_id(mail) or mail.text)
         former, last_by_text[key] = last_by_text.get(key), mail
-        if former and (is_issue or mail.sent_at - former.sent_at < REPEAT_INTERVAL):
-            since = max(former.sent_at, mail.sent_at - SENDING_DELAY)
-            actions = AuditEntry.objects.filter(timestamp__gt=since, timestamp__lte=mail.sent_at)
-            if is_issue or not actions.exclude(user=None).exists():
-                detail = f"{mail.to} got « {mail.subject} » at {former.sent_at} and at {mail.sent_at}."
-                drill.report("e-mail sent twice", detail)
+        if former and not _is_repeated_on_purpose(former, mail):
+            detail = f"{mail.to} got « {mail.subject} » at {former.sent_at} and at {mail.sent_at}."
+            drill.report("e-mail sent twice", detail)
+
+
+def _is_repeated_on_purpose(former: Mail, mail: Mail) -> bool:
+    """Return whether an e-mail with the text of an earlier one is a later reminder, or was just asked for."""
+    if get_list_id(mail) or mail.message["Message-ID"] == former.message["Message-ID"]:
+        return False
+    since = max(former.sent_at, mail.sent_at - SENDING_DELAY)
+    actions = AuditEntry.objects.filter(timestamp__gt=since, timestamp__lte=mail.sent_at).exclude(user=None)
+    return mail.sent_at - former.sent_at >= REPEAT_INTERVAL or actions.exists()
 
 
 def check_opt_outs(drill: Drill) -> None:

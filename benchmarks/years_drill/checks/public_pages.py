@@ -8,21 +8,20 @@ from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.urls import reverse
-from wagtail.models import Page as SitePage
+from wagtail.models import Page
 
 from association.people.models import PersonEmail
 from benchmarks.years_drill.checks.documents import list_documents
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import get_memory
-from benchmarks.years_drill.pages import Page
 
 #: The pages that show the most records. They are read every month, with some others of the sitemap.
 MAIN_PAGES = ("/", "/adherents/", "/agenda/", "/formations/", "/instances/", "/rcp/")
 OTHER_PAGE_COUNT = 4
 
 
-def compare_with_fresh_page(drill: Drill, path: str) -> Page:
-    """Return the page that a visitor gets, and report it if the site would now render another text."""
+def compare_with_fresh_page(drill: Drill, path: str) -> None:
+    """Report the page that a visitor gets if the site would now render another text."""
     served = drill.visitor().get(path)
     outside_cache = drill.visitor()
     outside_cache.client.cookies[settings.SESSION_COOKIE_NAME] = "unknown"
@@ -31,12 +30,11 @@ def compare_with_fresh_page(drill: Drill, path: str) -> Page:
     if 200 in (served.status, fresh.status) and served.text != fresh.text:
         changes = list(unified_diff(served.text.split(), fresh.text.split(), lineterm=""))[2:60]
         drill.report("cached page is stale", f"{path} ({served.status}, {fresh.status}): {' '.join(changes)}")
-    return served
 
 
 @contextmanager
 def watching(drill: Drill, *paths: str) -> Iterator[None]:
-    """Have a visitor read these pages before the block, so that they are cached, and compare them after it."""
+    """Have a visitor read these pages before the block, which caches them, and compare them after it."""
     for path in paths:
         drill.visitor().get(path)
     yield
@@ -50,9 +48,10 @@ def check_cached_pages(drill: Drill) -> None:
     paths = sorted(urlsplit(url).path for url in re.findall("<loc>(.*?)</loc>", sitemap))
     drawn = drill.random.sample(paths, min(OTHER_PAGE_COUNT, len(paths)))
     earlier, drill.notes["drawn pages"] = drill.notes.get("drawn pages", []), drawn
-    drill.notes["public pages"] = [
-        compare_with_fresh_page(drill, path) for path in dict.fromkeys([*MAIN_PAGES, *earlier])
-    ] + [drill.visitor().get(path) for path in drawn]
+    for path in dict.fromkeys([*MAIN_PAGES, *earlier]):
+        compare_with_fresh_page(drill, path)
+    for path in drawn:
+        drill.visitor().get(path)
 
 
 def check_private_records(drill: Drill) -> None:
@@ -61,7 +60,7 @@ def check_private_records(drill: Drill) -> None:
     private_words = [*secrets, *PersonEmail.objects.order_by("pk").values_list("address", flat=True)]
     # A page of results repeats the query, so this one asks for the words that all the secrets share.
     others = (reverse("site_search", query={"q": "garder pour nous dossier"}), reverse("care_json"))
-    for page in [*drill.notes.get("public pages", []), *map(visitor.get, others)]:
+    for page in map(visitor.get, [*MAIN_PAGES, *drill.notes.get("drawn pages", []), *others]):
         content = page.content.decode(errors="replace")
         if word := next((word for word in private_words if word in content), None):
             drill.report("private text is public", f"{page.url} shows « {word} ».")
@@ -70,7 +69,7 @@ def check_private_records(drill: Drill) -> None:
     for kind, url in documents.items():
         if not visitor.get(url).is_html:
             drill.report("private file is public", f"A visitor downloads the {kind} at {url}")
-    drafts = list(SitePage.objects.filter(live=False).order_by("pk"))
+    drafts = list(Page.objects.filter(live=False).order_by("pk"))
     for draft in drill.random.sample(drafts, min(2, len(drafts))):
         for url in (draft.url, reverse("api:pages:detail", args=[draft.pk])):
             page = visitor.get(url) if url else None

@@ -19,7 +19,7 @@ MAX_LINKS_TRIED = 3
 
 
 def check_tasks(drill: Drill) -> None:
-    """Follow the tasks of each role. One that was already followed waits for its role's turn to come again."""
+    """Follow the new tasks of the network's administrator, and all those of one role, each in turn."""
     followed: set[tuple[str, str]] = drill.notes.setdefault("tasks", set())
     roles = list(Role)
     in_turn = roles[drill.month % len(roles)]

@@ -33,7 +33,7 @@ def _recount(ballot: Ballot, cast: tuple[int, int] | None) -> Iterator[str]:
     elif not (votes["for"] == votes["against"] and (sheet.get("casting_vote") or ballot.outcome == "tied")):
         expected = "adopted" if _is_adopted(sheet, votes) else "rejected"
         if {ballot.outcome, ballot.resolution.state} != {expected}:
-            yield f"{dict(votes)} makes it {expected}, not {ballot.outcome} and {ballot.resolution.state}."
+            yield f"{dict(votes)} is {expected}. The site says {ballot.outcome}, {ballot.resolution.state}."
 
 
 def _is_adopted(sheet: dict, votes: Counter[str]) -> bool:

@@ -1,0 +1,65 @@
+"""The monthly checks of `make drill-years` pass on a short life, and each fails on a planted fault.
+
+The drill takes over the clock and the mail server, so this module runs again in a process of its own.
+"""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from benchmarks.years_drill.__main__ import Site
+
+pytestmark = pytest.mark.slow
+
+EXPECTED = {
+    "alter_invoice": ["invoice has changed"],
+    "alter_certificate": ["certificate has changed"],
+    "alter_minutes": ["copy of minutes has changed"],
+    "reword_exported_entry": ["journal has changed"],
+    "forget_signature": ["copy of minutes is gone"],
+    "unbalance_entry": ["entry does not balance"],
+    "lose_bank_line": ["ledger differs from the bank"],
+    "oversell": ["session is oversold"],
+    "seat_second_president": ["office has two holders"],
+    "reverse_decision": ["decision cannot be recounted"],
+    "send_invoices_again": ["e-mail sent twice"],
+    "forget_opt_out": ["newsletter after opting out"],
+    "mail_dead_link": ["link fails without saying why: invoice:inspect"],
+    "keep_erased_name": [
+        "erased person remains in organisations_organisation",
+        "erased person remains in the files of oubli",
+    ],
+    "add_dead_end_task": ["task leads to no action: Impasse"],
+    "write_behind_the_cache": ["cached page is stale"],
+    "publish_internal_note": ["private text is public"],
+}
+
+
+def test_each_check_passes_on_a_sound_site_and_reports_its_planted_fault(tmp_path):
+    site = Site(tmp_path, "")
+    site.run("install")
+    site.run(str(tmp_path / "result.json"), module=__name__)
+    result = json.loads((tmp_path / "result.json").read_text())
+    assert (result["violations"], result["skipped_steps"]) == ({}, {})
+    assert {fault: reported for fault, (_, reported) in result["faults"].items()} == EXPECTED
+    assert {check for check, _ in result["faults"].values()} == set(result["checks"])
+
+
+def live_and_plant_faults(output: Path) -> None:
+    from benchmarks.years_drill.process import start_drill
+
+    with start_drill(seed=1, months=1) as drill:
+        from benchmarks.years_drill.checks import CHECKS
+        from tests.project.years_drill_faults import plan_short_life, plant_faults
+
+        plan_short_life(drill)
+        drill.live(CHECKS)
+        result = drill.get_result() | {"checks": [check.__name__ for check in CHECKS]}
+        output.write_text(json.dumps(result | {"faults": plant_faults(drill)}))
+
+
+if __name__ == "__main__":
+    import sys
+
+    live_and_plant_faults(Path(sys.argv[1]))

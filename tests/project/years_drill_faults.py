@@ -1,0 +1,166 @@
+"""Faults to plant in the site of a short drill, for test_years_drill_checks.py.
+
+Each function damages the site as a bug could, and returns the check that must notice.
+"""
+
+from collections.abc import Callable
+from datetime import timedelta
+from email.message import EmailMessage
+from pathlib import Path
+
+from django.conf import settings
+from django.db import connection
+from django.db.models import F
+from django.db.models.fields.files import FieldFile
+
+from association.finance.journal.models import JournalEntry, JournalLine
+from association.finance.models import BankLine, Invoice, InvoiceFile
+from association.governance.models import Body, Meeting, Resolution, Seat
+from association.organisations.models import Organisation
+from association.people.models import Person
+from benchmarks.years_drill import calendar
+from benchmarks.years_drill.background import Mail
+from benchmarks.years_drill.calendar import meetings, money, network, newsletters, training
+from benchmarks.years_drill.calendar.steps import plan_step
+from benchmarks.years_drill.checks import documents, erasure, ledger, mail, public_pages, seats, tasks, votes
+from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.memory import get_memory
+from cms.backoffice import dashboard
+from cms.mail.models import Message
+from newsletter.audiences.models import SubscriptionPreference
+from training.catalogue.models import CourseSession
+from training.registration.models import Certificate
+
+Check = Callable[[Drill], None]
+
+
+def plan_short_life(drill: Drill) -> None:
+    """Schedule a month that leaves something for each check to look at."""
+    day = drill.start + timedelta(days=10)
+    calendar.plan_founding(drill, member_count=2)
+    for step in (money.call_dues, newsletters.send_issue, newsletters.opt_out):
+        plan_step(drill, drill.start, step)
+    plan_step(drill, drill.start, money.import_statement, 1)
+    plan_step(drill, drill.start, money.export_journal, drill.start)
+    plan_step(drill, drill.start, training.publish_course, day, 0, 2)
+    meetings.plan_board_meeting(drill, Body.Kind.EXECUTIVE_BOARD, day)
+    plan_step(drill, day + timedelta(days=1), network.erase_former_trainee)
+
+
+def _alter(file: FieldFile) -> Check:
+    with Path(file.path).open("ab") as stream:
+        stream.write(b"\n")
+    return documents.check_documents
+
+
+def alter_invoice(drill):
+    return _alter(InvoiceFile.objects.earliest("pk").file)
+
+
+def alter_certificate(drill):
+    return _alter(Certificate.objects.earliest("pk").file)
+
+
+def alter_minutes(drill):
+    return _alter(Meeting.objects.get().minutes)
+
+
+def reword_exported_entry(drill):
+    JournalEntry.objects.update(label="Autre libellé")
+    return documents.check_documents
+
+
+def forget_signature(drill):
+    Meeting.objects.update(signed_hash="")
+    return documents.check_documents
+
+
+def unbalance_entry(drill):
+    JournalLine.objects.filter(role="bank_fee").update(amount=F("amount") + 1)
+    return ledger.check_entries
+
+
+def lose_bank_line(drill):
+    line = BankLine.objects.filter(amount__gt=0).earliest("pk")
+    line.delete()
+    return ledger.check_bank
+
+
+def oversell(drill):
+    CourseSession.objects.update(capacity=1)
+    return seats.check_sessions
+
+
+def seat_second_president(drill):
+    Seat.objects.filter(office="secretary").update(office="president")
+    return seats.check_offices
+
+
+def reverse_decision(drill):
+    Resolution.objects.update(state="rejected")
+    return votes.check_decisions
+
+
+def send_invoices_again(drill):
+    Message.objects.filter(kind="finance.invoice").update(state="queued")
+    drill.send_mail()
+    return mail.check_duplicates
+
+
+def forget_opt_out(drill):
+    SubscriptionPreference.objects.all().delete()
+    newsletters.send_issue(drill)
+    return mail.check_opt_outs
+
+
+def mail_dead_link(drill):
+    message = EmailMessage()
+    message.set_content(f"{settings.SITE_URL}/admin/invoice/inspect/{Invoice.objects.count() + 1}/")
+    drill.mailbox.append(Mail("lecteur@sante.invalid", message.as_bytes(), drill.now))
+    return mail.check_links
+
+
+def keep_erased_name(drill):
+    erased = next(person for person in Person.objects.all() if person.is_erased)
+    name = min(get_memory(drill).identifiers[erased.pk], key=len).upper()
+    Organisation.objects.update(notes=f"Demander {name}.")
+    (settings.PRIVATE_DIR / "oubli").mkdir()
+    (settings.PRIVATE_DIR / "oubli" / "liste.csv").write_text(name)
+    return erasure.check_erased_people
+
+
+def add_dead_end_task(drill):
+    panel = dashboard.DashboardPanel("Impasse", 1, "/admin/nulle-part/")
+    dashboard.register(permission="privacy.decide_erasurerequest")(lambda user: panel)
+    return tasks.check_tasks
+
+
+def write_behind_the_cache(drill):
+    drill.visitor().get("/adherents/")
+    # Django does not see what goes through the driver's own connection.
+    connection.connection.execute("UPDATE organisations_organisation SET display_name = 'Autre nom'")
+    return public_pages.check_cached_pages
+
+
+def publish_internal_note(drill):
+    Organisation.objects.update(display_name=get_memory(drill).secrets[0])
+    return public_pages.check_private_records
+
+
+FAULTS = (
+    *(alter_invoice, alter_certificate, alter_minutes, reword_exported_entry, forget_signature),
+    *(unbalance_entry, lose_bank_line, oversell, seat_second_president, reverse_decision),
+    *(send_invoices_again, forget_opt_out, mail_dead_link, keep_erased_name, add_dead_end_task),
+    *(write_behind_the_cache, publish_internal_note),
+)
+
+
+def plant_faults(drill: Drill) -> dict[str, tuple[str, list[str]]]:
+    """Plant each fault in turn. Return, by fault, the name of its check and what that then reports."""
+    findings = {}
+    for fault in FAULTS:
+        drill.violations.clear()
+        check = fault(drill)
+        check(drill)
+        findings[fault.__name__] = (check.__name__, sorted(drill.violations))
+    return findings
