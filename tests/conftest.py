@@ -21,6 +21,7 @@ from hypothesis import HealthCheck, Phase
 from hypothesis import settings as hypothesis_settings
 
 from cms.core import modules, shared_cache
+from cms.patches.frame_stack import reserve_frame_stack
 from tests.scheduling import FolderScheduling
 from tests.search_index import indexing_disabled
 from tests.shared_data import get_primary_keys, read_rows, write_rows
@@ -54,6 +55,7 @@ def pytest_configure():
     # The environment overrides pyproject.toml, and the tests delete the files in their storages.
     if settings.SETTINGS_MODULE != "cms.settings.test":
         raise pytest.UsageError("The tests only run with the test settings: unset DJANGO_SETTINGS_MODULE.")
+    reserve_frame_stack(pytest.CallInfo.from_call.__func__)  # It runs every fixture and every test.
 
 
 @pytest.hookimpl(tryfirst=True)
