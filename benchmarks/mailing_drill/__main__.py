@@ -4,6 +4,7 @@ make drill-newsletter        (python -m benchmarks.mailing_drill --help)
 """
 
 import argparse
+import gc
 import json
 import os
 import sys
@@ -24,6 +25,7 @@ def main() -> None:
     parser.add_argument("--senders", type=int, help="simultaneous senders (3; 1 with SQLite)")
     options = parser.parse_args()
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings.dev")
+    gc.set_threshold(20_000)  # As in manage.py.
     django.setup()
     from benchmarks.mailing_drill.campaign import start_drill_campaign
     from benchmarks.mailing_drill.exercise import CrashDrill
@@ -32,7 +34,7 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as folder:
         if is_sqlite:
             connection.settings_dict["TEST"]["NAME"] = f"{folder}/exercice.sqlite3"
-        old_config = setup_databases(verbosity=0, interactive=False)
+        old_config = setup_databases(verbosity=0, interactive=False, serialized_aliases=())
         try:
             start_drill_campaign(options.recipients)
             environment = os.environ | {"DATABASE_URL": get_database_url(), "DATA_DIR": folder}
