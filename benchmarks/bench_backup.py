@@ -1,24 +1,22 @@
-"""A benchmark of backup and restore, with 50,000 people and their files.
+"""A benchmark of backup and restore, with BENCH_PEOPLE (5,000) people and their files.
 
     make bench-backup        (python -m benchmarks.bench_backup)
 
 It runs the real commands in subprocesses, as an administrator would, and checks that every table and file
-keeps its checksum. The same run measures two baselines: dumpdata on a sample of people and their related
-rows, extrapolated to all, and a plain copy of the archive (cp and fsync). `load` is the machine's load
-average at the start, where 1 is one busy core. The goal is a round trip of at most 60 s on PostgreSQL.
+keeps its checksum. `ratio_to_bare_copy` compares the round trip with a plain copy of the archive (cp and
+fsync).
 """
 
 import hashlib
-import io
 import os
 import secrets
 import subprocess
 import sys
 
 from benchmarks import databases
-from benchmarks.measuring import SMOKE, timed
+from benchmarks.measuring import SMOKE, get_size, progress, timed
 
-PEOPLE, SAMPLE, FILES = (100, 50, 4) if SMOKE else (50_000, 2_000, 400)
+PEOPLE, FILES = get_size("BENCH_PEOPLE", 5_000, smoke=100), 4 if SMOKE else 400
 FILE_BYTES = 100_000
 
 
@@ -44,13 +42,13 @@ def measure_round_trip(folder, environment):
     for rank in range(FILES):
         (media / f"{rank}.bin").write_bytes(os.urandom(FILE_BYTES))
     before = get_checksums(folder)
-    dumpdata = time_dumpdata()
     connection.close()
 
-    load = os.getloadavg()[0]
+    progress("Backing up")
     backup = timed(lambda: manage(environment, "backup", "--to", str(folder / "out")))
     archive = next((folder / "out").iterdir())
     copied = timed(lambda: bare_copy(archive, folder / "copy"))
+    progress("Restoring")
     restore = timed(lambda: manage(environment, "restore", str(archive), "--force"))
     after = get_checksums(folder)
     assert after == before, [name for name in before if before[name] != after.get(name)]
@@ -59,12 +57,10 @@ def measure_round_trip(folder, environment):
         "backup": backup,
         "restore": restore,
         "round_trip": backup + restore,
-        "dumpdata_extrapolated": dumpdata * PEOPLE,
         "bare_copy": copied,
     }
     return {
         "database": connection.vendor,
-        "load": round(load, 1),
         "people": PEOPLE,
         "rows": rows,
         "tables": len(before["tables"]),
@@ -72,10 +68,7 @@ def measure_round_trip(folder, environment):
         "archive_mb": round(archive.stat().st_size / 1e6, 1),
         "identical": True,
         "seconds": {name: round(value, 2) for name, value in seconds.items()},
-        "ratios": {
-            "backup_to_dumpdata": round(backup / seconds["dumpdata_extrapolated"], 3),
-            "round_trip_to_bare_copy": round((backup + restore) / copied, 1),
-        },
+        "ratio_to_bare_copy": round((backup + restore) / copied, 1),
     }
 
 
@@ -94,17 +87,6 @@ def get_checksums(folder):
         for path in (folder / "media" / "documents").iterdir()
     }
     return {"tables": tables, "files": files}
-
-
-def time_dumpdata():
-    """Return the seconds per person to serialise a sample with their e-mail addresses and affiliations."""
-    from django.core import serializers
-
-    from association.people.models import Affiliation, Person, PersonEmail
-
-    people = list(Person.objects.order_by("pk")[:SAMPLE])
-    related = [row for model in (PersonEmail, Affiliation) for row in model.objects.filter(person__in=people)]
-    return timed(lambda: serializers.serialize("json", people + related, stream=io.StringIO())) / SAMPLE
 
 
 def manage(environment, *arguments):

@@ -1,23 +1,24 @@
-"""A benchmark of the tumour board finder, list and map, with 10 then 230 boards of 40 sessions each.
+"""A benchmark of the tumour board finder, list and map, with 10 then BENCH_BOARDS (230) boards.
 
     make bench-care     (python -m benchmarks.bench_care)
 
-Each page is rendered for a visitor, bypassing the page cache, and compared with a minimal view. The first ten
-boards are digestive, so that the finder shows ten results at both sizes; 54 of the 230 are digestive. Times
-are medians in milliseconds. `finder_growth` is the finder's time at 9,200 sessions divided by its time at
-400, and `ratio_to_bare` compares it with the minimal view at 9,200.
+Each board has 40 sessions. Each page is rendered for a visitor, bypassing the page cache, and compared with a
+minimal view. The first ten boards are digestive, so that the finder shows ten results at both sizes; 54 of
+the 230 are digestive. Times are medians in milliseconds. `finder_growth` is the finder's time at 9,200
+sessions divided by its time at 400, and `ratio_to_bare` compares it with the minimal view at 9,200.
 
-Care services are then measured at 100 and 1,500: search near a town, list, map and open data export.
+Care services are then measured at 100 and BENCH_SERVICES (500): search near a town, list, map and open data.
 """
 
+from contextlib import contextmanager
 from datetime import timedelta
 
 from benchmarks import databases, measuring
 from benchmarks.measuring import SMOKE
 
 SESSIONS = 40
-SIZES = (10 * SESSIONS, (12 if SMOKE else 230) * SESSIONS)
-RUNS = 4 if SMOKE else 31
+SIZES = (10 * SESSIONS, measuring.get_size("BENCH_BOARDS", 230, smoke=12) * SESSIONS)
+RUNS = 4 if SMOKE else 12
 SITES = ("digestif", "senologie", "urologie", "thorax", "gynecologie")
 PAGES = {
     "bare": "/robots.txt",
@@ -27,7 +28,7 @@ PAGES = {
 }
 
 
-SERVICES = (12, 18) if SMOKE else (100, 1500)
+SERVICES = (12 if SMOKE else 100, measuring.get_size("BENCH_SERVICES", 500, smoke=18))
 CARES = (
     "psychologique",
     "douleur",
@@ -90,12 +91,24 @@ def measure_services(size):
     from tests.care import making
 
     places = [entry.organisation for entry in Entry.objects.filter(directory="tumorboard")]
-    for number in range(CareService.objects.count(), size):
-        making.service(f"Offre {number}", places[number % len(places)], care=CARES[number % len(CARES)])
+    with filling():
+        for number in range(CareService.objects.count(), size):
+            making.service(f"Offre {number}", places[number % len(places)], care=CARES[number % len(CARES)])
     measuring.vacuum()
     actions = build_requests(SERVICE_PAGES) | {"export": lambda: open_data.get_rows("/aide/", None)}
     queries = measuring.count_warm_queries(actions)
     return measuring.medians(actions, RUNS // 4), queries
+
+
+@contextmanager
+def filling():
+    """Write in one transaction, without updating the site's search index, which these pages do not read."""
+    from django.db import transaction
+
+    from tests.search_index import indexing_disabled
+
+    with indexing_disabled(), transaction.atomic():
+        yield
 
 
 def fill(count):
@@ -105,9 +118,10 @@ def fill(count):
     from care.models import BoardSession, TumorBoard
     from tests.care import making
 
-    for number in range(TumorBoard.objects.count(), count):
-        site = SITES[number % len(SITES) if number >= 10 else 0]
-        making.board(site=site, schedule=f"{WEEKDAY_NAMES[number % 5]} {8 + number % 11} h")
+    with filling():
+        for number in range(TumorBoard.objects.count(), count):
+            site = SITES[number % len(SITES) if number >= 10 else 0]
+            making.board(site=site, schedule=f"{WEEKDAY_NAMES[number % 5]} {8 + number % 11} h")
     BoardSession.objects.filter(starts_at__gt=timezone.now() + timedelta(weeks=SESSIONS)).delete()
     measuring.vacuum()
 

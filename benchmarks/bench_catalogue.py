@@ -1,9 +1,10 @@
-"""A benchmark of the catalogue, the funding register and the independence report at 10 and 5,000 sessions.
+"""A benchmark of the catalogue, the funding register and the independence report at two sizes.
 
     make bench-catalogue     (python -m benchmarks.bench_catalogue)
 
 Each page is requested by a signed-in user, without caching, and compared with a minimal view. Times are
-medians in milliseconds. `ratio_to_bare` is that of the catalogue at 5,000 sessions.
+medians in milliseconds. `ratio_to_bare` is that of the catalogue at BENCH_SESSIONS (500)
+sessions, beside 10.
 """
 
 from datetime import time, timedelta
@@ -11,9 +12,9 @@ from datetime import time, timedelta
 from benchmarks import databases, measuring
 from benchmarks.measuring import SMOKE
 
-SIZES = (10, 20) if SMOKE else (10, 5_000)
-COURSES = 250
-RUNS = 1 if SMOKE else 15
+SIZES = (10, measuring.get_size("BENCH_SESSIONS", 500, smoke=20))
+COURSES = max(20, SIZES[1] // 10)
+RUNS = 1 if SMOKE else 9
 PAGES = {
     "bare": "/robots.txt",
     "catalogue": "/formations/",
@@ -69,7 +70,7 @@ def fill(size):
     for number in range(Course.objects.count(), wanted):
         course = making.course(f"Formation {number}", team=False)
         course.charters.all().delete()
-        # Copy the first signed charter, because signing 250 of them would mostly measure Typst.
+        # Copy the first signed charter, because signing each one would mostly measure Typst.
         model.pk, model.course = None, course
         model._state.adding = True
         model.save()

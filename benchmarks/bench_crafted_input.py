@@ -3,7 +3,8 @@
     make bench-crafted-input        (python -m benchmarks.bench_crafted_input)
 
 Each case once held a web process for seconds, because a pattern or a parser took quadratic time. Figures are
-medians in milliseconds. worst_ms is that of the slowest crafted text (goal: 2,000 at most).
+medians in milliseconds. worst_ms is that of the slowest crafted text (goal: 2,000 at most), and worst_ratio
+is that time over the ordinary text's. No test checks these cases, since only a duration shows them.
 """
 
 import email
@@ -16,7 +17,7 @@ import django
 from benchmarks import databases, measuring
 from benchmarks.measuring import SMOKE
 
-RUNS = 1 if SMOKE else 5
+RUNS = 1 if SMOKE else 3
 #: Characters of a typed text, and of what another site or a mail server may send.
 LENGTH, LONG = (600, 1_000) if SMOKE else (60_000, 1_000_000)
 ORDINARY = "Le bureau se réunit lundi, à Albi. "
@@ -98,6 +99,10 @@ def measure(read, crafted):
 
 if __name__ == "__main__":
     django.setup()
-    cases = {name: measure(*case) for name, case in get_cases().items()}
+    cases = {}
+    for name, case in get_cases().items():
+        measuring.progress(name)
+        cases[name] = measure(*case)
     print(*databases.format_figures(cases), sep="\n")
-    print(json.dumps({"cases": cases, "worst_ms": max(case["crafted_ms"] for case in cases.values())}))
+    worst = max(cases.values(), key=lambda case: case["crafted_ms"])
+    print(json.dumps({"cases": cases, "worst_ms": worst["crafted_ms"], "worst_ratio": worst["ratio"]}))

@@ -2,10 +2,10 @@
 
     make bench-newsletter        (python -m benchmarks.bench_newsletter; PostgreSQL, durable commits)
 
-BENCH_EMAILS (10,000) personalised e-mails of typical size are sent by one process, then by two. Each
+BENCH_EMAILS (2,000) personalised e-mails of typical size are sent by one process, then by two. Each
 delivery attempt is committed before its content is sent. The baseline, measured before and after, is one
-connection that sends the same prebuilt bytes and records nothing. A segment query over many people is then
-compared with hand-written SQL.
+connection that sends the same prebuilt bytes and records nothing. `ratio_1` and `ratio_2` are the
+rates over that of the baseline.
 """
 
 import os
@@ -18,10 +18,10 @@ import time
 from contextlib import contextmanager
 from pathlib import Path
 
-from benchmarks import databases, measuring, segments
-from benchmarks.measuring import SMOKE
+from benchmarks import databases
+from benchmarks.measuring import get_size, progress
 
-EMAIL_COUNT = int(os.environ.get("BENCH_EMAILS", 20 if SMOKE else 10_000))
+EMAIL_COUNT = get_size("BENCH_EMAILS", 2_000, smoke=20)
 
 
 def benchmark():
@@ -34,8 +34,9 @@ def benchmark():
             cursor.execute("SHOW fsync")
             fsync = cursor.fetchone()[0]
         environment |= {"EMAIL_URL": f"smtp://127.0.0.1:{port}"}
+        progress(f"Preparing {EMAIL_COUNT} e-mails")
         exercise.start_drill_campaign(EMAIL_COUNT, paragraphs=12)
-        emails = build_messages(1000)
+        emails = build_messages(500)
         limits = [measure_smtplib(port, emails)]
         rate, peak_mb = measure_senders(1, environment)
         limits.append(measure_smtplib(port, emails))
@@ -43,8 +44,6 @@ def benchmark():
         two_process_rate, _ = measure_senders(2, environment)
         limits.append(measure_smtplib(port, emails))
         limit = statistics.median(limits)
-        clear()
-        times = measuring.growth(segments.measure)
     print(f"bare smtplib loop: {', '.join(f'{rate:.0f}' for rate in limits)} a second")
     return {
         "emails": EMAIL_COUNT,
@@ -56,7 +55,6 @@ def benchmark():
         "ratio_1": round(rate / limit, 2),
         "ratio_2": round(two_process_rate / limit, 2),
         "peak_mb": round(peak_mb),
-        "times_ms": times,
     }
 
 
@@ -100,6 +98,7 @@ def measure_senders(processes, environment):
 
     from newsletter.sending.models import Delivery
 
+    progress(f"Sending with {processes} of our processes")
     command = [sys.executable, "manage.py", "send_mail", "--once"]
     running = [
         subprocess.Popen(command, env=environment, stdout=subprocess.DEVNULL) for _ in range(processes)
@@ -115,21 +114,6 @@ def measure_senders(processes, environment):
     )
     assert totals["number"] == Delivery.objects.count()
     return (totals["number"] - 1) / (totals["last"] - totals["first"]).total_seconds(), max(peaks)
-
-
-def clear():
-    """Delete the campaign, its newsletter and its recipients."""
-    from newsletter.audiences.models import Contact, Segment
-    from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
-    from newsletter.sending.models import Campaign, Delivery
-
-    Delivery.objects.all().delete()
-    Campaign.objects.all().delete()
-    for model in (IssuePage, NewsletterIndexPage):
-        for page in model.objects.all():
-            page.delete()
-    for model in (Newsletter, Contact, Segment):
-        model.objects.all().delete()
 
 
 if __name__ == "__main__":

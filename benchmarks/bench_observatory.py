@@ -1,4 +1,4 @@
-"""A benchmark of the observatory with 230 boards over one year, then ten (7,000 and 70,000 meetings).
+"""A benchmark of the observatory with 230 boards over one year, then BENCH_YEARS (3), of 7,000 meetings each.
 
     make bench-observatory     (python -m benchmarks.bench_observatory)
 
@@ -14,9 +14,10 @@ from statistics import median
 from benchmarks import databases, measuring
 from benchmarks.measuring import SMOKE
 
-BOARDS, MEETINGS_PER_YEAR, YEARS = (5, 150, 2) if SMOKE else (230, 7000, 10)
+BOARDS, MEETINGS_PER_YEAR = (5, 150) if SMOKE else (230, 7000)
+YEARS = measuring.get_size("BENCH_YEARS", 3, smoke=2)
 SIZES = (MEETINGS_PER_YEAR, YEARS * MEETINGS_PER_YEAR)
-RUNS = 1 if SMOKE else 7
+RUNS = 1 if SMOKE else 5
 imports, bare = [], []
 
 
@@ -32,6 +33,7 @@ def benchmark():
         load_vocabularies()
         making.page(make_site().home)
         make_territory()
+        measuring.progress(f"Creating {BOARDS} boards")
         centres = [care.centre() for _ in range(22)]
         for number in range(BOARDS):
             making.board(centre=centres[number % 22]).sites.set(care.sites("digestif"))
@@ -56,6 +58,7 @@ def measure(size):
 
     staff, visitor = measuring.reader(), Client()
     while len(imports) < size // MEETINGS_PER_YEAR:
+        measuring.progress(f"Importing year {len(imports) + 1}")
         import_a_year(len(imports))
     services.publish_bulletin()
     measuring.vacuum()

@@ -3,7 +3,9 @@
     make bench-wordpress        (python -m benchmarks.bench_wordpress)
 
 The files are 900 PDFs of 300 kB and 200 photographs of 1,600 × 1,067 pixels. `seconds` is the preview plus
-the import. The renditions, which the worker creates after the report, are not included.
+the import. BENCH_POSTS changes the size. `ratio_to_publish` compares the time for a post and its files with
+that of Wagtail adding and publishing an empty article. The renditions, which the worker creates after the
+report, are not included.
 """
 
 import os
@@ -12,9 +14,11 @@ from io import BytesIO
 from PIL import Image
 
 from benchmarks import databases
-from benchmarks.measuring import SMOKE, timed
+from benchmarks.measuring import SMOKE, get_size, progress, timed
 
-POSTS, DOCUMENTS, PHOTOS = (12, 18, 4) if SMOKE else (600, 900, 200)
+POSTS = get_size("BENCH_POSTS", 600, smoke=12)
+DOCUMENTS, PHOTOS = POSTS * 3 // 2, POSTS // 3
+BARE_POSTS = 2 if SMOKE else 20
 
 
 def make_files():
@@ -42,20 +46,39 @@ def measure():
     from cms.site.pages.models import NewsPage
     from cms.site.wordpress import services
     from cms.site.wordpress.models import WordPressImport
-    from tests.public_site import make_site
+    from tests.public_site import make_site, publish
 
-    make_site.__wrapped__()
+    index = make_site.__wrapped__().news
+    progress(f"Writing an export of {POSTS} posts")
     user, files = User.objects.create(email="mesure@demo.invalid", is_superuser=True), make_files()
+    progress("Previewing")
     preview = timed(lambda: services.create_import(**files, user=user))
     batch = WordPressImport.objects.get()
     services.start_import(batch=batch, user=user)
+    report_progress()
     seconds = preview + timed(lambda: services.run_import.call(batch.pk))
+    posts = NewsPage.objects.live().count()
+    bare = timed(lambda: [publish(index, NewsPage(title=f"Vide {rank}")) for rank in range(BARE_POSTS)])
     return {
-        "posts": NewsPage.objects.live().count(),
+        "posts": posts,
         "files": batch.items.filter(key__startswith="file:").count(),
         "preview_seconds": round(preview, 1),
         "seconds": round(seconds, 1),
+        "ratio_to_publish": round(seconds / POSTS / (bare / BARE_POSTS), 1),
     }
+
+
+def report_progress():
+    """Announce every two hundredth record that is imported from now on."""
+    from django.db.models.signals import post_save
+
+    from cms.site.wordpress.models import ImportedItem
+
+    def report(instance, created, **kwargs):
+        if created and instance.pk % 200 == 0:
+            progress(f"{instance.pk} records imported")
+
+    post_save.connect(report, ImportedItem, weak=False)
 
 
 if __name__ == "__main__":

@@ -11,15 +11,15 @@ bench-backoffice: $(VENV)/.dev ## Every screen of the back-office menu, the larg
 	$(BIN)/python -m benchmarks.bench_backoffice
 
 .PHONY: bench-backup
-bench-backup: $(VENV)/.dev ## Backup and restore of 50,000 people, beside dumpdata and a bare copy
+bench-backup: $(VENV)/.dev ## Backup and restore of 5,000 people, beside a bare copy
 	$(BENCH).bench_backup
 
 .PHONY: bench-care
-bench-care: $(VENV)/.dev ## The RCP at 400 and 9,200 sessions, the services at 100 and 1,500, beside a bare view
+bench-care: $(VENV)/.dev ## The RCP at 400 and 9,200 sessions, the services at 100 and 500, beside a bare view
 	$(BENCH).bench_care
 
 .PHONY: bench-catalogue
-bench-catalogue: $(VENV)/.dev ## Catalogue, register and independence at 10 and at 5,000 sessions, beside a bare view
+bench-catalogue: $(VENV)/.dev ## Catalogue, register and independence at 10 and at 500 sessions, beside a bare view
 	$(BENCH).bench_catalogue
 
 .PHONY: bench-crafted-input
@@ -30,24 +30,20 @@ bench-crafted-input: $(VENV)/.dev ## Texts crafted to be slow to parse, beside o
 bench-crowd: $(VENV)/.dev ## 300 people behind one IP address sign in, vote and subscribe; BENCH_ATTACKS=1 then guesses passwords
 	$(BENCH).bench_crowd
 
-.PHONY: bench-groups
-bench-groups: $(VENV)/.dev ## Groups: composition, participation and health, at 500 and 50,000 people
-	$(BENCH).bench_groups
-
 .PHONY: bench-import
-bench-import: $(VENV)/.dev ## Import speed, beside import-export's own and a bare bulk_create
+bench-import: $(VENV)/.dev ## The import of 2,000 facilities, beside a bare bulk_create
 	$(BENCH).bench_import
 
 .PHONY: bench-newsletter
-bench-newsletter: $(VENV)/.dev ## 10,000 e-mails to a fast mail server, beside a bare smtplib loop; segments beside SQL
+bench-newsletter: $(VENV)/.dev ## 2,000 e-mails to a fast mail server, beside a bare smtplib loop
 	FSYNC=on $(BENCH).bench_newsletter
 
 .PHONY: bench-observatory
-bench-observatory: $(VENV)/.dev ## The activity at 7,000 and 70,000 meetings; their import beside a bare bulk_create
+bench-observatory: $(VENV)/.dev ## The activity at 7,000 and 21,000 meetings; their import beside a bare bulk_create
 	$(BENCH).bench_observatory
 
 .PHONY: bench-people
-bench-people: $(VENV)/.dev ## People: listing, search and duplicate scan, at 500 and 50,000
+bench-people: $(VENV)/.dev ## People: listing, search, groups and duplicate scan, at 500 and 5,000, beside a bare view
 	$(BENCH).bench_people
 
 .PHONY: bench-registration
@@ -57,10 +53,6 @@ bench-registration: $(VENV)/.dev ## 200 people for 20 places, then 400 over 50 s
 .PHONY: bench-rush
 bench-rush: $(VENV)/.dev ## 30 public pages with one confirmed sign-up a second, beside the same pages alone
 	$(BIN)/python -m benchmarks.bench_rush
-
-.PHONY: bench-sign-in
-bench-sign-in: $(VENV)/.dev ## Sign-in, sign-up and password reset for a known address, beside an unknown one
-	$(BENCH).bench_sign_in
 
 .PHONY: bench-site
 bench-site: $(VENV)/.dev ## Public pages: bare Django, uncached, cached, through nginx, nginx alone

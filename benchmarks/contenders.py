@@ -1,9 +1,7 @@
 """The import methods that the benchmark compares. Each returns its duration in seconds."""
 
-import tablib
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
-from import_export import resources
 
 from association.organisations.models import Organisation
 from benchmarks.facilities import as_csv
@@ -14,10 +12,14 @@ from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
 from cms.imports.models import ImportBatch, ImportEffect, ImportRow
 
+TABLES = (ImportBatch, Organisation, ImportRow, ImportEffect, AuditEntry)
 
+
+@transaction.atomic
 def empty():
-    for model in (AuditEntry, ImportBatch, Organisation):
-        model.objects.all()._raw_delete("default") if model is AuditEntry else model.objects.all().delete()
+    """Delete the rows without Django's signals, which would take longer than the import."""
+    for model in TABLES:
+        model.objects.all()._raw_delete("default")
 
 
 def ours(headings, rows):
@@ -52,13 +54,9 @@ def preview(content):
     return batch
 
 
-def prepared(headings, rows):
-    """What the import of those rows writes: table → its rows in memory, and as plain spreadsheet cells."""
-    ours(headings, rows)
-    tables = (ImportBatch, Organisation, ImportRow, ImportEffect, AuditEntry)
-    stored = {model: list(model.objects.order_by("pk")) for model in tables}
-    exported = PlainResource().export(Organisation.objects.order_by("pk"))
-    return stored, tablib.Dataset(*list(exported), headers=exported.headers)
+def read_imported():
+    """Return what the last import wrote, as {model: its records}."""
+    return {model: list(model.objects.order_by("pk")) for model in TABLES}
 
 
 def bare_bulk_create(stored):
@@ -71,28 +69,3 @@ def bare_bulk_create(stored):
             model.objects.bulk_create(records, batch_size=500)
 
     return timed(create)
-
-
-class PlainResource(resources.ModelResource):
-    """django-import-export as its documentation begins."""
-
-    class Meta:
-        model = Organisation
-        import_id_fields = ("finess",)
-        fields = (
-            "finess", "name", "display_name", "kind", "type", "sector", "street", "address_extra", "postcode",
-            "city", "department", "latitude", "longitude", "phone", "source", "source_date",
-        )  # fmt: skip
-
-
-def default_import_export(dataset):
-    """A dry run, then the import, of the rows in the shape a plain resource takes."""
-    empty()
-
-    def import_them():
-        for dry_run in (True, False):
-            result = PlainResource().import_data(dataset, dry_run=dry_run)
-            if result.has_errors() or result.has_validation_errors():
-                raise RuntimeError("import-export refused rows.")
-
-    return timed(import_them)

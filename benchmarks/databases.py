@@ -1,9 +1,10 @@
-"""Runner that executes a benchmark on SQLite, then on PostgreSQL if DATABASE_URL is set.
+"""Runner that executes a benchmark on PostgreSQL if DATABASE_URL is set, and otherwise on SQLite.
 
-Each run has its own process and scratch database, so peak memory and caches are independent. The last line
-printed is a JSON object with the figures, those of PostgreSQL if it ran.
+The benchmark has its own process, folder and scratch database. The last line printed is a JSON object with
+its figures.
 """
 
+import gc
 import json
 import os
 import subprocess
@@ -13,31 +14,28 @@ from contextlib import contextmanager
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from benchmarks.measuring import SMOKE
+from benchmarks.measuring import progress
 
 
 def run(benchmark, *, sqlite=True, **environment):
-    """Run a benchmark function on each database and print its output and figures.
+    """Run a benchmark function and print its output and figures.
 
     Args:
-        sqlite: Whether to run on SQLite too.
-        environment: Extra environment variables for the subprocesses.
+        sqlite: Whether it can run on SQLite.
+        environment: Extra environment variables for the subprocess.
 
     Returns:
-        The figures of the last run, or None inside a subprocess.
+        The figures, or None inside the subprocess.
     """
     if sys.argv[1:] == ["--subprocess"]:
         print(json.dumps(benchmark()))
         return None
-    if not sqlite and not os.environ.get("DATABASE_URL"):
+    url = os.environ.get("DATABASE_URL", "")
+    if not sqlite and not url:
         sys.exit("This benchmark needs PostgreSQL: set DATABASE_URL")
     with tempfile.TemporaryDirectory() as folder:
-        if sqlite and not (SMOKE and os.environ.get("DATABASE_URL")):
-            result = _run_in_subprocess("SQLite", folder, "", environment)
-        if url := os.environ.get("DATABASE_URL", ""):
-            result = _run_in_subprocess("PostgreSQL", folder, url, environment)
-        else:
-            print("PostgreSQL: not measured, DATABASE_URL is not set.\n")
+        result = _run_in_subprocess("PostgreSQL" if url else "SQLite", folder, url, environment)
+    progress("Done")
     print(json.dumps(result))
     return result
 
@@ -79,7 +77,11 @@ def scratch_database(*, serving=False):
     """
     import django
 
+    progress("Creating the database")
+    gc.disable()  # As gunicorn.conf.py does while it loads the code.
     django.setup()
+    gc.freeze()
+    gc.enable()
     from django.db import connection
     from django.test.utils import setup_databases, setup_test_environment, teardown_databases
 

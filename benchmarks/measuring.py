@@ -7,8 +7,6 @@ import time
 
 #: With BENCH_SMOKE=1 a benchmark runs once at a tiny size: counts are valid, timings are not.
 SMOKE = os.environ.get("BENCH_SMOKE") == "1"
-#: Numbers of people at which to measure operations whose cost should be constant.
-SIZES = (20, 45) if SMOKE else (500, 50_000)
 #: When the benchmark started, in seconds since the epoch. Its subprocesses inherit the value.
 STARTED = float(os.environ.setdefault("BENCH_STARTED", str(time.time())))
 
@@ -16,6 +14,11 @@ STARTED = float(os.environ.setdefault("BENCH_STARTED", str(time.time())))
 def progress(message):
     """Print the elapsed time and a message on stderr, so that stdout keeps only the figures."""
     print(f"[{time.time() - STARTED:4.0f} s] {message}", file=sys.stderr, flush=True)
+
+
+def get_size(variable, default, *, smoke):
+    """Return the size that an environment variable asks for. The default is that of a regional network."""
+    return int(os.environ.get(variable, smoke if SMOKE else default))
 
 
 def timed(action):
@@ -48,13 +51,17 @@ def count_warm_queries(actions):
     return counts
 
 
-def growth(measure, sizes=SIZES):
+def growth(measure, sizes):
     """Return, by name, the milliseconds at both sizes, their ratio (growth) and the query count.
 
     `measure(size)` returns the milliseconds and the query counts by name. The counts must be equal at both
     sizes.
     """
-    (small, few), (large, many) = (measure(size) for size in sizes)
+    results = []
+    for size in sizes:
+        progress(f"Measuring at {size}")
+        results.append(measure(size))
+    (small, few), (large, many) = results
     assert few == many, f"More is asked of more rows: {few}, then {many}"
     return {
         name: {
@@ -71,6 +78,7 @@ def rounds(number, measure):
     """Return the figures of each round and their medians, after one warm-up round."""
     results = []
     for rank in range(number + 1):
+        progress(f"Round {rank} of {number}" if rank else "Warming up")
         figures = measure()
         if rank:
             results.append(figures)

@@ -12,9 +12,9 @@ DUPLICATE_INTERVAL = 100
 
 def fill(number):
     """Make that many people around two hundred organisations, in place of those there were."""
-    spent = measuring.timed(lambda: _fill(number))
+    measuring.progress(f"Creating {number} people")
+    _fill(number)
     measuring.vacuum()
-    print(f"  {number} people made in {spent:.1f} s")
 
 
 def _fill(number):
