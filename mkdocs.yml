@@ -43,6 +43,7 @@ nav:
       - docs/work-accounts.md
       - docs/card-payments.md
       - docs/hosting.md
+      - docs/performance.md
   - Security and compliance:
       - docs/security.md
       - docs/securite-rssi.md

@@ -6,6 +6,7 @@ its figures.
 
 import gc
 import json
+import logging
 import os
 import subprocess
 import sys
@@ -82,6 +83,7 @@ def scratch_database(*, serving=False):
     django.setup()
     gc.freeze()
     gc.enable()
+    logging.disable(logging.INFO)  # The security log ignores LOG_LEVEL.
     from django.db import connection
     from django.test.utils import setup_databases, setup_test_environment, teardown_databases
 
