@@ -135,6 +135,11 @@ class PersonalLink(Generic[Target]):
             payload = cls._get_signer().unsign_object(token)
         except signing.BadSignature:
             return None
+        return cls.load_payload(payload)
+
+    @classmethod
+    def load_payload(cls, payload: list[Any]) -> Self | None:
+        """Return the link of a token whose signature is verified, or None if the link has ended."""
         target_id, recipient_id, timestamp, email_hash, known_recovery, data = payload
         issued_at = datetime.fromtimestamp(timestamp, UTC)
         if cls.max_age is not None and timezone.now() - issued_at > cls.max_age:

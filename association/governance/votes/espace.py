@@ -14,7 +14,7 @@ from association.governance.meetings.services.officers import get_eligible_asses
 from association.governance.models import Ballot, Elector, Mandate, Participant
 from association.governance.votes.count_entry import CountEntry
 from association.governance.votes.services import counting
-from association.governance.votes.voting_pages import VotingPage
+from association.governance.votes.voting_pages import VotingPage, cached_until_write
 from association.membership.models import Representative
 from association.people.espace.pages import PersonalAreaMixin
 from cms.core.errors import BusinessRuleError
@@ -105,9 +105,12 @@ class VotingView(PersonalAreaMixin, VotingPage):
 
     @property
     def needs_person(self) -> bool:
-        """Skip the check on POST to save a query: a voter already attends, and 200 may vote in one minute."""
-        return self.request.method != "POST"
+        """Spare a query to those who attend, because 300 of them poll every few seconds."""
+        return self.request.method != "POST" and not self.casters
 
     @cached_property
-    def casters(self):
-        return get_participants_represented_now(self.request.user)
+    def casters(self) -> list[Participant]:
+        user = self.request.user
+        return cached_until_write(
+            f"casters {user.pk}", lambda: list(get_participants_represented_now(user).order_by())
+        )

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 
-from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponseRedirect
 from django.middleware.csrf import get_token
 from django.urls import path, reverse
@@ -51,11 +50,15 @@ class VotingCodePage(VotingPage):
         return None if code_id is None else voting_codes.valid_codes().filter(pk=code_id).first()
 
     @cached_property
-    def casters(self) -> QuerySet[Participant]:
+    def casters(self) -> list[Participant]:
         """Return the participant that the code belongs to, provided that it is checked in."""
         if not self.code:
-            return Participant.objects.none()
-        return Participant.objects.with_presence().filter(pk=self.code.participant_id, is_present=True)
+            return []
+        return list(
+            Participant.objects.with_presence()
+            .filter(pk=self.code.participant_id, is_present=True)
+            .order_by()
+        )
 
     def post(self, request, *args, **kwargs):
         if "code" not in request.POST:

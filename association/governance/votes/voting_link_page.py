@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+from functools import partial
+from typing import Any, Self
+
 from django.db.models import QuerySet
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.functional import cached_property
 
 from association.governance.meetings.services.meeting_emails import ConvocationLink
-from association.governance.models import Participant
-from association.governance.votes.voting_pages import VotingPage
+from association.governance.models import Participant, Presence
+from association.governance.votes.voting_pages import VotingPage, cached_until_write
 from cms.links.views import PersonalLinkMixin
 
 
@@ -20,6 +24,21 @@ class VotingLink(ConvocationLink):
     @classmethod
     def get_queryset(cls) -> QuerySet[Participant]:
         return Participant.objects.exclude(invited_at=None).select_related("meeting").order_by("pk")
+
+    @classmethod
+    def load_payload(cls, payload: list[Any]) -> Self | None:
+        """Check the link again only after a write to one of its tables, or on a new day.
+
+        This suits a link that has no `max_age`, and whose conditions depend on the date but not on the hour.
+        """
+        return cached_until_write(f"link {payload}", partial(super().load_payload, payload))
+
+
+def get_attendee_ids(meeting_id: int) -> dict[int, int | None]:
+    """Map the ID of each participant who is present to that of the person who attends for it."""
+    presences = Presence.objects.filter(participant__meeting=meeting_id, left_at=None).order_by()
+    # A presence that names nobody is that of the holder.
+    return dict(presences.values_list("participant", Coalesce("person", "participant__person")))
 
 
 class VotingLinkPage(PersonalLinkMixin, VotingPage):
@@ -33,12 +52,10 @@ class VotingLinkPage(PersonalLinkMixin, VotingPage):
     @cached_property
     def casters(self) -> list[Participant]:
         """Return the participant of the link, unless nobody or somebody else is attending for it."""
-        attendees = (
-            self.participant.presences.filter(left_at=None).order_by().values_list("person", flat=True)
-        )
-        # A presence that names nobody is that of the holder.
-        attendee_ids = {person_id or self.participant.person_id for person_id in attendees}
-        return [self.participant] if self.personal_link.person.pk in attendee_ids else []
+        meeting_id = self.participant.meeting_id
+        attendees = cached_until_write(f"attendees {meeting_id}", partial(get_attendee_ids, meeting_id))
+        is_attending = attendees.get(self.participant.pk) == self.personal_link.person.pk
+        return [self.participant] if is_attending else []
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
+from functools import partial
+from typing import Any
 from uuid import uuid4
 
+from django.conf import settings
 from django.db.models import Q
 from django.http import HttpResponse, HttpResponseRedirect, QueryDict
 from django.utils.crypto import salted_hmac
@@ -21,6 +25,7 @@ from association.governance.votes.result_wording import describe_ballot_result, 
 from association.governance.votes.rules.secrecy import get_secrecy_warning
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services import voting
+from cms.core import shared_cache
 from cms.core.errors import BusinessRuleError
 from cms.core.primary_keys import parse_pk
 
@@ -28,6 +33,31 @@ from cms.core.primary_keys import parse_pk
 BLANK_CHOICE = "blanc"
 #: The number of recent results shown on the page.
 MAX_RESULTS_SHOWN = 3
+#: The part of the page that htmx replaces.
+FRAGMENT_TEMPLATE = "association/governance/votes/includes/voting.html"
+
+
+def cached_until_write(key: str, compute: Callable[[], Any]) -> Any:
+    """Keep what every phone asks for at each poll, until a table that it was read from is written.
+
+    With several machines nothing is kept, because it decides who may vote: a machine that is cut off from the
+    shared cache could not tell the others that it has revoked a link.
+    """
+    return compute() if "shared" in settings.CACHES else shared_cache.cached(f"voting {key}", compute)
+
+
+def get_latest_outcomes(meeting_ids: set[int], as_member_ids: set[int]) -> dict[int, str]:
+    """Map the IDs of the latest closed ballots of some meetings to their outcomes.
+
+    Args:
+        as_member_ids: The meetings whose every item counts. In the others, only those open to guests do.
+    """
+    rows = Ballot.objects.filter(resolution__item__meeting__in=meeting_ids, state=Ballot.State.CLOSED)
+    rows = rows.filter(
+        Q(resolution__item__meeting__in=as_member_ids)
+        | Q(resolution__item__audience=AgendaItem.Audience.EVERYONE)
+    )
+    return dict(rows.order_by("-closed_at").values_list("pk", "outcome")[:MAX_RESULTS_SHOWN])
 
 
 @dataclass
@@ -66,9 +96,12 @@ class VotingPage(TemplateView):
     by_code = False
 
     def get(self, request, *args, **kwargs):
-        """Respond with 204 No Content to a polling request if nothing has changed."""
+        """Answer a poll with 204 No Content if nothing has changed, and htmx with only what it replaces."""
         if request.GET.get("vu") == self.state:
             return HttpResponse(status=204)
+        if self.casters and ("vu" in request.GET or "HX-Request" in request.headers):
+            # The context of the subclasses, such as a menu, is for the rest of the page.
+            return self.response_class(request, FRAGMENT_TEMPLATE, VotingPage.get_context_data(self))
         return super().get(request, *args, **kwargs)
 
     def post(self, request, *args, **kwargs):
@@ -106,12 +139,19 @@ class VotingPage(TemplateView):
             set_receipts_cookie(self.request, response, ballot, receipts)
 
     @cached_property
+    def votes(self) -> list[tuple[int, bool, list[str] | None]]:
+        """Return (elector ID, voted, choice) for each of the user's votes in the open ballots."""
+        rows = Elector.objects.filter(
+            caster__in=self.casters, ballot__by_phone=True, ballot__state=Ballot.State.OPEN
+        )
+        return list(rows.order_by("pk").values_list("pk", "voted", "choice"))
+
+    @cached_property
     def electors(self) -> list[Elector]:
-        """Return the electors that the user votes for in the open ballots, in one query."""
+        """Return the electors of these votes with their names, which a poll does not need."""
         related = ("participant__organisation", "participant__person", "participant__seat")
-        rows = Elector.objects.filter(caster__in=self.casters, ballot__by_phone=True)
-        rows = rows.filter(ballot__state=Ballot.State.OPEN).select_related("ballot__resolution", *related)
-        return list(rows.order_by("ballot", "pk"))
+        rows = Elector.objects.filter(pk__in=[pk for pk, _, _ in self.votes])
+        return list(rows.select_related("ballot__resolution", *related).order_by("ballot", "pk"))
 
     @cached_property
     def instructions(self) -> dict[int, str]:
@@ -161,19 +201,15 @@ class VotingPage(TemplateView):
         seconds.
         """
         meetings = {caster.meeting_id for caster in self.casters}
-        rows = Ballot.objects.filter(resolution__item__meeting__in=meetings, state=Ballot.State.CLOSED)
         as_member = {caster.meeting_id for caster in self.casters if not caster.is_guest}
-        rows = rows.filter(
-            Q(resolution__item__meeting__in=as_member)
-            | Q(resolution__item__audience=AgendaItem.Audience.EVERYONE)
+        return cached_until_write(
+            f"outcomes {meetings} {as_member}", partial(get_latest_outcomes, meetings, as_member)
         )
-        return dict(rows.order_by("-closed_at").values_list("pk", "outcome")[:MAX_RESULTS_SHOWN])
 
     @cached_property
     def state(self) -> str:
         """Return a hash of what the page shows, which polling uses to detect a change."""
-        ballots = [(entry.ballot.pk, entry.waiting, entry.cast) for entry in self.open_ballots]
-        shown = repr((bool(self.casters), ballots, self.decided))
+        shown = repr((bool(self.casters), self.votes, self.decided))
         return salted_hmac("governance.voting_page", shown, algorithm="sha256").hexdigest()[:12]
 
     def own_receipts(self, ballot: Ballot) -> list[str]:

@@ -91,20 +91,14 @@ class SessionAgeMiddleware:
         if request.user.is_authenticated:
             now = int(time.time())
             session = request.session
-            idle_timeout, absolute_timeout = limits = self.limits(request.user)
             started_at, last_seen_at = (
                 session.get(SESSION_STARTED_KEY, now),
                 session.get(LAST_ACTIVITY_KEY, now),
             )
-            if (
-                now - last_seen_at > idle_timeout
-                or now - started_at > absolute_timeout
-                or not is_session_listed(request)
-            ):
+            has_expired = self.has_expired(request.user, now - last_seen_at, now - started_at)
+            if has_expired or not is_session_listed(request):
                 logout(request)
-            elif LAST_ACTIVITY_KEY not in session or now - last_seen_at > min(
-                ACTIVITY_UPDATE_SECONDS, *limits
-            ):
+            elif LAST_ACTIVITY_KEY not in session or now - last_seen_at > ACTIVITY_UPDATE_SECONDS:
                 session[SESSION_STARTED_KEY], session[LAST_ACTIVITY_KEY] = started_at, now
         former_key, partial_auth = request.session.session_key, get_partial_auth_values(request)
         response = self.get_response(request)
@@ -144,10 +138,14 @@ class SessionAgeMiddleware:
         return redirect("account_login")
 
     @staticmethod
-    def limits(user: User) -> tuple[int, int]:
-        """Return the (idle, absolute) session timeouts for a user, in seconds."""
-        return (
-            STAFF_SESSION_TIMEOUTS if user.has_perm("wagtailadmin.access_admin") else DEFAULT_SESSION_TIMEOUTS
+    def has_expired(user: User, idle_seconds: int, age_seconds: int) -> bool:
+        """Return whether a session is past its timeouts. Permissions cost two queries, so they come last."""
+
+        def exceeds(idle_timeout: int, absolute_timeout: int) -> bool:
+            return idle_seconds > idle_timeout or age_seconds > absolute_timeout
+
+        return exceeds(*DEFAULT_SESSION_TIMEOUTS) or (
+            exceeds(*STAFF_SESSION_TIMEOUTS) and user.has_perm("wagtailadmin.access_admin")
         )
 
 

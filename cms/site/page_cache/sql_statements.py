@@ -60,6 +60,8 @@ UNTRACKED_TABLES = frozenset(
         "core_auditentry",
         "django_session",
         "django_tasks_database_dbtaskresult",
+        "governance_elector",
+        "governance_secretvote",
         "jobs_lastresult",
         "jobs_periodicjob",
         "jobs_worker",

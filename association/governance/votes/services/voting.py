@@ -92,7 +92,8 @@ def cast_phone_vote(
         )
     options = _clean_choice(current_ballot, choice)
     _check_presence(current_ballot, locked_electors)
-    open_electors = Elector.objects.filter(pk__in=elector_ids, ballot__state=Ballot.State.OPEN)
+    # Django would work out the default ordering, through four tables, and then not use it.
+    open_electors = Elector.objects.filter(pk__in=elector_ids, ballot__state=Ballot.State.OPEN).order_by()
     if not open_electors.update(
         voted=True, by_code=by_code, by_roll_call=False, choice=None if current_ballot.secret else options
     ):
