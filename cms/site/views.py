@@ -1,6 +1,5 @@
 """The view of Wagtail pages, error pages, robots.txt, security.txt and the upload check for nginx."""
 
-from copy import copy
 from datetime import timedelta
 from email.utils import parseaddr
 
@@ -30,11 +29,9 @@ def serve_page(request: HttpRequest, path: str) -> HttpResponseBase:
         f"site of {request.get_host()} {request.get_port()}",
         lambda: (Site.find_for_request(request), Site.get_site_root_paths()),
     )
-    request._wagtail_site = site = copy(site)
-    if site:
-        site.root_page = root = copy(site.root_page)
-        if path:  # On the way to another page, the blocks of the home page are not needed.
-            root.specific = root.specific_deferred
+    request._wagtail_site = site
+    if site and path:  # On the way to another page, the blocks of the home page are not needed.
+        site.root_page.specific = site.root_page.specific_deferred
     return serve(request, path)
 
 

@@ -9,7 +9,6 @@ The back-office screen « Rubriques du site » shows which ones exist and create
 
 from __future__ import annotations
 
-from copy import copy
 from dataclasses import dataclass, field
 
 from django.core.exceptions import ImproperlyConfigured
@@ -83,7 +82,7 @@ def get_section_page(request: HttpRequest, model: type[Page]) -> Page | None:
     """Return the public section page of this type (as a base Page), or None, in one query at most."""
     if not hasattr(request, "section_pages"):
         request.section_pages = cached("section pages", _load_section_pages)
-    return copy(request.section_pages.get(model))
+    return request.section_pages.get(model)
 
 
 def _load_section_pages() -> dict[type[Page], Page]:
