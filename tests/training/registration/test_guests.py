@@ -269,3 +269,12 @@ def test_general_public_gives_only_a_name_and_stays_out_of_the_address_book(clie
     submit(client, session)
     client.post(link_in(mailed(EMAIL)[0], "/inscription/"))
     assert Registration.objects.get().person == Person.objects.general_public().get()
+
+
+def test_hold_is_cleared_only_once_it_has_run_out(session):
+    """That write renews the cached course page, whose button counts the holds."""
+    held = ask(session)
+    for delay, remaining in ((HOLD_DURATION / 2, [held]), (HOLD_DURATION, [])):
+        with time_machine.travel(timezone.now() + delay):
+            guests.release_expired_holds()
+        assert list(SignUpRequest.objects.exclude(held_until=None)) == remaining
