@@ -1,6 +1,7 @@
 """Models of the ledger: invoices and their lines, payments and their allocations, write-offs, settings."""
 
 from decimal import Decimal
+from functools import cached_property
 from typing import Self
 
 from django.core.exceptions import ValidationError
@@ -123,7 +124,6 @@ class Invoice(CustomerRecord):
     credited_sum: Decimal
     written_off_sum: Decimal
     outstanding_sum: Decimal
-    state: str
 
     objects = InvoiceQuerySet.as_manager()
 
@@ -192,6 +192,11 @@ class Invoice(CustomerRecord):
     @property
     def outstanding(self) -> Decimal:
         return round_to_cents(self.outstanding_sum)
+
+    @cached_property
+    def state(self) -> str:
+        """An `InvoiceState` value. It costs a query, unless `with_balance()` has annotated it."""
+        return Invoice.objects.with_balance().values_list("state", flat=True).get(pk=self.pk)
 
     @property
     def status_display(self) -> str:

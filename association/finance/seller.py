@@ -6,7 +6,7 @@ from cms.site.pages.models import NetworkSettings
 
 def get_network(settings: FinanceSettings) -> NetworkSettings:
     """Return the identity of the network, not to be saved. A missing SIREN is the start of its SIRET."""
-    network = NetworkSettings.current()
+    network = NetworkSettings.objects.first() or NetworkSettings()  # current() also loads pages and images.
     network.siren = network.siren or (settings.siret or "")[:9]
     return network
 

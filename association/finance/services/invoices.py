@@ -154,7 +154,9 @@ def _save_numbered(
     InvoiceLine.objects.bulk_create(lines)
     posting.post_invoice(invoice, income_year)
     audit.record(invoice, "finance.issue", user=user, changes={"total": [None, invoice.total]})
-    invoice = Invoice.objects.with_balance().get(pk=invoice.pk)
+    # Nothing has settled it yet, and asking `with_balance()` would cost as much as issuing it.
+    invoice.paid_sum = invoice.credited_sum = invoice.written_off_sum = ZERO_EUROS
+    invoice.outstanding_sum = ZERO_EUROS if invoice.is_credit_note else invoice.total
     if invoice.is_imported:
         return invoice
     if send and in_background:

@@ -27,6 +27,17 @@ def refund(payment, amount):
     return refund_payment(payment=payment, amount=Decimal(amount), received_on=day(0))
 
 
+def test_new_invoice_and_credit_note_have_the_balance_that_the_ledger_computes():
+    def check(document):
+        stored = Invoice.objects.with_balance().get(pk=document.pk)
+        for name in ("total", "paid", "credited", "written_off", "outstanding", "state"):
+            assert str(getattr(document, name)) == str(getattr(stored, name))
+
+    check(make_invoice(0))
+    check(invoice := make_invoice(60, "40.5", on=day(-9), due_on=day(-1)))
+    check(credit(invoice, 30))
+
+
 def test_customer_sees_own_rows_and_those_of_represented_organisations_and_their_sites():
     anne = account()
     hospital = represent(anne)
