@@ -235,3 +235,12 @@ def test_replacing_file_resets_focal_point_and_emptied_credit_is_removed(officer
     officer.post(url, edit_data(officer, url, file=SimpleUploadedFile("large.png", png(60, 40)), author=""))
     image = Image.objects.get()
     assert (image.width, image.has_focal_point(), ImageCredit.objects.count()) == (60, False, 0)
+
+
+def test_avif_is_encoded_at_the_quicker_speed():
+    picture, usual, quick = PIL.Image.linear_gradient("L"), BytesIO(), BytesIO()
+    picture.save(usual, "AVIF")
+    picture.save(quick, "AVIF", speed=7)
+    assert usual.getvalue() == quick.getvalue()
+    picture.save(slow := BytesIO(), "AVIF", speed=5)
+    assert slow.getvalue() != quick.getvalue()
