@@ -1,22 +1,17 @@
-"""What starting costs: beside a bare Wagtail project, and from an empty folder to the first page.
+"""How long `make run` takes to show the first page, from an empty folder and then with its data.
 
     make bench-start        (python -m benchmarks.bench_start)
 
-The bare project is what `wagtail start` makes, with the same libraries installed. `manage.py check` of each
-runs in turn, BENCH_ROUNDS (7) times; then `make run` serves the demonstration from an empty DATA_DIR, in
-SQLite, is stopped, and serves it again BENCH_STARTS (3) times. Modules are compiled beforehand, as they are
-after a first start (PYTHONDONTWRITEBYTECODE is left out). The last line is one JSON object, of medians:
+`make run` serves the demonstration from an empty DATA_DIR, in SQLite, is stopped, and serves it again
+BENCH_STARTS (3) times. The packages are already installed. The last line is one JSON object:
 
-    check_s, bare_check_s   processor seconds of `manage.py check`, ours and the bare project's
-    ratio_to_bare           the first over the second (goal: 1.8 at most)
     web_mb                  memory of a gunicorn worker that has answered (PSS: what it shares is divided)
     first_page_s            seconds from `make run` in an empty folder to the home page (goal: 60 at most)
-    second_start_s          the same, the data being there (goal: 15 at most)
+    second_start_s          the same, the data being there (median; goal: 15 at most)
 """
 
 import json
 import os
-import resource
 import signal
 import statistics
 import subprocess
@@ -29,13 +24,12 @@ from pathlib import Path
 
 from benchmarks import serving
 from benchmarks.databases import format_figures
-from benchmarks.measuring import SMOKE
+from benchmarks.measuring import SMOKE, progress
 
-ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 7))
 STARTS = int(os.environ.get("BENCH_STARTS", 1 if SMOKE else 3))
 #: Seconds to wait for the site to start.
 START_TIMEOUT_SECONDS = 900
-#: Variables from make or the shell that must not reach the measured projects.
+#: Variables from make or the shell that must not reach the measured site.
 EXCLUDED_VARIABLES = {
     "DATABASE_URL", "DJANGO_SETTINGS_MODULE", "MAKEFLAGS", "MAKELEVEL", "MFLAGS", "PYTHONDONTWRITEBYTECODE",
     "SITE_URL",
@@ -47,47 +41,19 @@ def main():
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         env = {key: value for key, value in os.environ.items() if key not in EXCLUDED_VARIABLES}
-        figures = checks(folder, env) | starts(folder, env)
+        figures = starts(folder, env)
     print(*format_figures(figures), sep="\n")
     print(json.dumps(figures))
 
 
-def checks(folder, env):
-    bare = folder / "bare"
-    bare.mkdir()
-    wagtail = Path(sys.executable).with_name("wagtail")
-    subprocess.run([wagtail, "start", "bare", bare], env=env, check=True, stdout=subprocess.DEVNULL)
-    ours = env | {"DJANGO_SETTINGS_MODULE": "cms.settings.dev", "DATA_DIR": str(folder / "checked")}
-    contenders = {"check_s": (serving.ROOT, ours), "bare_check_s": (bare, env)}
-    samples = {name: [] for name in contenders}
-    for number in range(ROUNDS + 1):
-        for name, contender in contenders.items():
-            seconds = check(*contender)
-            if number:  # the first one compiles the modules
-                samples[name].append(seconds)
-    medians = {name: round(statistics.median(durations), 2) for name, durations in samples.items()}
-    return medians | {"ratio_to_bare": round(medians["check_s"] / medians["bare_check_s"], 2)}
-
-
-def check(project, env):
-    """Processor seconds of `manage.py check`."""
-    before = _children_seconds()
-    command = [sys.executable, "manage.py", "check"]
-    subprocess.run(command, cwd=project, env=env, check=True, stdout=subprocess.DEVNULL)
-    return _children_seconds() - before
-
-
-def _children_seconds():
-    used = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return used.ru_utime + used.ru_stime
-
-
 def starts(folder, env):
     data = folder / "data"
+    progress("first start, from an empty folder")
     with site(data, env) as first:
         pass
     again = []
-    for _ in range(STARTS):
+    for number in range(STARTS):
+        progress(f"restart {number + 1} of {STARTS}")
         with site(data, env) as (seconds, port):
             again.append(seconds)
             memory = web_memory(data, port)
@@ -115,7 +81,14 @@ def site(data, env):
             stderr=subprocess.STDOUT,
         )
     try:
+        shown = 0
         while not _answers(port):
+            steps = [
+                line.strip() for line in log.read_text(errors="replace").splitlines() if line.endswith(" s")
+            ]
+            for step in steps[shown:]:
+                progress(step)
+            shown = len(steps)
             if process.poll() is not None or time.monotonic() - began > START_TIMEOUT_SECONDS:
                 sys.exit(f"{log.read_text()}\n`make run` serves no page")
             time.sleep(0.1)

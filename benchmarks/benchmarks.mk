@@ -59,7 +59,7 @@ bench-site: $(VENV)/.dev ## Public pages: bare Django, uncached, cached, through
 	$(BIN)/python -m benchmarks.bench_site
 
 .PHONY: bench-start
-bench-start: $(VENV)/.dev ## Start-up beside a bare Wagtail project; from an empty folder to the first page
+bench-start: $(VENV)/.dev ## `make run`, from an empty folder to the first page, then again with its data
 	$(BIN)/python -m benchmarks.bench_start
 
 .PHONY: bench-vote
