@@ -4,6 +4,7 @@ from pathlib import Path
 
 from django.core.files.base import ContentFile
 from django.utils.text import slugify
+from PIL import Image
 from wagtail.images import get_image_model
 
 from cms.site.pages.models import ImageCredit
@@ -52,10 +53,7 @@ def make(user):
     texts |= {file_name: (f"Logo {name}", name) for file_name, name in LOGOS.items()}
     images = {
         name: get_image_model().objects.create(
-            title=title,
-            description=description,
-            file=ContentFile((FOLDER / f"{name}.webp").read_bytes(), name=f"{name}.webp"),
-            uploaded_by_user=user,
+            title=title, description=description, uploaded_by_user=user, **_store(f"{name}.webp")
         )
         for name, (title, description) in texts.items()
     }
@@ -63,3 +61,11 @@ def make(user):
         ImageCredit(image=images[name], author=CREDIT, licence="cc0") for name in SCENES
     )
     return images
+
+
+def _store(file_name):
+    """Store a picture and return its fields. Given the file itself, Wagtail decodes it twice for its size."""
+    model, path = get_image_model(), FOLDER / file_name
+    name = model.file.field.storage.save(model().get_upload_to(file_name), ContentFile(path.read_bytes()))
+    with Image.open(path) as picture:
+        return {"file": name, "width": picture.width, "height": picture.height}

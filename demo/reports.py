@@ -3,6 +3,7 @@
 from datetime import date, timedelta
 
 from django.core.files.base import ContentFile
+from django.db.models import Q
 from django.utils import timezone
 
 from association.organisations.models import Organisation
@@ -93,7 +94,7 @@ def make(staff, coordinator):
         drafts.draft_report(year=year, user=staff)
         if is_closed:
             _publish(year, staff)
-    store_yearly_values()  # The accounts are now known too.
+    store_yearly_values(Q(code__startswith="finances."))  # The accounts are now known too.
 
 
 def _publish(year, staff):

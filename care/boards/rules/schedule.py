@@ -7,6 +7,7 @@ import unicodedata
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, time, timedelta
+from functools import lru_cache
 
 from cms.core.french import format_list
 
@@ -197,7 +198,7 @@ def clean_schedule(text: str) -> str:
     if ON_DEMAND_PATTERN.search(words := _normalise(text)) and not re.search(WEEKDAY_PATTERN, words):
         return keep_as_text(text)
     clauses = parse_schedule(text)
-    for begins in {clause.first or OVERLAP_CHECK_START for clause in clauses}:
+    for begins in {clause.first or OVERLAP_CHECK_START for clause in clauses if len(clauses) > 1}:
         days = [
             day
             for clause in clauses
@@ -416,6 +417,7 @@ def _split_words(text: str) -> list[str]:
     return [word for word in re.findall(r"[a-z\d]+", text) if word not in IGNORED_WORDS]
 
 
+@lru_cache
 def _normalise(text: str) -> str:
     """Lowercase a text, strip its accents and apply SYNONYMS. « 1ᵉʳ » becomes « 1er »."""
     decomposed = unicodedata.normalize("NFKD", text).lower()

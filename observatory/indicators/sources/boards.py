@@ -346,16 +346,14 @@ def get_computerised_ratio(year: ReportingYear) -> tuple[int, int] | None:
 
 def get_exhaustiveness_ratio(year: ReportingYear) -> tuple[int, Decimal] | None:
     """Return (new patients, regional incidence) for a past year with nearly all fortnights submitted."""
+    new = _compute_total(year.cached(_get_board_sums), "new")
+    if not year.is_over or new is None:
+        return None
     fortnights = [
         is_received for received in year.cached(count_fortnights).values() for is_received in received
     ]
-    if not year.is_over or sum(fortnights) < MIN_COVERAGE * len(fortnights):
-        return None
     incidence = IndicatorValue.objects.current().filter(
         indicator__code=INCIDENCE_CODE, year=year.number, organisation=None, quarter=0
     )
-    new, estimated = (
-        _compute_total(year.cached(_get_board_sums), "new"),
-        incidence.values_list("numerator", flat=True).first(),
-    )
-    return (new, estimated) if new is not None and estimated else None
+    estimated = incidence.values_list("numerator", flat=True).first()
+    return (new, estimated) if estimated and sum(fortnights) >= MIN_COVERAGE * len(fortnights) else None

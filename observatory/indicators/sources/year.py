@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import date
+from functools import cached_property
 from typing import Any, Self
 
 from cms.core.dated import today
@@ -19,7 +20,7 @@ class ReportingYear:
     until: date | None = None
     _read: dict = field(default_factory=dict)
 
-    @property
+    @cached_property
     def day(self) -> date:
         """The day on which states (members, groups) are read: `until`, or else 31 December or today."""
         return self.until or min(date(self.number, 12, 31), today())

@@ -216,7 +216,7 @@ def approve_minutes(
             `content_hash`.
     """
     meeting = lock_meeting(meeting, MeetingAction.APPROVE_MINUTES)
-    if content_hash not in (None, get_minutes_hash(meeting)):
+    if content_hash is not None and content_hash != get_minutes_hash(meeting):
         raise BusinessRuleError(
             "Le procès-verbal vient d’être modifié : générez-le à nouveau, relisez-le, puis rouvrez cette "
             "page."
