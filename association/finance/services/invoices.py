@@ -12,6 +12,7 @@ from django.db import transaction
 
 from association.finance.journal import posting
 from association.finance.models import FinanceSettings, Invoice, InvoiceLine, WriteOff
+from association.finance.querysets import build_balance
 from association.finance.rules import Series, Source, VatRegime, compute_vat, spread
 from association.finance.seller import describe_invoice_seller, get_network, get_seller
 from association.finance.services.files import store_invoice_pdf
@@ -295,7 +296,9 @@ def lock_invoices(invoices: Iterable[Invoice]) -> list[Invoice]:
     """Lock invoices until the transaction ends, and return them with their balance, earliest due first."""
     rows = Invoice.objects.filter(pk__in=[invoice.pk for invoice in invoices])
     list(rows.select_for_update(of=("self",)).order_by("pk").values_list("pk"))
-    return list(rows.with_balance().order_by("due_on", "pk"))
+    # The state would double the query, and few callers read it.
+    sums = {name: value for name, value in build_balance(Invoice, None).items() if name != "state"}
+    return list(rows.annotate(**sums).order_by("due_on", "pk"))
 
 
 def check_amount(amount: Decimal, maximum: Decimal | None = None) -> None:

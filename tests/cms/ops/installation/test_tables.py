@@ -61,6 +61,7 @@ def test_snapshot_with_unknown_migration_is_not_loaded(replace_snapshots, monkey
 
 
 @pytest.mark.django_db
+@pytest.mark.skipif(connections["default"].vendor != "sqlite", reason="PostgreSQL rolls back by itself")
 def test_a_snapshot_that_fails_leaves_an_empty_database(tmp_path, monkeypatch):
     monkeypatch.setattr(sqlite, "connection", connections.create_connection("default"))
     sqlite.connection.settings_dict = sqlite.connection.settings_dict | {
