@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
+from functools import cache
 from typing import TYPE_CHECKING, TypedDict
 
 from django.db import transaction
@@ -61,9 +62,8 @@ def cast_phone_vote(
             and the statutes forbid remote voting.
     """
     elector_ids = set(electors)
-    rows = Elector.objects.select_for_update(of=("self",)).select_related("ballot")
-    rows = rows.filter(ballot=ballot, caster__in=casters, pk__in=elector_ids)
-    locked_electors = list(_with_presence(rows).order_by("pk"))
+    rows = _get_electors_query().filter(ballot=ballot, caster__in=casters, pk__in=elector_ids)
+    locked_electors = list(rows.select_for_update(of=("self",)))
     if not locked_electors or len(locked_electors) != len(elector_ids):
         is_open = Ballot.objects.filter(pk=ballot.pk, state=Ballot.State.OPEN).exists()
         if not is_open:
@@ -108,9 +108,15 @@ def cast_phone_vote(
     return receipts
 
 
-def _with_presence(electors: QuerySet[Elector]) -> QuerySet[WithAnnotations[Elector, CasterPresence]]:
+@cache
+def _get_electors_query() -> QuerySet[WithAnnotations[Elector, CasterPresence]]:
+    """Return the electors with their ballot and presence. All votes share this query: filter it first."""
     presences = Presence.objects.filter(participant=OuterRef("caster"), left_at=None).order_by()
-    return electors.annotate(remote=Subquery(presences.values("remote")[:1]))
+    return (
+        Elector.objects.select_related("ballot")
+        .annotate(remote=Subquery(presences.values("remote")[:1]))
+        .order_by("pk")
+    )
 
 
 def _is_resubmission(
