@@ -10,12 +10,17 @@ from cms.mail.services import queue_email
 
 
 def sync_account_name(*, user: User) -> None:
-    """Copy the name of the account's verified Person, or else mark a non-staff name as unverified."""
+    """Copy the name of the account's verified Person, or else mark a non-staff name as unverified.
+
+    Each sign-in calls this. It writes only if something changes, or cached pages would be invalidated.
+    """
     user = User.objects.get(pk=user.pk)
     person = Person.objects.filter(user=user).first()
     if person and not person.has_unverified_identity:
-        set_verified_name(user=user, named=person)
-    elif not user.was_staff:
+        is_same_name = (user.first_name, user.last_name) == (person.first_name, person.last_name)
+        if user.is_name_unverified or not (user.was_staff or is_same_name):
+            set_verified_name(user=user, named=person)
+    elif not (user.was_staff or user.is_name_unverified):
         User.objects.filter(pk=user.pk).update(is_name_unverified=True)
 
 

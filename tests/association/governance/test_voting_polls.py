@@ -77,6 +77,22 @@ def test_link_is_verified_each_time_on_several_machines(meeting, settings, djang
         assert VotingLink.load(token)
 
 
+def test_sign_in_and_vote_change_no_cached_table(meeting):
+    participant = get_participant(meeting, "Hôpitaux 2")
+    account, phone = create_account_for(participant.person), Client()
+    credentials = {"login": account.email, "password": "un mot de passe de test"}
+    phone.post("/compte/login/", credentials)  # The first sign-in copies the name and the address.
+    phone.logout()
+    ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
+    before = dict(versions.get_snapshot())
+
+    phone.post("/compte/login/", credentials)
+    assert phone.post(ACCOUNT_PAGE, get_form(phone.get(ACCOUNT_PAGE))).status_code == 302
+
+    changed = {table for table, version in versions.get_snapshot().items() if version != before.get(table)}
+    assert changed == {"people_user.last_login"}
+
+
 @pytest.mark.parametrize(("door", "poll_queries"), [("link", 1), ("account", 3)])
 def test_polls_follow_the_meeting_and_are_cheap_while_others_vote(
     meeting, door, poll_queries, django_assert_num_queries
