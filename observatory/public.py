@@ -5,7 +5,7 @@ from datetime import timedelta
 from decimal import Decimal
 
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404
+from django.shortcuts import get_object_or_404, render
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 
 from care.page_urls import get_public_page_url
@@ -34,6 +34,11 @@ PER_PAGE = 26
 
 def get_decimal_cells(row: dict, names: Iterable[str]) -> list[Decimal | None]:
     return [None if row[name] is None else Decimal(str(row[name])) for name in names]
+
+
+def render_withdrawn(request: HttpRequest) -> HttpResponse:
+    """Tell whoever was e-mailed a report or a summary why it is no longer online."""
+    return render(request, "observatory/withdrawn.html", status=404)
 
 
 class ObservatoryPage(RoutablePageMixin, IntroducedPage):
@@ -145,7 +150,8 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
 
     @path("sentinelles/<int:pk>/", name="synthesis")
     def synthesis(self, request, pk):
-        cycle = get_object_or_404(Cycle.objects.published(), pk=pk)
+        if not (cycle := Cycle.objects.published().filter(pk=pk).first()):
+            return render_withdrawn(request)
         return self.render_subpage(
             request, "observatory/synthesis.html", f"Sentinelles : {str(cycle).lower()}", {"cycle": cycle}
         )
@@ -165,7 +171,8 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
     @path("rapports/<int:pk>/", name="edition")
     def edition(self, request, pk):
         published = Edition.objects.published().select_related("resolution__item__meeting__body")
-        edition = get_object_or_404(published, pk=pk)
+        if not (edition := published.filter(pk=pk).first()):
+            return render_withdrawn(request)
         context = {
             "edition": edition,
             "content": edition.content,

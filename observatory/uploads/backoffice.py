@@ -158,7 +158,10 @@ class QualityReport(reports.ReportView):
     def get_context_data(self, **kwargs):
         last = get_due_fortnight()
         period = rules.format_period(rules.first_day(last - RECENT_FORTNIGHT_COUNT + 1), rules.last_day(last))
-        sections = [TableSection(capfirst(period), *self.get_export_table()[1:], "Aucun import.")]
+        deposit = (UploadCountsView.page_title, reverse("extract:deposit"))
+        sections = [
+            TableSection(capfirst(period), *self.get_export_table()[1:], "Aucun import.", add_link=deposit)
+        ]
         return super().get_context_data(**kwargs) | {"sections": sections}
 
 

@@ -188,7 +188,9 @@ def test_each_member_is_sent_report_once_with_proof(manager):
     update_edition_deliveries()
     assert [item.address for item in mails("edition")] == ["c@x.invalid"]
     manager.post(reverse("edition:retirer", args=[edition.pk]))
-    assert Client().get(f"/observatoire/rapports/{edition.pk}/").status_code == 404
+    withdrawn = Client().get(f"/observatoire/rapports/{edition.pk}/")
+    assert withdrawn.status_code == 404
+    assert "le réseau a retiré le document" in withdrawn.text
 
 
 def test_sending_lets_other_processes_write_between_two_emails(site, monkeypatch):

@@ -223,6 +223,11 @@ def test_secretary_can_upload_only_for_own_boards(client, manager, board):
     assert known() == [(14, 30)]
 
 
+def test_report_of_late_figures_leads_to_their_upload(manager):
+    report = manager.get(reverse("observatory_quality")).text.partition("<main")[2]
+    assert f'href="{reverse("extract:deposit")}"' in report
+
+
 def test_list_and_report_query_counts_are_constant(manager):
     def asked():
         names = ("extract:index", "observatory_activity", "observatory_quality", "wagtailadmin_home")
