@@ -280,6 +280,14 @@ def test_cancellation_sends_reason_to_everybody(secretary):
     assert "Annulée : Grève des trains" in get_meeting_detail(secretary, meeting)
 
 
+def test_representative_of_two_members_is_told_of_a_cancellation_once():
+    meeting = assembly(per_college=1, convened=False)
+    Representative.objects.update(person=Representative.objects.earliest("pk").person)
+    convocation.convene(meeting=meeting)
+    convocation.cancel(meeting=meeting, reason="Grève des trains")
+    assert (len(sent("convocation")), len(sent("cancelled"))) == (2, 1)
+
+
 def test_secretary_records_answer_given_by_phone(secretary):
     meeting = assembly(per_college=2)
     caller = get_participant(meeting, "Hôpitaux 1")

@@ -24,6 +24,8 @@ from cms.ops.jobs.recovery import resumable
 
 #: Up to this many e-mails are queued during the request, which takes about a second.
 MAX_INLINE_EMAILS = 20
+#: These e-mails are the same for each seat or member that a person stands for, so one is enough.
+KINDS_WITHOUT_LINK = ("cancelled", "consultation_result")
 #: A batch that has made no progress for this long is assumed to have lost its worker.
 STALLED_AFTER = timedelta(minutes=2)
 
@@ -39,6 +41,8 @@ def send_emails(
     """
     # The former holder of a seat that awaits an update of the roll is no longer to be told anything.
     to = [row for row in to if row.person or not (row.participant.seat_id and row.participant.person_id)]
+    if kind in KINDS_WITHOUT_LINK:
+        to = list({row.person or row.participant: row for row in to}.values())
     reachable = [recipient for recipient in to if recipient.email]
     result = NotificationResult(
         meeting,
