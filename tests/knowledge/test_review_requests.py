@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 from django.urls import resolve, reverse
+from wagtail.models import TaskState
 
 from association.merging.services.merging import merge
 from association.merging.services.undoing import undo
@@ -16,6 +17,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
+from cms.site.pages.backoffice import pages_to_review_panel
 from knowledge.guidelines.services import review_requests, reviews
 from knowledge.guidelines.services.review_links import ReviewLink
 from knowledge.models import GuidelineReview
@@ -351,3 +353,10 @@ class TestMerging:
         remaining = GuidelineReview.objects.get()
         assert (remaining.withdrawn_on, remaining.address) == (None, "relectrice@exemple.invalid")
         assert ReviewLink.load(token).target == remaining
+
+
+def test_guideline_under_review_is_no_page_to_approve(site, staff):
+    editor = staff(Role.EDITOR_IN_CHIEF)
+    submitted(site)
+    assert TaskState.objects.reviewable_by(editor).count() == 1
+    assert pages_to_review_panel(editor).count == 0

@@ -93,8 +93,12 @@ class WorkflowTasksView(workflows.WorkflowTasksView):
 
 @dashboard.register(permission="wagtailadmin.access_admin")
 def pages_to_review_panel(user: AbstractUser) -> dashboard.DashboardPanel:
-    """Build the dashboard panel of pages that await this user's review in a workflow."""
+    """Build the dashboard panel of pages that await this user's approval in a workflow.
+
+    Guidelines have their own panel: their review is closed from their detail page, not in the editor.
+    """
     task_states = filter_available_tasks(TaskState.objects.reviewable_by(user))
+    task_states = task_states.exclude(task__groupapprovaltask=None)
     oldest_states = task_states.order_by("started_at").prefetch_related("revision__content_object")[
         :MAX_PANEL_ROWS
     ]
