@@ -47,7 +47,7 @@ def delete_expired_requests() -> None:
 def store_certificates() -> None:
     """Store the PDF of the certificates that have none. Those that nobody signs wait for a signatory."""
     certificates.record_verified_names()
-    missing = Certificate.objects.filter(file="", revoked_at=None, registration__person__isnull=False)
+    missing = Certificate.objects.filter(file="", revoked_at=None)
     signed = missing.exclude(registration__session__course__provider__signatory="")
     for certificate in signed[:MAX_FILES_PER_RUN]:
         store_pdf(certificate, render_certificate)

@@ -268,6 +268,15 @@ def test_certificate_is_stored_once_it_has_a_signatory_and_then_stays_as_it_is(s
     assert "Retiré le" in read(certificate_pdf(Certificate.objects.get())).words
 
 
+def test_certificate_is_stored_even_if_its_holder_was_erased_in_the_meantime(session):
+    TrainingProvider.objects.update(signatory="Léa Roux, présidente")
+    with after(session):
+        complete_session(session, True, False)
+    session.registrations.update(person=None)
+    store_certificates()
+    assert Certificate.objects.get().file
+
+
 def test_certificate_is_stored_anew_once_its_declared_name_is_verified(session):
     person = attendance.get_expected_registrations(session)[0].person
     Person.objects.filter(pk=person.pk).update(to_confirm="identity")
