@@ -27,7 +27,14 @@ from cms.ops.jobs.runner import run_due_jobs
 from cms.ops.jobs.worker import QueueWorker
 
 #: These jobs read whole tables, and would take half of the drill's time. They run once a month.
-SLOW_JOBS = {"merging.scan", "observatory.curves", "purge", "rebuild_search", "report_health"}
+SLOW_JOBS = {
+    "home_overviews",
+    "merging.scan",
+    "observatory.curves",
+    "purge",
+    "rebuild_search",
+    "report_health",
+}
 
 
 @dataclass
