@@ -1,5 +1,7 @@
 """Each open task leads whoever it is shown to, in a few clicks, to a form that accepts to act on it."""
 
+from urllib.parse import urljoin
+
 from django.urls import Resolver404, resolve, reverse
 
 from benchmarks.years_drill.browser import Browser
@@ -43,8 +45,10 @@ def _leads_to_form(drill: Drill, browser: Browser, url: str, clicks_left: int) -
         return False
     if _has_action_form(page):
         return True
-    links = dict.fromkeys(link for path in NEXT_LINKS for link in page.main.xpath(path))
-    onward = [link for link in links if link.startswith("/admin/") and link != url][:MAX_LINKS_TRIED]
+    links = dict.fromkeys(urljoin(page.url, link) for path in NEXT_LINKS for link in page.main.xpath(path))
+    onward = [link for link in links if link.startswith("/admin/") and link.partition("#")[0] != url][
+        :MAX_LINKS_TRIED
+    ]
     return clicks_left > 0 and any(_leads_to_form(drill, browser, link, clicks_left - 1) for link in onward)
 
 
