@@ -15,9 +15,10 @@ from association.governance.meetings.services.participants import (
 )
 from association.governance.meetings.services.roll_updates import get_roll_changes, update_roll
 from association.governance.models import Answer, Body, CollegeVoteWeight, Mandate, TypeVoteWeight
-from association.membership.models import College, DuesSettings
+from association.membership.models import College, DuesSettings, Membership
 from association.membership.representatives.models import Representative
 from association.membership.services import memberships
+from association.merging.services.merging import merge
 from association.organisations.models import Organisation, OrganisationType
 from cms.mail.models import Message
 from tests import factories
@@ -199,3 +200,17 @@ def test_board_convenes_seats_held_on_meeting_day():
     assert get_representatives_by_participant(meeting)[
         meeting.participants.get(seat=college_seat).pk
     ].everybody == [deputy]
+
+
+def test_two_members_whose_records_were_merged_are_one_participant_on_a_past_day():
+    meeting = assembly(per_college=1, convened=False)
+    former, current = Membership.objects.order_by("pk")
+    yesterday = timezone.now() - timedelta(days=1)
+    memberships.dissolve(membership=former, on=timezone.localdate())
+    merge(
+        model=Organisation, survivor_id=current.organisation_id, absorbed_id=former.organisation_id, user=None
+    )
+    meeting.starts_at, meeting.ends_at = yesterday, yesterday + timedelta(minutes=1)
+    assert Membership.objects.active(meeting.roll_day).count() == 2
+    fix_roll(meeting)
+    assert meeting.participants.get().organisation == current.organisation
