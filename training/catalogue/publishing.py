@@ -61,8 +61,12 @@ def create_course_with_session(
     Raises:
         BusinessRuleError: A course with this title already takes place on that day.
     """
-    course.provider, _ = TrainingProvider.objects.get_or_create(
-        is_network=True, defaults={"name": NetworkSettings.current().name}
+    # A provider may have the network's name without being marked as the network.
+    course.provider = (
+        TrainingProvider.objects.filter(is_network=True).first()
+        or TrainingProvider.objects.update_or_create(
+            name=NetworkSettings.current().name, defaults={"is_network": True}
+        )[0]
     )
     _check_not_created_yet(course, periods[0].day)
     slots = [SessionSlot(**slot._asdict()) for period in periods for slot in rules.split_into_slots(period)]

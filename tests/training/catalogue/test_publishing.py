@@ -11,10 +11,11 @@ from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
+from cms.site.pages.models import NetworkSettings
 from tests.factories import UserFactory
 from tests.training import making
 from training.catalogue import publishing, rules
-from training.catalogue.models import CataloguePage, Course
+from training.catalogue.models import CataloguePage, Course, TrainingProvider
 from training.charter.services import interests
 from training.charter.services.content import latest_charter
 from training.charter.services.self_declaration import publish_on_declaration
@@ -50,6 +51,12 @@ def test_form_submitted_twice_publishes_one_course_until_its_date(submit):
     course = Course.objects.online(today() + timedelta(days=500)).get()
     assert (Course.objects.count(), course.hours, course.provider.is_network) == (1, 7, True)
     assert verify_signed_charters() == ([], 1)
+
+
+def test_provider_that_has_the_name_of_the_network_becomes_the_network(submit):
+    provider = TrainingProvider.objects.create(name=NetworkSettings.current().name)
+    submit()
+    assert Course.objects.filter(provider=provider, provider__is_network=True).exists()
 
 
 def test_course_is_not_said_to_be_online_without_a_live_catalogue_page(submit, client, admin_client):
