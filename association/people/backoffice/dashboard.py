@@ -4,7 +4,7 @@ from django.db.models import Exists, OuterRef
 from django.urls import reverse
 
 from association.people.accounts.backoffice.pages import get_unlinked_accounts
-from association.people.models import Affiliation, Person, User
+from association.people.models import Affiliation, Person, PersonEmail, User
 from cms.backoffice import dashboard
 from cms.core.dated import active_on_q
 
@@ -33,9 +33,10 @@ def pending_profiles_panel(user: User) -> dashboard.DashboardPanel:
 
 @dashboard.register(permission="people.manage_roleassignment")
 def unlinked_accounts_panel(user: User) -> dashboard.DashboardPanel:
+    """List the accounts whose address is on a record to correct. Staff can do nothing for the others."""
     return dashboard.build_panel(
         "Comptes sans fiche associée",
-        get_unlinked_accounts(),
+        get_unlinked_accounts().filter(email__in=PersonEmail.objects.values("address")),
         reverse("staff_unlinked"),
         describe=lambda account: account.email,
         get_url=lambda account: reverse("staff_unlinked"),

@@ -12,6 +12,7 @@ from association.merging.registry import get_mergeable
 from association.merging.services.lookups import order_by_completeness
 from association.merging.services.merging import merge
 from association.merging.services.undoing import get_undo_blockers, undo
+from association.people.backoffice.dashboard import unlinked_accounts_panel
 from association.people.backoffice.detaching import DetachAccountView
 from association.people.merging_accounts import plan_account_and_link_steps, warn_of_revoked_links
 from association.people.models import Person, PersonEmail
@@ -254,3 +255,11 @@ def test_link_sent_during_second_merge_is_revoked_after_both_undos():
     undo(merge=second, user=None)
     undo(merge=first, user=None)
     assert Person.objects.get(pk=victim.pk).links_revoked_at
+
+
+def test_account_without_a_record_is_a_task_only_if_a_record_has_its_address():
+    account = factories.UserFactory(first_name="", last_name="")
+    assert unlinked_accounts_panel(account).count == 0
+    for _ in range(2):
+        factories.person(email=account.email)
+    assert unlinked_accounts_panel(account).count == 1
