@@ -10,7 +10,6 @@ from dataclasses import dataclass
 from datetime import datetime
 from email.message import EmailMessage
 from functools import cached_property, partial
-from pathlib import Path
 from typing import cast
 
 from django.conf import settings
@@ -105,8 +104,8 @@ class Background:
                 drain(queue)
 
 
-def locate(error: BaseException) -> str:
-    """Return the type of an error, and the innermost function of the project that it went through."""
+def _get_own_frames(error: BaseException) -> list[traceback.FrameSummary]:
+    """Return the project's frames in an error, but for those that wrap every request or query."""
     frames = traceback.extract_tb(error.__traceback__)
     own = [
         frame
@@ -114,9 +113,21 @@ def locate(error: BaseException) -> str:
         if frame.filename.startswith(str(settings.BASE_DIR))
         and not re.search("site-packages|middleware|database_writes|years_drill/probe", frame.filename)
     ]
-    frame = (own or frames)[-1]
-    path = Path(frame.filename.removeprefix(f"{settings.BASE_DIR}/"))
+    return own or frames
+
+
+def locate(error: BaseException) -> str:
+    """Return the type of an error, and the innermost function of the project that it went through."""
+    frame = _get_own_frames(error)[-1]
+    path = frame.filename.removeprefix(f"{settings.BASE_DIR}/")
     return f"{type(error).__name__} in {path}, {frame.name}()"
+
+
+def format_error(error: BaseException) -> str:
+    """Return the end of an error's traceback, without the frames of libraries."""
+    return "".join(
+        traceback.format_list(_get_own_frames(error)[-6:]) + traceback.format_exception_only(error)
+    )
 
 
 class ErrorLog(logging.Handler):
@@ -138,7 +149,6 @@ class ErrorLog(logging.Handler):
             return
         subject = "server error" if record.name == "django.request" else "failure"
         if record.exc_info and (error := record.exc_info[1]):
-            trace = "".join(traceback.format_exception(error, limit=-8, chain=False))
-            self.report(f"{subject}: {locate(error)}", f"{record.getMessage()}\n{trace}")
+            self.report(f"{subject}: {locate(error)}", f"{record.getMessage()}\n{format_error(error)}")
         else:
             self.report(f"{subject}: {record.msg}", record.getMessage())

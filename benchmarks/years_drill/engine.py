@@ -4,7 +4,6 @@ import heapq
 import itertools
 import random
 import time
-import traceback
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
@@ -22,7 +21,7 @@ from django.utils import timezone
 from association.people.models import Person, User
 from association.people.services import staff
 from association.people.services.public_profiles import confirm_identity
-from benchmarks.years_drill.background import Background, ErrorLog, Mail, locate
+from benchmarks.years_drill.background import Background, ErrorLog, Mail, format_error, locate
 from benchmarks.years_drill.browser import PASSWORD, Browser
 from benchmarks.years_drill.kinds import SUPERUSER, find_kinds
 from benchmarks.years_drill.pages import Refused
@@ -238,5 +237,5 @@ class Drill:
             self.refused_event_count += 1
             self.note(f"given up: {error}")
         except Exception as error:  # noqa: BLE001
-            self.report(f"drill: {locate(error)}", traceback.format_exc(limit=-8))
+            self.report(f"drill: {locate(error)}", format_error(error))
             connection.close_if_unusable_or_obsolete()
