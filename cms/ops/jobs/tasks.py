@@ -1,6 +1,8 @@
 """Periodic jobs of every installation: scheduled publishing, task recovery, old results and sessions."""
 
 from django.core.management import call_command
+from django.db import connection
+from django.utils import timezone
 
 from cms.ops.jobs.recovery import TASK_BACKEND_ALIAS, recover_lost_tasks
 from cms.ops.jobs.registry import periodic
@@ -25,4 +27,8 @@ def prune_task_results() -> None:
 
 @periodic("clear_sessions", label="Effacement des sessions expirées", cron="0 * * * *")
 def clear_sessions() -> None:
+    """Also delete the expired entries of the default cache, which Django keeps until they are read again."""
     call_command("clearsessions")
+    with connection.cursor() as cursor:
+        now = connection.ops.adapt_datetimefield_value(timezone.now())
+        cursor.execute("DELETE FROM django_cache WHERE expires < %s", [now])

@@ -7,9 +7,11 @@ from datetime import datetime, timedelta
 
 import pytest
 from cronsim import CronSimError
+from django.core.cache import cache
+from django.db import connection
 from django.utils import timezone
 
-from cms.ops.jobs import heartbeat, registry, runner
+from cms.ops.jobs import heartbeat, registry, runner, tasks
 from cms.ops.jobs.models import PeriodicJob, Worker
 from cms.ops.jobs.worker import _scheduler_threads
 
@@ -174,6 +176,17 @@ def test_all_registered_jobs_run(worker, caplog, db, empty_storages):
     names = runner.run_due_jobs(worker)
     assert {"publish_scheduled", "recover_lost_tasks", "prune_task_results", "clear_sessions"} <= set(names)
     assert not PeriodicJob.objects.exclude(last_error="").exists()
+
+
+def test_expired_entries_leave_the_cache_table_even_if_nobody_reads_them():
+    cache.set("yesterday", 1, timeout=-60)
+    cache.set("today", 1, timeout=60)
+    cache.set("always", 1, timeout=None)
+    tasks.clear_sessions()
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT cache_key FROM django_cache")
+        names = {key.rpartition(":")[2] for (key,) in cursor.fetchall()}
+    assert names & {"yesterday", "today", "always"} == {"today", "always"}
 
 
 def test_frequent_jobs_do_not_wait_for_nightly_jobs(calls, monkeypatch):
