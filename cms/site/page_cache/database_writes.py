@@ -21,6 +21,20 @@ if TYPE_CHECKING:
     from django.db.backends.base.base import BaseDatabaseWrapper
 
 
+def execute_to_the_end(execute: Callable, sql: object, params: object, many: bool, context: dict) -> object:
+    """Run a write outside a transaction, and return only once it is committed.
+
+    SQLite commits a statement that has a RETURNING clause, as every `create()` does, when its last row is
+    fetched. So the rows are fetched here, and the cursor gives them before those of any later statement.
+    """
+    result, cursor = execute(sql, params, many, context), context["cursor"]
+    if context["connection"].vendor == "sqlite" and cursor.description:
+        rows, driver_cursor = iter(cursor.fetchall()), cursor.cursor
+        cursor.fetchone = lambda: next(rows, None) or driver_cursor.fetchone()
+        cursor.fetchall = lambda: [*rows, *driver_cursor.fetchall()]
+    return result
+
+
 class WriteWatcher:
     """An execute wrapper that watches the statements, commits and rollbacks of one connection."""
 
@@ -38,7 +52,7 @@ class WriteWatcher:
         if self.connection.in_atomic_block or not self.connection.autocommit:
             self.pending.add(table)
             return execute(sql, params, many, context)
-        return self.run_with_cache_suspended([table], execute, sql, params, many, context)
+        return self.run_with_cache_suspended([table], execute_to_the_end, execute, sql, params, many, context)
 
     def commit(self) -> None:
         if not self.pending:

@@ -19,6 +19,8 @@ REQUEST_TABLES = (
     "wagtailcore_site",
     "wagtailimages_image",
 )
+#: A visitor chooses some keys, such as those that hold the port of the Host header or a personal link.
+MAX_VALUES = 2000
 
 
 class ProcessCache:
@@ -50,5 +52,7 @@ class ProcessCache:
             value = compute()
             content = pickle.dumps(value) if copy else value
         if read.is_current(snapshot) and not database_writes.has_uncommitted_writes():
+            if len(self.values) >= MAX_VALUES:
+                self.values = {}
             self.values[key] = (read, content)
         return value

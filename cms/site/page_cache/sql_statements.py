@@ -69,6 +69,7 @@ UNTRACKED_TABLES = frozenset(
         "outbox_message",
         "outbox_messageevent",
         "security_securityevent",
+        "sending_delivery",
         "usersessions_usersession",
     }
 )
@@ -100,8 +101,14 @@ def get_written_table(sql: object, params: object = ()) -> str | None:
     first = FIRST_WORD_PATTERN.match(sql)
     if first and first[1].upper() in HARMLESS_KEYWORDS:
         return None
+    # Several statements are understood only if they all write the same table.
+    tables = {_get_table_of_write(statement, params) for statement in sql.rstrip("; \n").split(";")}
+    return tables.pop() if len(tables) == 1 else EVERYTHING
+
+
+def _get_table_of_write(sql: str, params: object) -> str | None:
     target = WRITE_STATEMENT_PATTERN.match(sql)
-    if target is None or ";" in sql.rstrip("; \n"):  # WITH… UPDATE, COPY, TRUNCATE, several statements…
+    if target is None:  # WITH… UPDATE, COPY, TRUNCATE…
         return EVERYTHING
     table, verb = target["table"], target["verb"].upper()
     if table == "django_cache":

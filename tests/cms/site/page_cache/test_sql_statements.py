@@ -6,6 +6,7 @@ from django.db import connection
 
 from cms.site.page_cache import process_cache, sql_statements
 from cms.site.page_cache.sql_statements import EVERYTHING, UNTRACKED, get_read_tables, get_written_table
+from newsletter.sending import delivery_sql
 
 THEME, SESSION = "pages_theme", "catalogue_coursesession"
 SEATS = f"{SESSION}.registered_seats"
@@ -17,6 +18,7 @@ SEATS = f"{SESSION}.registered_seats"
         ('INSERT INTO "pages_newspage" ("a") VALUES (%s)', "pages_newspage"),
         ('insert or ignore into "pages_theme" values (1)', THEME),
         ("UPDATE pages_theme SET name = 'django_session';", THEME),
+        ("UPDATE pages_theme SET x = 1; DELETE FROM pages_theme", THEME),
         ('UPDATE ONLY "pages_theme" SET x = 1', THEME),
         ('DELETE FROM "wagtailimages_rendition" WHERE id = 1', "wagtailimages_rendition"),
         (f'UPDATE "{SESSION}" SET "registered_seats" = %s WHERE id = %s', SEATS),
@@ -34,6 +36,7 @@ def test_write_names_its_table(sql, table):
         "DELETE FROM unknown_table",
         'DELETE FROM "public"."pages_theme"',
         "DELETE FROM django_session; DELETE FROM pages_theme",
+        "UPDATE pages_theme SET name = 'a;b'",
         'TRUNCATE "django_session", "pages_theme"',
         'WITH moved AS (DELETE FROM "django_session") INSERT INTO pages_theme SELECT 1',
         "COPY pages_theme FROM STDIN",
@@ -65,6 +68,13 @@ def test_statement_that_is_not_understood_changes_everything(sql):
     ],
 )
 def test_statements_that_cannot_change_pages(sql):
+    assert get_written_table(sql) is None
+
+
+def test_sending_a_newsletter_changes_no_page():
+    """On PostgreSQL, these statements are sent together for each e-mail."""
+    statements = (delivery_sql.MARK_ACCEPTED, delivery_sql.EXCLUDE_OPTED_OUT, delivery_sql.MARK_SENDING)
+    sql = ";\n".join(delivery_sql.format_statement(text, "postgresql", 60, 2) for text in statements)
     assert get_written_table(sql) is None
 
 

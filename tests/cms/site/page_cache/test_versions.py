@@ -3,6 +3,7 @@
 import signal
 import subprocess
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 
 import pytest
@@ -13,7 +14,7 @@ from django.db.utils import IntegrityError
 from django.test import Client
 from django.utils import timezone
 
-from cms.site.page_cache import tasks, versions
+from cms.site.page_cache import process_cache, tasks, versions
 from cms.site.page_cache.accel_redirect import expose_to_nginx
 from cms.site.page_cache.sql_statements import EVERYTHING
 from cms.site.page_cache.stores import (
@@ -93,6 +94,44 @@ def test_version_is_unchanged_until_commit(moved):
             assert versions.get_snapshot() == before
 
     assert moved(write)
+
+
+def test_row_created_outside_a_transaction_is_visible_before_its_new_version(moved, monkeypatch):
+    """SQLite commits INSERT… RETURNING only once its rows have been fetched."""
+    end_write, seen = versions.end_write, []
+
+    def read():
+        seen.extend(Theme.objects.filter(slug="le-sommeil").values_list("pk", flat=True))
+        connection.close()
+
+    def end_and_read(marker):
+        end_write(marker)
+        with ThreadPoolExecutor(1) as other_connection:
+            other_connection.submit(read).result()
+
+    with monkeypatch.context() as patches:
+        patches.setattr(versions, "end_write", end_and_read)
+        created = theme()
+    assert seen == [created.pk]
+
+
+def test_cursor_returns_the_rows_of_a_write_and_then_those_of_a_read(moved):
+    created = theme()
+    with connection.cursor() as cursor:
+        cursor.execute("UPDATE pages_theme SET name = 'Dormir' WHERE id = %s RETURNING id", [created.pk])
+        assert cursor.fetchall() == [(created.pk,)]
+        for fetch in (lambda: [cursor.fetchone()], cursor.fetchall):
+            cursor.execute("SELECT name FROM pages_theme WHERE id = %s", [created.pk])
+            assert fetch() == [("Dormir",)]
+
+
+def test_process_keeps_a_limited_number_of_values(moved, monkeypatch):
+    """A visitor chooses some keys, by the port in their Host header or by asking for new links."""
+    monkeypatch.setattr(process_cache, "MAX_VALUES", 3)
+    cache = process_cache.ProcessCache()
+    for number in range(10):
+        cache(f"key {number}", list, True)
+    assert 0 < len(cache.values) <= 3
 
 
 def test_rollback_keeps_version(moved):
