@@ -20,6 +20,7 @@ from django.conf import settings
 from django.urls import reverse
 
 from cms.backoffice import launch_checklist
+from cms.backoffice.screens import has_permission
 from cms.core.modules import ModuleSwitch, is_available
 from cms.ops.jobs.models import Operation
 from cms.ops.jobs.results import get_last_result
@@ -77,7 +78,7 @@ def get_steps(user: AbstractUser) -> list[tuple[Step, bool]]:
     The list is empty once all the steps are done, or if the user lacks the permission for any of them.
     """
     available = [step for step in _steps if is_available(step.is_done)]
-    if not all(user.has_perm(step.permission) for step in available):
+    if not all(has_permission(user, step.permission) for step in available):
         return []
     steps = [(step, step.is_done()) for step in sorted(available, key=lambda step: step.rank)]
     return [] if all(done for _, done in steps) else steps

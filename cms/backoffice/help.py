@@ -22,6 +22,7 @@ from django.views.generic import TemplateView
 from markdown_it import MarkdownIt
 from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 
+from cms.backoffice.screens import has_permission
 from cms.core.rich_text import html_to_text
 
 MANUAL_DIR = settings.BASE_DIR / "docs" / "manual"
@@ -73,7 +74,7 @@ class HelpPage:
         return html_to_text(markdown.render(self.source))
 
     def is_relevant_to(self, user: AbstractUser) -> bool:
-        return not self.permission or user.has_perm(self.permission)
+        return not self.permission or has_permission(user, self.permission)
 
 
 @cache

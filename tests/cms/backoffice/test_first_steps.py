@@ -9,6 +9,7 @@ from association.finance.models import FinanceSettings
 from association.membership.services.membership_rules import change_rules
 from association.membership.services.site import init_site
 from association.organisations.models import Region, TerritorySettings
+from cms.backoffice.first_steps import get_steps
 from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
 from cms.core.modules import Module
@@ -90,3 +91,9 @@ def test_steps_about_money_are_left_out_without_billing(first, switch_off):
     switch_off(Module.BILLING)
     titles = {step.title for step, _ in first.get("/admin/").context["steps"]}
     assert set(IN_ORDER) - titles == {"Indiquer le SIRET du réseau", "Fixer les tarifs des cotisations"}
+
+
+def test_network_administrator_gets_the_checklist_without_being_a_superuser(staff):
+    init_site()
+    steps = get_steps(staff(Role.NETWORK_ADMINISTRATOR))
+    assert [step.title for step, _ in steps] == IN_ORDER

@@ -74,3 +74,9 @@ def test_screen_links_to_its_page(staff_client):
 
 def test_every_role_is_described():
     assert ROLE_DESCRIPTIONS.keys() == set(Role)
+
+
+@pytest.mark.django_db
+def test_every_page_concerns_a_network_administrator(staff):
+    """One of them asks for a permission on images, which roles only hold for a collection."""
+    assert get_help_pages(staff(Role.NETWORK_ADMINISTRATOR)) == get_help_pages()
