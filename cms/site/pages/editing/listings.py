@@ -1,16 +1,18 @@
 """The back-office lists of news and events, and the way into the page tree."""
 
+from collections.abc import Iterable
+
 from django.db.models import F, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.views import View
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column
+from wagtail.admin.ui.tables import Column, Table
 from wagtail.admin.ui.tables.pages import BulkActionsColumn, PageStatusColumn, PageTitleColumn
 from wagtail.admin.views.generic import PermissionCheckedMixin
-from wagtail.admin.views.pages.listing import IndexView
+from wagtail.admin.views.pages.listing import ExplorableIndexView, IndexView
 from wagtail.admin.viewsets.pages import PageListingViewSet
-from wagtail.models import Page
+from wagtail.models import Page, Site
 
 from cms.backoffice.search import search_words
 from cms.site.pages.models import EventPage, NewsPage
@@ -29,7 +31,23 @@ class PageTreeView(PermissionCheckedMixin, View):
         return redirect("wagtailadmin_explore", home.pk) if home else redirect("wagtailadmin_explore_root")
 
 
-class SectionIndexView(IndexView):
+class SitePathsMixin:
+    """Mixin for a list of pages. It reads the sites' addresses once, where Wagtail makes a query per row."""
+
+    def get_table(self, object_list: Iterable[Page]) -> Table:
+        paths = Site.get_site_root_paths()
+        for page in object_list:
+            page._wagtail_cached_site_root_paths = paths
+        return super().get_table(object_list)
+
+
+class PageExplorerView(SitePathsMixin, ExplorableIndexView):
+    """Wagtail's explorer. It never shows the column of the parents, but would load them for it."""
+
+    base_columns = [column for column in ExplorableIndexView.base_columns if column.name != "parent"]
+
+
+class SectionIndexView(SitePathsMixin, IndexView):
     """The list of a page type whose pages all have the same parent, such as the news."""
 
     base_filterset_class = WagtailFilterSet
@@ -57,6 +75,7 @@ class SectionIndexView(IndexView):
 
 class SectionListingViewSet(PageListingViewSet):
     index_view_class = SectionIndexView
+    filterset_class = PageListingViewSet.UNDEFINED  # Otherwise, Wagtail ignores an instance's `list_filter`.
     list_per_page = 20  # Wagtail renders a template for each cell of a page listing.
 
     def get_urlpatterns(self):

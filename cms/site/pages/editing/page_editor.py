@@ -20,6 +20,7 @@ from cms.core.french import french_date
 from cms.core.modules import filter_available_pages, is_available
 from cms.core.rich_text import BASELINE_SUPERSCRIPT_PATTERN, SCRIPT_CHARACTERS
 from cms.core.symbol_fonts import SYMBOL_FONT_TO_UNICODE, UNKNOWN_FONT, WINGDINGS_TO_UNICODE
+from cms.site.pages.editing.listings import PageExplorerView
 from cms.site.pages.editing.page_templates import ChoosePageTypeView, NewPageView
 from cms.site.pages.editing.placeholders import UNFILLED_PLACEHOLDER_PATTERN
 
@@ -181,6 +182,8 @@ class NewPagePreviewView(PreviewOnCreateView):
 @hooks.register("register_admin_viewset")
 def register_page_viewset():
     return PageViewSet(
+        index_view_class=PageExplorerView,
+        columns=PageExplorerView.base_columns,
         add_subpage_view_class=ChoosePageTypeView,
         add_view_class=NewPageView,
         preview_on_add_view_class=NewPagePreviewView,

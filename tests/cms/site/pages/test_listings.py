@@ -1,7 +1,10 @@
 """Tests of the back-office lists of news and events."""
 
+from unittest.mock import patch
+
 import pytest
 from django.urls import reverse
+from wagtail.models import Site
 
 from cms.site.pages.models import EventIndexPage, NewsPage
 from tests.public_site import add, add_event, add_news, make_site
@@ -50,3 +53,19 @@ def test_event_search_ignores_accents_and_can_be_sorted_by_date(officer, site):
 
 def test_pages_link_opens_the_children_of_the_home_page(officer, site):
     assert officer.get(reverse("site_pages")).url == reverse("wagtailadmin_explore", args=[site.home.pk])
+
+
+def test_news_are_filtered_by_status_and_category(officer, site):
+    site.news.add_child(instance=NewsPage(title="Brouillon", slug="brouillon", live=False))
+    add_news(site, 1)
+    response = officer.get(reverse("news:index"), {"live": "false"})
+    assert list(response.context["filters"].filters) == ["live", "category"]
+    assert get_titles(response) == ["Brouillon"]
+
+
+def test_lists_of_pages_read_the_addresses_of_the_sites_once(officer, site):
+    add_news(site, 6)
+    for url in (reverse("news:index"), reverse("wagtailadmin_explore", args=[site.news.pk])):
+        with patch.object(Site, "get_site_root_paths", wraps=Site.get_site_root_paths) as read:
+            assert len(get_titles(officer.get(url))) == 6
+        assert read.call_count < 6
