@@ -115,7 +115,8 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
         return issued.with_balance(on).filter(outstanding_sum__gt=0)
 
     def late(self, on: date | None = None) -> Self:
-        return self.with_balance(on).filter(state=InvoiceState.LATE)
+        """Return the invoices whose `state` is LATE. Filtering on it would repeat seven subqueries."""
+        return self.filter(due_on__lt=on or today()).with_balance(on).filter(outstanding_sum__gt=0)
 
     def to_deposit(self) -> Self:
         """Return what public bodies, which accept invoices only there, await on Chorus Pro.

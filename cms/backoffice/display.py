@@ -5,12 +5,14 @@ import re
 from collections.abc import Callable, Collection, Iterable, Sequence
 from decimal import Decimal
 from enum import StrEnum
+from functools import cache
 from operator import attrgetter
 from typing import Any
+from urllib.parse import quote
 
 from django.db.models import Manager, Model, QuerySet
 from django.urls import reverse
-from django.utils.html import format_html, format_html_join, strip_tags
+from django.utils.html import format_html, format_html_join
 from django.utils.safestring import mark_safe
 from wagtail.admin.ui.tables import Column, NumberColumn
 
@@ -40,7 +42,7 @@ def _is_mostly_numbers(cells: Sequence[object]) -> bool:
 
 def _is_number(cell: object) -> bool:
     if isinstance(cell, str):
-        return bool(NUMBER_PATTERN.fullmatch(strip_tags(cell) if cell.startswith("<a ") else cell))
+        return bool(NUMBER_PATTERN.fullmatch(re.sub("<[^>]*>", "", cell) if cell.startswith("<a ") else cell))
     return isinstance(cell, int | float | Decimal) and not isinstance(cell, bool)
 
 
@@ -86,7 +88,13 @@ def link_to_record(record: Model, label: str | None = None) -> str:
     url_name = detail_url_names.get(type(record))
     if url_name is None or not can_view_model(type(record)):
         return label
-    return link(label, reverse(url_name, args=[record.pk]))
+    return link(label, _get_detail_url_pattern(url_name).format(quote(str(record.pk))))
+
+
+@cache
+def _get_detail_url_pattern(url_name: str) -> str:
+    """Return a detail URL with "{}" for the key. Reversing it for each of hundreds of cells is slow."""
+    return reverse(url_name, args=[0]).replace("/0/", "/{}/")
 
 
 def link(label: str, url: str) -> str:

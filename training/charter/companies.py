@@ -6,10 +6,10 @@ Neither is signed, so both are read from the current records, whatever screen or
 from collections import defaultdict
 from collections.abc import Collection, Iterable
 from html import unescape
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from django.db.models import F, QuerySet, Value
-from django.db.models.functions import JSONArray
+from django.db.models.functions import Coalesce, JSONArray, NullIf
 from django.utils.html import strip_tags
 from django.utils.timezone import localdate
 
@@ -38,6 +38,11 @@ TEXT_FIELDS = (
         "sign_up_terms__questions__label", "sign_up_terms__questions__options__label",
         "sign_up_terms__questions__options__room", "sign_up_terms__questions__options__speakers",
     ),
+)  # fmt: skip
+#: What tells who pays a fee. The home page reads it for every seat of the year, so no model is built.
+PAYER_COLUMNS = (
+    "pk", "payer", "fund", "billed_to", "siret", "billing_email",
+    "course_id", "starts_at", "employer", "employer_siret",
 )  # fmt: skip
 
 
@@ -129,16 +134,23 @@ def get_company_seats(fees: QuerySet[Fee]) -> list[CompanySeat]:
         for course, name, year in lines.values_list("charter__course", "funder__name", "charter__year")
     }
     seats = []
-    for fee in fees.select_related("registration__organisation", "registration__session"):
-        session, is_employer = fee.registration.session, fee.payer == Fee.Payer.EMPLOYER
-        company = _identify_payer(fee, companies)
-        if not company and (mailed := find_companies(fee.billing_email, companies)):
+    fees = fees.annotate(
+        course_id=F("registration__session__course"),
+        starts_at=F("registration__session__starts_at"),
+        employer=Coalesce(
+            NullIf("registration__organisation__display_name", Value("")), "registration__organisation__name"
+        ),
+        employer_siret=F("registration__organisation__siret"),
+    )
+    for fee in fees.values_list(*PAYER_COLUMNS, named=True):
+        company, is_employer = _identify_payer(fee, companies), fee.payer == Fee.Payer.EMPLOYER
+        if not company and fee.billing_email and (mailed := find_companies(fee.billing_email, companies)):
             # An agency pays, but the documents would go to the company.
             company, is_employer = mailed[0], False
         if company:
-            year = session.starts_at and localdate(session.starts_at).year
-            is_declared = (session.course_id, company, year) in declared
-            seats.append(CompanySeat(fee.pk, session.course_id, company, is_employer, is_declared))
+            year = fee.starts_at and localdate(fee.starts_at).year
+            is_declared = (fee.course_id, company, year) in declared
+            seats.append(CompanySeat(fee.pk, fee.course_id, company, is_employer, is_declared))
     return seats
 
 
@@ -151,12 +163,10 @@ def get_undeclared_seats(charters: Iterable[FundingCharter]) -> list[CompanySeat
     return [seat for seat in get_company_seats(fees) if not seat.is_declared]
 
 
-def _identify_payer(fee: Fee, companies: dict[str, str | None]) -> str:
-    """Return the name of the company that pays a fee, or an empty string."""
+def _identify_payer(fee: Any, companies: dict[str, str | None]) -> str:
+    """Return the name of the company that pays a fee (a row of `PAYER_COLUMNS`), or an empty string."""
     if fee.payer == Fee.Payer.FUND:
         # People type the name of a fund in any case, on the first line of its address.
         return next(iter(find_companies(fee.fund.strip().partition("\n")[0].title(), companies)), "")
-    name, siret = fee.billed_to.strip().partition("\n")[0], fee.siret
-    if employer := fee.registration.organisation:
-        name, siret = name or str(employer), siret or employer.siret or ""
-    return identify_employer(name, siret, companies)
+    name = fee.billed_to.strip().partition("\n")[0] or fee.employer or ""
+    return identify_employer(name, fee.siret or fee.employer_siret or "", companies)

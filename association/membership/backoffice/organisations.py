@@ -58,7 +58,7 @@ from cms.backoffice.views.inspection import (
     build_action_button,
     get_transition_buttons,
 )
-from cms.core.french import euros, format_start_date
+from cms.core.french import euros, format_start_date, round_to_cents
 from cms.core.models import AuditEntry
 
 if TYPE_CHECKING:
@@ -226,15 +226,16 @@ class MemberOrganisationInspectView(OrganisationInspectView):
 
         A user who sees the dues but not the whole ledger gets the sum of the dues.
         """
+        columns = ("pk", "outstanding_sum")
         if self.request.user.has_perm(WHOLE_LEDGER_PERMISSION):
-            unpaid = list(Invoice.objects.filter(organisation=self.object).unpaid())
-            url = unpaid and reverse("invoice:account", args=[unpaid[0].pk])
+            unpaid = dict(Invoice.objects.filter(organisation=self.object).unpaid().values_list(*columns))
+            url = unpaid and reverse("invoice:account", args=[next(iter(unpaid))])
         elif self.request.user.has_perm(VIEW_DUES_PERMISSION):
-            unpaid = list(Due.objects.filter(membership__in=self.memberships).owed())
+            unpaid = dict(Due.objects.filter(membership__in=self.memberships).owed().values_list(*columns))
             url = reverse("due:index", query={"unpaid": "yes", "q": str(self.object)})
         else:
             return ""
-        return link(euros(sum(row.outstanding for row in unpaid)), url) if unpaid else "Rien"
+        return link(euros(sum(map(round_to_cents, unpaid.values()))), url) if unpaid else "Rien"
 
 
 class MemberHistoryView(RecordHistoryView):

@@ -3,7 +3,6 @@
 from django.db import models
 from django.urls import reverse
 from modelcluster.fields import ParentalKey
-from modelcluster.models import ClusterableModel
 from wagtail.models import Orderable
 
 from association.custom_fields.models import CustomValuesModel
@@ -17,11 +16,12 @@ from association.organisations.rules.suspensions import Suspension
 from association.organisations.towns import find_town, get_official_town_name
 from association.records.names import normalize_for_search, slug_for
 from cms.core.cleaners import MAX_URL_LENGTH, clean_phone, clean_rna
+from cms.core.clusters import QuickClusterableModel
 from cms.core.dated import today
 from cms.core.fields import CleanedField
 
 
-class Organisation(CustomValuesModel, ClusterableModel):
+class Organisation(CustomValuesModel, QuickClusterableModel):
     """An organisation known to the network.
 
     `name` is stored as it was received. `display_name` is chosen by the network and shown to the public.
@@ -233,13 +233,6 @@ class Organisation(CustomValuesModel, ClusterableModel):
             ),
         ]
         indexes = [models.Index(fields=["department", "kind"])]
-
-    def __init__(self, *values, **fields):
-        """Skip modelcluster's search for inline rows in `fields` if there are none, as for a loaded row.
-
-        It walks all the relations of the model for each instance, which doubles the cost of loading one.
-        """
-        (super() if fields else super(ClusterableModel, self)).__init__(*values, **fields)
 
     def __str__(self):
         return self.display_name or self.name

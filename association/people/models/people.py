@@ -11,7 +11,6 @@ from django.db.models import Q
 from django.db.models.functions import Lower
 from django.urls import reverse
 from modelcluster.fields import ParentalKey
-from modelcluster.models import ClusterableModel
 
 from association.custom_fields.models import CustomValuesModel
 from association.people.models.reference import Profession, Specialty
@@ -20,12 +19,13 @@ from association.people.rules.names import make_person_name_key
 from association.people.rules.rpps import clean_rpps
 from association.records.names import normalize_for_search
 from cms.core.cleaners import canonical_email, clean_phone
+from cms.core.clusters import QuickClusterableModel
 from cms.core.errors import BusinessRuleError
 from cms.core.fields import CleanedField
 from cms.core.french import elide, french_date
 
 
-class Person(CustomValuesModel, ClusterableModel):
+class Person(CustomValuesModel, QuickClusterableModel):
     """A person who takes part in the network, with or without a user account."""
 
     #: The name and `source` of an anonymised person, whose row remains because other rows refer to it.

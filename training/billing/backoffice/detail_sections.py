@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from association.finance.models import InvoiceLine
+from association.finance.rules import InvoiceState
 from association.finance.services.invoices import check_can_invoice
 from cms.backoffice.views.inspection import FieldsSection, Notice
 from cms.core.errors import get_refusal
@@ -45,6 +46,7 @@ class SalesPart(DetailPart):
         super().__init__(record, user)
         can_manage = user.has_perm("billing.manage_billingdocument")
         self.payers = get_session_payers(record) if can_manage else []
+        self.invoices = get_session_invoices(record) if self.payers else []
         self.outdated_lines = get_outdated_invoice_lines(record) if can_manage else []
 
     def notices(self):
@@ -59,7 +61,7 @@ class SalesPart(DetailPart):
         ]
 
     def to_do(self):
-        late = get_session_invoices(self.record).late() if self.payers else []
+        late = [invoice for invoice in self.invoices if invoice.state == InvoiceState.LATE]
         is_changed = any(payer.outdated_documents for payer in self.payers) and not self.record.has_ended()
         url = reverse("billingdocument:session", args=[self.record.pk])
         return (
@@ -88,7 +90,6 @@ class SalesPart(DetailPart):
     def sections(self):
         if not self.payers:
             return []
-        invoices = get_session_invoices(self.record)
         # The payers also count those who wait for a seat, because they may need a quote.
         fees = [fee for payer in self.payers for fee in payer.fees]
         sold = [
@@ -98,8 +99,8 @@ class SalesPart(DetailPart):
         ]
         sums = {
             "Places vendues": sum((fee.amount_due for fee in sold), ZERO_EUROS),
-            "Facturé": sum((invoice.sign(invoice.total) for invoice in invoices), ZERO_EUROS),
-            "Reste dû": sum((invoice.outstanding for invoice in invoices), ZERO_EUROS),
+            "Facturé": sum((invoice.sign(invoice.total) for invoice in self.invoices), ZERO_EUROS),
+            "Reste dû": sum((invoice.outstanding for invoice in self.invoices), ZERO_EUROS),
         }
         return [FieldsSection("Facturation", [(label, euros(amount)) for label, amount in sums.items()])]
 

@@ -8,7 +8,6 @@ from django.core.validators import MinValueValidator
 from django.db import models
 from django.db.models import Q
 from modelcluster.fields import ParentalKey, ParentalManyToManyField
-from modelcluster.models import ClusterableModel
 from wagtail.fields import RichTextField
 from wagtail.models import Orderable
 
@@ -16,6 +15,7 @@ from association.organisations.models import Organisation
 from association.people.models import Profession
 from association.records.names import normalize_for_search, slug_for
 from cms.core.cleaners import MAX_URL_LENGTH
+from cms.core.clusters import QuickClusterableModel
 from cms.site.pages.audiences import Audience
 from cms.site.pages.models import Theme
 from knowledge.models import GuidelinePage
@@ -24,7 +24,7 @@ from training.catalogue.models.trainers import Trainer
 from training.catalogue.querysets import CourseQuerySet
 
 
-class Course(ClusterableModel):
+class Course(QuickClusterableModel):
     """A course given by the network or by an accredited provider.
 
     No field here publishes the course: its funding charter does (see public_courses.py).

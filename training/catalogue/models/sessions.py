@@ -11,10 +11,10 @@ from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
 from django.utils import timezone
-from modelcluster.models import ClusterableModel
 
 from cms.backoffice.fields import validate_plausible_datetime
 from cms.core.cleaners import MAX_URL_LENGTH
+from cms.core.clusters import QuickClusterableModel
 from training.catalogue.models.courses import Course
 from training.catalogue.models.venues import Venue
 from training.catalogue.querysets import CourseSessionQuerySet
@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from training.catalogue.models.slots import SessionSlot
 
 
-class CourseSession(Venue, ClusterableModel):
+class CourseSession(Venue, QuickClusterableModel):
     """One run of a course, made of half-days (SessionSlot).
 
     Its venue applies to the half-days that have none of their own. starts_at and ends_at are derived from the

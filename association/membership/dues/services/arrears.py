@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from association.membership.dues import rules
 from association.membership.models import Due, DuesSettings
 from cms.core.dated import today
+from cms.core.french import round_to_cents
 from cms.core.modules import is_available
 
 if TYPE_CHECKING:
@@ -31,8 +32,10 @@ def get_voting_rights(
     """Return the VotingRight of several organisations, given and keyed by primary key, in two queries."""
     on = on or today()
     unpaid: dict[int, list[rules.UnpaidDue]] = {pk: [] for pk in organisations}
-    owed = Due.objects.owed(on).filter(invoice__organisation__in=unpaid).select_related("invoice")
-    for due in owed if is_available(Due) else ():  # Nobody loses a vote over dues that staff cannot see.
-        unpaid[due.invoice.organisation_id].append(rules.UnpaidDue(due.year, due.outstanding, due.due_on))
+    owed = Due.objects.owed(on).filter(invoice__organisation__in=unpaid)
+    owed = owed.values_list("invoice__organisation", "year", "outstanding_sum", "due_on")
+    # Nobody loses a vote over dues that staff cannot see.
+    for pk, year, outstanding, due_on in owed if is_available(Due) else ():
+        unpaid[pk].append(rules.UnpaidDue(year, round_to_cents(outstanding), due_on))
     rule = DuesSettings.current().arrears_rule
     return {pk: rules.evaluate_voting_right(unpaid_dues, rule, on) for pk, unpaid_dues in unpaid.items()}
