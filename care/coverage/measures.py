@@ -17,6 +17,8 @@ from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE
 from care.care_services.search import get_public_services
 from care.coverage.rules import count_unreached, find_towns_within
 from care.entries.rules import format_percentage
+from cms.core import shared_cache
+from cms.core.dated import today
 from cms.core.french import format_list
 
 if TYPE_CHECKING:
@@ -63,7 +65,10 @@ class RegionalCoverage:
         }
         positions = [(town.latitude, town.longitude) for town in self.towns]
         self._within = cache(lambda place, limit: find_towns_within(positions, place, limit))
-        self.measures = [self._measure(*subject) for subject in _iter_measured_cares()]
+        self.measures = shared_cache.cached(
+            f"care.coverage.{today()}.{list(self.population)}",
+            lambda: [self._measure(*subject) for subject in _iter_measured_cares()],
+        )
 
     def _measure(
         self, code: str, label: str, services: list[CareService], at_home: bool = False

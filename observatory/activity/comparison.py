@@ -10,8 +10,7 @@ from typing import Any, NamedTuple
 from association.records.working_days import is_working_day
 from cms.core.french import french_date
 from observatory.activity import rules
-from observatory.activity.centres import get_meetings_with_centre
-from observatory.uploads.models import FortnightTotal
+from observatory.uploads.models import FortnightTotal, MeetingCount
 from observatory.uploads.rules.counts import Counts
 
 #: Months, quarters and years differ by up to this many days, and still count as equally long. Other periods
@@ -77,8 +76,8 @@ class PeriodActivity:
                 (rules.first_day(number) - first).days,
             )
             self.submitted[board] |= (days << offset if offset > 0 else days >> -offset) & self.mask
-        rows = get_meetings_with_centre().overlapping(first, last)
-        for row in rows.values_list("board", "centre", "on", "until", *Counts._fields, named=True):
+        rows = MeetingCount.objects.current().overlapping(first, last)
+        for row in rows.values_list("board", "on", "until", *Counts._fields, named=True):
             if row.on >= first:
                 self.meetings[row.board].append(row)
             if row.until:

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import TYPE_CHECKING
 
-from django.db.models import Max
+from django.db.models import Max, Prefetch
 from django.utils.functional import cached_property
 
 from association.records.names import normalize_for_search
@@ -81,7 +81,7 @@ def build_scopes(
         parts[names[centre] if centre and not later else others].add(board.pk)
         if department := board.organisation.department:
             parts[f"departement-{department.code}", department.name].add(board.pk)
-        for site in board.sites.all():
+        for site in board.site_list:
             parts[f"localisation-{site.code}", site.label].add(board.pk)
     region = BoardScope(REGION_SCOPE_KEY, "Toutes les RCP suivies", frozenset(board.pk for board in boards))
     return {REGION_SCOPE_KEY: region} | {
@@ -96,7 +96,7 @@ def load_boards() -> dict[int, TumorBoard]:
     # Many boards share a facility or a 3C, which a join would load again for each.
     return (
         TumorBoard.objects.validated()
-        .prefetch_related("organisation__department", "centre", "sites")
+        .prefetch_related("organisation__department", "centre", Prefetch("sites", to_attr="site_list"))
         .in_bulk()
     )
 

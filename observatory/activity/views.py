@@ -12,15 +12,15 @@ from django.utils.html import format_html, format_html_join
 from django.utils.text import capfirst
 
 from association.organisations.models import Organisation
-from care.models import TumorBoard
 from cms.backoffice import reports
 from cms.backoffice.display import link
 from cms.backoffice.fields import DateField
 from cms.backoffice.views.inspection import CollapsedTableSection, TableSection
+from cms.core import shared_cache
 from cms.core.dated import today
 from cms.core.french import format_thousands
 from observatory.activity import rules, services
-from observatory.activity.centres import load_centre_histories
+from observatory.activity.centres import get_centre_on, load_centre_histories
 from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison, format_value
 from observatory.activity.series import (
     OTHER_CENTRES_SCOPE_KEY,
@@ -77,10 +77,9 @@ def get_comparison_url(scope_key: str, first: int, last: int) -> str:
     return reverse("observatory_activity", query=query)
 
 
-def build_recent_section(last: int, boards: dict[int, TumorBoard]) -> TableSection:
+def build_recent_section(last: int) -> TableSection:
     """Build the table of the fortnights up to `last`, with the 3Cs and cancer sites that are falling."""
     series = FortnightlySeries(last)
-    series.boards = boards
     region, *parts = series.scopes.values()
     rows = []
     for rank, assessment in enumerate(series.get_assessments(region)):
@@ -109,7 +108,7 @@ def build_recent_section(last: int, boards: dict[int, TumorBoard]) -> TableSecti
     return TableSection("Les dernières quinzaines de la région", headings, rows)
 
 
-def get_monitoring_context(day: date, boards: dict[int, TumorBoard]) -> dict:
+def get_monitoring_context(day: date) -> dict:
     """Return the open alerts, the late submissions, the last bulletin and the fortnights up to a day."""
     last = get_latest_submitted_fortnight(
         min(rules.get_fortnight(day), rules.get_last_ended_fortnight(today()))
@@ -118,7 +117,7 @@ def get_monitoring_context(day: date, boards: dict[int, TumorBoard]) -> dict:
     delay = ObservatorySettings.current().publishing_days
     moved = bulletin and services.describe_change_since(bulletin)
     return {
-        "recent": None if last is None else build_recent_section(last, boards),
+        "recent": None if last is None else build_recent_section(last),
         "has_counts": Extract.objects.filter(withdrawn_on=None).exists(),
         "alerts": Alert.objects.filter(cause=""),
         "late": list_submitter_names(services.get_late_boards(due)),
@@ -144,8 +143,8 @@ class ActivityView(reports.ReportView):
 
     def get(self, request, *args, **kwargs):
         self.boards = load_boards()
-        histories = load_centre_histories(self.boards.values())
-        self.scopes = build_scopes(self.boards.values(), SCOPE_KINDS, histories, [today()])
+        self.histories = load_centre_histories(self.boards.values())
+        self.scopes = build_scopes(self.boards.values(), SCOPE_KINDS, self.histories, [today()])
         self.settled = rules.get_last_ended_fortnight(
             today(), ObservatorySettings.current().settling_days + 1
         )
@@ -154,7 +153,7 @@ class ActivityView(reports.ReportView):
             return self.render_to_response(super().get_context_data(form=self.form))
         data = self.form.cleaned_data
         days = [data[name] for name in ("du", "au", "reference_du", "reference_au")]
-        self.scopes = build_scopes(self.boards.values(), SCOPE_KINDS, histories, days)
+        self.scopes = build_scopes(self.boards.values(), SCOPE_KINDS, self.histories, days)
         self.scope, self.measure = self.scopes[data["perimetre"]], MEASURES[data["mesure"]]
         self.comparison = PeriodComparison(
             PeriodActivity(data["du"], data["au"]), PeriodActivity(data["reference_du"], data["reference_au"])
@@ -193,6 +192,11 @@ class ActivityView(reports.ReportView):
             self.comparison.describe_coverage(compared.boards, boards & self.listed),
         ]
 
+    def get_centre_id(self, row: Any) -> int | None:
+        """Return the id of the 3C of a row of `list_rows()`, on the day of the meeting."""
+        centre = row.board and get_centre_on(self.histories[row.board], row.on)
+        return getattr(centre, "pk", None) if row.board else row.centre
+
     def list_rows(self, period: PeriodActivity) -> list[Any]:
         """Return the scope's rows of a period, compared or not. A 3C has the meetings of its time.
 
@@ -206,7 +210,7 @@ class ActivityView(reports.ReportView):
                 SimpleNamespace(**blank | gap, centre=key) for key, gap in gaps.items() if any(gap.values())
             ]
         if self.scope.kind == "3c" and self.scope.key != OTHER_CENTRES_SCOPE_KEY:
-            return [row for row in rows if f"3c-{row.centre}" == self.scope.key]
+            return [row for row in rows if f"3c-{self.get_centre_id(row)}" == self.scope.key]
         return [row for row in rows if self.scope.key == REGION_SCOPE_KEY or row.board in self.scope.boards]
 
     @cached_property
@@ -238,6 +242,7 @@ class ActivityView(reports.ReportView):
             for kind, heading in SCOPE_KINDS.items()
             if self.scope.kind not in (kind, "rcp")
         ]
+        day = period.last if "au" in self.request.GET else today()
         sides = [self.list_rows(side) for side in comparison.periods]
         totals = CollapsedTableSection(
             "Tous les chiffres transmis, comparables ou non",
@@ -277,20 +282,22 @@ class ActivityView(reports.ReportView):
                 "sections": [*(part for part in parts if part.rows), totals],
                 "last_year": today().year - 1,
             }
-            | get_monitoring_context(period.last if "au" in self.request.GET else today(), self.boards)
+            | shared_cache.cached(
+                f"observatory.monitoring.{day}.{today()}", lambda: get_monitoring_context(day)
+            )
         )
 
     def get_export_table(self):
         """Return one row per meeting of each period, with whether the comparison counts it."""
         sides = [self.list_rows(period) for period in self.comparison.periods]
-        centres = Organisation.objects.in_bulk({row.centre for rows in sides for row in rows if row.centre})
+        centres = Organisation.objects.in_bulk(set(map(self.get_centre_id, chain(*sides))) - {None})
         descriptions = {
             key: [
                 board.reference,
                 board.title,
                 str(board.organisation),
                 board.organisation.department_id,
-                ", ".join(site.label for site in board.sites.all()),
+                ", ".join(site.label for site in board.site_list),
             ]
             for key, board in self.boards.items()
         } | {None: ["", DECLARED_GAP_LABEL, "", "", ""]}
@@ -300,7 +307,7 @@ class ActivityView(reports.ReportView):
                 name,
                 meeting.on,
                 *descriptions[meeting.board],
-                str(centres.get(meeting.centre, "")),
+                str(centres.get(self.get_centre_id(meeting), "")),
                 *(getattr(meeting, field) for field in COUNT_HEADINGS),
                 meeting.until,
                 meeting.board in compared
