@@ -93,11 +93,11 @@ def _build_changes_panel(model: type[Entry], title: str) -> dashboard.DashboardP
     )
     name = model._meta.model_name
     entries = model.objects.filter(pk__in=proposed).select_related("organisation")
-    lines = [
-        (str(entry), reverse(f"{name}:verifier", args=[entry.pk])) for entry in entries[:MAX_PANEL_LINES]
-    ]
-    return dashboard.DashboardPanel(
-        title, entries.count(), reverse(f"{name}:index", query={"state": "proposed"}), lines
+    return dashboard.build_panel(
+        title,
+        entries,
+        reverse(f"{name}:index", query={"state": "proposed"}),
+        get_url=lambda entry: reverse(f"{name}:verifier", args=[entry.pk]),
     )
 
 
@@ -135,7 +135,8 @@ def error_reports_panel(user: User) -> dashboard.DashboardPanel:
 
 
 @dashboard.register(permission=CHANGE_BOARD_PERMISSION, priority=dashboard.Priority.BACKLOG)
-def directory_gaps_panel(user: User) -> dashboard.DashboardPanel | None:
+@dashboard.until_changed
+def directory_gaps_panel() -> dashboard.DashboardPanel | None:
     if not Entry.objects.exists():
         return None
     url, gaps = reverse("care_gaps"), [gap for gap in DirectoryGaps().all() if gap.rows]

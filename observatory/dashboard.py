@@ -53,7 +53,8 @@ def alerts_to_explain(user: User) -> DashboardPanel:
 
 
 @dashboard.register(permission="observatory.add_extract")
-def late_deliveries(user: User) -> DashboardPanel:
+@dashboard.until_changed
+def late_deliveries() -> DashboardPanel:
     due, url = services.get_due_fortnight(), reverse("observatory_quality")
     names = list_submitter_names(services.get_late_boards(due))
     return DashboardPanel(

@@ -14,6 +14,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, field
 from enum import IntEnum
+from functools import wraps
 from itertools import islice
 from operator import methodcaller
 from typing import TYPE_CHECKING, Any
@@ -22,6 +23,8 @@ from django.db.models import QuerySet
 from django.urls import reverse
 
 from cms.backoffice import roles
+from cms.core import shared_cache
+from cms.core.dated import today
 from cms.core.modules import is_available
 
 if TYPE_CHECKING:
@@ -151,6 +154,19 @@ def register(
         return build
 
     return add
+
+
+def until_changed(build: Callable[[], DashboardPanel | None]) -> PanelBuilder:
+    """Keep a costly panel until midnight, or until a table that it read is written. It is never out of date.
+
+    The decorated function must depend neither on the user nor on the time of day.
+    """
+
+    @wraps(build)
+    def get_panel(user: AbstractUser) -> DashboardPanel | None:
+        return shared_cache.cached(f"dashboard.{build.__module__}.{build.__name__}.{today()}", build)
+
+    return get_panel
 
 
 def register_quick_link(

@@ -18,13 +18,12 @@ if TYPE_CHECKING:
 
 @dashboard.register(permission="finance.manage_invoice")
 def overdue_invoices(user: User) -> dashboard.DashboardPanel:
-    invoices = Invoice.objects.for_staff(user).late().order_by("due_on", "pk")
-    lines = [
-        (f"{invoice.customer_name}, {euros(invoice.outstanding)}", invoice.get_backoffice_url())
-        for invoice in invoices[: dashboard.MAX_PANEL_LINES]
-    ]
-    url = reverse("invoice:index", query={"state": InvoiceState.LATE})
-    return dashboard.DashboardPanel("Cotisations et factures en retard", invoices.count(), url, lines)
+    return dashboard.build_panel(
+        "Cotisations et factures en retard",
+        Invoice.objects.for_staff(user).late().order_by("due_on", "pk"),
+        reverse("invoice:index", query={"state": InvoiceState.LATE}),
+        describe=lambda invoice: f"{invoice.customer_name}, {euros(invoice.outstanding)}",
+    )
 
 
 @dashboard.register(permission="finance.manage_invoice")
@@ -34,7 +33,8 @@ def invoices_to_deposit(user: User) -> dashboard.DashboardPanel:
 
 
 @dashboard.register(permission="finance.audit_invoice")
-def unknown_sectors(user: User) -> dashboard.DashboardPanel:
+@dashboard.until_changed
+def unknown_sectors() -> dashboard.DashboardPanel:
     count = get_customers_of_unknown_sector().filter(invoices__isnull=False).distinct().count()
     return dashboard.DashboardPanel(
         "Clients dont le secteur est à préciser", count, reverse("invoice:sectors")

@@ -22,7 +22,6 @@ from association.governance.prefecture.officer_list import (
     render_officer_list_pdf,
 )
 from association.governance.prefecture.services import record_declaration, save_officer_details
-from association.people.models import User
 from cms.backoffice import dashboard
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.private_files import generated_file_response
@@ -39,7 +38,8 @@ URGENT_WITHIN_DAYS = 30
 
 
 @dashboard.register(permission="governance.add_prefecturedeclaration", priority=dashboard.Priority.HIGH)
-def get_declaration_panel(user: User) -> dashboard.DashboardPanel | None:
+@dashboard.until_changed
+def get_declaration_panel() -> dashboard.DashboardPanel | None:
     if not (changes := get_pending_changes()):
         return None
     url, due_on = reverse("prefecturedeclaration:add"), changes[0].due_on

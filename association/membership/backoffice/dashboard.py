@@ -46,8 +46,8 @@ def build_list_panel(
         line: Returns the label of a record.
         query: The query string parameters that filter the list view.
     """
-    items = [(line(record), record.get_backoffice_url()) for record in records[:MAX_PANEL_ITEMS]]
-    return dashboard.DashboardPanel(title, records.count(), reverse(url_name, query=query), items, is_urgent)
+    url = reverse(url_name, query=query)
+    return dashboard.build_panel(title, records, url, is_urgent, line, max_lines=MAX_PANEL_ITEMS)
 
 
 def get_organisation_name(record: ChangeProposal | Confirmation) -> str:
@@ -133,12 +133,14 @@ def build_representatives_panel(title: str, problem: str) -> dashboard.Dashboard
 
 
 @dashboard.register(permission="membership.change_representative", priority=dashboard.Priority.LOW)
-def departed_representatives_panel(user: User) -> dashboard.DashboardPanel:
+@dashboard.until_changed
+def departed_representatives_panel() -> dashboard.DashboardPanel:
     return build_representatives_panel("Membres dont un représentant est parti", "is_affiliated")
 
 
 @dashboard.register(permission="membership.change_representative", priority=dashboard.Priority.LOW)
-def representatives_without_email_panel(user: User) -> dashboard.DashboardPanel:
+@dashboard.until_changed
+def representatives_without_email_panel() -> dashboard.DashboardPanel:
     return build_representatives_panel("Membres dont un représentant n’a pas d’e-mail", "has_email")
 
 

@@ -99,15 +99,13 @@ def pages_to_review_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     """
     task_states = filter_available_tasks(TaskState.objects.reviewable_by(user))
     task_states = task_states.exclude(task__groupapprovaltask=None)
-    oldest_states = task_states.order_by("started_at").prefetch_related("revision__content_object")[
-        :MAX_PANEL_ROWS
-    ]
-    pages = [state.revision.content_object for state in oldest_states]
-    lines = [
-        (page.get_admin_display_title(), reverse("wagtailadmin_pages:edit", args=[page.pk])) for page in pages
-    ]
-    return dashboard.DashboardPanel(
-        "Pages à approuver", task_states.count(), reverse("wagtailadmin_reports:workflow_tasks"), lines
+    return dashboard.build_panel(
+        "Pages à approuver",
+        task_states.order_by("started_at").prefetch_related("revision__content_object"),
+        reverse("wagtailadmin_reports:workflow_tasks"),
+        describe=lambda state: state.revision.content_object.get_admin_display_title(),
+        get_url=lambda state: reverse("wagtailadmin_pages:edit", args=[state.revision.object_id]),
+        max_lines=MAX_PANEL_ROWS,
     )
 
 

@@ -372,7 +372,8 @@ def received_amounts_panel(user: User) -> dashboard.DashboardPanel:
 
 
 @dashboard.register(permission="charter.review_fundingcharter", priority=dashboard.Priority.HIGH)
-def undeclared_companies_panel(user: User) -> dashboard.DashboardPanel | None:
+@dashboard.until_changed
+def undeclared_companies_panel() -> dashboard.DashboardPanel | None:
     """List the online courses whose text names a company, or whose seats one pays, outside their charter."""
     online = FundingCharter.objects.in_force()
     if not online:

@@ -51,7 +51,7 @@ from cms.core.french import french_date
 from cms.core.primary_keys import parse_pk
 
 if TYPE_CHECKING:
-    from association.people.models import User
+    pass
 
 
 # Filters of the seat and mandate listings. Both can be viewed as of a past day.
@@ -112,7 +112,8 @@ MAX_SEATS_IN_PANEL = 5
 
 
 @dashboard.register(permission="governance.change_mandate")
-def build_seats_panel(user: User) -> dashboard.DashboardPanel:
+@dashboard.until_changed
+def build_seats_panel() -> dashboard.DashboardPanel:
     states = seat_status.get_seats_needing_attention()
     return dashboard.DashboardPanel(
         "Sièges à suivre",
