@@ -206,6 +206,16 @@ def test_sending_lets_other_processes_write_between_two_emails(site, monkeypatch
     assert queued_at_each_pause == [1, 2]
 
 
+def test_address_that_serves_two_members_gets_one_email_that_proves_both_deliveries(manager):
+    for _ in range(2):
+        factories.member(factories.OrganisationFactory(email="direction@x.invalid"))
+    edition = making.published_report(2026)
+    send_edition(edition=edition, members=True)
+    queue_pending_edition_emails(edition.pk)
+    [email] = mails("edition")
+    assert [delivery.message for delivery in edition.deliveries.all()] == [email, email]
+
+
 def test_repeated_report_request_is_emailed_once_and_logged(manager):
     edition = making.published_report(2026)
     for _ in range(2):

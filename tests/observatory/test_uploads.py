@@ -228,6 +228,10 @@ def test_report_of_late_figures_leads_to_their_upload(manager):
     assert f'href="{reverse("extract:deposit")}"' in report
 
 
+def test_report_that_names_late_senders_leads_to_the_import(manager):
+    assert reverse("extract:deposit") in manager.get(reverse("observatory_quality")).text
+
+
 def test_list_and_report_query_counts_are_constant(manager):
     def asked():
         names = ("extract:index", "observatory_activity", "observatory_quality", "wagtailadmin_home")

@@ -19,7 +19,7 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.pacing import pace
-from cms.mail.models import State
+from cms.mail.models import Message, State
 from cms.mail.services import AttachmentFile, queue_email
 from cms.ops.jobs.recovery import resumable
 from observatory.models import (
@@ -148,6 +148,15 @@ def write_later(edition_id: int) -> None:
     queue_pending_edition_emails(edition_id)
 
 
+def _find_shared_email(delivery: EditionDelivery) -> Message | None:
+    """Return the e-mail that brings the edition to the same address for another member, unless it failed."""
+    same = EditionDelivery.objects.filter(
+        edition=delivery.edition_id, to=EditionDelivery.RecipientType.MEMBER, address=delivery.address
+    )
+    messages = Message.objects.filter(pk__in=same.filter(to=delivery.to).values("message"))
+    return messages.exclude(state__in=(State.REJECTED, State.CANCELLED)).first()
+
+
 def _queue_edition_email(delivery: EditionDelivery, page_url: str) -> None:
     edition = delivery.edition
     attachments = []
@@ -156,7 +165,7 @@ def _queue_edition_email(delivery: EditionDelivery, page_url: str) -> None:
             attachments = [
                 AttachmentFile(f"{edition.kind}-{edition.year}.pdf", "application/pdf", file.read())
             ]
-    delivery.message = queue_email(
+    delivery.message = _find_shared_email(delivery) or queue_email(
         kind="observatory.requested"
         if delivery.to == EditionDelivery.RecipientType.REQUEST
         else "observatory.edition",
