@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+import time_machine
 from django.core.exceptions import ValidationError
 from django.db import DatabaseError, transaction
 from django.urls import reverse
@@ -141,6 +142,15 @@ def test_publishing_catalogue_page_publishes_no_course(client):
     page.save_revision().publish()
     assert "Pas encore de formation" in client.get("/formations/").text
     assert client.get(f"/formations/{course.slug}/").status_code == 404
+
+
+def test_link_to_a_course_that_left_the_catalogue_says_so(client):
+    publish(make_site().home, CataloguePage(title="Formations", slug="formations"))
+    course, draft = making.published_course(), making.course("Secrète")
+    with time_machine.travel(timezone.now() + timedelta(days=800)):
+        page = client.get(f"/formations/{course.slug}/")
+        assert "retirée du catalogue" not in client.get(f"/formations/{draft.slug}/").text
+    assert page.status_code == 404 and "Formation retirée du catalogue" in page.text
 
 
 def test_no_form_field_publishes_course(staff_client):

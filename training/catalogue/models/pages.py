@@ -1,6 +1,7 @@
 """The public catalogue page. offer.py selects its content: only courses with a signed charter appear."""
 
 from django.http import Http404
+from django.template.response import TemplateResponse
 from django.utils import timezone
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from wagtail.fields import RichTextField
@@ -9,6 +10,7 @@ from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import BasePage
 from training.catalogue import offer
+from training.catalogue.models.courses import Course
 from training.catalogue.structured_data import describe_course
 
 PER_PAGE = 20
@@ -41,7 +43,10 @@ class CataloguePage(RoutablePageMixin, BasePage):
         """Render a course. Respond with 404 unless its funding charter is in force."""
         offered = offer.get_offered_course(slug, timezone.now())
         if offered is None:
-            raise Http404
+            # E-mails and newsletters still link to a course that was once published.
+            if not Course.objects.filter(slug=slug, charters__published_at__isnull=False).exists():
+                raise Http404
+            return TemplateResponse(request, "training/catalogue/course_offline.html", status=404)
         return self.render(
             request,
             template="training/catalogue/course.html",
