@@ -17,7 +17,6 @@ from association.finance.journal.models import JournalEntry, JournalLine
 from association.finance.models import BankLine, Invoice, InvoiceFile
 from association.governance.models import Body, Meeting, Resolution, Seat
 from association.organisations.models import Organisation
-from association.people.models import Person
 from benchmarks.years_drill import calendar
 from benchmarks.years_drill.background import Mail
 from benchmarks.years_drill.calendar import meetings, money, network, newsletters, training
@@ -121,8 +120,8 @@ def mail_dead_link(drill):
 
 
 def keep_erased_name(drill):
-    erased = next(person for person in Person.objects.all() if person.is_erased)
-    name = min(get_memory(drill).identifiers[erased.pk], key=len).upper()
+    [identifiers] = erasure.find_erased_people(drill).values()
+    name = min(identifiers, key=len).upper()
     Organisation.objects.update(notes=f"Demander {name}.")
     (settings.PRIVATE_DIR / "oubli").mkdir()
     (settings.PRIVATE_DIR / "oubli" / "liste.csv").write_text(name)

@@ -90,7 +90,11 @@ def hold_board_meeting(drill: Drill, meeting: Meeting) -> None:
     """Hold the meeting on its single page: everybody comes, and each text is adopted by a show of hands."""
     secretary = _get_secretary(drill)
     page = secretary.submit(url("console:short", meeting), button="Tous présents")
-    page = secretary.submit(page, button="Ouvrir la séance")
+    try:
+        page = secretary.submit(page, button="Ouvrir la séance")
+    except Refused:  # The president may have left the network.
+        chair = choose(drill, filter(None, page.form(field="chair").controls["chair"].options), "attendee")
+        page = secretary.submit(page, {"chair": chair}, button="Ouvrir la séance")
     for name, control in page.form(field="chair").controls.items():
         if name.startswith("text_") and not control.is_empty:
             page = secretary.submit(page, {"action": f"adopt:{name}"}, button="Adopté à l’unanimité")
@@ -178,10 +182,11 @@ def check_in(drill: Drill, member: Participant) -> None:
 
 def vote_on_text(drill: Drill, resolution: Resolution, phones: list[str]) -> None:
     ballot = _open_ballot(drill, resolution, "nominatif")
-    choices = drill.random.choices(["for", "against", "blanc"], [6, 3, 1], k=len(phones))
-    cast = [
-        choice for phone, choice in zip(phones, choices, strict=True) for _ in _vote(drill, phone, choice)
-    ]
+    by_elector: dict[str, str] = {}  # Whoever votes again changes their vote.
+    for phone in phones:
+        [choice] = drill.random.choices(["for", "against", "blanc"], [6, 3, 1])
+        by_elector |= dict.fromkeys(_vote(drill, phone, choice), choice)
+    cast = list(by_elector.values())
     get_memory(drill).votes[ballot.pk] = (cast.count("for"), cast.count("against"))
     _close_ballot(drill, ballot)
 
@@ -204,7 +209,7 @@ def _open_ballot(drill: Drill, resolution: Resolution, way: str) -> Ballot:
 
 
 def _vote(drill: Drill, phone: str, choice: str) -> list[str]:
-    """Vote for a member and for those who gave it their proxy, and return one item for each vote cast."""
+    """Vote for a member and for those who gave it their proxy, and return the IDs of these electors."""
     voter = drill.visitor()
     try:
         form = voter.get(phone).form(field="choix")

@@ -25,6 +25,7 @@ from cms.privacy.table_policies import Erasure, get_table_policies
 SEARCH_COUNT = 2
 #: A shorter name was not invented by `Values.last_name()`.
 MIN_NAME_LENGTH = 12
+NOTICE_SUBJECT = "Vos données sont effacées"
 
 
 def _read_identifiers() -> dict[int, set[str]]:
@@ -43,6 +44,20 @@ def remember_people(drill: Drill) -> None:
         get_memory(drill).identifiers.setdefault(person_id, set()).update(identifiers)
 
 
+def find_erased_people(drill: Drill) -> dict[int, set[str]]:
+    """Return the former identifiers of the erased people, by ID.
+
+    A record that nothing refers to is deleted, so the notice that its owner received is all that tells.
+    """
+    anonymised = {person.pk for person in Person.objects.all() if person.is_erased}
+    notified = {mail.to for mail in drill.mailbox if mail.subject == NOTICE_SUBJECT}
+    return {
+        person_id: identifiers
+        for person_id, identifiers in get_memory(drill).identifiers.items()
+        if person_id in anonymised or identifiers & notified
+    }
+
+
 def check_erased_people(drill: Drill) -> None:
     remember_people(drill)
     searches: dict[int, int] = drill.notes.setdefault("searches", {})
@@ -51,10 +66,10 @@ def check_erased_people(drill: Drill) -> None:
         [*set().union(*_read_identifiers().values()), *User.objects.values_list("email", flat=True)]
     )
     wanted: set[str] = set()
-    for person in Person.objects.all():
-        if person.is_erased and searches.setdefault(person.pk, 0) < SEARCH_COUNT:
-            searches[person.pk] += 1
-            wanted |= get_memory(drill).identifiers.get(person.pk, set())
+    for person_id, identifiers in find_erased_people(drill).items():
+        if searches.setdefault(person_id, 0) < SEARCH_COUNT:
+            searches[person_id] += 1
+            wanted |= identifiers
     words = sorted(word for word in wanted if len(word) >= MIN_NAME_LENGTH and word not in living)
     if not words:
         return

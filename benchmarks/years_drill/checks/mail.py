@@ -36,23 +36,24 @@ def _take_new_mail(drill: Drill, reader: str) -> list[Mail]:
 
 
 def check_duplicates(drill: Drill) -> None:
-    last_by_text: dict[tuple[str, str, str], Mail] = drill.notes.setdefault("last mail", {})
+    """Report a message that reaches an address twice, or another one that says the same for no reason."""
+    last: dict[tuple[str, ...], Mail] = drill.notes.setdefault("last mail", {})
     for mail in _take_new_mail(drill, "mail compared"):
+        identity = (mail.to, str(mail.message["Message-ID"]))
         # Each copy of a newsletter has links of its own.
-        key = (mail.to, mail.subject, get_list_id(mail) or mail.text)
-        former, last_by_text[key] = last_by_text.get(key), mail
-        if former and not _is_repeated_on_purpose(former, mail):
+        content = (mail.to, mail.subject, get_list_id(mail) or mail.text)
+        former = last.get(identity) or last.get(content)
+        if former and (identity in last or not _is_repeated_on_purpose(former, mail)):
             detail = f"{mail.to} got « {mail.subject} » at {former.sent_at} and at {mail.sent_at}."
             drill.report("e-mail sent twice", detail)
+        last[identity] = last[content] = mail
 
 
 def _is_repeated_on_purpose(former: Mail, mail: Mail) -> bool:
     """Return whether an e-mail with the text of an earlier one is a later reminder, or was just asked for."""
-    if get_list_id(mail) or mail.message["Message-ID"] == former.message["Message-ID"]:
-        return False
     since = max(former.sent_at, mail.sent_at - SENDING_DELAY)
     actions = AuditEntry.objects.filter(timestamp__gt=since, timestamp__lte=mail.sent_at).exclude(user=None)
-    return mail.sent_at - former.sent_at >= REPEAT_INTERVAL or actions.exists()
+    return not get_list_id(mail) and (mail.sent_at - former.sent_at >= REPEAT_INTERVAL or actions.exists())
 
 
 def check_opt_outs(drill: Drill) -> None:
@@ -79,15 +80,20 @@ def check_links(drill: Drill) -> None:
     new: dict[str, list[str]] = defaultdict(list)
     for link in dict.fromkeys(link for mail in _take_new_mail(drill, "mail followed") for link in mail.links):
         new[_get_link_kind(link)].append(link)
-    not_found = _get_heading(drill.visitor().get("/cette-page-n-existe-pas/"))
     for kind in sorted({*old, *new}):
         for links, count in ((new[kind], NEW_LINK_COUNT), (old.get(kind, []), OLD_LINK_COUNT)):
             for link in drill.random.sample(links, min(count, len(links))):
-                reader = drill.as_role(SUPERUSER) if link.startswith("/admin/") else drill.visitor()
-                page = reader.get(link)
-                if page.status >= 400 and _get_heading(page) in ("", not_found):
-                    drill.report(f"link fails without saying why: {kind}", f"{link} answers {page.status}.")
+                if _fails_without_reason(drill, link):
+                    drill.report(f"link fails without saying why: {kind}", link)
         old.setdefault(kind, []).extend(new[kind])
+
+
+def _fails_without_reason(drill: Drill, link: str) -> bool:
+    """Return whether a link gets an error page that says no more than that of a URL which never existed."""
+    root = "/admin/" if link.startswith("/admin/") else "/"
+    reader = drill.visitor() if root == "/" else drill.as_role(SUPERUSER)
+    page = reader.get(link)
+    return page.status >= 400 and _get_heading(page) in ("", _get_heading(reader.get(f"{root}nulle-part/")))
 
 
 def _get_heading(page: Page) -> str:

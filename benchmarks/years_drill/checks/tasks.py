@@ -1,5 +1,6 @@
 """Each open task leads whoever it is shown to, in a few clicks, to a form that accepts to act on it."""
 
+import re
 from urllib.parse import urljoin
 
 from django.urls import Resolver404, resolve, reverse
@@ -36,7 +37,8 @@ def check_tasks(drill: Drill) -> None:
             if role == in_turn or (title, url) not in followed:
                 followed.add((title, url))
                 if not _leads_to_form(drill, browser, url, MAX_CLICKS):
-                    drill.report(f"task leads to no action: {title}", f"As {role}, from {url}")
+                    subject = re.split(r"\d", title)[0].strip()  # Some titles end with dates.
+                    drill.report(f"task leads to no action: {subject}", f"As {role}, from {url}")
 
 
 def _leads_to_form(drill: Drill, browser: Browser, url: str, clicks_left: int) -> bool:
