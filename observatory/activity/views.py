@@ -142,7 +142,7 @@ class ActivityView(reports.ReportView):
     template_name = "observatory/activity/backoffice/activity.html"
 
     def get(self, request, *args, **kwargs):
-        self.boards = load_boards()
+        self.boards = shared_cache.cached("observatory.boards", load_boards)
         self.histories = load_centre_histories(self.boards.values())
         self.scopes = build_scopes(self.boards.values(), SCOPE_KINDS, self.histories, [today()])
         self.settled = rules.get_last_ended_fortnight(
