@@ -43,10 +43,12 @@ def search_words(queryset: QuerySet, fields: Collection[str], text: str) -> Quer
         for part in parts[:MAX_SEARCH_WORDS]:
             queryset = queryset.filter(reduce(or_, (Q((f"{field}__contains", part)) for field in fields)))
         return queryset
+    # « Anne-Marie » must also match a `search_text` column, which holds « anne marie ».
+    spellings = [(word, " ".join(WORD_PATTERN.findall(word)) or word) for word in words]
     matching_pks = []
     for key, *values in queryset.order_by().values_list("pk", *fields):
         content = fold_text(" ".join(str(value) for value in values if value))
-        if all(word in content for word in words):
+        if all(word in content or unpunctuated in content for word, unpunctuated in spellings):
             matching_pks.append(key)
     return queryset.filter(pk__in=matching_pks)
 
