@@ -107,6 +107,16 @@ def test_college_election_gives_mandates_to_winners(meeting):
     assert "Assemblée générale" in mandates[0].decision
 
 
+def test_winner_replaces_a_holder_appointed_on_the_day_of_the_election(meeting):
+    resolution = election(meeting)
+    holder = get_participant(meeting, "Hôpitaux 1")
+    mandate(resolution.seats.get(), holder.person, organisation=holder.organisation, start_on=today())
+    winner = add_candidate(resolution, "Hôpitaux 2")
+    hold_round(resolution, Hôpitaux_1=[winner], Hôpitaux_2=[winner], Hôpitaux_3=[winner])
+    elections.proclaim(resolution=resolution)
+    assert resolution.seats.get().mandates.get().person == winner.person
+
+
 def test_candidate_of_another_college_or_duplicate_is_refused(meeting):
     resolution = election(meeting)
     with pytest.raises(BusinessRuleError, match="collège « Hôpitaux »"):

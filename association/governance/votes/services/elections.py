@@ -84,8 +84,8 @@ def _create_mandates(
 ) -> list[Mandate]:
     new_mandates = []
     for candidate, seat in _assign_seats(resolution, day):
-        leaving = _get_former_mandates(resolution, candidate, seat, day)
-        for mandate in (leaving | seat.mandates.active(day)).filter(start_on__lt=day):
+        leaving = _get_former_mandates(resolution, candidate, seat, day) | seat.mandates.active(day)
+        for mandate in leaving.filter(start_on__lt=day):
             mandates.end(row=mandate, on=day, reason=Mandate.EndReason.ELECTION, user=user)
         # What remains began earlier in the same day, and leaves no term to keep.
         mandates.end_all(on=day, pk__in=leaving.values("pk"), user=user)
