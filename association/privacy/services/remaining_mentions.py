@@ -212,6 +212,9 @@ def load_remaining_mentions(results: dict[str, dict]) -> list[RemainingMention]:
         if not (names := [name for name in entry["fields"] if name in get_field_names(label)]):
             continue
         model = apps.get_model(label)
+        # Wagtail's index only repeats rows that are listed themselves, and staff cannot correct it.
+        if model._meta.app_label == "wagtailsearch":
+            continue
         fields = [str(model._meta.get_field(name).verbose_name) for name in names]
         keys = entry["keys"] if _can_report_primary_keys(model) else []
         rows = list(model._base_manager.filter(pk__in=keys).order_by("pk"))

@@ -57,9 +57,10 @@ def test_search_skips_confidential_tables_and_non_numeric_keys(monkeypatch):
     stored = json.loads(json.dumps(leftovers))
     assert {type(key) for entry in stored.values() for key in entry["keys"]} == {int}
     assert stored.keys().isdisjoint(entry.model for entry in get_table_policies() if entry.is_confidential)
-    assert {line.model for line in remaining_mentions.load_remaining_mentions(stored)} == set(
-        map(apps.get_model, stored)
-    )
+    assert "wagtailsearch.IndexEntry" in stored
+    assert {line.model for line in remaining_mentions.load_remaining_mentions(stored)} == {
+        apps.get_model(label) for label in stored if not label.startswith("wagtailsearch.")
+    }, "staff are not asked to correct the search index"
 
 
 def test_row_without_view_permission_is_only_a_number(staff_client):
