@@ -57,7 +57,7 @@ class PeopleFormat(CustomFieldsFormatMixin, RecordFormat):
     is_exportable = True
     can_export_as_of_date = True
     singular_noun, plural_noun = "personne ou poste", "personnes ou postes"
-    is_noun_feminine = True
+    is_noun_feminine = False
     icon = "user"
 
     child_models = (PersonEmail, Affiliation)
