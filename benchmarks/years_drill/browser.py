@@ -110,7 +110,7 @@ class Browser:
         has_acted = not errors and (seen.has_written or is_confirmed or is_download)
         if errors:
             self.drill.note(f"  refused: {' '.join(errors)}")
-        elif has_acted:
+        elif has_acted or (answer.status == 302 and not seen.messages):  # Some forms only lead to the next.
             self.drill.count_action(getattr(answer.response.wsgi_request.resolver_match, "view_name", ""))
         page = self._follow(answer)
         page.errors, page.field_errors, page.has_acted = errors, field_errors, has_acted

@@ -121,7 +121,7 @@ class Filler:
 
     Args:
         overrides: The values that the caller chose, which are never corrected.
-        optional: The chance that an optional field is filled, or that a filled one is changed.
+        optional: The chance that an optional field is filled. A filled one is changed four times less often.
     """
 
     def __init__(self, values: Values, overrides: Mapping[str, Any], optional: float) -> None:
@@ -165,7 +165,7 @@ class Filler:
             if self.optional and self.random.random() < 0.5:
                 form.add_row(prefix)
         for control in self._get_free_controls(form):
-            chance = self.optional if control.is_empty or control.options else self.optional / 3
+            chance = self.optional if control.is_empty else self.optional / 4
             if self._is_missing(control):
                 self._invent(control)
             elif self.random.random() < chance:
@@ -276,8 +276,9 @@ class Filler:
         description = f"{control.name} {control.type} {label} {self._get_error(control)}".lower()
         if bound is not None and "confirm" in control.name:  # It names the word to type.
             yield from re.findall(r"\b[A-Z]{5,}\b", f"{bound.label} {bound.help_text}")
+        yield from re.findall(r"exemple «\s(.+?)\s»", self._get_error(control))
         yield from (make(self.values) for pattern, make in TEXTS if re.search(pattern, description))
-        if control.type == "number":
+        if control.type == "number" or control.element.get("inputmode") == "numeric":
             yield self.random.randint(1, 12)
             yield control.element.get("min", "1")
         elif control.type in ("textarea", "hidden"):
@@ -285,7 +286,12 @@ class Filler:
         yield from (make(self.values) for make in FALLBACKS)
 
     def _draw_day(self, name: str) -> date:
-        if ENDING.search(name):
+        errors = " ".join(self.errors.values())
+        if "dans le futur" in errors:
+            periods = [TODAY]
+        elif re.search("future|passée", errors):
+            periods = [SOON, LATER]
+        elif ENDING.search(name):
             periods = [TODAY, SOON, LATER, DISTANT] if self.attempt else [LATER, DISTANT]
         elif self.attempt:
             periods = [TODAY, TODAY, RECENT, PAST, SOON, SOON, LATER]

@@ -106,7 +106,7 @@ class Wanderer:
     def _choose_browser(self, kind: Kind) -> Browser:
         """Return the browser of a role that may perform an action, mostly one that cannot do everything."""
         narrow = [role for role in kind.roles if role not in (SUPERUSER, Role.NETWORK_ADMINISTRATOR)]
-        is_narrow = narrow and self.random.random() < 0.75
+        is_narrow = narrow and self.random.random() < 0.8 ** (1 + self.setbacks[kind.name])
         return self.drill.as_role(self.random.choice(narrow if is_narrow else kind.roles[-2:]))
 
     # Finding a page that offers an action.
@@ -200,6 +200,8 @@ class Wanderer:
             name = get_view_name(url)
             if name in self.kinds:
                 offers.append(Offer(self.kinds[name], url, form, button))
+                if not self.seen_on[name]:  # It was looked for before it could exist.
+                    self.setbacks[name] = 0
                 _remember(self.seen_on[name], page.url)
             elif name and not form and not name.startswith("wagtail") and "history" not in name:
                 _remember(self.places[name], url.partition("#")[0])
