@@ -26,7 +26,7 @@ from cms.ops.jobs.models import Operation
 from cms.ops.jobs.results import get_last_result
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
 
 #: The key in Wagtail's `UserProfile.dismissibles` that records that a user dismissed the checklist.
@@ -72,7 +72,7 @@ def register(
     return add
 
 
-def get_steps(user: AbstractUser) -> list[tuple[Step, bool]]:
+def get_steps(user: User) -> list[tuple[Step, bool]]:
     """Return the steps in order, each with whether it is done.
 
     The list is empty once all the steps are done, or if the user lacks the permission for any of them.
@@ -84,7 +84,7 @@ def get_steps(user: AbstractUser) -> list[tuple[Step, bool]]:
     return [] if all(done for _, done in steps) else steps
 
 
-def is_dismissed_by(user: AbstractUser) -> bool:
+def is_dismissed_by(user: User) -> bool:
     """Return whether the user has dismissed the checklist."""
     profile = getattr(user, "wagtail_userprofile", None)
     return bool(profile and profile.dismissibles.get(DISMISSIBLE_ID))

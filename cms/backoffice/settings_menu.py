@@ -1,21 +1,26 @@
 """The « Paramètres » section of the back-office menu, which menu_tree.py places."""
 
-from django.contrib.auth.models import AbstractUser
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
 
 from cms.backoffice.screens import Screen, Section, Subject, make_settings_screen
 from cms.imports.formats import get_allowed_formats
 from cms.mail.transports import is_sending_disabled
 
+if TYPE_CHECKING:
+    from django.contrib.auth.models import _User as User
 
-def is_superuser(user: AbstractUser) -> bool:
+
+def is_superuser(user: User) -> bool:
     return user.is_superuser
 
 
-def can_import(user: AbstractUser) -> bool:
+def can_import(user: User) -> bool:
     return bool(get_allowed_formats(user))
 
 
-def can_read_local_mailbox(user: AbstractUser) -> bool:
+def can_read_local_mailbox(user: User) -> bool:
     return is_sending_disabled() and user.has_perm("outbox.view_message")
 
 

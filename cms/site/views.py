@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 from email.utils import parseaddr
+from typing import Any
 
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
@@ -20,7 +21,7 @@ from cms.site.pages.models import NetworkSettings
 SECURITY_TXT_LIFETIME = timedelta(days=180)
 
 
-def serve_page(request: HttpRequest, path: str) -> HttpResponseBase:
+def serve_page(request: Any, path: str) -> HttpResponseBase:
     """Call Wagtail's view with the site already found, which saves each page up to three queries.
 
     Wagtail looks for the site and the root paths in these two attributes before it reads the database.

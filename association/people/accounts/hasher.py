@@ -22,11 +22,11 @@ class SerialArgon2PasswordHasher(Argon2PasswordHasher):
         """Hash a password in a single lane. `salt` is unused: libsodium draws its own 128 bits."""
         with HASHING_LOCK:
             encoded = argon2id.str(password.encode(), self.time_cost, self.memory_cost * 1024)
-        return self.algorithm + encoded.decode()
+        return f"argon2{encoded.decode()}"
 
     def verify(self, password: str, encoded: str) -> bool:
         with HASHING_LOCK, suppress(InvalidkeyError):
-            return argon2id.verify(encoded.removeprefix(self.algorithm).encode(), password.encode())
+            return argon2id.verify(encoded.removeprefix("argon2").encode(), password.encode())
         return False
 
     def must_update(self, encoded: str) -> bool:

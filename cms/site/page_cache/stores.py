@@ -158,7 +158,7 @@ class FolderStore:
         with self._open_state() as descriptor:
             fcntl.flock(descriptor, fcntl.LOCK_EX)
             saved = parse_state(os.read(descriptor, MAX_STATE_BYTES)) or FolderState({}, {})
-            state = FolderState({EVERYTHING: versions.make_version()} | saved.tables, dict(saved.writes))
+            state = FolderState({EVERYTHING: versions.make_version(), **saved.tables}, dict(saved.writes))
             for name in filter(self._is_abandoned, saved.writes):
                 self._finish(state, name, saved.writes[name])
             yield state
