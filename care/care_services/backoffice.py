@@ -81,6 +81,13 @@ class CrisisDirectoryView(ActionView):
     permission_required = "change"
     form_class = CrisisDirectoryForm
     template_name = "care/care_services/backoffice/crisis.html"
+    consequences = [
+        "La page de crise renvoie vers cet annuaire, qui affiche l’« accès en temps de crise » de "
+        "chaque fiche.",
+        "Les fiches cochées sont immédiatement marquées « confirmée » à la date du jour.",
+        "Une fiche cochée non publiée est mise en ligne immédiatement, avec une mention. Elle est "
+        "soumise à l’autorité de tutelle dans le prochain lot et retirée en cas de refus.",
+    ]
 
     def dispatch(self, request, *args, **kwargs):
         self.kind = SERVICE_KINDS_BY_CODE.get(request.GET.get("nature"))
@@ -108,15 +115,6 @@ class CrisisDirectoryView(ActionView):
 
     def get_page_subtitle(self):
         return self.kind.label
-
-    def get_consequences(self):
-        return [
-            "La page de crise renvoie vers cet annuaire, qui affiche l’« accès en temps de crise » de "
-            "chaque fiche.",
-            "Les fiches cochées sont immédiatement marquées « confirmée » à la date du jour.",
-            "Une fiche cochée non publiée est mise en ligne immédiatement, avec une mention. Elle est "
-            "soumise à l’autorité de tutelle dans le prochain lot et retirée en cas de refus.",
-        ]
 
     def perform(self, data):
         if "close" in self.request.POST:

@@ -69,12 +69,10 @@ class CreateGroupView(ActionView):
     permission_required = "add"
     form_class = CreateGroupForm
     success_message = "le groupe est créé."
-
-    def get_consequences(self):
-        return [
-            "Le groupe est actif à partir du jour choisi. Ajoutez-y ensuite son animateur et ses membres.",
-            "Une page lui est consacrée sur le site. Pour la masquer, modifiez sa fiche.",
-        ]
+    consequences = [
+        "Le groupe est actif à partir du jour choisi. Ajoutez-y ensuite son animateur et ses membres.",
+        "Une page lui est consacrée sur le site. Pour la masquer, modifiez sa fiche.",
+    ]
 
     def perform(self, data):
         return groups.create_group(user=self.request.user, **data)
@@ -88,12 +86,10 @@ class CreateSuggestedGroupsView(ActionView):
     permission_required = "add"
     form_class = StartDateForm
     success_message = "le premier des groupes proposés est créé, avec les autres."
-
-    def get_consequences(self):
-        return [
-            "Onze groupes de spécialité et onze groupes transversaux sont créés, sans membres.",
-            "Vous pourrez renommer chacun, ou clore ceux que le réseau n’a pas.",
-        ]
+    consequences = [
+        "Onze groupes de spécialité et onze groupes transversaux sont créés, sans membres.",
+        "Vous pourrez renommer chacun, ou clore ceux que le réseau n’a pas.",
+    ]
 
     def perform(self, data):
         return create_default_groups(on=data["start_on"], user=self.request.user)[0]

@@ -61,16 +61,14 @@ class PlanMeetingView(ActionView):
     permission_required = "add"
     form_class = PlanMeetingForm
     success_message = "la réunion est préparée. La convocation n’est pas encore envoyée."
+    consequences = [
+        "Aucun e-mail n’est envoyé à cette étape : vous enverrez la convocation ensuite.",
+        "Vous pouvez aussi enregistrer une réunion passée et saisir ses présences sans la convoquer.",
+    ]
 
     def get_initial(self):
         group_id = self.request.GET.get("group", "")
         return {"group": group_id} if group_id.isdecimal() else {}
-
-    def get_consequences(self):
-        return [
-            "Aucun e-mail n’est envoyé à cette étape : vous enverrez la convocation ensuite.",
-            "Vous pouvez aussi enregistrer une réunion passée et saisir ses présences sans la convoquer.",
-        ]
 
     def perform(self, data):
         return meetings.plan(user=self.request.user, **data)

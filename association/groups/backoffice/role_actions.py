@@ -65,15 +65,13 @@ class AddRoleView(term_actions.BaseStartTermView):
     label = "Ajouter une personne à un groupe"
     form_class = AddRoleForm
     success_message = "la personne est ajoutée au groupe."
-
-    def get_consequences(self):
-        return [
-            "À partir de cette date, la personne a accès à l’espace du groupe (réunions, documents, "
-            "actions), sauf avec le rôle d’invité.",
-            "Une personne peut avoir deux rôles dans un groupe : elle n’est comptée qu’une fois.",
-            "Elle en est informée par e-mail, sauf avec le rôle d’invité ou si le rôle a commencé il y a "
-            "plus d’un mois.",
-        ]
+    consequences = [
+        "À partir de cette date, la personne a accès à l’espace du groupe (réunions, documents, "
+        "actions), sauf avec le rôle d’invité.",
+        "Une personne peut avoir deux rôles dans un groupe : elle n’est comptée qu’une fois.",
+        "Elle en est informée par e-mail, sauf avec le rôle d’invité ou si le rôle a commencé il y a "
+        "plus d’un mois.",
+    ]
 
 
 class EndRoleView(term_actions.BaseEndTermView):

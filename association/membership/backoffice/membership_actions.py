@@ -169,15 +169,13 @@ class SuspendMembershipView(MembershipEventView):
     form_class = forms.RefusalForm
     service = staticmethod(memberships.suspend)
     success_message = "l’adhésion est suspendue."
-
-    def get_consequences(self):
-        return [
-            "L’organisation ne compte plus parmi les membres, jusqu’à la levée de la suspension.",
-            "Elle est retirée de la liste et de la carte publiques. Le motif n’est pas publié.",
-            "Ses RCP et ses offres de soins restent dans les annuaires. Si elle interrompt son activité, "
-            "indiquez-le sur la fiche de l’organisation.",
-            "Ses représentants sont prévenus par e-mail, sans le motif, si leur adresse est connue.",
-        ]
+    consequences = [
+        "L’organisation ne compte plus parmi les membres, jusqu’à la levée de la suspension.",
+        "Elle est retirée de la liste et de la carte publiques. Le motif n’est pas publié.",
+        "Ses RCP et ses offres de soins restent dans les annuaires. Si elle interrompt son activité, "
+        "indiquez-le sur la fiche de l’organisation.",
+        "Ses représentants sont prévenus par e-mail, sans le motif, si leur adresse est connue.",
+    ]
 
 
 class ReinstateMembershipView(MembershipEventView):
@@ -189,9 +187,7 @@ class ReinstateMembershipView(MembershipEventView):
     form_class = forms.ReinstatementForm
     service = staticmethod(memberships.reinstate)
     success_message = "la suspension est levée."
-
-    def get_consequences(self):
-        return ["L’organisation redevient membre et réapparaît sur le site public."]
+    consequences = ["L’organisation redevient membre et réapparaît sur le site public."]
 
 
 class ChangeCollegeView(MembershipTransition):
@@ -235,6 +231,11 @@ class BaseEndMembershipView(MembershipEventView):
 
     is_destructive = True
     success_message = "la fin de l’adhésion est enregistrée."
+    consequences = [
+        "L’organisation reste membre jusqu’au jour choisi inclus.",
+        REPRESENTATION_ENDS_NOTICE,
+        "Son historique est conservé. Pour adhérer de nouveau, elle devra déposer une candidature.",
+    ]
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
@@ -255,13 +256,6 @@ class BaseEndMembershipView(MembershipEventView):
                 user=self.request.user,
             )
         return super().perform(data)
-
-    def get_consequences(self):
-        return [
-            "L’organisation reste membre jusqu’au jour choisi inclus.",
-            REPRESENTATION_ENDS_NOTICE,
-            "Son historique est conservé. Pour adhérer de nouveau, elle devra déposer une candidature.",
-        ]
 
 
 class RecordResignationView(BaseEndMembershipView):

@@ -134,9 +134,7 @@ class ChangeAffiliationView(PersonActionView):
     slug, label, icon = "changer-de-fonction", "Changer de fonction", "edit"
     form_class = ChangeAffiliationForm
     success_message = "la nouvelle fonction est enregistrée."
-
-    def get_consequences(self):
-        return ["La nouvelle fonction commence ce jour-là. L’ancienne reste dans l’historique."]
+    consequences = ["La nouvelle fonction commence ce jour-là. L’ancienne reste dans l’historique."]
 
     def perform(self, data):
         changes = {name: data[name] for name in ("function", "service") if data[name]}
@@ -174,9 +172,9 @@ class RecordConsentView(PersonActionView):
     slug, label, icon = "consentement", "Enregistrer un consentement", "check"
     form_class = ConsentForm
     success_message = "la réponse est enregistrée."
-
-    def get_consequences(self):
-        return ["La réponse vaut pour le texte en vigueur ce jour-là. Gardez le document signé, s’il existe."]
+    consequences = [
+        "La réponse vaut pour le texte en vigueur ce jour-là. Gardez le document signé, s’il existe."
+    ]
 
     def perform(self, data):
         # Use the end of the day, so that this answer overrides one given online earlier that day.

@@ -40,6 +40,10 @@ class RemoveEmailView(PersonActionView):
     is_destructive = True
     form_class = RemoveAddressForm
     success_message = "l’adresse est retirée."
+    consequences = [
+        "Le réseau n’écrira plus à cette adresse. Un dernier e-mail y est envoyé pour le signaler.",
+        ("Une adresse de connexion ne peut pas être retirée ici : la personne doit la remplacer elle-même."),
+    ]
 
     @classmethod
     def is_possible(cls, record):
@@ -47,15 +51,6 @@ class RemoveEmailView(PersonActionView):
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"choices": self.object.emails.all()}
-
-    def get_consequences(self):
-        return [
-            "Le réseau n’écrira plus à cette adresse. Un dernier e-mail y est envoyé pour le signaler.",
-            (
-                "Une adresse de connexion ne peut pas être retirée ici : la personne doit la remplacer "
-                "elle-même."
-            ),
-        ]
 
     def perform(self, data):
         remove = account_detaching.remove_compromised_email if data["is_compromised"] else emails.remove_email
@@ -66,15 +61,13 @@ class ConfirmProfileView(PersonActionView):
     slug, label, icon = "confirmer", "Enregistrer une confirmation", "check"
     form_class = ConfirmProfileForm
     success_message = "la confirmation est enregistrée."
-
-    def get_consequences(self):
-        return [
-            (
-                "La personne a confirmé ses coordonnées et ses postes. "
-                "Une nouvelle confirmation sera demandée "
-                "dans un an."
-            )
-        ]
+    consequences = [
+        (
+            "La personne a confirmé ses coordonnées et ses postes. "
+            "Une nouvelle confirmation sera demandée "
+            "dans un an."
+        )
+    ]
 
     def perform(self, data):
         return affiliations.confirm_affiliations(person=self.object, user=self.request.user, **data)

@@ -239,6 +239,7 @@ class EnterSignedDeclarationView(PersonActionView):
     template_name = "association/people/backoffice/declarations/record.html"
     success_message = "la déclaration est enregistrée pour un an."
     permission_required = "add"
+    consequences = ["Elle remplace la précédente à partir de ce jour-là. Gardez le formulaire signé."]
 
     @classmethod
     def is_available(cls, user, record):
@@ -250,9 +251,6 @@ class EnterSignedDeclarationView(PersonActionView):
 
     def user_has_permission(self, permission):
         return self.allowed(self.request.user)
-
-    def get_consequences(self):
-        return ["Elle remplace la précédente à partir de ce jour-là. Gardez le formulaire signé."]
 
     def post(self, request, *args, **kwargs):
         form = self.get_form()

@@ -266,22 +266,17 @@ class ClearHistoriesView(ReauthenticationRequiredMixin, ErasureDecisionView):
     form_class = ClearHistoriesForm
     success_message = "les historiques sont effacés, et la recherche est refaite."
     guard = staticmethod(check_erased)
-
-    def get_consequences(self):
-        return [
-            "Son nom n’est plus enregistré : saisissez-le tel qu’il figurait dans les textes corrigés.",
-            (
-                "Il est effacé des journaux et des anciennes versions des pages, même s’il y désigne un "
-                "homonyme."
-            ),
-            (
-                "Les éléments de la corbeille, "
-                "les redirections et les modifications d’annuaire en attente qui "
-                "le contiennent sont supprimés."
-            ),
-            "Il est ensuite recherché dans toute la base, et les mentions restantes sont listées.",
-            "Cette action est irréversible.",
-        ]
+    consequences = [
+        "Son nom n’est plus enregistré : saisissez-le tel qu’il figurait dans les textes corrigés.",
+        ("Il est effacé des journaux et des anciennes versions des pages, même s’il y désigne un homonyme."),
+        (
+            "Les éléments de la corbeille, "
+            "les redirections et les modifications d’annuaire en attente qui "
+            "le contiennent sont supprimés."
+        ),
+        "Il est ensuite recherché dans toute la base, et les mentions restantes sont listées.",
+        "Cette action est irréversible.",
+    ]
 
     def perform(self, data):
         remaining = clear_histories(request=self.object, by=self.request.user, **data)
@@ -304,12 +299,10 @@ class RefuseErasureView(ErasureDecisionView):
     slug, label, icon = "refuser", "Refuser", "cross"
     form_class = RefuseErasureForm
     success_message = "le refus est enregistré."
-
-    def get_consequences(self):
-        return [
-            "Rien n’est effacé.",
-            "Le motif est envoyé à la personne, avec les voies de recours (CNIL, juge).",
-        ]
+    consequences = [
+        "Rien n’est effacé.",
+        "Le motif est envoyé à la personne, avec les voies de recours (CNIL, juge).",
+    ]
 
     def perform(self, data):
         return requests.refuse_request(request=self.object, reason=data["reason"], by=self.request.user)
@@ -335,12 +328,10 @@ class RecordErasureRequestView(ActionView):
     success_message = "la demande est enregistrée."
     index_url_name = "erasurerequest:index"
     inspect_url_name = "erasurerequest:inspect"
-
-    def get_consequences(self):
-        return [
-            "La demande est ajoutée à la liste, avec son délai de réponse.",
-            "La personne en est prévenue par e-mail, si une adresse est enregistrée.",
-        ]
+    consequences = [
+        "La demande est ajoutée à la liste, avec son délai de réponse.",
+        "La personne en est prévenue par e-mail, si une adresse est enregistrée.",
+    ]
 
     def get_page_subtitle(self):
         return ""

@@ -56,6 +56,7 @@ class ChangePeriodView(ReauthenticationRequiredMixin, ActionView):
     label, icon, header_icon = "Modifier la durée", "edit", "time"
     form_class = RetentionLengthForm
     success_message = "La durée est modifiée."
+    consequences = ["Dès la nuit prochaine, les données plus anciennes que cette durée seront effacées."]
 
     @property
     def rule(self) -> RetentionRule:
@@ -73,9 +74,6 @@ class ChangePeriodView(ReauthenticationRequiredMixin, ActionView):
         default_period = self.rule.format_period(self.rule.default)
         form.fields["length"].help_text = f"Par défaut : {default_period}. {self.rule.basis}."
         return form
-
-    def get_consequences(self):
-        return ["Dès la nuit prochaine, les données plus anciennes que cette durée seront effacées."]
 
     def get_page_subtitle(self):
         return self.rule.label

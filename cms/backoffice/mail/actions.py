@@ -41,9 +41,7 @@ class MarkDeliveredView(MessageActionView):
     service = staticmethod(services.mark_delivered)
     guard = staticmethod(services.check_uncertain)
     success_message = "l’e-mail est marqué comme délivré."
-
-    def get_consequences(self):
-        return ["L’e-mail sera marqué comme délivré : il ne sera pas renvoyé."]
+    consequences = ["L’e-mail sera marqué comme délivré : il ne sera pas renvoyé."]
 
 
 class CancelView(MessageActionView):
@@ -52,9 +50,7 @@ class CancelView(MessageActionView):
     guard = staticmethod(services.check_can_cancel)
     is_destructive = True
     success_message = "l’envoi est annulé."
-
-    def get_consequences(self):
-        return ["L’e-mail ne sera pas envoyé."]
+    consequences = ["L’e-mail ne sera pas envoyé."]
 
 
 class MessagePreviewView(PermissionCheckedMixin, View):

@@ -37,9 +37,7 @@ class HandleFeedbackView(TransitionView):
     service_argument = "opinion"
     guard = staticmethod(feedback.check_not_handled)
     success_message = "l’avis est traité."
-
-    def get_consequences(self):
-        return ["L’avis et la suite donnée sont gardés jusqu’à la fin de leur durée de conservation."]
+    consequences = ["L’avis et la suite donnée sont gardés jusqu’à la fin de leur durée de conservation."]
 
 
 def format_handling_status(opinion: GuidelineFeedback) -> str:

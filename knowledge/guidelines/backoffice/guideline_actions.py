@@ -65,12 +65,10 @@ class SubmitGuidelineView(GuidelineTransition):
     is_primary = True
     service = staticmethod(reviews.submit)
     success_message = "le texte est en relecture interne."
-
-    def get_consequences(self):
-        return [
-            "Le dernier brouillon enregistré passe en relecture interne, puis externe.",
-            "Il ne pourra plus être modifié, sauf s’il est renvoyé aux auteurs.",
-        ]
+    consequences = [
+        "Le dernier brouillon enregistré passe en relecture interne, puis externe.",
+        "Il ne pourra plus être modifié, sauf s’il est renvoyé aux auteurs.",
+    ]
 
 
 class RequestReviewView(GuidelineTransition):
@@ -80,14 +78,12 @@ class RequestReviewView(GuidelineTransition):
     service = staticmethod(reviews.request_review)
     success_message = "la demande de relecture est enregistrée."
     guard = staticmethod(states.check_in_preparation)
-
-    def get_consequences(self):
-        return [
-            "Le relecteur est enregistré pour cette version.",
-            "Si vous lui envoyez un e-mail, il reçoit un lien personnel pour lire le texte et répondre "
-            f"sans compte. Ce lien est valable jusqu’à la fin de la relecture, {REVIEW_LINK_LIFETIME.days} "
-            "jours au plus.",
-        ]
+    consequences = [
+        "Le relecteur est enregistré pour cette version.",
+        "Si vous lui envoyez un e-mail, il reçoit un lien personnel pour lire le texte et répondre "
+        f"sans compte. Ce lien est valable jusqu’à la fin de la relecture, {REVIEW_LINK_LIFETIME.days} "
+        "jours au plus.",
+    ]
 
 
 class PendingReviewTransition(GuidelineTransition):
@@ -107,9 +103,7 @@ class RecordReviewAnswerView(PendingReviewTransition):
     form_class = forms.ReviewAnswerForm
     service = staticmethod(reviews.record_review_answer)
     success_message = "l’avis est enregistré."
-
-    def get_consequences(self):
-        return ["Le nom du relecteur, la date et l’avis seront affichés avec la version publiée."]
+    consequences = ["Le nom du relecteur, la date et l’avis seront affichés avec la version publiée."]
 
 
 class ResendReviewRequestView(PendingReviewTransition):
@@ -118,6 +112,11 @@ class ResendReviewRequestView(PendingReviewTransition):
     service = staticmethod(review_requests.resend_review_link)
     success_message = "l’e-mail est en cours d’envoi."
     guard = staticmethod(states.check_review_in_progress)
+    consequences = [
+        "Le relecteur reçoit un nouvel e-mail, avec son lien, valable de nouveau "
+        f"{REVIEW_LINK_LIFETIME.days} jours.",
+        "Une même personne reçoit au plus un e-mail par jour.",
+    ]
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
@@ -125,22 +124,15 @@ class ResendReviewRequestView(PendingReviewTransition):
         form.fields["review"].queryset = requests.filter(stage=STAGE_BY_STATE[self.object.state])
         return form
 
-    def get_consequences(self):
-        return [
-            "Le relecteur reçoit un nouvel e-mail, avec son lien, valable de nouveau "
-            f"{REVIEW_LINK_LIFETIME.days} jours.",
-            "Une même personne reçoit au plus un e-mail par jour.",
-        ]
-
 
 class WithdrawRequestView(PendingReviewTransition):
     slug, label, icon = "retirer-demande", "Retirer une demande de relecture", "cross"
     form_class = forms.PendingReviewForm
     service = staticmethod(review_requests.withdraw_request)
     success_message = "la demande est retirée."
-
-    def get_consequences(self):
-        return ["Le lien de ce relecteur sera désactivé. Aucun e-mail n’est envoyé : pensez à le prévenir."]
+    consequences = [
+        "Le lien de ce relecteur sera désactivé. Aucun e-mail n’est envoyé : pensez à le prévenir."
+    ]
 
 
 class CloseReviewView(GuidelineTransition):
@@ -162,9 +154,7 @@ class SendBackView(GuidelineTransition):
     form_class = forms.ReasonForm
     service = staticmethod(reviews.send_back)
     success_message = "le texte est renvoyé aux auteurs."
-
-    def get_consequences(self):
-        return ["Le texte peut de nouveau être modifié. Il devra ensuite être relu et validé à nouveau."]
+    consequences = ["Le texte peut de nouveau être modifié. Il devra ensuite être relu et validé à nouveau."]
 
 
 class ValidateGuidelineView(GuidelineTransition):
@@ -174,13 +164,11 @@ class ValidateGuidelineView(GuidelineTransition):
     service = staticmethod(publication.validate)
     success_message = "le référentiel est validé."
     guard = staticmethod(publication.check_can_validate)
-
-    def get_consequences(self):
-        return [
-            "L’instance et la date de validation seront affichées sur la page.",
-            "La validation est refusée si une source, la méthode ou le texte d’un arbre manque, ou si la "
-            "déclaration d’intérêts d’un auteur n’est pas à jour.",
-        ]
+    consequences = [
+        "L’instance et la date de validation seront affichées sur la page.",
+        "La validation est refusée si une source, la méthode ou le texte d’un arbre manque, ou si la "
+        "déclaration d’intérêts d’un auteur n’est pas à jour.",
+    ]
 
 
 class PublishGuidelineView(GuidelineTransition):
@@ -206,12 +194,10 @@ class ReviseGuidelineView(GuidelineTransition):
     form_class = forms.ReviseGuidelineForm
     service = staticmethod(publication.revise)
     success_message = "la révision est ouverte."
-
-    def get_consequences(self):
-        return [
-            "Le texte peut de nouveau être modifié. La version publiée reste en ligne pendant ce temps, "
-            "avec la mention « Révision en cours ».",
-        ]
+    consequences = [
+        "Le texte peut de nouveau être modifié. La version publiée reste en ligne pendant ce temps, "
+        "avec la mention « Révision en cours ».",
+    ]
 
 
 class WithdrawGuidelineView(GuidelineTransition):
@@ -221,12 +207,10 @@ class WithdrawGuidelineView(GuidelineTransition):
     form_class = forms.WithdrawGuidelineForm
     service = staticmethod(publication.withdraw)
     success_message = "le référentiel est retiré."
-
-    def get_consequences(self):
-        return [
-            "La page reste en ligne et indique que ce référentiel est retiré, avec le motif.",
-            "Il n’apparaît plus dans la liste, sauf avec le filtre « Retiré ».",
-        ]
+    consequences = [
+        "La page reste en ligne et indique que ce référentiel est retiré, avec le motif.",
+        "Il n’apparaît plus dans la liste, sauf avec le filtre « Retiré ».",
+    ]
 
 
 class DispatchGuidelineView(GuidelineTransition):

@@ -129,12 +129,10 @@ class SuppressEmailView(ActionView):
     is_destructive = True
     form_class = SuppressEmailForm
     success_message = "cette adresse ne recevra plus de newsletter."
-
-    def get_consequences(self):
-        return [
-            "Cette adresse ne recevra plus de newsletter, même si elle figure dans un import.",
-            "L’adresse n’est pas conservée en clair.",
-        ]
+    consequences = [
+        "Cette adresse ne recevra plus de newsletter, même si elle figure dans un import.",
+        "L’adresse n’est pas conservée en clair.",
+    ]
 
     def perform(self, data):
         return suppress(user=self.request.user, **data)

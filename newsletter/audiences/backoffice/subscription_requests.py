@@ -53,6 +53,7 @@ class SubscriptionRequestView(ActionView):
     label, icon = "Abonner ou désabonner", "mail"
     form_class = SubscriptionRequestForm
     success_message = "la demande est enregistrée."
+    consequences = ["La personne pourra ensuite modifier ce choix elle-même."]
 
     @cached_property
     def subscriber(self) -> Person | Contact:
@@ -61,9 +62,6 @@ class SubscriptionRequestView(ActionView):
         if subscriber is None:
             raise Http404
         return subscriber
-
-    def get_consequences(self):
-        return ["La personne pourra ensuite modifier ce choix elle-même."]
 
     def get_page_subtitle(self):
         return str(self.subscriber)

@@ -69,13 +69,11 @@ class CancelCampaignView(CampaignActionView):
     slug, label, icon = "annuler", "Annuler l’envoi", "cross"
     campaign_action, is_destructive = CampaignAction.CANCEL, True
     success_message = "l’envoi est annulé."
-
-    def get_consequences(self):
-        return [
-            "Les e-mails en attente ne seront pas envoyés.",
-            "Le numéro peut être envoyé de nouveau : les personnes qui l’ont déjà reçu ne le recevront "
-            "pas deux fois.",
-        ]
+    consequences = [
+        "Les e-mails en attente ne seront pas envoyés.",
+        "Le numéro peut être envoyé de nouveau : les personnes qui l’ont déjà reçu ne le recevront "
+        "pas deux fois.",
+    ]
 
 
 class ResolveUncertainDeliveriesForm(forms.Form):

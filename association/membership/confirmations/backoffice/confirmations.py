@@ -124,12 +124,10 @@ class CloseCampaignView(TransitionView):
     permission_required = "manage"
     is_destructive = True
     success_message = "la confirmation est close."
-
-    def get_consequences(self):
-        return [
-            "Les liens de réponse sont désactivés immédiatement et définitivement.",
-            "Les réponses sont conservées. Vous pourrez encore examiner les corrections proposées.",
-        ]
+    consequences = [
+        "Les liens de réponse sont désactivés immédiatement et définitivement.",
+        "Les réponses sont conservées. Vous pourrez encore examiner les corrections proposées.",
+    ]
 
 
 class CampaignInspectView(RecordInspectView):

@@ -158,9 +158,7 @@ class DeclineProposalView(BaseAnswerProposalView):
     slug, label, icon = "refuser", "Refuser", "cross"
     form_class = AnswerProposalForm
     is_destructive = True
-
-    def get_consequences(self):
-        return ["La fiche ne change pas. Le représentant reçoit votre réponse par e-mail."]
+    consequences = ["La fiche ne change pas. Le représentant reçoit votre réponse par e-mail."]
 
 
 class ProposalInspectView(RecordInspectView):

@@ -245,6 +245,9 @@ class CopyRatesView(DuesYearActionView):
     name, label, icon = "copy_rates", "Reprendre les montants de l’an dernier", "copy"
     form_class = forms.DecisionForm
     headings = ("Collège", "L’an dernier", "Cette année")
+    consequences = [
+        ("Les collèges sans montant cette année reprennent celui de l’an dernier, avec la décision indiquée.")
+    ]
 
     def rows(self):
         current_rates, previous_rates = dues.get_rates(self.year), dues.get_rates(self.year - 1)
@@ -257,14 +260,6 @@ class CopyRatesView(DuesYearActionView):
                 describe_new_rate(current_rates.get(college.pk), previous_rates.get(college.pk)),
             ]
             for college in College.objects.filter(in_use=True)
-        ]
-
-    def get_consequences(self):
-        return [
-            (
-                "Les collèges sans montant cette année reprennent celui de l’an dernier, avec la décision "
-                "indiquée."
-            )
         ]
 
     def perform(self, data):

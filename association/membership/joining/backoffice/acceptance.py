@@ -132,6 +132,12 @@ class AcceptApplicationView(ApplicationTransition):
     form_class = AcceptApplicationForm
     template_name = "association/membership/joining/backoffice/accept.html"
     success_message = "l’organisation est candidate, et ses représentants sont désignés."
+    consequences = [
+        "L’organisation devient candidate : son adhésion attend la décision d’admission.",
+        "Le représentant, et le suppléant s’il y en a un, sont désignés à partir d’aujourd’hui, avec "
+        "leur fonction et leur adresse.",
+        "La page de suivi du contact est mise à jour. Aucun e-mail n’est envoyé.",
+    ]
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"application": self.object}
@@ -159,14 +165,6 @@ class AcceptApplicationView(ApplicationTransition):
             "organisation": self.organisation,
             "rows": get_comparison_rows(self.object, self.organisation),
         }
-
-    def get_consequences(self):
-        return [
-            "L’organisation devient candidate : son adhésion attend la décision d’admission.",
-            "Le représentant, et le suppléant s’il y en a un, sont désignés à partir d’aujourd’hui, avec "
-            "leur fonction et leur adresse.",
-            "La page de suivi du contact est mise à jour. Aucun e-mail n’est envoyé.",
-        ]
 
     def perform(self, data):
         return services.accept(

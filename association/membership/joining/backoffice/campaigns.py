@@ -90,15 +90,10 @@ class OpenCampaignView(CampaignMailingView):
 class RemindUnsignedMembersView(CampaignMailingView):
     slug, label, icon = "relancer", "Relancer", "resubmit"
     service = staticmethod(services.remind)
-
-    def get_consequences(self):
-        return [
-            (
-                "Un rappel est envoyé aux membres qui n’ont pas signé, et un premier e-mail aux nouveaux "
-                "membres."
-            ),
-            "Un membre est relancé au plus une fois tous les trois jours.",
-        ]
+    consequences = [
+        ("Un rappel est envoyé aux membres qui n’ont pas signé, et un premier e-mail aux nouveaux membres."),
+        "Un membre est relancé au plus une fois tous les trois jours.",
+    ]
 
 
 class CloseCampaignView(SignatureCampaignTransitionView):
@@ -106,12 +101,10 @@ class CloseCampaignView(SignatureCampaignTransitionView):
     service = staticmethod(services.close_campaign)
     is_destructive = True
     success_message = "la campagne est close."
-
-    def get_consequences(self):
-        return [
-            "Les liens de signature de cette campagne sont désactivés. Les signatures sont conservées.",
-            "Vous pourrez toujours enregistrer une signature sur papier depuis l’adhésion.",
-        ]
+    consequences = [
+        "Les liens de signature de cette campagne sont désactivés. Les signatures sont conservées.",
+        "Vous pourrez toujours enregistrer une signature sur papier depuis l’adhésion.",
+    ]
 
 
 class CampaignInspectView(RecordInspectView):

@@ -66,14 +66,12 @@ class DesignateRepresentativeView(term_actions.BaseStartTermView):
     label = "Désigner un représentant"
     form_class = DesignateRepresentativeForm
     success_message = "la désignation est enregistrée."
-
-    def get_consequences(self):
-        return [
-            f"À partir de ce jour, la personne {ESPACE_ACCESS_MESSAGE}",
-            "Une organisation a un seul représentant et peut avoir plusieurs suppléants.",
-            HOLDER_NOTIFIED_MESSAGE,
-            "La personne désignée ne reçoit aucun e-mail : prévenez-la.",
-        ]
+    consequences = [
+        f"À partir de ce jour, la personne {ESPACE_ACCESS_MESSAGE}",
+        "Une organisation a un seul représentant et peut avoir plusieurs suppléants.",
+        HOLDER_NOTIFIED_MESSAGE,
+        "La personne désignée ne reçoit aucun e-mail : prévenez-la.",
+    ]
 
 
 class ReplaceRepresentativeView(term_actions.BaseReplaceTermView):

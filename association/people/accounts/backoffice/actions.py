@@ -95,6 +95,10 @@ class InviteView(ReauthenticationRequiredMixin, StaffActionView):
     label, icon = "Inviter un collègue", "plus"
     form_class = InvitationForm
     success_message = "L’invitation est envoyée."
+    consequences = [
+        "Un lien à usage unique, valable sept jours, est envoyé à cette adresse.",
+        ("Votre collègue choisit son mot de passe et active la double authentification si elle est exigée."),
+    ]
 
     def get_page_subtitle(self) -> str:
         return ""
@@ -103,15 +107,6 @@ class InviteView(ReauthenticationRequiredMixin, StaffActionView):
         form = super().get_form(form_class)
         form.fields["roles"].choices = get_grantable_role_choices(self.request.user)
         return form
-
-    def get_consequences(self) -> list[str]:
-        return [
-            "Un lien à usage unique, valable sept jours, est envoyé à cette adresse.",
-            (
-                "Votre collègue choisit son mot de passe et active la double authentification si elle est "
-                "exigée."
-            ),
-        ]
 
     def perform(self, data: dict[str, Any]) -> None:
         invitations.invite(by=self.request.user, **data)
@@ -150,12 +145,10 @@ class GrantRoleView(ReauthenticationRequiredMixin, AccountActionView):
 class CloseAccountView(ReauthenticationRequiredMixin, AccountActionView):
     label, icon, is_destructive = "Fermer le compte", "cross", True
     success_message = "Le compte est fermé."
-
-    def get_consequences(self) -> list[str]:
-        return [
-            "Personne ne peut plus s’y connecter.",
-            "Ses sessions sont fermées et la personne est prévenue par e-mail.",
-        ]
+    consequences = [
+        "Personne ne peut plus s’y connecter.",
+        "Ses sessions sont fermées et la personne est prévenue par e-mail.",
+    ]
 
     def perform(self, data: dict[str, Any]) -> None:
         staff.close_account(user=self.subject, by=self.request.user)
@@ -199,26 +192,24 @@ class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
     label, icon, is_destructive = "Réinitialiser l’accès", "resubmit", True
     form_class = IdentityCheckForm
     success_message = "L’accès est réinitialisé."
+    consequences = [
+        (
+            "À faire si la personne a perdu son téléphone ou sa clé, et ses codes de secours, ou si un "
+            "intrus a accédé à son compte."
+        ),
+        (
+            "Son second facteur est retiré, comme ses liens avec Pro Santé Connect et avec son compte "
+            "professionnel. Ses invitations à rejoindre l’équipe encore en attente sont annulées."
+        ),
+        "Ses sessions sont fermées et la personne est prévenue par e-mail.",
+        "Son mot de passe est désactivé : elle en choisira un autre avec « Mot de passe oublié ».",
+    ]
 
     def get_form(self, form_class: type[BaseForm] | None = None) -> Any:
         form = super().get_form(form_class)
         addresses = sorted(account_recovery.get_addresses_to_check(self.subject))
         form.fields["confirmed_addresses"].choices = [(address, address) for address in addresses]
         return form
-
-    def get_consequences(self) -> list[str]:
-        return [
-            (
-                "À faire si la personne a perdu son téléphone ou sa clé, et ses codes de secours, ou si un "
-                "intrus a accédé à son compte."
-            ),
-            (
-                "Son second facteur est retiré, comme ses liens avec Pro Santé Connect et avec son compte "
-                "professionnel. Ses invitations à rejoindre l’équipe encore en attente sont annulées."
-            ),
-            "Ses sessions sont fermées et la personne est prévenue par e-mail.",
-            "Son mot de passe est désactivé : elle en choisira un autre avec « Mot de passe oublié ».",
-        ]
 
     def perform(self, data: dict[str, Any]) -> None:
         account_recovery.recover_account(
@@ -270,9 +261,7 @@ class InviteAgainView(ReauthenticationRequiredMixin, StaffActionView):
     subject_model = Invitation
     label, icon = "Renvoyer l’invitation", "resubmit"
     success_message = "L’invitation est renvoyée."
-
-    def get_consequences(self) -> list[str]:
-        return ["Un nouveau lien est envoyé ; l’ancien n’est plus valable."]
+    consequences = ["Un nouveau lien est envoyé ; l’ancien n’est plus valable."]
 
     def perform(self, data: dict[str, Any]) -> None:
         invitations.resend_invitation(invitation=self.subject, by=self.request.user)
@@ -282,9 +271,7 @@ class RevokeInvitationView(StaffActionView):
     subject_model = Invitation
     label, icon, is_destructive = "Annuler l’invitation", "cross", True
     success_message = "L’invitation est annulée."
-
-    def get_consequences(self) -> list[str]:
-        return ["Le lien envoyé n’est plus valable."]
+    consequences = ["Le lien envoyé n’est plus valable."]
 
     def perform(self, data: dict[str, Any]) -> None:
         invitations.revoke_invitation(invitation=self.subject, by=self.request.user)
