@@ -12,7 +12,7 @@ from association.groups.rules.meetings import ANSWERS_BY_MODE, GroupMeetingActio
 from association.groups.services.meeting_emails import MeetingAnswerLink
 from association.groups.services.meetings import answer, is_action_allowed
 from association.meetings.schedule import format_long_date, format_meeting_place, format_meeting_time
-from cms.core.errors import BusinessRuleError
+from cms.core.refusals import shows_refusal_on_form
 from cms.links.views import PersonalLinkMixin
 
 
@@ -74,12 +74,9 @@ class InvitationAnswerView(PersonalLinkMixin, FormView):
             "cancelled": meeting.state == GroupMeeting.State.CANCELLED,
         }
 
+    @shows_refusal_on_form
     def form_valid(self, form):
-        try:
-            answer(invitee=self.invitee, answer=form.cleaned_data["answer"])
-        except BusinessRuleError as error:
-            form.add_error(None, str(error))
-            return self.form_invalid(form)
+        answer(invitee=self.invitee, answer=form.cleaned_data["answer"])
         return redirect(self.request.path)
 
 

@@ -15,6 +15,7 @@ from association.meetings.models import BaseMeeting, DatePollInvitee
 from association.meetings.schedule import format_meeting_time, make_slot
 from cms.backoffice.fields import NativeDateField
 from cms.core.errors import BusinessRuleError
+from cms.core.refusals import shows_refusal_on_form
 from cms.links.views import PersonalLinkMixin
 
 MAX_DATES = 8
@@ -120,14 +121,9 @@ class DatePollMixin:
             messages.error(request, str(error))
         return redirect(request.path)
 
+    @shows_refusal_on_form
     def form_valid(self, form):
-        try:
-            return redirect(
-                self.choose_date(**form.cleaned_data) if self.results else self.propose_dates(form)
-            )
-        except BusinessRuleError as error:
-            form.add_error(None, str(error))
-            return self.form_invalid(form)
+        return redirect(self.choose_date(**form.cleaned_data) if self.results else self.propose_dates(form))
 
     def propose_dates(self, form: ProposeDatesForm) -> str:
         arguments = {"owner": self.owner, "slots": form.cleaned_data["slots"], "user": self.request.user}

@@ -35,6 +35,7 @@ from cms.backoffice import dashboard, detail_buttons
 from cms.backoffice.display import detail_url_names
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
+from cms.core.refusals import perform_and_report
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -193,12 +194,9 @@ class BaseDuplicateDecisionView(MergePermissionMixin, View):
     def post(self, request, pk):
         duplicate = get_object_or_404(PossibleDuplicate.objects.select_related("content_type"), pk=pk)
         kind = self.get_kind_for_row(duplicate)
-        try:
-            type(self).decide(duplicate=duplicate, user=request.user)
-        except BusinessRuleError as error:
-            messages.error(request, str(error))
-        else:
-            messages.success(request, self.success_message)
+        perform_and_report(
+            request, lambda: type(self).decide(duplicate=duplicate, user=request.user), self.success_message
+        )
         return redirect(reverse("merging", query={"genre": kind.labels.slug}))
 
 

@@ -22,6 +22,7 @@ from association.privacy.services import export, requests
 from association.privacy.services.erasure import get_erasure_plan
 from association.privacy.services.subjects import build_self_service_subject
 from cms.core.errors import BusinessRuleError
+from cms.core.refusals import shows_refusal_on_form
 from cms.documents.exports import attachment_header
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 
@@ -114,12 +115,9 @@ class ErasureRequestView(PersonalDataPage, FormView):
             "plan": get_erasure_plan(self.subject),
         }
 
+    @shows_refusal_on_form
     def form_valid(self, form):
-        try:
-            erasure_request = requests.request_erasure(user=self.request.user)
-        except BusinessRuleError as error:
-            form.add_error(None, str(error))
-            return self.form_invalid(form)
+        erasure_request = requests.request_erasure(user=self.request.user)
         messages.success(
             self.request,
             f"Votre demande est enregistrée. Réponse au plus tard le {erasure_request.due_on:%d/%m/%Y}.",

@@ -23,9 +23,9 @@ from care.entries.services.confirmations import confirm_entries, get_unconfirmed
 from care.entries.status import get_entry_status, get_unpublished_reasons, open_changes
 from care.models import BoardSession, Change, DirectorySettings, EntryConfirmation
 from cms.core.dated import today
-from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from cms.core.primary_keys import parse_pk
+from cms.core.refusals import perform_and_report
 
 
 class MyBoardsView(PersonalAreaMixin, TemplateView):
@@ -126,12 +126,13 @@ class MyBoardView(ManagedBoardPage, TemplateView):
 
 class CancelChangeRequestView(ManagedBoardPage, View):
     def post(self, request, pk):
-        try:
-            cancel_change(entry=self.board, key=parse_pk(request.POST.get("demande")), user=request.user)
-        except BusinessRuleError as error:
-            messages.error(request, str(error))
-        else:
-            messages.success(request, "La demande est retirée.")
+        perform_and_report(
+            request,
+            lambda: cancel_change(
+                entry=self.board, key=parse_pk(request.POST.get("demande")), user=request.user
+            ),
+            "La demande est retirée.",
+        )
         return redirect(self.get_success_url())
 
 

@@ -22,7 +22,8 @@ from wagtail.permissions import policy_registry
 
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 from cms.core.detail_pages import DetailPageMixin
-from cms.core.errors import BusinessRuleError, get_refusal
+from cms.core.errors import get_refusal
+from cms.core.refusals import shows_refusal_on_form
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -82,14 +83,11 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         preview_hash = _hash_preview(context) if self.reject_stale_preview else ""
         return super().render_to_response(context | {"preview_hash": preview_hash}, **kwargs)
 
+    @shows_refusal_on_form
     def form_valid(self, form: forms.Form) -> HttpResponse:
         self.form = form
         started_at = timezone.now()
-        try:
-            record = self.perform(form.cleaned_data)
-        except BusinessRuleError as error:
-            form.add_error(None, str(error))
-            return self.form_invalid(form)
+        record = self.perform(form.cleaned_data)
         if self.shows_success_message:
             subject = "" if record is None else f"« {record} » : "
             messages.success(self.request, capfirst(f"{subject}{self.success_message}"))

@@ -8,7 +8,6 @@ from django.db.models import QuerySet
 from django.shortcuts import get_object_or_404, redirect
 from django.views.generic import TemplateView, View
 
-from association.groups.espace.action_messages import perform_and_report
 from association.groups.espace.my_tasks import (
     can_answer,
     filter_upcoming_meetings,
@@ -19,6 +18,7 @@ from association.groups.models import Action, GroupDocument, GroupMeeting, Group
 from association.groups.services import actions
 from association.people.espace.pages import PersonalAreaMixin
 from cms.core.dated import today
+from cms.core.refusals import perform_and_report
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation

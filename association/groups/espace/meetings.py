@@ -4,11 +4,11 @@ from django.http import Http404
 from django.shortcuts import redirect
 from django.views.generic import TemplateView, View
 
-from association.groups.espace.action_messages import perform_and_report
 from association.groups.espace.my_tasks import can_answer
 from association.groups.espace.pages import MeetingPage
 from association.groups.models import GroupMeeting
 from association.groups.services.meetings import answer
+from cms.core.refusals import perform_and_report
 
 
 class MeetingView(MeetingPage, TemplateView):

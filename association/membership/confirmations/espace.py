@@ -21,6 +21,7 @@ from association.membership.models import ChangeProposal
 from association.organisations.contact_details import CONTACT_DETAILS
 from association.organisations.models import Organisation
 from cms.core.errors import BusinessRuleError
+from cms.core.refusals import perform_and_report
 
 
 def _build_char_field(name: str, label: str, **options) -> forms.CharField:
@@ -176,12 +177,11 @@ class ProposeChangesView(OrganisationPage, TemplateView):
 class WithdrawProposalView(OrganisationPage, View):
     def post(self, request, pk):
         proposal = get_object_or_404(ChangeProposal.objects.waiting(), organisation=self.organisation)
-        try:
-            proposals.withdraw(proposal=proposal, user=request.user)
-        except BusinessRuleError as error:
-            messages.error(request, str(error))
-        else:
-            messages.success(request, "Votre proposition est retirée.")
+        perform_and_report(
+            request,
+            lambda: proposals.withdraw(proposal=proposal, user=request.user),
+            "Votre proposition est retirée.",
+        )
         return redirect("espace_organisation_detail", pk=pk)
 
 

@@ -37,6 +37,7 @@ from cms.backoffice.roles import Role
 from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.errors import BusinessRuleError
 from cms.core.primary_keys import parse_pk
+from cms.core.refusals import shows_refusal_on_form
 from cms.patches.allauth_internals import record_authentication
 
 if TYPE_CHECKING:
@@ -164,15 +165,12 @@ class FirstAdministratorView(FormView):
             is_open=first_administrator.is_setup_key_valid(self.kwargs["key"]), **kwargs
         )
 
+    @shows_refusal_on_form
     def form_valid(self, form: BaseForm) -> HttpResponse:
         data = form.cleaned_data
-        try:
-            user = first_administrator.create_first_administrator(
-                key=self.kwargs["key"], email=data["email"], password=data["password1"]
-            )
-        except BusinessRuleError as error:
-            form.add_error(None, str(error))
-            return self.form_invalid(form)
+        user = first_administrator.create_first_administrator(
+            key=self.kwargs["key"], email=data["email"], password=data["password1"]
+        )
         return sign_in_to_back_office(self.request, user)
 
 

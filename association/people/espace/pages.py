@@ -14,7 +14,7 @@ from django.views.generic import FormView
 
 from association.people.espace import registry
 from association.people.models import Person, User
-from cms.core.errors import BusinessRuleError
+from cms.core.refusals import shows_refusal_on_form
 
 
 def get_linked_person(user: User) -> Person | None:
@@ -68,13 +68,10 @@ class ServiceFormView(FormView):
     template_name = "association/people/espace/form.html"
     success_message = "Les modifications sont enregistrées."
 
+    @shows_refusal_on_form
     def form_valid(self, form):
         self.form = form
-        try:
-            message = self.perform(form.cleaned_data)
-        except BusinessRuleError as error:
-            form.add_error(None, str(error))
-            return self.form_invalid(form)
+        message = self.perform(form.cleaned_data)
         messages.success(self.request, capfirst(message or self.success_message))
         return super().form_valid(form)
 

@@ -24,6 +24,7 @@ from association.people.services.public_profiles import get_published_profiles
 from cms.core.cleaners import normalize_text
 from cms.core.dated import has_ended, today
 from cms.core.errors import BusinessRuleError
+from cms.core.refusals import perform_and_report, shows_refusal_on_form
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 
 if TYPE_CHECKING:
@@ -93,14 +94,11 @@ class ProfileFormView(ProfileViewMixin, FormView):
     success_message = "Vos modifications sont enregistrées."
 
     @locks_own_person
+    @shows_refusal_on_form
     def form_valid(self, form):
         published = get_published_profiles().filter(person=self.person)
         was_published = published.exists()
-        try:
-            self.perform(form.cleaned_data)
-        except BusinessRuleError as error:
-            form.add_error(None, str(error))
-            return self.form_invalid(form)
+        self.perform(form.cleaned_data)
         messages.success(self.request, self.success_message)
         if was_published and not published.exists():
             messages.info(
@@ -173,12 +171,9 @@ class EmailActionView(ProfileViewMixin, View):
         email = get_object_or_404(self.person.emails, pk=pk)
         if is_rate_limited(request, "change_person_email"):
             return too_many_requests(request)
-        try:
-            self.service(email=email, user=request.user)
-        except BusinessRuleError as error:
-            messages.error(request, str(error))
-        else:
-            messages.success(request, self.success_message)
+        perform_and_report(
+            request, lambda: self.service(email=email, user=request.user), self.success_message
+        )
         return redirect(self.get_success_url())
 
 

@@ -13,8 +13,8 @@ from care.care_services.services import links, service_contacts
 from care.entries.services.confirmations import confirm_entries
 from care.entries.status import get_entry_status, open_changes
 from care.models import CareService, EntryConfirmation
-from cms.core.errors import BusinessRuleError
 from cms.core.primary_keys import parse_pk
+from cms.core.refusals import shows_refusal_on_form
 from cms.links.views import PersonalLinkMixin
 
 
@@ -89,12 +89,9 @@ class CorrectServiceView(ContactLinkMixin, FormView):
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"entry": self.service, "user": None, "staff": False}
 
+    @shows_refusal_on_form
     def form_valid(self, form):
-        try:
-            form.save()
-        except BusinessRuleError as error:
-            form.add_error(None, str(error))
-            return self.form_invalid(form)
+        form.save()
         return self.done("Vos modifications sont enregistrées. Le réseau les vérifiera avant de les publier.")
 
 

@@ -14,6 +14,7 @@ from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import TableSection
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.refusals import shows_refusal_on_form
 from cms.security.keys import load_signed_value
 from observatory.indicators import inca_grid, services, value_fields
 from observatory.indicators.sources import INDICATOR_SOURCES
@@ -255,15 +256,12 @@ class ImportGridView(ActionView):
     def get_back_url(self):
         return reverse("observatory_dashboard")
 
+    @shows_refusal_on_form
     def form_valid(self, form):
         file, year = form.cleaned_data["file"], form.cleaned_data["year"]
         if not file:
             return super().form_valid(form)
-        try:
-            rows = inca_grid.parse_grid(file)
-        except BusinessRuleError as error:
-            form.add_error(None, str(error))
-            return self.form_invalid(form)
+        rows = inca_grid.parse_grid(file)
         self.section = TableSection(
             "Rien n’est encore enregistré",
             ["Code", "Indicateur", "Action prévue"],

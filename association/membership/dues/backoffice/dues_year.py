@@ -11,7 +11,6 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView, View
-from wagtail.admin import messages
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
 from association.finance.backoffice.actions import RemindView
@@ -32,10 +31,8 @@ from association.membership.dues.services import dues
 from association.membership.models import College, Due, DuesRate, Membership
 from association.membership.representatives.services import get_billing_addresses
 from association.organisations.models import Organisation
-from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.inspection import ActionButton, arrange_actions, build_action_button
-from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS, euros, format_count
 from cms.documents import exports
 from cms.mail.counts import describe_email_count
@@ -206,7 +203,7 @@ def get_export_values(line: DuesTotals) -> list[int | Decimal]:
 class DuesYearActionView(DuesYearMixin, ActionView):
     """The base view for a bulk action on a year. It shows a preview table, then calls one service.
 
-    perform() returns the success message.
+    perform() sets `success_message`, which gives the counts.
     """
 
     name = ""
@@ -220,17 +217,6 @@ class DuesYearActionView(DuesYearMixin, ActionView):
 
     def get_back_url(self):
         return reverse("due:year", args=[self.year])
-
-    def form_valid(self, form):
-        started_at = timezone.now()
-        try:
-            message = self.perform(form.cleaned_data)
-        except BusinessRuleError as error:
-            form.add_error(None, str(error))
-            return self.form_invalid(form)
-        messages.success(self.request, message)
-        warn_if_emails_not_sent(self.request, since=started_at)
-        return redirect(self.get_back_url())
 
     def rows(self) -> list[list[str]]:
         """Return the rows of the preview table."""
@@ -264,7 +250,7 @@ class CopyRatesView(DuesYearActionView):
 
     def perform(self, data):
         new_rates = dues.copy_rates(year=self.year, user=self.request.user, **data)
-        return f"{format_count(len(new_rates), 'montant repris')} pour {self.year}."
+        self.success_message = f"{format_count(len(new_rates), 'montant repris')} pour {self.year}."
 
 
 def describe_new_rate(current: DuesRate | None, previous: DuesRate | None) -> str:
@@ -342,7 +328,7 @@ class PrepareDuesView(DuesYearActionView):
 
     def perform(self, data):
         done = dues.prepare_dues(year=self.year, user=self.request.user, **data)
-        return f"{format_count(done.new_count, 'cotisation préparée')} pour {self.year}."
+        self.success_message = f"{format_count(done.new_count, 'cotisation préparée')} pour {self.year}."
 
 
 class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
@@ -440,4 +426,6 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
 
     def perform(self, data):
         called, emailed, errors = dues.call_all(year=self.year, user=self.request.user, **data)
-        return f"{format_count(called, 'cotisation appelée')}. {describe_email_count(emailed)}. {errors}"
+        self.success_message = (
+            f"{format_count(called, 'cotisation appelée')}. {describe_email_count(emailed)}. {errors}"
+        )

@@ -6,8 +6,8 @@ from django.urls import reverse
 from django.utils.html import strip_tags
 
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.core.errors import BusinessRuleError
 from cms.core.french import format_thousands
+from cms.core.refusals import shows_refusal_on_form
 from cms.site.editorial import crisis_kit, services
 from cms.site.editorial.crisis_kit import Announcement
 from cms.site.editorial.models import Crisis, CrisisPage
@@ -83,16 +83,13 @@ class AnnouncementMixin:
             return self.render_to_response(self.get_context_data())
         return super().post(request, *args, **kwargs)
 
+    @shows_refusal_on_form
     def form_valid(self, form):
         data = form.cleaned_data
         self.announcement = Announcement(data["title"], data["message"], data["text"], data["audiences"])
         if "seen" in self.request.POST:
             return super().form_valid(form)
-        try:
-            return self.render_to_response(self.get_context_data(form=form))
-        except BusinessRuleError as error:
-            form.add_error(None, str(error))
-            return self.form_invalid(form)
+        return self.render_to_response(self.get_context_data(form=form))
 
     def form_invalid(self, form):
         self.announcement = None
