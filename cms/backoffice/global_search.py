@@ -20,7 +20,6 @@ from django.utils.text import capfirst
 from django.views.generic import TemplateView
 from wagtail.admin.forms.search import SearchForm
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from wagtail.admin.viewsets import viewsets
 from wagtail.contrib.settings.registry import registry as settings_registry
 from wagtail.contrib.settings.views import get_setting_edit_handler
@@ -29,6 +28,7 @@ from wagtail.images import get_image_model
 from wagtail.models import Page
 from wagtail.permissions import policy_registry
 
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.help import get_help_pages
 from cms.backoffice.link_permissions import READ_PERMISSIONS
 from cms.backoffice.menu import get_screens
@@ -302,15 +302,12 @@ def correct_typos(sources: Sequence[Source], text: str) -> str:
     return WORD_PATTERN.sub(lambda match: corrections.get(normalize_word(match[0])) or match[0], text)
 
 
-class GlobalSearchView(WagtailAdminTemplateMixin, TemplateView):
+class GlobalSearchView(TopLevelPageMixin, TemplateView):
     """The results page. The parameter `type` restricts it to one source, and shows more of its results."""
 
     page_title = "Recherche"
     header_icon = "search"
     template_name = "cms/backoffice/search/page.html"
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]
 
     def get_context_data(self, **kwargs):
         form = SearchForm(self.request.GET)

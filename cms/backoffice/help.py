@@ -22,6 +22,7 @@ from django.views.generic import TemplateView
 from markdown_it import MarkdownIt
 from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.screens import has_permission
 from cms.core.rich_text import html_to_text
 
@@ -98,15 +99,12 @@ def get_screen_help(match: ResolverMatch) -> HelpPage | None:
     return pages.get(match.view_name) or pages.get(match.namespace)
 
 
-class HelpIndexView(WagtailAdminTemplateMixin, TemplateView):
+class HelpIndexView(TopLevelPageMixin, TemplateView):
     """The table of contents, limited to the pages that concern the reader."""
 
     template_name = "cms/backoffice/help/index.html"
     page_title = "Aide"
     header_icon = "help"
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(help_pages=get_help_pages(self.request.user), **kwargs)

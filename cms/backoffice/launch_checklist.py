@@ -6,8 +6,9 @@ from dataclasses import dataclass
 
 from django.conf import settings
 from django.views.generic import TemplateView
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import PermissionCheckedMixin
 
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.mail.refusals import explain_refusal
 from cms.ops.jobs import health
 from cms.ops.jobs.models import Operation, PeriodicJob
@@ -69,15 +70,12 @@ def _require_success(operation: Operation, instructions: str) -> HostingRequirem
     return HostingRequirement(operation.label, instructions, result.is_working, str(result))
 
 
-class LaunchChecklistView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
+class LaunchChecklistView(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
     model = PeriodicJob
     permission_required = "view"
     template_name = "cms/backoffice/launch_checklist.html"
     page_title = "Mettre le site en ligne"
     header_icon = "site"
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]
 
     def get_context_data(self, **kwargs):
         requirements = get_requirements()

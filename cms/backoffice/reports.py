@@ -7,15 +7,16 @@ from typing import Any
 
 from django.db.models import Model
 from django.http import HttpRequest, HttpResponseBase
-from django.urls import path, reverse
+from django.urls import path
 from django.views.generic import TemplateView
 from wagtail import hooks
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import PermissionCheckedMixin
 
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.documents import exports
 
 
-class ReportView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
+class ReportView(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
     """Base view of a report, open to users who can view its `model`.
 
     With `?export=csv` or `?export=xlsx`, it downloads the result of `get_export_table()`.
@@ -24,9 +25,6 @@ class ReportView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView
     model: type[Model]
     permission_required: str = "view"  # type: ignore[assignment]
     url_name = ""
-
-    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
-        return [*self.breadcrumbs_items, {"url": reverse(self.url_name), "label": self.page_title}]
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:  # type: ignore[override]
         export_format = request.GET.get("export")

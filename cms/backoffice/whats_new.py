@@ -18,8 +18,8 @@ from django.utils.safestring import mark_safe
 from django.views.generic import TemplateView
 from markdown_it.tree import SyntaxTreeNode
 from wagtail.admin.ui.components import Component
-from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.help import markdown
 
 
@@ -95,15 +95,12 @@ class WhatsNewPanel(Component):
         return get_unread_versions(load_versions(), dismissed, installed_on)
 
 
-class WhatsNewView(WagtailAdminTemplateMixin, TemplateView):
+class WhatsNewView(TopLevelPageMixin, TemplateView):
     """The « Nouveautés » page of the help menu, which lists every version."""
 
     template_name = "cms/backoffice/whats_new.html"
     page_title = "Nouveautés"
     header_icon = "help"
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(versions=load_versions(), **kwargs)

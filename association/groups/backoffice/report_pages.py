@@ -10,9 +10,10 @@ from django import forms
 from django.http import HttpResponseBadRequest, HttpResponseBase
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.groups.models import WorkingGroup
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.fields import NativeDateField
 from cms.core.dated import today
 from cms.documents import exports
@@ -40,7 +41,7 @@ class GroupField(forms.ModelChoiceField):
         super().__init__(groups, label="Groupe", required=False, empty_label="Tous les groupes")
 
 
-class GroupReportView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
+class GroupReportView(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
     """Base view for a report, shown as a page or exported as CSV or Excel with the same filters."""
 
     model = WorkingGroup
@@ -50,9 +51,6 @@ class GroupReportView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Templat
     @cached_property
     def form(self) -> ReportFilterForm:
         return self.form_class(self.request.GET)
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]
 
     def get(self, request, *args, **kwargs):
         file_format = request.GET.get("export", "")

@@ -10,12 +10,13 @@ from django.http import Http404
 from django.urls import reverse
 from django.views.generic import TemplateView
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.people.accounts.middleware import ReauthenticationRequiredMixin
 from association.privacy.models import Purge, RetentionPeriod
 from association.privacy.services import periods
 from association.privacy.services.purge import get_expired_rows, purge
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
     from cms.privacy.retention import RetentionRule
 
 
-class RetentionPeriodsView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
+class RetentionPeriodsView(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
     """The list of retention rules with the number of expired rows of each, as a dry run of the purge."""
 
     model = RetentionPeriod
@@ -32,9 +33,6 @@ class RetentionPeriodsView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Te
     header_icon = "time"
     page_title = "Durées de conservation"
     template_name = "association/privacy/backoffice/periods.html"
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]
 
     def get_context_data(self, **kwargs):
         user = self.request.user

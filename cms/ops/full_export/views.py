@@ -3,13 +3,13 @@
 from allauth.account.decorators import reauthentication_required
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect
-from django.urls import reverse
 from django.utils import timezone
 from django.utils.decorators import method_decorator
 from django.views.generic import TemplateView, View
 from wagtail.admin import messages
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import PermissionCheckedMixin
 
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.private_files import generated_file_response, stored_file_response
 from cms.core.errors import BusinessRuleError
 from cms.documents.exports import CSV_CONTENT_TYPE
@@ -30,13 +30,10 @@ class OwnExportMixin(PermissionCheckedMixin):
         return recent.filter(requested_by=self.request.user).first()
 
 
-class ExportView(OwnExportMixin, WagtailAdminTemplateMixin, TemplateView):
+class ExportView(OwnExportMixin, TopLevelPageMixin, TemplateView):
     template_name = "cms/ops/full_export/backoffice/export.html"
     page_title = "Tout exporter"
     header_icon = "download"
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": reverse("full_export"), "label": self.page_title}]
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(export=self.export, removed_files=removed_data.list_files(), **kwargs)

@@ -15,12 +15,12 @@ from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 from wagtail.admin.panels import FieldRowPanel
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 from wagtail.admin.views.reports import workflows
 from wagtail.admin.viewsets.base import ViewSet
 from wagtail.models import Page, TaskState
 
 from cms.backoffice import dashboard
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.fields import NamePanel, SlugPanel
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.errors import BusinessRuleError
@@ -155,7 +155,7 @@ class SiteSectionsForm(forms.Form):
         return list(zip(self.missing, self["wanted"].subwidgets, strict=True))
 
 
-class SiteSectionsView(WagtailAdminTemplateMixin, TemplateView):
+class SiteSectionsView(TopLevelPageMixin, TemplateView):
     page_title = "Rubriques du site"
     header_icon = "site"
     template_name = "cms/site/pages/backoffice/sections.html"
@@ -182,9 +182,6 @@ class SiteSectionsView(WagtailAdminTemplateMixin, TemplateView):
         menu = get_site_frame(self.request, NetworkSettings.current()).menu
         menu_urls = {entry.url for item in menu for entry in (item, *item.children)}
         return [page for _, page in self.sections if page and page.get_url(self.request) in menu_urls]
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": reverse("site_sections:index"), "label": self.page_title}]
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {

@@ -12,9 +12,10 @@ from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 from wagtail.admin.panels import FieldRowPanel
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice import overview
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
 from cms.documents import exports
@@ -85,7 +86,7 @@ class PeriodForm(forms.Form):
         return self.periods[self.cleaned_data["periode"]]
 
 
-class TrafficReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
+class TrafficReport(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
     """The traffic report. Each of its tables can be exported as a spreadsheet with the same figures."""
 
     model = PageVisits
@@ -97,9 +98,6 @@ class TrafficReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
     @cached_property
     def form(self):
         return PeriodForm(self.request.GET)
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": reverse("traffic_report"), "label": self.page_title}]
 
     def get(self, request, *args, **kwargs):
         export_format = request.GET.get("export", "")

@@ -5,12 +5,11 @@ from datetime import date
 
 from django.db.models import F
 from django.db.models.functions import Coalesce, TruncDate
-from django.urls import reverse
 from django.utils import timezone
 from django.views.generic import TemplateView
-from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from wagtail.admin.views.generic.permissions import PermissionCheckedMixin
 
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.documents import exports
 from knowledge.models import Drug, DrugSheetPage
 
@@ -49,16 +48,13 @@ def count_drug_sheets_by_year(today: date) -> list[list[int]]:
     return rows[::-1]
 
 
-class DrugSheetsByYearReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
+class DrugSheetsByYearReport(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
     model = Drug
     any_permission_required = ["view", "change"]
     page_title = "Fiches médicament par année"
     header_icon = "clipboard-list"
     url_name = "knowledge_drug_sheets_by_year"
     template_name = "knowledge/drugs/backoffice/drug_sheets_by_year.html"
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": reverse(self.url_name), "label": self.page_title}]
 
     def get(self, request, *args, **kwargs):
         kind = request.GET.get("export")

@@ -4,10 +4,10 @@ from email.utils import parseaddr
 from urllib.parse import urlsplit
 
 from django.conf import settings
-from django.urls import reverse
 from django.views.generic import TemplateView
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import PermissionCheckedMixin
 
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.mail.refusals import explain_refusal
 from cms.ops.jobs.models import Operation
 from cms.ops.jobs.results import get_last_result
@@ -15,7 +15,7 @@ from newsletter.sending.models import RateLimit
 from newsletter.sending.rules import DomainCheck
 
 
-class DomainReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
+class DomainReport(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
     """Report that always checks the settings, and queries the DNS only on request (`?verifier=1`)."""
 
     model = RateLimit
@@ -24,9 +24,6 @@ class DomainReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateVi
     header_icon = "globe"
     url_name = "newsletter_domain"
     template_name = "newsletter/sending/backoffice/domain.html"
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": reverse(self.url_name), "label": self.page_title}]
 
     def get_context_data(self, **kwargs):
         address = parseaddr(settings.NEWSLETTER_FROM_EMAIL)[1]

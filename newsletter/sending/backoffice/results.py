@@ -3,10 +3,10 @@
 from dataclasses import dataclass
 
 from django.http import HttpResponseBadRequest
-from django.urls import reverse
 from django.views.generic import TemplateView
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import PermissionCheckedMixin
 
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.core.query_filters import get_chosen
 from cms.documents import exports
 from newsletter.issues.models import Newsletter
@@ -28,7 +28,7 @@ class ChartPoint:
     count: int
 
 
-class ResultsReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
+class ResultsReport(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
     """Report view. `?lettre=<pk>` selects a newsletter, and `?export=csv` or `xlsx` downloads the table."""
 
     model = Campaign
@@ -37,9 +37,6 @@ class ResultsReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
     header_icon = "view"
     url_name = "newsletter_results"
     template_name = "newsletter/sending/backoffice/results.html"
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": reverse(self.url_name), "label": self.page_title}]
 
     def setup(self, request, *args, **kwargs):
         super().setup(request, *args, **kwargs)
