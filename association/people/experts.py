@@ -1,11 +1,11 @@
 """The « Compétences » page, listing people who opted in by specialty (circular DHOS/CNAMTS/INCA/2007/357)."""
 
 from django.db.models import QuerySet
-from django.utils.cache import add_never_cache_headers
 from django.views.generic import TemplateView
 
 from association.people.models import PublicProfile, Specialty
 from association.people.services.public_profiles import get_published_profiles
+from cms.core.unlisted_pages import forbid_caching_and_indexing
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 
 
@@ -41,6 +41,4 @@ class ExpertsView(TemplateView):
         response = self.render_to_response(
             {"specialties": specialties, "chosen": chosen, "profiles": get_experts(chosen)}
         )
-        response["X-Robots-Tag"] = "noindex, noarchive"
-        add_never_cache_headers(response)
-        return response
+        return forbid_caching_and_indexing(response)

@@ -6,11 +6,11 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from django.http import Http404
-from django.utils.cache import add_never_cache_headers
 from django.views.generic import TemplateView
 
 from association.people.services.public_profiles import get_published_profile
 from cms.core.modules import is_available
+from cms.core.unlisted_pages import forbid_caching_and_indexing
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 
 if TYPE_CHECKING:
@@ -66,6 +66,4 @@ class PublicProfileView(TemplateView):
         response = self.render_to_response(
             self.get_context_data(person_name=name, lines=get_profile_lines(profile))
         )
-        response["X-Robots-Tag"] = "noindex, noarchive"
-        add_never_cache_headers(response)
-        return response
+        return forbid_caching_and_indexing(response)

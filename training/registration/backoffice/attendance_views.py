@@ -6,13 +6,12 @@ from collections.abc import Iterable
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from django.http import HttpResponse
 from django.shortcuts import get_object_or_404
 from django.utils import timezone
-from django.utils.cache import add_never_cache_headers
 from django.views.generic import View
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
+from cms.backoffice.private_files import generated_file_response
 from cms.core.french import format_count
 from cms.core.modules import is_available
 from cms.mail.counts import describe_email_count
@@ -92,10 +91,7 @@ class SessionDownloadView(CourseSessionMixin, PermissionCheckedMixin, View):
 
     def get(self, request, pk):
         name, content_type, content = self.build_file()
-        response = HttpResponse(content, content_type=content_type)
-        response["Content-Disposition"] = f'attachment; filename="{name}"'
-        add_never_cache_headers(response)
-        return response
+        return generated_file_response(content, name, content_type)
 
 
 class AttendanceSheetPdfView(SessionDownloadView):

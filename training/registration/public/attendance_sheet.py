@@ -16,12 +16,12 @@ from django.http import Http404, HttpRequest
 from django.shortcuts import redirect
 from django.urls import path, reverse
 from django.utils import timezone
-from django.utils.cache import add_never_cache_headers
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 
 from cms.core.audit import PersonalLinkLogContext
 from cms.core.errors import BusinessRuleError
+from cms.core.unlisted_pages import forbid_caching_and_indexing
 from cms.links.views import PersonalLinkMixin
 from cms.security import cookies
 from training.catalogue.event_access import filter_allowed, has_permission
@@ -150,10 +150,7 @@ class ScannedBadgeView(TemplateView):
         self.registration = attendance.get_registration_by_badge(kwargs["code"])
         if self.registration is None:
             raise Http404
-        response = super().dispatch(request, *args, **kwargs)
-        add_never_cache_headers(response)
-        response["X-Robots-Tag"] = "noindex"
-        return response
+        return forbid_caching_and_indexing(super().dispatch(request, *args, **kwargs))
 
     @cached_property
     def sheet_link(self) -> AttendanceSheetLink | None:

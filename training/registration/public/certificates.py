@@ -7,10 +7,11 @@ from typing import TYPE_CHECKING
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import path
-from django.utils.cache import add_never_cache_headers
 from django.views.generic import TemplateView
 
+from cms.backoffice.private_files import generated_file_response
 from cms.core.cleaners import normalize_text
+from cms.core.unlisted_pages import forbid_caching_and_indexing
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 from training.registration.documents import certificate_pdf
 from training.registration.rules.certificate_codes import format_certificate_code, normalize_code
@@ -32,10 +33,7 @@ class VerifyCertificateView(TemplateView):
                 return redirect("certificate_check", code=format_certificate_code(code))
         if "code" in kwargs and is_rate_limited(request, "certificate_check", key=get_ip_key(request)):
             return too_many_requests(request)
-        response = super().dispatch(request, *args, **kwargs)
-        response["X-Robots-Tag"] = "noindex"
-        add_never_cache_headers(response)
-        return response
+        return forbid_caching_and_indexing(super().dispatch(request, *args, **kwargs))
 
     def get_context_data(self, **kwargs):
         code = self.kwargs.get("code") or self.request.GET.get("code", "")
@@ -49,12 +47,8 @@ class VerifyCertificateView(TemplateView):
 
 def certificate_pdf_response(certificate: Certificate) -> HttpResponse:
     """Return the PDF of a certificate as an uncached attachment."""
-    response = HttpResponse(certificate_pdf(certificate), content_type="application/pdf")
-    response["Content-Disposition"] = (
-        f'attachment; filename="certificat-{format_certificate_code(certificate.code)}.pdf"'
-    )
-    add_never_cache_headers(response)
-    return response
+    name = f"certificat-{format_certificate_code(certificate.code)}.pdf"
+    return generated_file_response(certificate_pdf(certificate), name)
 
 
 urlpatterns = [

@@ -5,7 +5,6 @@ from __future__ import annotations
 from django.db.models import QuerySet
 from django.http import HttpResponse
 from django.shortcuts import redirect
-from django.utils.cache import add_never_cache_headers
 from django.views.generic import TemplateView
 
 from association.membership.joining.public.forms import ApplicationCorrectionForm, NewApplicationForm
@@ -22,6 +21,7 @@ from association.membership.models import Application
 from association.organisations.models import Organisation
 from cms.core.cleaners import compact_number, normalize_text
 from cms.core.errors import BusinessRuleError
+from cms.core.unlisted_pages import forbid_caching_and_indexing
 from cms.links.views import PersonalLinkMixin
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 
@@ -44,10 +44,7 @@ class JoiningPage(TemplateView):
     title = ""
 
     def dispatch(self, request, *args, **kwargs):
-        response = super().dispatch(request, *args, **kwargs)
-        add_never_cache_headers(response)
-        response["X-Robots-Tag"] = "noindex"
-        return response
+        return forbid_caching_and_indexing(super().dispatch(request, *args, **kwargs))
 
     def get_context_data(self, **kwargs):
         return {"title": self.title, **super().get_context_data(**kwargs)}

@@ -1,26 +1,14 @@
 """Download views (template, export, rejected rows, original file) and the JSON progress endpoint."""
 
-from django.http import FileResponse, Http404, HttpResponse, HttpResponseBase, JsonResponse
+from django.http import FileResponse, Http404, JsonResponse
 from django.utils import timezone
 from django.views.generic import View
 
 from cms.backoffice.filters import AS_OF_DATE_PARAM, get_as_of_date
 from cms.backoffice.imports.views.base import BatchMixin, FormatMixin
-from cms.documents.exports import attachment_header
+from cms.backoffice.private_files import NO_STORE_HEADERS, generated_file_response
 from cms.imports import spreadsheets
 from cms.security.export_counts import find_name_columns, get_export_counter
-
-
-def build_download_response(content: bytes, name: str, content_type: str) -> HttpResponse:
-    response = HttpResponse(content, content_type=content_type)
-    response["Content-Disposition"] = attachment_header(name)
-    return add_private_headers(response)
-
-
-def add_private_headers(response: HttpResponseBase) -> HttpResponseBase:
-    response["X-Content-Type-Options"] = "nosniff"
-    response["Cache-Control"] = "private, no-store"
-    return response
 
 
 class TemplateFileView(FormatMixin, View):
@@ -28,7 +16,7 @@ class TemplateFileView(FormatMixin, View):
         if self.format.is_streamed:
             raise Http404  # The publisher defines this format, and nobody fills it in by hand.
         content = spreadsheets.build_template_file(self.format, kind)
-        return build_download_response(
+        return generated_file_response(
             content, f"modele-{self.format.name}.{kind}", spreadsheets.CONTENT_TYPES[kind]
         )
 
@@ -48,7 +36,7 @@ class ExportView(FormatMixin, View):
         exported = self.format.export_rows(day) if day else self.format.export_rows()
         date_suffix = f"au-{day:%Y-%m-%d}" if day else f"{timezone.localdate():%Y-%m-%d}"
         name = f"{self.format.name}-{date_suffix}.{kind}"
-        return build_download_response(
+        return generated_file_response(
             spreadsheets.write_spreadsheet(kind, *exported), name, spreadsheets.CONTENT_TYPES[kind]
         )
 
@@ -56,7 +44,7 @@ class ExportView(FormatMixin, View):
 class RejectedRowsView(BatchMixin, View):
     def get(self, request, kind):
         content = spreadsheets.build_rejected_rows_file(self.batch, kind)
-        return build_download_response(
+        return generated_file_response(
             content, f"lignes-refusees-{self.batch.pk}.{kind}", spreadsheets.CONTENT_TYPES[kind]
         )
 
@@ -71,9 +59,9 @@ class OriginalFileView(BatchMixin, View):
         counter.add_opaque_rows(max(self.batch.rows_total - counter.rows, 0))
         if self.format.is_streamed:
             file, name = self.batch.file.open("rb"), self.batch.file_name
-            return add_private_headers(FileResponse(file, as_attachment=True, filename=name))
+            return FileResponse(file, as_attachment=True, filename=name, headers=NO_STORE_HEADERS)
         with self.batch.file.open("rb") as file:
-            return build_download_response(file.read(), self.batch.file_name, "application/octet-stream")
+            return generated_file_response(file.read(), self.batch.file_name, "application/octet-stream")
 
 
 class ProgressView(BatchMixin, View):

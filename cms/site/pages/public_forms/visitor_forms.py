@@ -3,11 +3,11 @@
 from django import forms
 from django.http import HttpResponseNotAllowed
 from django.shortcuts import redirect
-from django.utils.cache import add_never_cache_headers
 from django.views.generic import TemplateView
 
 from cms.core.cleaners import canonical_email
 from cms.core.errors import BusinessRuleError
+from cms.core.unlisted_pages import forbid_caching_and_indexing
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 from cms.site.pages.public_forms.form_fields import HoneypotForm
 
@@ -42,10 +42,7 @@ class VisitorFormView(TemplateView):
 
     def dispatch(self, request, *args, **kwargs):
         self.load_object(**kwargs)
-        response = super().dispatch(request, *args, **kwargs)
-        add_never_cache_headers(response)
-        response["X-Robots-Tag"] = "noindex"
-        return response
+        return forbid_caching_and_indexing(super().dispatch(request, *args, **kwargs))
 
     def get_context_data(self, **kwargs):
         return {"sent": self.sent, "form": kwargs.pop("form", None) or self.form_class(), **kwargs}
