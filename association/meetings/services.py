@@ -6,25 +6,10 @@ The caller locks the meeting, checks its state, sends the e-mails and writes to 
 from collections.abc import Sized
 from datetime import date
 
-from django.db.models import Model
 from django.utils import timezone
 
 from association.meetings.models import BaseMeeting
 from cms.core.errors import BusinessRuleError, check_length
-
-
-def apply_changes(record: Model, values: dict) -> dict[str, list]:
-    """Set fields of a record, without saving it, and return {field: [old, new]} for those that differ.
-
-    Raises:
-        BusinessRuleError: No value differs.
-    """
-    changes = {name: [old, new] for name, new in values.items() if (old := getattr(record, name)) != new}
-    if not changes:
-        raise BusinessRuleError("Rien ne change.")
-    for name, value in values.items():
-        setattr(record, name, value)
-    return changes
 
 
 def validate_meeting(meeting: BaseMeeting, *, allow_past: bool = False) -> None:

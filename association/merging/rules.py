@@ -3,9 +3,9 @@
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from datetime import date
 from itertools import combinations
-from os.path import commonprefix
 
 from cms.core.french import UNKNOWN_DATE
+from cms.core.words import get_edit_distance, get_max_edit_distance
 
 
 # Candidate pairs: only records that share a blocking key are compared.
@@ -53,35 +53,10 @@ def get_covering_period(periods: Sequence[tuple[date, date | None]]) -> tuple[da
 # Fuzzy matching of words.
 
 
-def edit_distance(first: str, second: str, max_distance: int) -> int:
-    """Return the number of insertions, deletions, substitutions and adjacent swaps between two words.
-
-    This is the optimal string alignment distance, capped at max_distance + 1. The cap makes the time linear
-    in the length of the words instead of quadratic.
-    """
-    if abs(len(first) - len(second)) > max_distance:
-        return max_distance + 1
-    prefix_length = len(commonprefix([first, second]))
-    first, second = first[prefix_length:], second[prefix_length:]
-    if not (first and second):
-        return len(first) + len(second)
-    if max_distance == 0:
-        return 1
-    candidates = [(first[1:], second), (first, second[1:]), (first[1:], second[1:])]
-    if first[:2] == second[1::-1]:
-        candidates.append((first[2:], second[2:]))
-    return 1 + min(edit_distance(*rest, max_distance - 1) for rest in candidates)
-
-
-def get_typo_tolerance(word: str) -> int:
-    """Return the number of typos allowed in a word: 0, then 1 from four characters, and 2 from eight."""
-    return 0 if len(word) < 4 else 1 if len(word) < 8 else 2
-
-
 def is_near_match(first: str, second: str) -> bool:
     """Return whether two words are equal, or differ by no more typos than both allow."""
-    max_typos = min(get_typo_tolerance(first), get_typo_tolerance(second))
-    return first == second or (max_typos > 0 and edit_distance(first, second, max_typos) <= max_typos)
+    max_typos = min(get_max_edit_distance(first), get_max_edit_distance(second))
+    return first == second or (max_typos > 0 and get_edit_distance(first, second, max_typos) <= max_typos)
 
 
 # Choosing the more complete of two values.

@@ -9,21 +9,14 @@ from django.db import models
 from django.db.models import Exists, OuterRef, Q
 
 from association.organisations.towns import find_town
-from association.records.names import normalize_for_search
+from association.records.querysets import SearchTextQuerySet
 from cms.core.dated import today
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
 
-class OrganisationQuerySet(models.QuerySet):
-    def matching(self, text: str | None) -> Self:
-        """Return the organisations whose name, town or FINESS number has every word, ignoring accents."""
-        queryset = self
-        for word in normalize_for_search(text or "").split():
-            queryset = queryset.filter(search_text__contains=word)
-        return queryset
-
+class OrganisationQuerySet(SearchTextQuerySet):
     def members(self, on: date | None = None) -> Self:
         """Return the organisations that are members on a date."""
         memberships = self.model._meta.get_field("memberships").related_model.objects

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Self
 from django.db import models
 from django.db.models import Exists, OuterRef, Q, Subquery
 
-from association.records.names import normalize_for_search
+from association.records.querysets import SearchTextQuerySet
 from cms.core.cleaners import canonical_email
 from cms.core.dated import active_on_q
 from cms.core.errors import BusinessRuleError
@@ -18,14 +18,7 @@ if TYPE_CHECKING:
     from association.people.models import Person
 
 
-class PersonQuerySet(models.QuerySet):
-    def matching(self, text: str | None) -> Self:
-        """Filter to rows whose names or RPPS number contain every word of the text, ignoring accents."""
-        queryset = self
-        for word in normalize_for_search(text or "").split():
-            queryset = queryset.filter(search_text__contains=word)
-        return queryset
-
+class PersonQuerySet(SearchTextQuerySet):
     def known(self, on: date | None = None) -> Self:
         """Filter to people who were recorded by a date, or who had an affiliation that started by then."""
         if on is None:

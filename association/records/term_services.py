@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Generic, TypeVar
 from django.db import transaction
 from django.db.models import Model, QuerySet
 
+from association.records.changes import apply_changes
 from association.records.terms import ConflictRules, TermConflict, find_term_conflict, get_superseded_terms
 from cms.core import audit
 from cms.core.dated import ends_after_q, has_ended, today
@@ -135,13 +136,7 @@ class TermService(Generic[TermT, ParentT]):
             BusinessRuleError: No value changes, or the corrected term breaks a rule.
         """
         row = self._lock_and_reload(row)
-        changes = {
-            name: [getattr(row, name), value] for name, value in values.items() if getattr(row, name) != value
-        }
-        if not changes:
-            raise BusinessRuleError("Rien ne change.")
-        for name, value in values.items():
-            setattr(row, name, value)
+        changes = apply_changes(row, values)
         self._validate(row, changes)
         row.save()
         self._log(row, self.correct_action, user, changes)

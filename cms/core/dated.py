@@ -10,11 +10,19 @@ from django.db import models
 from django.db.models import Q
 from django.utils import timezone
 
+from cms.core.errors import BusinessRuleError
+
 Row = TypeVar("Row", bound=models.Model, covariant=True)
 
 
 def today() -> date:
     return timezone.localdate()
+
+
+def check_not_future(day: date, subject: str = "La date") -> None:
+    """Raise BusinessRuleError if a day is after today. `subject` names the day in the French message."""
+    if day > today():
+        raise BusinessRuleError(f"{subject} ne peut pas être dans le futur.")
 
 
 def active_on_q(on: date | None = None, start: str = "start_on", end: str = "end_on") -> Q:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping
 from functools import lru_cache
+from os.path import commonprefix
 
 from cms.core.cleaners import fold_text, normalize_text
 
@@ -87,31 +88,24 @@ def get_max_edit_distance(word: str) -> int:
     return 0 if len(word) < 4 else 1 if len(word) < 8 else 2
 
 
-def get_edit_distance(word: str, other: str, max_distance: int) -> int:
-    """Count the substitutions, insertions, deletions and adjacent swaps between two words.
+def get_edit_distance(first: str, second: str, max_distance: int) -> int:
+    """Return the number of insertions, deletions, substitutions and adjacent swaps between two words.
 
-    Returns:
-        The distance (restricted Damerau-Levenshtein), or max_distance + 1 if it is greater.
+    This is the optimal string alignment distance, capped at max_distance + 1. The cap makes the time linear
+    in the length of the words instead of quadratic. Keep it small: the time is exponential in the cap.
     """
-    if abs(len(word) - len(other)) > max_distance:
+    if abs(len(first) - len(second)) > max_distance:
         return max_distance + 1
-    two_rows_up: list[int] = []
-    previous_row = list(range(len(other) + 1))
-    for row, letter in enumerate(word, 1):
-        current_row = [row]
-        for column, other_letter in enumerate(other, 1):
-            cost = min(
-                previous_row[column] + 1,
-                current_row[-1] + 1,
-                previous_row[column - 1] + (letter != other_letter),
-            )
-            if row > 1 and column > 1 and letter == other[column - 2] and word[row - 2] == other_letter:
-                cost = min(cost, two_rows_up[column - 2] + 1)
-            current_row.append(cost)
-        if min(current_row) > max_distance and min(previous_row) > max_distance:
-            return max_distance + 1
-        two_rows_up, previous_row = previous_row, current_row
-    return min(previous_row[-1], max_distance + 1)
+    prefix_length = len(commonprefix([first, second]))
+    first, second = first[prefix_length:], second[prefix_length:]
+    if not (first and second):
+        return len(first) + len(second)
+    if max_distance == 0:
+        return 1
+    candidates = [(first[1:], second), (first, second[1:]), (first[1:], second[1:])]
+    if first[:2] == second[1::-1]:
+        candidates.append((first[2:], second[2:]))
+    return 1 + min(get_edit_distance(*rest, max_distance - 1) for rest in candidates)
 
 
 def find_closest_word(word: str, candidates: Mapping[str, int]) -> str | None:

@@ -17,9 +17,9 @@ from association.finance.journal import posting
 from association.finance.journal.models import Journal, JournalLine
 from association.finance.models import MAX_AMOUNT, Invoice, Payment
 from association.finance.services.invoices import lock_invoices
-from association.finance.services.payments import cancel_payment, check_not_future, record_payment
+from association.finance.services.payments import cancel_payment, record_payment
 from cms.core import audit
-from cms.core.dated import today
+from cms.core.dated import check_not_future, today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS, euros
 

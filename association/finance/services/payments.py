@@ -16,7 +16,7 @@ from association.finance.rules import Series, Source, spread
 from association.finance.services.invoices import check_amount, check_unchanged, lock_invoices
 from association.finance.services.numbering import take_number
 from cms.core import audit
-from cms.core.dated import today
+from cms.core.dated import check_not_future, today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS
 
@@ -214,11 +214,6 @@ def cancel_payment(
     audit.record(payment, "finance.cancel", user=user, changes={"reason": [None, reason]})
     audit.record_all(Invoice.objects.filter(allocations__payment=payment), "finance.cancel", user=user)
     return payment
-
-
-def check_not_future(day: date) -> None:
-    if day > today():
-        raise BusinessRuleError("La date ne peut pas être dans le futur.")
 
 
 def check_payable(invoice: Invoice) -> None:

@@ -9,8 +9,7 @@ from association.governance.models import OfficerDetails, PrefectureDeclaration
 from association.governance.prefecture.changes import describe_subject, get_pending_changes
 from association.people.models import Person, User
 from cms.core import audit
-from cms.core.dated import today
-from cms.core.errors import BusinessRuleError
+from cms.core.dated import check_not_future
 
 
 @transaction.atomic
@@ -27,8 +26,7 @@ def record_declaration(
     Raises:
         BusinessRuleError: The day is in the future.
     """
-    if declared_on > today():
-        raise BusinessRuleError("La date de la déclaration ne peut pas être dans le futur.")
+    check_not_future(declared_on, "La date de la déclaration")
     changes = [change for change in get_pending_changes() if change.day <= declared_on]
     declaration, _ = PrefectureDeclaration.objects.select_for_update().get_or_create(
         declared_on=declared_on, defaults={"subject": describe_subject(changes)}

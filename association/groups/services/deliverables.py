@@ -10,7 +10,7 @@ from django.db import transaction
 from association.groups.models import Deliverable, WorkingGroup
 from association.groups.services.active_groups import check_row_limit, lock_active_group
 from cms.core import audit
-from cms.core.dated import today
+from cms.core.dated import check_not_future
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -57,8 +57,7 @@ def deliver(
     )
     if current.delivered_on:
         raise BusinessRuleError(f"Ce livrable est déjà livré depuis le {current.delivered_on:%d/%m/%Y}.")
-    if on > today():
-        raise BusinessRuleError("Cette date ne peut pas être dans le futur.")
+    check_not_future(on, "Cette date")
     current.delivered_on, current.link, current.is_public = on, link, is_public
     current.save(update_fields=["delivered_on", "link", "is_public", "updated_at"])
     changes: dict[str, list] = {

@@ -24,7 +24,7 @@ from association.groups.services import meetings
 from association.groups.services.active_groups import lock_group
 from association.groups.services.roles import roles
 from association.groups.services.withdrawn_invitations import withdraw_invitations
-from association.meetings.services import apply_changes
+from association.records.changes import apply_changes
 from cms.core import audit
 from cms.core.dated import has_ended
 from cms.core.errors import BusinessRuleError

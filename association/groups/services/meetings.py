@@ -20,12 +20,12 @@ from association.groups.services.meeting_emails import send_emails
 from association.groups.services.withdrawn_invitations import withdraw_invitations
 from association.meetings.emails import NotificationResult
 from association.meetings.services import (
-    apply_changes,
     get_location_errors,
     record_cancellation,
     record_reminder,
     validate_meeting,
 )
+from association.records.changes import apply_changes
 from cms.core import audit
 from cms.core.errors import BusinessRuleError, get_refusal
 

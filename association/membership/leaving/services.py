@@ -6,11 +6,11 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.utils import timezone
 
 from association.membership.leaving.models import Resignation
 from association.membership.models import Membership
 from association.membership.services import memberships
+from cms.core.dated import check_not_future
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -38,9 +38,7 @@ def record_resignation(
         BusinessRuleError: The letter is received in the future or before it was written, the resignation
             takes effect before the letter, or memberships.resign() rejects it.
     """
-    today = timezone.localdate()
-    if received_on > today:
-        raise BusinessRuleError("La date de réception ne peut pas être dans le futur.")
+    check_not_future(received_on, "La date de réception")
     if letter_date and letter_date > received_on:
         raise BusinessRuleError("La date de réception ne peut pas précéder la date de la lettre.")
     if letter_date and on < letter_date:

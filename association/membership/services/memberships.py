@@ -22,7 +22,7 @@ from association.membership.rules.lifecycle import ALLOWED_STATUSES_BY_EVENT, EN
 from association.membership.services.statuses import compute_statuses
 from association.organisations.models import Organisation, Partnership
 from cms.core import audit
-from cms.core.dated import get_last_day, has_ended
+from cms.core.dated import check_not_future, get_last_day, has_ended
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -46,7 +46,7 @@ def apply_for_membership(
             (partners are not members).
     """
     organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
-    _check_not_in_future(on)
+    check_not_future(on, "Cette date")
     ends = list(organisation.memberships.values_list("ended_on", flat=True))
     check_can_apply(organisation, on, ends, organisation.partnerships.all())
     membership = Membership.objects.create(organisation=organisation)
@@ -104,7 +104,7 @@ def sign_text(
             the future or before the version was adopted.
     """
     membership = lock_membership(membership)
-    _check_not_in_future(signed_on)
+    check_not_future(signed_on, "Cette date")
     check_no_end_date(membership)
     if signed_on < text.adopted_on:
         raise BusinessRuleError(f"Ce texte n’a été adopté que le {text.adopted_on:%d/%m/%Y}.")
@@ -206,7 +206,7 @@ def change_college(
             the date is in the future or not after the start of the current period.
     """
     membership = lock_membership(membership)
-    _check_not_in_future(on)
+    check_not_future(on, "Cette date")
     check_no_end_date(membership)
     current = _get_open_period(membership)
     if current and current.college_id == college.pk:
@@ -263,7 +263,7 @@ def _apply_event(
     """
     membership = lock_membership(membership)
     if not allow_future:
-        _check_not_in_future(on)
+        check_not_future(on, "Cette date")
     check_event_allowed(membership, kind)
     last_event = membership.events.order_by("-on", "-id").first()
     if last_event and on < last_event.on:
@@ -338,11 +338,6 @@ def check_no_end_date(membership: Membership) -> None:
         return
     verb = "est terminée depuis" if membership.ended_on <= timezone.localdate() else "se termine déjà"
     raise BusinessRuleError(f"Cette adhésion {verb} le {membership.last_day:%d/%m/%Y}.")
-
-
-def _check_not_in_future(day: date) -> None:
-    if day > timezone.localdate():
-        raise BusinessRuleError("Cette date ne peut pas être dans le futur.")
 
 
 @transaction.atomic

@@ -49,7 +49,7 @@ class ExistingPeople:
         pks = {pk for _, pk in addresses} | {cells.get("person_reference") for cells in cells_list}
         people = Person.objects.filter(pk__in=pks - {None})
         numbers = {cells["rpps"] for cells in cells_list if cells.get("rpps")}
-        names = {_get_name_key(cells) for cells in cells_list}
+        names = {get_name_key(cells) for cells in cells_list}
         people |= Person.objects.filter(rpps__in=numbers) | Person.objects.filter(name_key__in=names - {""})
         people = people.order_by("pk").prefetch_related(
             "professions", "specialties", "emails", "affiliations"
@@ -91,7 +91,7 @@ class ExistingPeople:
         namesakes = [
             person
             for person in owners
-            if person.name_key == _get_name_key(cells) and not _has_other_rpps(person, cells)
+            if person.name_key == get_name_key(cells) and not _has_other_rpps(person, cells)
         ]
         if len(namesakes) > 1:
             line_result.add_error(
@@ -107,7 +107,7 @@ class ExistingPeople:
         self, cells: dict, organisation: Organisation | None, line_result: LineResult
     ) -> Person | None:
         namesakes = [
-            person for person in self.by_name[_get_name_key(cells)] if not _has_other_rpps(person, cells)
+            person for person in self.by_name[get_name_key(cells)] if not _has_other_rpps(person, cells)
         ]
         if organisation is None:
             candidates = namesakes
@@ -164,7 +164,8 @@ class ExistingPeople:
         ]
 
 
-def _get_name_key(cells: dict) -> str:
+def get_name_key(cells: dict) -> str:
+    """Return the key under which the name of an imported line is compared with those of people."""
     return make_person_name_key(cells.get("last_name") or "", cells.get("first_name") or "")
 
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from association.custom_fields.imports import CustomFieldsFormatMixin, CustomValuesColumn
 from association.organisations.imports.organisation_matching import IDENTIFIER_FIELDS, OrganisationMatcher
-from association.people.imports.existing_people import ExistingPeople, get_people_export_rows
+from association.people.imports.existing_people import ExistingPeople, get_name_key, get_people_export_rows
 from association.people.imports.people_columns import PersonResource
 from association.people.models import Affiliation, Person, PersonEmail
 from association.people.rules.imported_affiliations import (
@@ -19,7 +19,6 @@ from association.people.rules.imported_affiliations import (
 from association.people.rules.names import (
     capitalize_name,
     is_lookalike_name,
-    make_person_name_key,
     split_full_name,
 )
 from association.people.services.people_import import PersonPlan, snapshot_related_records, write_people
@@ -360,7 +359,7 @@ class PersonReader(LineReader):
 def _get_identities(cells: dict) -> list[str]:
     """Return the keys that group lines about one new person: RPPS number, then first address with name."""
     by_rpps = [f"{RPPS_IDENTITY_PREFIX}{cells['rpps']}"] if cells.get("rpps") else []
-    return by_rpps + ([f"email:{cells['emails'][0]} {_get_name_key(cells)}"] if cells.get("emails") else [])
+    return by_rpps + ([f"email:{cells['emails'][0]} {get_name_key(cells)}"] if cells.get("emails") else [])
 
 
 def _get_conflict_keys(
@@ -369,12 +368,8 @@ def _get_conflict_keys(
     """Return the keys that two lines share if they may be about the same person."""
     return [
         *identities,
-        person.pk if person else f"{_get_name_key(cells)}/{organisation and organisation.pk}",
+        person.pk if person else f"{get_name_key(cells)}/{organisation and organisation.pk}",
     ]
-
-
-def _get_name_key(cells: dict) -> str:
-    return make_person_name_key(cells.get("last_name") or "", cells.get("first_name") or "")
 
 
 def _is_same_value(name: str, value: object, current: object, is_exact: bool = False) -> bool:

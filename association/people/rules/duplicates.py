@@ -6,7 +6,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import combinations
 
-from association.merging.rules import edit_distance, is_near_match
+from association.merging.rules import is_near_match
+from cms.core.words import get_edit_distance
 
 #: Name particles, ignored so that "de Lavaur" matches "Lavaur".
 NAME_PARTICLES = frozenset(["d", "da", "de", "del", "des", "di", "du", "el", "la", "le", "les", "van", "von"])
@@ -155,7 +156,7 @@ def compare_word_by_word(shorter: list[str], longer: list[str]) -> str | None:
         if match is None:
             return "part_of_name" if any(len(equal_word) > 2 for equal_word in equal) else None
         unmatched.remove(match)
-        typos += edit_distance(word, match, 2) if similar else 0
+        typos += get_edit_distance(word, match, 2) if similar else 0
         initials += similar is None
     if initials:
         return "initial_name" if any(len(equal_word) > 2 for equal_word in equal) else None

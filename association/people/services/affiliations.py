@@ -9,7 +9,7 @@ from django.db import transaction
 
 from association.people.models import Affiliation, Person, User
 from cms.core import audit
-from cms.core.dated import ends_after_q, has_ended, today
+from cms.core.dated import check_not_future, ends_after_q, has_ended, today
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -172,8 +172,7 @@ def confirm_affiliations(
         BusinessRuleError: The day is in the future.
     """
     on = on or today()
-    if on > today():
-        raise BusinessRuleError("La date de confirmation ne peut pas être dans le futur.")
+    check_not_future(on, "La date de confirmation")
     person = Person.objects.locked(person)
     person.affiliations.active(on).update(confirmed_on=on)
     person.profile_confirmed_on = on

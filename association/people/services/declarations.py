@@ -14,7 +14,7 @@ from association.people.models.interests import hash_declarant_email
 from association.people.rules.declarations import EXPIRY_NOTICE_PERIOD, get_declaration_expiry
 from association.people.services.email_verification import get_all_verified_addresses
 from cms.core import audit
-from cms.core.dated import today
+from cms.core.dated import check_not_future, today
 from cms.core.errors import BusinessRuleError
 from cms.mail.services import queue_email
 from cms.reminders import get_due_reminder
@@ -61,8 +61,7 @@ def declare_interests(
         )
     if not nothing_to_declare and not links:
         raise BusinessRuleError("Ajoutez au moins un lien, ou déclarez n’en avoir aucun.")
-    if on > today():
-        raise BusinessRuleError("La date de la déclaration ne peut pas être dans le futur.")
+    check_not_future(on, "La date de la déclaration")
     if any(link.get("end_on") and link["end_on"] < link["start_on"] for link in links):
         raise BusinessRuleError("La date de fin d’un lien doit être postérieure à sa date de début.")
     declarant_email = person.user.email if person.user else person.preferred_email

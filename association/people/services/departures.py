@@ -9,7 +9,7 @@ from association.people.models import Person, User
 from association.people.services.emails import notify_former_address, send_account_notice
 from association.people.services.staff import check_not_staff
 from cms.core import audit
-from cms.core.dated import today
+from cms.core.dated import check_not_future
 from cms.core.errors import BusinessRuleError
 from cms.core.modules import is_available
 
@@ -42,8 +42,7 @@ def record_departure(*, person: Person, reason: str, on: date, user: User | None
     """
     person = Person.objects.locked(person)
     person.check_not_departed()
-    if on > today():
-        raise BusinessRuleError("La date ne peut pas être dans le futur.")
+    check_not_future(on)
     check_not_staff(person.user)
     email = person.preferred_email
     offices = [

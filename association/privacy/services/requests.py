@@ -16,7 +16,7 @@ from association.privacy.services.former_identifiers import add_former_identifie
 from association.privacy.services.remaining_mentions import find_remaining_mentions, get_phone_search_terms
 from association.privacy.services.subjects import build_subject
 from cms.core import audit
-from cms.core.dated import today
+from cms.core.dated import check_not_future, today
 from cms.core.errors import BusinessRuleError
 from cms.mail.services import queue_email
 from cms.privacy.table_policies import Erasure, get_table_policies
@@ -53,8 +53,7 @@ def receive_request(*, person: Person, received_on: date, by: User) -> ErasureRe
         User.objects.select_for_update(of=("self",)).filter(pk__in=[person.user_id])
     )  # Same lock as in request_erasure().
     person = Person.objects.locked(person)
-    if received_on > today():
-        raise BusinessRuleError("La date de réception ne peut pas être dans le futur.")
+    check_not_future(received_on, "La date de réception")
     if ErasureRequest.objects.filter(person=person, state=ErasureRequest.State.WAITING).exists():
         raise BusinessRuleError("Une demande de cette personne est déjà en attente.")
     return _create_request(person=person, user=person.user, received_on=received_on, by=by)

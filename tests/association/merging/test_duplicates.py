@@ -8,12 +8,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from association.merging.rules import edit_distance, group_overlapping_periods, is_second_more_complete
+from association.merging.rules import group_overlapping_periods, is_second_more_complete
 from association.organisations.rules import duplicates as organisations
 from association.organisations.services.duplicates import build_features_from_input
 from association.people.rules import duplicates as people
 from association.people.rules.names import make_person_name_key
 from association.records.names import normalize_for_search
+from cms.core.words import get_edit_distance
 
 FIRST = ["Éva", "Jean-Marc", "Anaïs", "J.", "Thị Mai", "Zoé", "Marie-Noëlle"]
 LAST = ["Durand", "De Lavaur", "Lafforgue-Estève", "Le Goff", "D’Almeida", "Martin"]
@@ -186,8 +187,8 @@ def test_shared_siren_is_reported_as_match_reason():
 
 @given(st.text("abcd", max_size=8), st.text("abcd", max_size=8))
 def test_edit_distance_is_symmetric_and_zero_only_for_equal_words(first, second):
-    assert edit_distance(first, second, 3) == edit_distance(second, first, 3)
-    assert (edit_distance(first, second, 3) == 0) == (first == second)
+    assert get_edit_distance(first, second, 3) == get_edit_distance(second, first, 3)
+    assert (get_edit_distance(first, second, 3) == 0) == (first == second)
 
 
 @cache
@@ -205,7 +206,8 @@ def reference_edit_distance(first, second):
 def test_edit_distance_matches_definition_for_short_words():
     words = ["".join(characters) for length in range(5) for characters in product("abc", repeat=length)]
     assert all(
-        edit_distance(*pair, 2) == min(reference_edit_distance(*pair), 3) for pair in product(words, repeat=2)
+        get_edit_distance(*pair, 2) == min(reference_edit_distance(*pair), 3)
+        for pair in product(words, repeat=2)
     )
 
 

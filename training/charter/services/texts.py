@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 
 from cms.core import audit
-from cms.core.dated import today
+from cms.core.dated import check_not_future
 from cms.core.errors import BusinessRuleError
 from training.charter.models import CharterText, Commitment
 
@@ -70,8 +70,7 @@ def adopt(
         raise BusinessRuleError("Écrivez le texte et au moins un engagement avant de le faire adopter.")
     if not decision.strip():
         raise BusinessRuleError("Indiquez la décision qui adopte ce texte.")
-    if on > today():
-        raise BusinessRuleError("La date d’adoption ne peut pas être dans le futur.")
+    check_not_future(on, "La date d’adoption")
     if CharterText.objects.filter(adopted_on__gte=on).exists():
         raise BusinessRuleError("La date d’adoption doit être postérieure à celle de la version en vigueur.")
     text.adopted_on, text.decision = on, decision.strip()

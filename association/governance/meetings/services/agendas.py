@@ -21,7 +21,8 @@ from association.governance.models import (
     Resolution,
     RuleSet,
 )
-from association.meetings.services import apply_changes, validate_meeting
+from association.meetings.services import validate_meeting
+from association.records.changes import apply_changes
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:

@@ -21,7 +21,8 @@ from association.governance.meetings.services.meeting_emails import (
 )
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.models import Meeting, Presence, Proxy, VotingCode
-from association.meetings.services import apply_changes, validate_meeting
+from association.meetings.services import validate_meeting
+from association.records.changes import apply_changes
 
 if TYPE_CHECKING:
     from association.meetings.emails import NotificationResult

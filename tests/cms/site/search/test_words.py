@@ -52,12 +52,12 @@ def test_singular_and_plural_match():
 
 @given(LETTERS, LETTERS)
 def test_edit_distance_is_symmetric_and_bounded(first, other):
-    for max_distance in (0, 1, 2, 9):
+    for max_distance in (0, 1, 2, 3):
         distance = get_edit_distance(first, other, max_distance)
         assert distance == get_edit_distance(other, first, max_distance)
         assert 0 <= distance <= max_distance + 1
         assert (distance == 0) == (first == other)
-        assert distance == min(get_edit_distance(first, other, 20), max_distance + 1)
+        assert distance == min(get_edit_distance(first, other, 5), max_distance + 1)
 
 
 @given(LETTERS, st.integers(0, 8), st.sampled_from("abz"))
