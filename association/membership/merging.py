@@ -313,7 +313,7 @@ registry.register(
     MergeableModel(
         label="organisations.Organisation",
         permission="merging.merge_organisation",
-        labels=RecordLabels("organisations", "l’organisation", "cette organisation", "organisations"),
+        labels=RecordLabels("organisations", "organisations"),
         fields=MERGE_FIELDS,
         detect=find_duplicate_organisations,
         summary=get_organisation_summaries,

@@ -29,11 +29,9 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class RecordLabels:
-    """The French names of a kind of record, such as « personnes », « la personne », « cette personne »."""
+    """The French names of a kind of record, such as « personnes »."""
 
     plural: str
-    definite: str
-    demonstrative: str
     #: The URL segment, as in /admin/doublons/personnes/.
     slug: str
 

@@ -429,7 +429,7 @@ registry.register(
     MergeableModel(
         label="people.Person",
         permission="people.merge_person",
-        labels=RecordLabels("personnes", "la personne", "cette personne", "personnes"),
+        labels=RecordLabels("personnes", "personnes"),
         fields=MERGE_FIELDS,
         detect=find_duplicates,
         summary=get_person_summaries,

@@ -123,7 +123,6 @@ class SecurityEventViewSet(RecordViewSet):
     model = SecurityEvent
     icon = "lock"
     add_enabled = edit_enabled = False
-    exclude_form_fields = ["id"]
     inspect_view_class = SecurityEventInspectView
     filterset_class = SecurityEventFilterSet
     search_fields = ("last_name", "first_name", "email")

@@ -6,13 +6,10 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from cms.core.french import format_large_count, format_thousands
-from cms.imports.models import ImportBatch, ImportRow
+from cms.imports.models import ImportBatch
 
 if TYPE_CHECKING:
     from cms.imports.formats import ImportFormat
-
-
-State = ImportRow.State
 
 
 def format_line_count(number: int) -> str:

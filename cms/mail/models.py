@@ -30,10 +30,6 @@ class State(models.TextChoices):
     CANCELLED = "cancelled", "Annulé"
 
 
-#: The states in which the sender does no more work on a message.
-SETTLED_STATES = (State.ACCEPTED, State.REJECTED, State.UNCERTAIN, State.CANCELLED)
-
-
 def get_reference(record: models.Model) -> str:
     """Return the value of Message.related_record for a record, such as "billing.billingdocument:12"."""
     return f"{record._meta.label_lower}:{record.pk}"

@@ -110,7 +110,6 @@ class AlertViewSet(RecordViewSet):
     icon = "warning"
     add_enabled = edit_enabled = False
     inspect_view_class = AlertDetailView
-    form_fields = ()
     list_filter = ("cause",)
     search_fields = ("label",)
     transitions = (ExplainAlertView, ForwardAlertView)

@@ -333,7 +333,6 @@ class CollectionViewSet(RecordViewSet):
     add_view_class, inspect_view_class = OpenCollectionView, CollectionDetailView
     index_view_class = CollectionIndexView
     edit_enabled = False
-    form_fields = ()
     transitions = (CloseCollectionView, ReopenCollectionView)
     list_display = [
         "__str__",

@@ -97,7 +97,6 @@ class ExtractViewSet(RecordViewSet):
     icon = "upload"
     add_enabled = edit_enabled = False
     index_view_class, inspect_view_class = ExtractIndexView, ExtractDetailView
-    form_fields = ()
     transitions = (WithdrawExtractView,)
     list_display = [
         "__str__",

@@ -9,6 +9,7 @@ from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.sending.models import Campaign, RateLimit, TrackedLink
 from newsletter.sending.services.preparing import prepare_campaign
 from newsletter.sending.tracked_links import store_links
+from tests.newsletter.footer_tokens import make_recipient_token
 
 
 def build(canary):
@@ -38,7 +39,7 @@ def build(canary):
 
 
 def reader_token():
-    return links.make_recipient_token(Contact.objects.get(), Newsletter.objects.get())
+    return make_recipient_token(Contact.objects.get(), Newsletter.objects.get())
 
 
 URL_PARAMETERS = {

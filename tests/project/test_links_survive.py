@@ -32,6 +32,7 @@ from newsletter.issues.models import Newsletter
 from tests import factories
 from tests.association.groups.doing import make_minutes_link
 from tests.cms.backoffice.forms import shown
+from tests.newsletter.footer_tokens import make_recipient_token
 from tests.project import (
     care_world,
     governance_world,
@@ -98,11 +99,11 @@ def get_sent_links():
         "sentinel_answer": (observatory_world.token(), observatory_world.sentinel().person),
         "acknowledgement_link": (steering_world.token(), get_first_row("steering.Acknowledgement").person),
         "newsletter_preferences": (
-            newsletter_links.make_recipient_token(representative_person, newsletter),
+            make_recipient_token(representative_person, newsletter),
             representative_person,
         ),
         "newsletter_unsubscribe": (
-            newsletter_links.make_recipient_token(representative_person, newsletter),
+            make_recipient_token(representative_person, newsletter),
             representative_person,
         ),
         # These links are tied to an e-mail address, not to a person record.

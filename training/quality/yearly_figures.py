@@ -21,7 +21,6 @@ from training.quality import rules
 from training.registration.models import AttendanceMark, Certificate, Registration
 from training.registration.rules.lifecycle import State
 
-ZERO = Decimal(0)
 #: The revenue line for each kind of funder. Other kinds go on the last line, OTHERS.
 REVENUE_SOURCE_BY_FUNDER_KIND = {
     Funder.Kind.PUBLIC.label: rules.RevenueSource.PUBLIC,

@@ -81,7 +81,6 @@ class ProfileView(ProfileViewMixin, TemplateView):
         return super().get_context_data(**kwargs) | {
             "sign_in_addresses": set(email_verification.get_allauth_verified_addresses(self.request.user)),
             "emails": person.emails.all(),
-            "email_form": EmailForm(),
             "running": [affiliation for affiliation in person_affiliations if not has_ended(affiliation)],
             "past": [affiliation for affiliation in person_affiliations if has_ended(affiliation)],
             "to_confirm": is_confirmation_due(person),

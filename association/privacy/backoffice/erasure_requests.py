@@ -333,9 +333,6 @@ class RecordErasureRequestView(ActionView):
         "La personne en est prévenue par e-mail, si une adresse est enregistrée.",
     ]
 
-    def get_page_subtitle(self):
-        return ""
-
     def perform(self, data):
         return requests.receive_request(by=self.request.user, **data)
 
@@ -355,7 +352,6 @@ class RequestViewSet(RecordViewSet):
     model = ErasureRequest
     icon = "bin"
     add_enabled = edit_enabled = False
-    exclude_form_fields = ["id"]
     index_view_class = RequestIndexView
     inspect_view_class = RequestInspectView
     transitions = (ErasePersonView, RefuseErasureView, ClearHistoriesView)

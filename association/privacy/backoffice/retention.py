@@ -100,9 +100,6 @@ class PurgeNowView(ReauthenticationRequiredMixin, ActionView):
             raise PermissionDenied
         return super().dispatch(request, *args, **kwargs)
 
-    def get_page_subtitle(self):
-        return ""
-
     def get_consequences(self):
         counts = [(expired, number) for expired in get_expired_rows() if (number := expired.row_count)]
         if not counts:
@@ -141,7 +138,6 @@ class PurgeViewSet(RecordViewSet):
     model = Purge
     icon = "history"
     add_enabled = edit_enabled = False
-    exclude_form_fields = ["id"]
     inspect_view_class = PurgeInspectView
     select_related = ("ran_by",)
     list_display = [

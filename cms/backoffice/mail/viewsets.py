@@ -152,7 +152,6 @@ class MessageViewSet(RecordViewSet):
     model = Message
     icon = "mail"
     add_enabled = edit_enabled = False
-    exclude_form_fields = ["id"]
     inspect_view_class = MessageInspectView
     filterset_class = MessageFilterSet
     search_fields = ("address", "subject")

@@ -122,7 +122,6 @@ class TrashViewSet(RecordViewSet):
     url_prefix = "corbeille"
     icon = "bin"
     add_enabled = edit_enabled = False
-    exclude_form_fields = ["id"]
     search_fields = ("title",)
     ordering = ("-deleted_at",)
     transitions = (RestoreView, DeletePermanentlyView)

@@ -74,7 +74,3 @@ class Drug(models.Model):
     def initial(self) -> str:
         """The first letter of the name, in upper case and without accent."""
         return self.search_text[:1].upper()
-
-    @property
-    def brands(self) -> list[str]:
-        return [brand.strip() for brand in self.brand_names.split(",") if brand.strip()]

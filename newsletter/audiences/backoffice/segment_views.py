@@ -51,7 +51,6 @@ class SegmentFormView(PermissionCheckedMixin, WagtailAdminTemplateMixin, View):
     template_name = "newsletter/audiences/backoffice/segment.html"
     page_title = "Segment"
     header_icon = "group"
-    _show_breadcrumbs = True
 
     @cached_property
     def segment(self):

@@ -34,13 +34,6 @@ TOKEN_PLACEHOLDER = "ANY"  # noqa: S105
 CONFIRMATION_TIMEOUT = timedelta(days=3)
 
 
-def make_recipient_token(subscriber: Person | Contact, newsletter: Newsletter) -> str:
-    """Return the footer token of a person or a contact for one newsletter."""
-    if isinstance(subscriber, Person):
-        return sign_recipient_token("p", subscriber.pk, newsletter.pk, subscriber.preferred_email or "")
-    return sign_recipient_token("c", subscriber.pk, newsletter.pk, subscriber.address)
-
-
 def sign_recipient_token(kind: Literal["p", "c"], recipient_id: int, newsletter_id: int, address: str) -> str:
     """Return the token for the footer links and the List-Unsubscribe header, from IDs.
 

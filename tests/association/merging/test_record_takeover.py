@@ -18,6 +18,7 @@ from cms.mail.services import queue_raw_email
 from newsletter.audiences.services import links as newsletter_links
 from newsletter.issues.models import Newsletter
 from tests import factories
+from tests.newsletter.footer_tokens import make_recipient_token
 from tests.training import making
 from tests.training.conftest import site as site
 from tests.training.registration.conftest import course as course
@@ -158,7 +159,7 @@ def test_footer_link_sent_to_unverified_email_gives_no_access():
     second, fake = (factories.person(first_name="Éva", last_name="Durand") for _ in range(2))
     add_email(person=second, address="eva@libre.invalid")
     add_email(person=fake, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING)
-    tokens = [newsletter_links.make_recipient_token(person, newsletter) for person in (second, fake)]
+    tokens = [make_recipient_token(person, newsletter) for person in (second, fake)]
     for other in (second, fake):
         merge(model="people.Person", survivor_id=real.pk, absorbed_id=other.pk, user=None)
     assert [newsletter_links.load_recipient_token(token) for token in tokens] == [(real, newsletter), None]

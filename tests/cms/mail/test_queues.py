@@ -14,7 +14,7 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, rule, run_sta
 from cms.core.errors import BusinessRuleError
 from cms.mail import services
 from cms.mail.message_queue import message_queue
-from cms.mail.models import SETTLED_STATES, Message, State
+from cms.mail.models import Message, State
 from cms.mail.rules import (
     MAX_ATTEMPTS,
     RETRY_DELAYS,
@@ -25,6 +25,8 @@ from cms.mail.rules import (
 )
 from cms.mail.services import queue_raw_email
 from tests.examples import few_examples
+
+SETTLED_STATES = (State.ACCEPTED, State.REJECTED, State.UNCERTAIN, State.CANCELLED)
 
 CODES = st.sampled_from([None, 421, 450, 452, 550, 554])
 

@@ -7,7 +7,6 @@ from django.urls import reverse
 from association.people.models import PersonEmail, Profession, Specialty
 from association.people.services.consents import record_consent
 from newsletter.audiences.models import Contact, Segment, SubscriptionPreference
-from newsletter.audiences.services import links
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.recipients import get_recipients
 from newsletter.audiences.services.subscribing import confirm_subscription
@@ -15,6 +14,7 @@ from newsletter.audiences.services.suppression_list import suppress
 from newsletter.issues.models import Newsletter
 from tests import factories
 from tests.cms.mail.reading import link_in, mailed
+from tests.newsletter.footer_tokens import make_recipient_token
 
 pytestmark = pytest.mark.django_db
 
@@ -216,7 +216,7 @@ def test_recipient_query_count_is_bounded(newsletter, segment, doctor, django_as
 
 
 def test_link_scanner_does_not_unsubscribe(client, newsletter, doctor):
-    token = links.make_recipient_token(somebody(doctor), newsletter)
+    token = make_recipient_token(somebody(doctor), newsletter)
     for name in ("newsletter_unsubscribe", "newsletter_preferences"):
         assert client.get(reverse(name, args=[token])).status_code == 200
     assert not SubscriptionPreference.objects.exists()
@@ -226,7 +226,7 @@ def test_link_scanner_does_not_unsubscribe(client, newsletter, doctor):
 def test_one_click_unsubscribe_works_without_cookies(newsletter, doctor, kind):
     person = somebody(doctor)
     client = Client(enforce_csrf_checks=True)
-    url = reverse("newsletter_unsubscribe", args=[links.make_recipient_token(person, newsletter)])
+    url = reverse("newsletter_unsubscribe", args=[make_recipient_token(person, newsletter)])
     data = {"List-Unsubscribe": "One-Click"}
     if kind == "urlencoded":
         response = client.post(
@@ -302,7 +302,7 @@ def test_unsubscribing_from_one_newsletter_subscribes_to_no_other(client, newsle
 
 def test_visitor_outside_segments_can_subscribe(client, newsletter):
     reader = Contact.objects.create(address="lea@exemple.invalid", kind="reader", source="Site")
-    page = reverse("newsletter_preferences", args=[links.make_recipient_token(reader, newsletter)])
+    page = reverse("newsletter_preferences", args=[make_recipient_token(reader, newsletter)])
     assert "checked" not in client.get(page).text
     client.post(page, {"newsletters": [newsletter.pk]})
     assert of(newsletter) == {"lea@exemple.invalid": "oui"}

@@ -10,6 +10,7 @@ from newsletter.audiences.services import links
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.recipients import UNCONFIRMED_IDENTITY_REASON, get_recipients
 from tests import factories
+from tests.newsletter.footer_tokens import make_recipient_token
 
 pytestmark = pytest.mark.django_db
 
@@ -59,7 +60,7 @@ def tick_again(subscriber, newsletter):
 def test_rechecking_lifts_opt_out_without_subscribing(client, site, closed):
     person = factories.person(email="eva@chu.invalid")
     segment = naming("organisation", factories.affiliation(person).organisation)
-    link = reverse("newsletter_preferences", args=[links.make_recipient_token(person, closed)])
+    link = reverse("newsletter_preferences", args=[make_recipient_token(person, closed)])
     client.post(link)
     client.post(link, {"newsletters": [closed.pk]})
     assert SubscriptionPreference.objects.first().is_subscribed
@@ -92,7 +93,7 @@ def test_link_sent_to_unverified_address_expires_after_merge(newsletter):
     PersonEmail.objects.create(
         person=unverified, address="autre@chu.invalid", source=PersonEmail.FROM_TRAINING
     )
-    token = links.make_recipient_token(unverified, newsletter)
+    token = make_recipient_token(unverified, newsletter)
     assert links.load_recipient_token(token) == (unverified, newsletter)
     merge(model="people.Person", survivor_id=unverified.pk, absorbed_id=verified.pk, user=None)
     assert links.load_recipient_token(token) is None
@@ -100,7 +101,7 @@ def test_link_sent_to_unverified_address_expires_after_merge(newsletter):
 
 def test_contact_link_expires_when_address_changes(newsletter):
     contact = Contact.objects.create(address="moi@reseau.invalid", source="Congrès")
-    token = links.make_recipient_token(contact, newsletter)
+    token = make_recipient_token(contact, newsletter)
     assert links.load_recipient_token(token) == (contact, newsletter)
     Contact.objects.update(address="jeanne@exemple.invalid")
     assert (

@@ -17,7 +17,7 @@ from cms.backoffice.imports.views.base import (
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_thousands
 from cms.imports.cell_forms import RowCorrectionForm
-from cms.imports.file_validation import MAX_COLUMNS, MAX_ROWS
+from cms.imports.file_validation import MAX_ROWS
 from cms.imports.formats import ImportFormat, all_formats, find_format, get_allowed_formats
 from cms.imports.models import ImportBatch, ImportRow
 from cms.imports.preview import Preview
@@ -98,7 +98,6 @@ class UploadView(FormatMixin, ImportPageMixin, TemplateView):
                 if other.model is self.format.model and other is not self.format
             ],
             "max_rows": format_thousands(MAX_ROWS),
-            "max_columns": MAX_COLUMNS,
         }
 
 
