@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING, Any
 from django import forms
 from django.db import transaction
 from django.http import HttpResponse
-from django.urls import reverse
 from wagtail.admin import messages
 
 from cms.backoffice import module_effects
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.transitions import ActionView
 from cms.core import audit, modules
 from cms.core.errors import BusinessRuleError
@@ -68,19 +68,16 @@ class ModulesForm(forms.Form):
         ]
 
 
-class ModulesView(ActionView):
+class ModulesView(TopLevelPageMixin, ActionView):
     model = ModuleSwitch
     permission_required = "change"
     form_class = ModulesForm
     template_name = "cms/backoffice/modules.html"
-    label = "Modules"
+    label = page_title = "Modules"
     button_label = "Enregistrer"
     icon = "cogs"
     success_message = "Les modules sont enregistrés."
     index_url_name = "modules"
-
-    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
-        return [*self.breadcrumbs_items, {"url": reverse("modules"), "label": "Modules"}]
 
     def form_valid(self, form: forms.Form) -> HttpResponse:
         """Ask for a confirmation first if something in progress would stop."""

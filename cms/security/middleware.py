@@ -129,21 +129,18 @@ class RedirectMiddleware(MiddlewareMixin):
         return response
 
 
-class MaintenanceMiddleware:
+class MaintenanceMiddleware(MiddlewareMixin):
     """Answer 503 to every URL except /health/ and static files when MAINTENANCE is set."""
 
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
-        self.get_response = get_response
-
-    def __call__(self, request: HttpRequest) -> HttpResponseBase:
+    def process_request(self, request: HttpRequest) -> HttpResponseBase | None:
         if settings.MAINTENANCE and request.path != "/health/":
             response = render(request, "503.html", status=503)
             response["Retry-After"] = "600"
             return response
-        return self.get_response(request)
+        return None
 
 
-class PersonalPagesMiddleware:
+class PersonalPagesMiddleware(MiddlewareMixin):
     """Add privacy headers, and by default forbid caching a response to a session (ASVS 14.3.2).
 
     When the URL contains a secret token, the Referer header is reduced to the origin, so that the token
@@ -151,11 +148,7 @@ class PersonalPagesMiddleware:
     CSRF check needs.
     """
 
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
-        self.get_response = get_response
-
-    def __call__(self, request: HttpRequest) -> HttpResponseBase:
-        response = self.get_response(request)
+    def process_response(self, request: HttpRequest, response: HttpResponseBase) -> HttpResponseBase:
         response["Permissions-Policy"] = "camera=(), geolocation=(), microphone=(), payment=(), usb=()"
         if is_token_path(request.path):
             response["Referrer-Policy"] = "strict-origin"

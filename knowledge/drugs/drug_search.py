@@ -78,10 +78,6 @@ class DrugSearch:
         return self._facets.selected.get(PUBLIC, "")
 
     @property
-    def is_empty(self):
-        return not (self.text or self._facets.selected)
-
-    @property
     def is_filtered(self):
         return bool(self._facets.selected)
 

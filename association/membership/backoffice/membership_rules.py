@@ -12,6 +12,7 @@ from association.membership.models import MembershipRules
 from association.membership.rules.founding_texts import TextKind, get_missing_requirements
 from association.membership.rules.lifecycle import Status
 from association.membership.services import membership_rules as services
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.transitions import ActionView
 from cms.core.french import format_count, format_list
 
@@ -30,7 +31,7 @@ class MembershipRulesForm(forms.ModelForm):
         fields = ["required_texts"]
 
 
-class MembershipRulesView(ActionView):
+class MembershipRulesView(TopLevelPageMixin, ActionView):
     """The form for the membership rules.
 
     A change that affects no membership is saved at once. Otherwise the page lists the organisations that
@@ -48,9 +49,6 @@ class MembershipRulesView(ActionView):
 
     def get_initial(self):
         return {"required_texts": MembershipRules.current().required_texts}
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": "", "label": self.label}]
 
     def get_back_url(self):
         return self.request.path

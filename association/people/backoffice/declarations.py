@@ -16,7 +16,7 @@ from django.utils import timezone
 from django.utils.html import format_html
 from django.views.generic import FormView, TemplateView, View
 from django.views.generic.detail import SingleObjectMixin
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.people.backoffice.actions import PersonActionView
 from association.people.interest_link_forms import (
@@ -34,6 +34,7 @@ from association.people.services.declarations import (
     filter_by_declaration_status,
     log_declaration_access,
 )
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.display import Tone, status_tag
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
@@ -75,18 +76,11 @@ def render_declaration_link(declaration: InterestDeclaration, user: User) -> str
     )
 
 
-class DeclarationViewMixin(PermissionCheckedMixin, WagtailAdminTemplateMixin):
+class DeclarationViewMixin(PermissionCheckedMixin, TopLevelPageMixin):
     model = InterestDeclaration
     permission_required = "view"
     header_icon = "doc-full-inverse"
     page_title = "Déclarations d’intérêts"
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, *self.get_extra_breadcrumbs()]
-
-    def get_extra_breadcrumbs(self) -> list[dict[str, str]]:
-        """Return the breadcrumbs that follow the home page."""
-        return [{"url": "", "label": self.page_title}]
 
 
 class DeclarationListView(DeclarationViewMixin, TemplateView):
@@ -221,9 +215,9 @@ class ReadDeclarationView(DeclarationViewMixin, SingleObjectMixin, FormView):
             "reading": kwargs.get("reading"),
         }
 
-    def get_extra_breadcrumbs(self):
+    def get_breadcrumbs_items(self):
         list_breadcrumb = {"url": reverse("declarations"), "label": DeclarationViewMixin.page_title}
-        return [list_breadcrumb, {"url": "", "label": str(self.object.person)}]
+        return [*self.breadcrumbs_items, list_breadcrumb, {"url": "", "label": str(self.object.person)}]
 
 
 class SignedDeclarationForm(forms.Form):

@@ -90,6 +90,7 @@ class ProfileView(ProfileViewMixin, TemplateView):
 class ProfileFormView(ProfileViewMixin, FormView):
     """A form view whose perform() calls a service. A BusinessRuleError is shown as a form error."""
 
+    template_name = "association/people/espace/form.html"
     success_message = "Vos modifications sont enregistrées."
 
     @locks_own_person
@@ -108,7 +109,6 @@ class ProfileFormView(ProfileViewMixin, FormView):
 
 class EditProfileView(ProfileFormView):
     title = "Modifier mon profil"
-    template_name = "association/people/espace/form.html"
     form_class = ProfileForm
 
     def get_form_kwargs(self):
@@ -129,7 +129,6 @@ class ConfirmProfileView(ProfileViewMixin, View):
 @method_decorator(reauthentication_required, name="dispatch")
 class AddEmailView(ProfileFormView):
     title = "Ajouter une adresse"
-    template_name = "association/people/espace/form.html"
     form_class = EmailForm
     success_message = "Pour confirmer cette adresse, ouvrez le lien envoyé par e-mail."
 
@@ -194,7 +193,6 @@ class FindOrganisationView(ProfileViewMixin, TemplateView):
 
 class BeginAffiliationView(ProfileFormView):
     title = "Ajouter un lieu d’exercice"
-    template_name = "association/people/espace/form.html"
     form_class = BeginAffiliationForm
     success_message = "Le lieu d’exercice est ajouté."
 
@@ -221,7 +219,6 @@ class BeginAffiliationView(ProfileFormView):
 
 class EndAffiliationView(ProfileFormView):
     title = "Je n’y travaille plus"
-    template_name = "association/people/espace/form.html"
     form_class = EndAffiliationForm
     success_message = "La date de fin est enregistrée."
 

@@ -36,6 +36,8 @@ class RecordFormMixin(ViewSetMixin):
     object: Model
     inspect_url_name: str | None = None
     error_message = "Corrigez les erreurs avant d’enregistrer."
+    submit_button_label = "Enregistrer"
+    submit_button_active_label = "Enregistrement…"
 
     def get_success_url(self) -> str:
         return reverse(self.inspect_url_name, args=[quote(self.object.pk)])
@@ -50,8 +52,6 @@ class RecordFormMixin(ViewSetMixin):
 class RecordCreateView(RecordFormMixin, generic.CreateView):  # type: ignore[misc]
     page_title = "Ajouter"
     success_message = "Ajout enregistré : « %(object)s »."
-    submit_button_label = "Enregistrer"
-    submit_button_active_label = "Enregistrement…"
 
     def get_success_buttons(self) -> list[tuple[str, str, bool]]:
         """Offer to add another record with the same query string, and so under the same parent."""
@@ -89,8 +89,6 @@ class RecordEditView(RecordFormMixin, generic.EditView):  # type: ignore[misc]
 
     page_title = "Modifier"
     success_message = "Modifications enregistrées : « %(object)s »."
-    submit_button_label = "Enregistrer"
-    submit_button_active_label = "Enregistrement…"
     delete_item_label = "Supprimer"
 
     @transaction.atomic

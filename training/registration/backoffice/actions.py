@@ -48,6 +48,7 @@ class RegistrationTransitionView(TransitionView):
     """The base view for a state transition, which also shows how the person will be notified."""
 
     service_argument = "registration"
+    allows_bulk = True
 
     def get_consequences(self):
         person = self.object.person
@@ -61,7 +62,6 @@ class ApproveRegistrationView(RegistrationTransitionView):
     slug, label, icon = "valider", "Valider", "check"
     guard = staticmethod(registering.check_can_approve)
     is_primary = True
-    allows_bulk = True
 
     def get_consequences(self):
         is_full = self.object.session.places_left == 0
@@ -106,7 +106,6 @@ class GiveSeatView(RegistrationTransitionView):
     form_class = GiveSeatForm
     guard = staticmethod(registering.check_can_place)
     service = staticmethod(registering.place)
-    allows_bulk = True
     success_message = "la place est attribuée."
     consequences = ["La personne passe avant les autres de la liste d’attente."]
 
@@ -116,7 +115,6 @@ class RefuseRegistrationView(RegistrationTransitionView):
     guard = staticmethod(partial(check_transition_allowed, transition=RegistrationTransition.REFUSE))
     service = staticmethod(registering.refuse)
     is_destructive = True
-    allows_bulk = True
     success_message = "la demande est refusée."
     consequences = ["La demande ne sera pas retenue. La personne pourra écrire au contact de la formation."]
 
@@ -134,7 +132,6 @@ class CancelRegistrationView(RegistrationTransitionView):
     slug, label, icon = "annuler", "Annuler l’inscription", "bin"
     guard = staticmethod(partial(check_transition_allowed, transition=RegistrationTransition.CANCEL))
     is_destructive = True
-    allows_bulk = True
     success_message = "l’inscription est annulée."
 
     def get_form_class(self):

@@ -5,6 +5,7 @@ from django.contrib.auth import get_user_model
 from django.urls import reverse
 from wagtail import hooks
 
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.roles import Role
 from cms.backoffice.transitions import ActionView
 from cms.core.french import format_list
@@ -20,7 +21,7 @@ class PublishingRulesForm(forms.Form):
     )
 
 
-class PublishingRulesView(ActionView):
+class PublishingRulesView(TopLevelPageMixin, ActionView):
     model = PublishingRules
     label, page_title = "Définir les droits de publication", "Droits de publication"
     header_icon = "check"
@@ -47,9 +48,6 @@ class PublishingRulesView(ActionView):
 
     def perform(self, data):
         return set_publishing_rules(user=self.request.user, **data)
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]
 
     def get_back_url(self):
         return reverse("wagtailadmin_home")
