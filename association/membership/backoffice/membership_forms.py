@@ -115,16 +115,16 @@ class ResignationForm(EndMembershipForm):
 class MergerForm(EndMembershipForm):
     field_order = ["into", "on", "unpaid_dues", "close", "reason"]
 
-    into = forms.ModelChoiceField(label="Organisation absorbante", queryset=Organisation.objects.all())
+    into = forms.ModelChoiceField(
+        label="Organisation absorbante",
+        queryset=Organisation.objects.all(),
+        widget=organisation_chooser.widget_class,
+    )
     close = forms.BooleanField(
         label="Fermer l’organisation absorbée dès le lendemain",
         required=False,
         help_text="Ses RCP et ses offres de soins quittent alors les annuaires. Ses sites y restent.",
     )
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["into"].widget = organisation_chooser.widget_class()
 
 
 class DirectorForm(forms.Form):

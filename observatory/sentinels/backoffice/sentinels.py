@@ -25,16 +25,15 @@ from observatory.sentinels.coverage import get_organisations_without_sentinel
 
 
 class AppointSentinelForm(forms.Form):
-    organisation = forms.ModelChoiceField(Organisation.objects.all(), label="Structure")
-    person = forms.ModelChoiceField(Person.objects.all(), label="Personne")
+    organisation = forms.ModelChoiceField(
+        Organisation.objects.all(), label="Structure", widget=organisation_chooser.widget_class
+    )
+    person = forms.ModelChoiceField(
+        Person.objects.all(), label="Personne", widget=person_chooser.widget_class
+    )
     role = forms.ChoiceField(
         label="Rôle", choices=Sentinel.Role, initial=Sentinel.Role.CORRESPONDENT, widget=forms.RadioSelect
     )
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["organisation"].widget = organisation_chooser.widget_class()
-        self.fields["person"].widget = person_chooser.widget_class()
 
 
 class AppointSentinelView(ActionView):

@@ -28,7 +28,10 @@ class SettleNeedForm(forms.Form):
         widget=forms.RadioSelect,
     )
     course = forms.ModelChoiceField(
-        label="Formation proposée", queryset=Course.objects.training(), required=False
+        label="Formation proposée",
+        queryset=Course.objects.training(),
+        required=False,
+        widget=course_chooser.widget_class,
     )
     answer = forms.CharField(
         label="Réponse",
@@ -37,10 +40,6 @@ class SettleNeedForm(forms.Form):
         widget=forms.Textarea(attrs={"rows": 3}),
         help_text="Visible par la personne dans son espace.",
     )
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["course"].widget = course_chooser.widget_class()
 
 
 class SettleNeedView(TransitionView):

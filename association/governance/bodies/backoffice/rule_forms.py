@@ -314,14 +314,10 @@ class DraftRuleSetForm(RuleForm):
 class CreateDraftForm(forms.Form):
     body = forms.ModelChoiceField(
         label="Instance",
-        queryset=Body.objects.all(),
+        queryset=Body.objects.in_use().without_draft_rules(),
         empty_label="Choisir une instance",
         help_text="Les instances qui ont déjà une version en préparation ne sont pas proposées.",
     )
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["body"].queryset = Body.objects.in_use().without_draft_rules()
 
 
 class AdoptRuleSetForm(forms.Form):

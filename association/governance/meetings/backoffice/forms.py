@@ -34,12 +34,8 @@ class MeetingForm(MeetingScheduleForm):
 
 class PlanMeetingForm(MeetingForm):
     body = forms.ModelChoiceField(
-        label="Instance", queryset=Body.objects.none(), empty_label="Choisir une instance"
+        label="Instance", queryset=Body.objects.in_use(), empty_label="Choisir une instance"
     )
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["body"].queryset = Body.objects.in_use()
 
 
 class RescheduleForm(MeetingScheduleForm):
