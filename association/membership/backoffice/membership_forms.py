@@ -184,13 +184,14 @@ class CollegeForm(OptionalDecisionForm, EffectiveDateForm):
 
 
 class ApplicationForm(forms.Form):
-    organisation = forms.ModelChoiceField(label="Organisation", queryset=Organisation.objects.all())
+    organisation = forms.ModelChoiceField(
+        label="Organisation", queryset=Organisation.objects.all(), widget=organisation_chooser.widget_class
+    )
     college = forms.ModelChoiceField(label="Collège demandé", queryset=College.objects.filter(in_use=True))
     on = DatePickerField("Candidature reçue le", initial=timezone.localdate)
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["organisation"].widget = organisation_chooser.widget_class()
         self.fields["organisation"].help_text = format_html(
             'Si elle n’est pas dans la liste, <a href="{}">créez d’abord sa fiche</a>.',
             reverse("organisation:add"),

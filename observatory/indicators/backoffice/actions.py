@@ -119,6 +119,7 @@ class IndicatorValueForm(forms.Form):
         label="Structure",
         required=False,
         help_text="Laissez vide pour toute la région.",
+        widget=organisation_chooser.widget_class,
     )
     status = forms.ChoiceField(
         label="Statut",
@@ -133,7 +134,6 @@ class IndicatorValueForm(forms.Form):
     def __init__(self, *args, indicator, **kwargs):
         super().__init__(*args, **kwargs)
         self.indicator = indicator
-        self.fields["organisation"].widget = organisation_chooser.widget_class()
         first, second = value_fields.make_value_fields(indicator, get_reporting_year())
         self.fields |= {"first": first} | ({"second": second} if second else {})
         self.order_fields(["year", "quarter", "organisation", "first", "second"])

@@ -71,10 +71,7 @@ class FundingLineForm(forms.ModelForm):
             "funder", "category", "in_kind", "amount", "purpose", "given_on", "agreement", "agreed_on",
             "ends_on", "status", "filed_on", "filing",
         ]  # fmt: skip
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["funder"].widget = funder_chooser.widget_class()
+        widgets = {"funder": funder_chooser.widget_class}
 
 
 class ExamineInterestsForm(forms.Form):

@@ -27,13 +27,13 @@ class AcceptApplicationForm(forms.Form):
         queryset=Organisation.objects.all(),
         required=False,
         help_text="Laissez vide pour créer une fiche à partir des informations saisies.",
+        widget=organisation_chooser.widget_class,
     )
     college = forms.ModelChoiceField(label="Collège", queryset=College.objects.filter(in_use=True))
     on = DatePickerField("Candidature du")
 
     def __init__(self, *args, application, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["organisation"].widget = organisation_chooser.widget_class()
         for role, label in (("holder", "Représentant"), ("deputy", "Suppléant")):
             name = getattr(application, f"{role}_name")
             if name:
