@@ -64,7 +64,6 @@ class BaseConsolePageView(ConsoleMixin, WagtailAdminTemplateMixin, TemplateView)
     """The base view of a console page in the back office layout."""
 
     header_icon = "clipboard-list"
-    page_title = ""
 
     def get_page_subtitle(self):
         return str(self.meeting)

@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.views.generic import TemplateView
 from wagtail.admin import messages
 
+from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.imports.views.base import (
     BatchMixin,
     FormatMixin,
@@ -28,7 +29,7 @@ from cms.imports.undo import ImportUndoBlockedError
 from cms.imports.uploads import correct_row, receive_file
 
 
-class HistoryView(ImportsMixin, ImportPageMixin, TemplateView):
+class HistoryView(ImportsMixin, TopLevelPageMixin, ImportPageMixin, TemplateView):
     """The list of past imports in the formats that the user can use, with links to start a new one.
 
     An import whose format was removed is listed for its author.
@@ -36,9 +37,6 @@ class HistoryView(ImportsMixin, ImportPageMixin, TemplateView):
 
     page_title = "Imports"
     template_name = "cms/backoffice/imports/index.html"
-
-    def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": "", "label": "Imports"}]
 
     def get_context_data(self, **kwargs):
         is_removed = ~Q(format__in=[import_format.name for import_format in all_formats()])
@@ -63,10 +61,8 @@ class HistoryView(ImportsMixin, ImportPageMixin, TemplateView):
 
 
 class UploadView(FormatMixin, ImportPageMixin, TemplateView):
+    page_title = "Nouvel import"
     template_name = "cms/backoffice/imports/upload.html"
-
-    def get_page_title(self):
-        return "Nouvel import"
 
     def get_extra_breadcrumbs(self):
         return [{"url": "", "label": self.format.label}]
