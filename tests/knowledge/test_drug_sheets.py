@@ -16,6 +16,7 @@ from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from cms.site.pages.models import StandardPage
 from knowledge.drugs.cis_codes import parse_cis_codes
+from knowledge.drugs.forms import PUBLICATION_CHECK_FIELDS
 from knowledge.models import Drug, DrugIndexPage, DrugSheetPage
 from knowledge.search import get_document_metadata
 from tests.cms.documents import reading
@@ -304,3 +305,9 @@ def test_search_leaves_out_the_file_of_a_sheet_that_has_its_own_text(index):
     sheet(index, drug(), pdf=copy)
     sheet(index, drug("Autre"), sections=[], pdf=whole)
     assert [pk for pk, row in get_document_metadata([copy.pk, whole.pk]).items() if row.has_page] == [copy.pk]
+
+
+def test_editor_shows_what_publication_requires_on_its_first_tab():
+    content, promotion = DrugSheetPage.get_edit_handler().children[:2]
+    assert set(PUBLICATION_CHECK_FIELDS) <= set(content.get_form_options()["fields"])
+    assert "review_due" not in promotion.get_form_options()["fields"]

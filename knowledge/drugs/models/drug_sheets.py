@@ -126,7 +126,11 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
         ),
         "summary",
         MultiFieldPanel(
-            [FieldRowPanel(["version", "validated_on"]), FieldRowPanel(["validator", "issued_on"])],
+            [
+                FieldRowPanel(["version", "validated_on"]),
+                FieldRowPanel(["validator", "issued_on"]),
+                FieldPanel("review_due", heading="À réviser avant le"),
+            ],
             heading="Validation",
         ),
         "sections",
@@ -138,6 +142,10 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
             help_text="Seulement pour une fiche sans rubriques. Sinon, le PDF est fabriqué à partir de la "
             "page, et ce fichier est signalé comme une copie qui peut être plus ancienne.",
         ),
+    ]
+    promote_panels = [
+        MultiFieldPanel(["audience", "owner"], heading="Public et suivi"),
+        *ThemedPage.promote_panels[1:],
     ]
     search_fields = [
         *ThemedPage.search_fields,
