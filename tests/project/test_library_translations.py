@@ -2,7 +2,7 @@
 
 import re
 
-from django.utils.translation import trans_real
+from django.utils.translation import gettext, trans_real
 
 #: Matches forms such as « créé(e) » or « le/la », which offer the reader two alternatives.
 CHOICE = re.compile(r"\w\((?:e|te|tte|ne|es|elle|la|le)\)|\b\w+/(?:la|elle|cette)\b")
@@ -17,3 +17,8 @@ def test_no_translation_offers_alternative_word_forms():
         if isinstance(translation, str) and CHOICE.search(translation)
     }
     assert not offending, "Say them otherwise in locale/fr/LC_MESSAGES/django.po"
+
+
+def test_saved_settings_are_announced_without_an_adjective_that_must_agree():
+    message = gettext("%(setting_type)s updated.") % {"setting_type": "Identité du réseau"}
+    assert message.endswith("les modifications sont enregistrées.")
