@@ -14,6 +14,4 @@ class Command(BaseCommand):
         if created and options["verbosity"]:
             self.stdout.write("Pages créées : " + ", ".join(page.title for page in created) + ".")
         if options["verbosity"] and any(isinstance(page, HomePage) for page in created):
-            self.stdout.write(
-                "Les autres se créent dans l’administration : Site, puis « Rubriques du site »."
-            )
+            self.stdout.write("Les autres se créent dans l’administration : Site › Pages › Rubriques.")
