@@ -13,14 +13,17 @@ from tests.public_site import add, reserve
 def make_request(user=None, **query):
     """Return a GET request from a user, or from an anonymous visitor."""
     request = RequestFactory().get("/", query)
-    request.user, request.session = user or AnonymousUser(), {}
+    request.user, request.session, request.reference = user or AnonymousUser(), {}, "ABCD2345"
     return request
 
 
 def get_route_context(page, path="", user=None, **query):
-    """Return the template context of a route of a routable page."""
+    """Return the template context of a route of a routable page, or raise Http404 if it answers 404."""
     view, args, kwargs = page.resolve_subpage(f"/{path}")
-    return view(make_request(user, **query), *args, **kwargs).context_data
+    response = view(make_request(user, **query), *args, **kwargs)
+    if response.status_code == 404:
+        raise Http404
+    return response.context_data
 
 
 def filter_found(view, candidates):
