@@ -5,14 +5,14 @@ from collections import defaultdict
 from collections.abc import Callable, Collection
 from uuid import uuid4
 
+from django.core.exceptions import ValidationError
 from wagtail.models import Page
 
 from cms.site.pages.blocks.chosen_objects import iter_chosen_ids
+from cms.site.pages.blocks.links import LinkBlock
+from cms.site.pages.blocks.menu_and_footer import MAX_ENTRIES, MAX_SUBENTRIES
 from cms.site.wordpress.plan import Plan, Section
 from cms.site.wordpress.wxr import Post
-
-#: The limits of MenuAndFooterSettings and of its blocks.
-MAX_ENTRIES, MAX_SUBENTRIES = 8, 10
 
 
 def build_menu(plan: Plan, get_link: Callable[[Post], dict], lists: Collection[Page]) -> list[dict]:
@@ -27,6 +27,10 @@ def build_menu(plan: Plan, get_link: Callable[[Post], dict], lists: Collection[P
     entries = []
     for item in _select_items(plan):
         link, parent = get_link(item), item.get_meta("_menu_item_menu_item_parent") or str(item.parent_id)
+        try:
+            LinkBlock().child_blocks["url"].clean(link["url"])
+        except ValidationError:  # WordPress accepts any address, but the form of the menu does not.
+            link["url"] = ""
         branch = branches[str(item.id)] = branches.get(parent, [])
         if parent not in branches:
             entries.append({"label": link["label"][:40], "page": link["page"], "links": branch})
@@ -82,6 +86,8 @@ def _make_blocks(plan: Plan, kind: str, links: list[dict], limit: int) -> list[d
     kept = [link for link in links if link["page"] or link.get("url") or link.get("links")][:limit]
     for link in (link for link in links if link not in kept):
         plan.warn(
-            link["label"], "Entrées de menu en trop, ou dont le contenu n’est pas publié.", Section.LEFT_OUT
+            link["label"],
+            "Entrées de menu en trop, ou qui ne mènent à aucun contenu publié.",
+            Section.LEFT_OUT,
         )
     return [{"type": kind, "value": link, "id": str(uuid4())} for link in kept]

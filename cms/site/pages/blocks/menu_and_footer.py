@@ -4,6 +4,8 @@ from wagtail import blocks
 
 from cms.site.pages.blocks.links import LinkBlock, make_block_error
 
+#: The most entries of the main menu, and links of a submenu. Whatever writes a menu must respect them.
+MAX_ENTRIES, MAX_SUBENTRIES = 8, 15
 #: (value, label) pairs. Each value is also the name of an icon in templates/icons/.
 SOCIAL_NETWORKS = [
     ("linkedin", "LinkedIn"),
@@ -22,7 +24,9 @@ class MenuEntryBlock(blocks.StructBlock):
 
     label = blocks.CharBlock(label="intitulé", max_length=40)
     page = blocks.PageChooserBlock(label="page du site", required=False)
-    links = blocks.ListBlock(LinkBlock(), label="sous-entrées", min_num=0, max_num=10, default=[])
+    links = blocks.ListBlock(
+        LinkBlock(), label="sous-entrées", min_num=0, max_num=MAX_SUBENTRIES, default=[], collapsed=True
+    )
 
     class Meta:
         label = "Entrée"
@@ -38,7 +42,7 @@ class MenuEntryBlock(blocks.StructBlock):
 
 class FooterColumnBlock(blocks.StructBlock):
     title = blocks.CharBlock(label="titre", max_length=40)
-    links = blocks.ListBlock(LinkBlock(), label="liens", min_num=1, max_num=8)
+    links = blocks.ListBlock(LinkBlock(), label="liens", min_num=1, max_num=8, collapsed=True)
 
     class Meta:
         label = "Colonne"

@@ -5,7 +5,7 @@ from typing import Self
 from django.db import models
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
-from cms.site.pages.blocks.menu_and_footer import FOOTER_BLOCKS, MENU_BLOCKS, SOCIAL_BLOCKS
+from cms.site.pages.blocks.menu_and_footer import FOOTER_BLOCKS, MAX_ENTRIES, MENU_BLOCKS, SOCIAL_BLOCKS
 from cms.site.pages.fields import BodyField
 from cms.site.pages.models.settings import NetworkSettings
 
@@ -35,12 +35,15 @@ class MenuAndFooterSettings(LayoutSettings):
         MENU_BLOCKS,
         verbose_name="menu principal",
         blank=True,
-        max_num=8,
+        max_num=MAX_ENTRIES,
+        collapsed=True,
         help_text="Par défaut : les pages cochées « dans les menus », dans l’ordre de l’arborescence, "
         "avec leurs sous-pages cochées.",
     )
-    footer = BodyField(FOOTER_BLOCKS, verbose_name="colonnes du pied de page", blank=True, max_num=3)
-    social = BodyField(SOCIAL_BLOCKS, verbose_name="réseaux sociaux", blank=True, max_num=8)
+    footer = BodyField(
+        FOOTER_BLOCKS, verbose_name="colonnes du pied de page", blank=True, max_num=3, collapsed=True
+    )
+    social = BodyField(SOCIAL_BLOCKS, verbose_name="réseaux sociaux", blank=True, max_num=8, collapsed=True)
 
     panels = ["menu", "footer", "social"]
 

@@ -10,6 +10,7 @@ from wagtail.blocks.struct_block import StructBlockValidationError
 from cms.site.pages.layout import banners
 from cms.site.pages.models import AlertBanner, NetworkSettings, StandardPage
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
+from demo.frame import FOOTER_LINKS, MENU
 from tests.public_site import add, reserve
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
 
@@ -220,3 +221,15 @@ def test_phone_layout_shows_short_name_when_set(client, site):
     page = client.get("/").text
     assert short.format("OncoBretagne") in page
     assert '<span class="brand__name brand__name--full">Réseau régional de Bretagne</span>' in page
+
+
+def test_form_accepts_the_menu_and_the_footer_of_the_demonstration(db):
+    def links(rows):
+        return [link(label, url="https://exemple.invalid/") for label, _ in rows]
+
+    settings = MenuAndFooterSettings(
+        menu=[entry(label, links=links(rows or [(label, slug)])) for label, slug, rows in MENU],
+        footer=[("column", {"title": "Le réseau", "links": links(FOOTER_LINKS)})],
+    )
+    for value in (settings.menu, settings.footer):
+        assert len(value.stream_block.clean(value)) == len(value)

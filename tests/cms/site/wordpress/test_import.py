@@ -277,6 +277,17 @@ def test_full_menu_keeps_the_news_and_repeats_nothing(run):
     ]
 
 
+def test_menu_leaves_out_an_address_that_its_form_refuses(run):
+    items = [
+        make_item(1, "Missions", "/missions/", "Texte", kind="page"),
+        make_menu_item(2, page=1),
+        make_menu_item(3, "Intranet", url="http://intranet/"),
+    ]
+    batch = run(export=make_export(items), archive=make_archive({}))
+    assert [label for label, *_ in get_menu()] == ["Missions"]
+    assert "Intranet" in str(batch.notes)
+
+
 def test_lost_featured_image_and_shortened_caption_are_to_be_completed(run):
     captioned = make_attachment(3, "a.png").replace("<![CDATA[]]></excerpt", f"{'Pharetra ' * 40}</excerpt")
     items = [
