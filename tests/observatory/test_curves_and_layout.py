@@ -1,5 +1,6 @@
 """Tests of the curves of indicators, of small bases, and of what a report's PDF and Word copy contain."""
 
+import re
 from datetime import date
 from decimal import Decimal
 from io import BytesIO
@@ -141,7 +142,9 @@ def test_dashboard_dates_stored_figures_while_table_and_typed_values_are_current
             for item in response.context["view"].content.figures.all()
             if item.indicator.code == "rcp.dossiers"
         )
-        return cases.text, "Chiffres calculés à" in response.text
+        return cases.text, re.findall(
+            r"Chiffres de 2026 calculés (aujourd’hui|à l’instant),? à \d", response.text
+        )
 
     def add_cases(number):
         making.deposit([(making.board(), date(2026, 3, 3), number)], date(2026, 2, 1), date(2026, 3, 31))
@@ -149,11 +152,11 @@ def test_dashboard_dates_stored_figures_while_table_and_typed_values_are_current
     add_cases(12)
     services.store_yearly_values()
     add_cases(30)
-    assert get_cases() == ("12", True)
-    assert get_cases(tableau=1) == ("42", False)
+    assert get_cases() == ("12", ["aujourd’hui"])
+    assert get_cases(tableau=1) == ("42", ["à l’instant"])
     assert figure("rcp.dossiers").text == "42"
     making.value("rcp.dossiers", 2026, 50)
-    assert get_cases() == ("50", False)
+    assert get_cases() == ("50", ["à l’instant"])
 
 
 def test_report_page_dates_stored_figures_but_counts_the_accounts_at_once(manager):

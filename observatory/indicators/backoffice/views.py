@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
@@ -113,6 +114,7 @@ class IndicatorDashboardView(reports.ReportView):
             "has_indicators": bool(figures),
             "is_table": is_table,
             "computed_at": french_time(computed_at),
+            "time": french_time(timezone.now()),
             "sections": self.build_table_sections() if is_table else [],
             "versions": [section for section in versions if section.rows],
             "groups": [
