@@ -170,7 +170,8 @@ def test_rate_limit_form_rejects_duplicate_domain_and_zero_rate(manager):
 def test_address_can_be_suppressed_from_list_view(manager):
     assert reverse("suppression:suppress") in manager.get(reverse("suppression:index")).text
     data = {"address": "Anne@exemple.invalid", "reason": "objection", "evidence": "Courrier du 3 mars"}
-    manager.post(reverse("suppression:suppress"), data)
+    response = manager.post(reverse("suppression:suppress"), data, follow=True)
+    assert "« Anne@exemple.invalid » ne recevra plus de newsletter." in response.text
     assert Suppression.objects.get().evidence == "Courrier du 3 mars"
 
 

@@ -128,14 +128,15 @@ class SuppressEmailView(ActionView):
     permission_required = "add"
     is_destructive = True
     form_class = SuppressEmailForm
-    success_message = "cette adresse ne recevra plus de newsletter."
     consequences = [
         "Cette adresse ne recevra plus de newsletter, même si elle figure dans un import.",
         "L’adresse n’est pas conservée en clair.",
     ]
 
     def perform(self, data):
-        return suppress(user=self.request.user, **data)
+        """Name the address in the message, and return no record, because the record does not know it."""
+        suppress(user=self.request.user, **data)
+        self.success_message = f"« {data['address']} » ne recevra plus de newsletter."
 
 
 class SuppressionViewSet(RecordViewSet):
