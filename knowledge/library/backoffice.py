@@ -26,7 +26,7 @@ from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.site.pages.restrictions.public_documents import get_public_documents
-from knowledge.library.resource_form import ResourceForm
+from knowledge.library.resource_form import ResourceForm, get_unlisted_warning
 from knowledge.library.services import restore_version
 from knowledge.models import DocumentVersion, Resource
 
@@ -175,7 +175,7 @@ class ResourceInspectView(RecordInspectView):
                     "Ce document est dans une collection réservée : il n’apparaît pas dans la bibliothèque."
                 )
             ]
-        return []
+        return [] if self.object.in_library else [Notice(get_unlisted_warning(self.object.document))]
 
     def get_sections(self):
         return [*super().get_sections(), get_versions_section(self.object.document)]

@@ -29,6 +29,11 @@ class DocumentForm(ValidatedFileFormMixin, BaseDocumentForm):
             self.fields["file"].help_text = get_upload_help_text()
             if text := get_current_texts().filter(pk=self.instance.pk).exclude(problem="").first():
                 self.fields["file"].help_text = format_html("<strong>{}</strong>", text.problem)
+        if "collection" in self.fields:
+            self.fields["collection"].help_text = (
+                "« Public » : toute personne qui a l’adresse du document peut le télécharger. "
+                "« Réservé à l’équipe » : il faut être connecté et avoir un rôle dans l’administration."
+            )
         if not self.instance.pk or "file" not in self.fields:
             del self.fields["replacement_note"]
         elif self.instance.versions.exists():

@@ -9,6 +9,8 @@ from django import forms
 from django.conf import settings
 from django.core.validators import FileExtensionValidator
 from django.db import transaction
+from django.urls import reverse
+from django.utils.html import format_html
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.documents import get_document_model
 from wagtail.documents.fields import WagtailDocumentField
@@ -27,6 +29,15 @@ if TYPE_CHECKING:
 REPLACEMENT_HELP = (
     "Le nouveau fichier remplace l’ancien, qui reste dans l’historique. L’adresse ne change pas."
 )
+
+
+def get_unlisted_warning(document: AbstractDocument) -> str:
+    """Return the HTML that says that leaving the library does not make a document private, and what does."""
+    return format_html(
+        "Hors de la bibliothèque, un document public reste téléchargeable et la recherche du site le trouve. "
+        'Pour en fermer l’accès, <a href="{}">placez-le dans la collection « Réservé à l’équipe »</a>.',
+        reverse("wagtaildocs:edit", args=[document.pk]),
+    )
 
 
 class ResourceForm(WagtailAdminModelForm):
@@ -49,6 +60,7 @@ class ResourceForm(WagtailAdminModelForm):
             del self.fields["existing"]
             self.fields["title"].initial = self.instance.document.title
             self.fields["title"].required = True
+            self.fields["in_library"].help_text = get_unlisted_warning(self.instance.document)
             self.fields["file"].help_text = f"{REPLACEMENT_HELP} {get_upload_help_text()}"
         else:
             self.fields["file"].help_text = get_upload_help_text()

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, BinaryIO
 
+from django.conf import settings
 from django.core.cache import cache
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
@@ -63,6 +64,9 @@ def _finalize_file_response(
     # Only downloads are sandboxed, because a sandbox would block the browser's viewer for inline PDFs.
     if response["Content-Disposition"].startswith("attachment"):
         response["Content-Security-Policy"] = DOWNLOAD_CSP
+    # Otherwise a browser would reuse its copy of a document that has since been replaced or made private.
+    if settings.SESSION_COOKIE_NAME not in request.COOKIES:  # With a session, nothing is stored at all.
+        response["Cache-Control"] = "private, no-cache"
     document = get_document_model().objects.select_related("collection").get(pk=document_id)
     if document.collection.get_view_restrictions():
         _log_staff_download(request, document)

@@ -17,7 +17,6 @@ from pathlib import PurePosixPath
 from urllib.parse import urlencode, urljoin, urlsplit
 
 from django.conf import settings
-from django.contrib.auth.models import Group
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
@@ -28,7 +27,7 @@ from wagtail.contrib.redirects.models import Redirect
 from wagtail.documents import get_document_model
 from wagtail.documents.forms import get_document_form
 from wagtail.images import get_image_model
-from wagtail.models import Collection, CollectionViewRestriction, Page
+from wagtail.models import Collection, Page
 from wagtail.utils.file import hash_filelike
 
 from cms.backoffice.file_types import CORRUPT_ARCHIVE_ERRORS
@@ -46,6 +45,7 @@ from cms.site.pages.models import (
     StandardPage,
 )
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
+from cms.site.pages.restrictions.team_collections import get_or_create_team_collection
 from cms.site.pages.sections.site_section_creation import get_or_create_section, publish_new_section
 from cms.site.pages.sections.site_sections import get_home_page
 from cms.site.wordpress.content import abridge
@@ -167,15 +167,8 @@ class Importer:
         return get_document_model()(file=upload, collection=collection)
 
     @cached_property
-    @transaction.atomic
     def private_collection(self) -> Collection:
-        collections = Collection.objects.filter(name=PRIVATE_COLLECTION_NAME, view_restrictions__isnull=False)
-        if collection := collections.first():
-            return collection
-        collection = Collection.get_first_root_node().add_child(name=PRIVATE_COLLECTION_NAME)
-        restriction = collection.view_restrictions.create(restriction_type=CollectionViewRestriction.GROUPS)
-        restriction.groups.set(Group.objects.filter(permissions__codename="access_admin"))
-        return collection
+        return get_or_create_team_collection(PRIVATE_COLLECTION_NAME)
 
     def get_index(self, post_type: str) -> Page:
         """Return the news section or the agenda. If it has never been published, it is now."""

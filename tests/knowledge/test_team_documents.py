@@ -1,0 +1,32 @@
+"""Tests of keeping a document to the team."""
+
+from django.test import Client
+from django.urls import reverse
+from wagtail.models import Collection
+
+from cms.site.pages.restrictions.team_collections import prepare_collections
+from knowledge.models import Resource
+from tests.knowledge.sheets import document
+
+
+def test_officer_keeps_a_document_to_the_team(officer, media):
+    prepare_collections()
+    prepare_collections()
+    public, team = Collection.objects.all()
+    assert (public.name, team.name) == ("Public", "Réservé à l’équipe")
+    note, visitor = document("Note"), Client()
+    first = visitor.get(note.url)
+    assert first.getvalue()
+    assert first["Cache-Control"] == "private, no-cache"
+    officer.post(reverse("wagtaildocs:edit", args=[note.pk]), {"title": "Note", "collection": team.pk})
+    assert visitor.get(note.url, headers={"If-None-Match": "*"}).status_code == 302
+    response = officer.get(note.url)
+    assert response.getvalue()
+    assert (response.status_code, response["Cache-Control"]) == (200, "private, no-store")
+
+
+def test_resource_out_of_the_library_is_said_to_remain_downloadable(officer, media):
+    resource = Resource.objects.create(document=document("Note"), in_library=False)
+    link = f'<a href="{reverse("wagtaildocs:edit", args=[resource.document_id])}">placez-le'
+    for name in ("resources:edit", "resources:inspect"):
+        assert link in officer.get(reverse(name, args=[resource.pk])).text
