@@ -7,13 +7,16 @@ from django import forms
 from django.db.models import Q
 
 from association.organisations.models import Organisation
-from association.organisations.rules.duplicates import get_significant_words
+from association.organisations.rules.duplicates import GENERIC_WORDS, get_significant_words
+from association.organisations.rules.name_words import to_word_set
 from association.records.names import normalize_for_search
 from cms.core import shared_cache
 from cms.core.cleaners import normalize_line
 from cms.core.dated import today
 
 MAX_SUGGESTIONS = 20
+#: The words by which the FINESS register names a unit of a facility, rather than its main site.
+UNIT_WORDS = to_word_set("annexe antenne cattp cmp ehpad hj jour psy smr smur ssr unite usld")
 
 
 def get_facilities_by_name() -> dict[frozenset[str], dict[int, Organisation]]:
@@ -23,9 +26,10 @@ def get_facilities_by_name() -> dict[frozenset[str], dict[int, Organisation]]:
     """
 
     def load():
-        is_public = Q(finess__isnull=False) | Q(pk__in=Organisation.objects.members().values("pk"))
+        is_member = Q(pk__in=Organisation.objects.members().values("pk"))
+        facilities = Organisation.objects.open().select_related("type").annotate(has_membership=is_member)
         index = {}
-        for facility in Organisation.objects.open().filter(is_public):
+        for facility in facilities.filter(Q(finess__isnull=False) | is_member):
             for name in filter(None, (format_workplace(facility), str(facility), facility.short_name)):
                 index.setdefault(_get_words(name), {})[facility.pk] = facility
         return index
@@ -49,15 +53,35 @@ def find_facility(text: str) -> Organisation | None:
 
 
 def suggest_workplaces(text: str) -> list[str]:
-    """Return the labels of the facilities whose name, acronym or town starts with each typed word."""
+    """Return the labels of the facilities whose name, acronym or town starts with each typed word.
+
+    Words such as « hôpital » or « clinique » only rank the results, unless nothing else is typed.
+    """
     typed = _get_words(text[:200])
-    labels = {
-        format_workplace(facility)
+    required = typed - GENERIC_WORDS or typed
+    facilities = [
+        facility
         for words, namesakes in get_facilities_by_name().items()
-        if typed and all(any(word.startswith(start) for word in words) for start in typed)
+        if typed and not _count_missing(required, words)
         for facility in namesakes.values()
-    }
-    return sorted(labels, key=lambda label: (len(_get_words(label)), label))[:MAX_SUGGESTIONS]
+    ]
+    facilities.sort(key=lambda facility: _rank(facility, typed))
+    return list(dict.fromkeys(map(format_workplace, facilities)))[:MAX_SUGGESTIONS]
+
+
+def _count_missing(typed: frozenset[str], words: frozenset[str]) -> int:
+    return sum(not any(word.startswith(start) for word in words) for start in typed)
+
+
+def _rank(facility: Organisation, typed: frozenset[str]) -> tuple:
+    """Return a sort key: the kind of facility typed, then main sites, members and short names."""
+    label = format_workplace(facility)
+    words = _get_words(label)
+    described = words | _get_words(f"{facility.short_name} {facility.type or ''}")
+    if described & {"hopital", "hopitaux", "hospitalier"}:
+        described |= {"hopital", "centre", "hospitalier"}
+    is_unit = bool(words & UNIT_WORDS)
+    return _count_missing(typed, described), is_unit, not facility.has_membership, len(words), label
 
 
 @lru_cache(maxsize=4096)

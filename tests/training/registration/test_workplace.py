@@ -34,6 +34,18 @@ def test_workplace_is_recognised_by_its_usual_abbreviation():
     assert WorkplaceField().clean("CH d'Albi") == hospital
 
 
+def test_generic_words_rank_suggestions_but_attach_nothing():
+    names = ["Centre hospitalier Jean Rey", "Hôpital de jour psy", "Clinique Sud"]
+    for number, name in enumerate(names):
+        OrganisationFactory(display_name=name, city="Foix", finess=f"09000001{number}", type=None)
+    main, unit, clinic = (f"{name} (Foix)" for name in names)
+    assert suggest_workplaces("hopital de Foix") == suggest_workplaces("CH foix") == [main, unit, clinic]
+    assert suggest_workplaces("clinique foix") == [clinic, main, unit]
+    assert suggest_workplaces("hôpital psy foix")[0] == unit
+    assert suggest_workplaces("clinique") == [clinic]
+    assert WorkplaceField().clean("hôpital Jean Rey") == "hôpital Jean Rey"
+
+
 def test_forms_fetch_workplaces_that_only_readers_of_the_catalogue_get(client, site, course):
     OrganisationFactory(display_name="Hôpital du Lac", city="Pau", finess="640000014")
     session = making.session(course)
