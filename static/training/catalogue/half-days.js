@@ -1,4 +1,4 @@
-// « Proposer les demi-journées »: adds those of each working day between two dates to the form of a session.
+// « Générer les demi-journées »: adds those of each working day between two dates to the form of a session.
 const fields = document.querySelector("fieldset.half-days");
 const read = (id) => JSON.parse(document.getElementById(id).textContent);
 const DAY = 24 * 3600 * 1000;
@@ -27,8 +27,11 @@ function add(formset, day, [start, end]) {
 }
 
 fields.querySelector("button").addEventListener("click", () => {
-  const [first, last] = [...fields.querySelectorAll("input")].map((input) => input.value);
-  const days = first ? workingDays(first, last || first) : [];
+  const inputs = [...fields.querySelectorAll("input")];
+  const [first, last] = inputs.map((input) => input.value);
+  const days = first || last ? workingDays(first || last, last || first) : [];
+  // The server refuses dates that are still here, since they have given no half-day.
+  if (days.length) inputs.forEach((input) => (input.value = ""));
   for (const day of days) {
     for (const hours of read("usual-hours")) add(fields.dataset.formset, day, hours);
   }

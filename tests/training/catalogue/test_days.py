@@ -158,6 +158,13 @@ def morning(day, **own):
     return {"day": day, "start": "09:00", "end": "12:00"} | own
 
 
+def test_dates_that_gave_no_half_days_are_refused_and_kept(course, staff_client):
+    data = build_form_data(course, first_day="2040-03-05", last_day="2040-03-06")
+    page = staff_client(Role.TRAINING_MANAGER).post(reverse("coursesession:add"), data)
+    assert "n’ont pas encore de créneaux" in page.text and 'value="2040-03-06"' in page.text
+    assert not course.sessions.exists()
+
+
 def test_unusual_schedule_is_saved_with_warnings(course, staff_client):
     manager, year = staff_client(Role.TRAINING_MANAGER), today().year + 1
     other = making.course("Au même moment", team=False)

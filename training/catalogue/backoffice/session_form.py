@@ -97,6 +97,11 @@ class SessionForm(WagtailAdminModelForm):
     def clean(self):
         """Validate the half-days as a set."""
         data = super().clean()
+        if self.data.get("first_day") or self.data.get("last_day"):  # half-days.js empties them once used.
+            raise ValidationError(
+                "Les dates « Du » et « au » n’ont pas encore de créneaux. Cliquez sur « Générer les "
+                "demi-journées », ou effacez-les, puis enregistrez."
+            )
         rows = [form.cleaned_data for form in self.formsets["slots"].forms if form.is_valid()]
         slots = [
             rules.Slot(row["day"], row["start"], row["end"])
