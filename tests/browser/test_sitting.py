@@ -97,9 +97,12 @@ def test_item_in_hand_takes_the_main_column(enter, meeting, sound):
         attendance.record_arrival(participant=get_participant(meeting, name))
     opened(meeting)
     page = enter(SECRETARY)
-    page.set_viewport_size({"width": 1280, "height": 800})
     page.goto(console_url(meeting))
+    page.set_viewport_size({"width": 1280, "height": 500})
+    page.get_by_role("region", name="Émargement").get_by_role("button").last.scroll_into_view_if_needed()
     open_agenda_item(page, "Rapport moral")
+    expect(page.locator("#console-current-title")).to_be_in_viewport()
+    page.set_viewport_size({"width": 1280, "height": 800})
     write_resolution(page, "Le rapport moral est approuvé.")
     item, agenda = (page.get_by_role("region", name=name) for name in ("Rapport moral", "Ordre du jour"))
     assert item.bounding_box()["width"] > agenda.bounding_box()["width"]

@@ -7,7 +7,7 @@ from html import unescape
 import pytest
 from django.utils import timezone
 
-from association.governance.meetings.services import answers, opening_and_closing, proxies
+from association.governance.meetings.services import answers, convocation, opening_and_closing, proxies
 from association.governance.meetings.services.arrival_code import get_arrival_code
 from association.governance.models import Answer, Meeting, Presence, Proxy, QuorumRecord
 from cms.backoffice.detail_buttons import get_detail_buttons
@@ -140,6 +140,16 @@ def test_console_explains_quorum_reached_then_lost(secretary, meeting):
     left = get_participant(meeting, "Libéraux 1").pk
     page = read(secretary.post(console_url(meeting, "presence"), {"part": left}, headers=HTMX))
     assert "départ enregistré" in page and "Quorum non atteint" in page and "Il en manque 1" in page
+
+
+def test_quorum_headline_names_the_college_that_fails(secretary):
+    meeting = assembly(convened=False)
+    meeting.rule_set.decision_rules.update(quorum_per_college=True)
+    convocation.convene(meeting=meeting)
+    meeting = move_start_to_now(reload_meeting(meeting))
+    mark_present(meeting, "Hôpitaux 1", "Hôpitaux 2")
+    page = secretary.get(console_url(meeting)).text
+    assert "Libéraux&nbsp;: <strong>0</strong> membre" in page and "<strong>2</strong>" not in page
 
 
 def test_departure_of_proxy_holder_loses_quorum_and_meeting_ends_without_it(secretary, meeting):

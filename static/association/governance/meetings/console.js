@@ -62,6 +62,14 @@ document.body.addEventListener("htmx:afterSettle", ({ detail }) => {
   }
 });
 
+// The agenda stays in sight far down the roll, so the item that one opens from it may be off screen.
+document.body.addEventListener("htmx:afterSettle", ({ detail }) => {
+  const item = live.querySelector(".console-current");
+  if (item && detail.target === live && detail.requestConfig.triggeringEvent?.submitter?.name === "point") {
+    item.scrollIntoView({ block: item.offsetHeight < window.innerHeight * 0.8 ? "nearest" : "start" });
+  }
+});
+
 // What was read or typed is done with: the next badge begins on an empty field.
 document.body.addEventListener("noted", () => {
   if (field) {
