@@ -11,7 +11,16 @@ from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
-from django.db.models import Prefetch, QuerySet, Subquery, prefetch_related_objects
+from django.db.models import (
+    Count,
+    F,
+    FilteredRelation,
+    Prefetch,
+    Q,
+    QuerySet,
+    Subquery,
+    prefetch_related_objects,
+)
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.dates import MONTHS
@@ -97,13 +106,18 @@ SESSION_COLUMNS = (
 def get_listed_sessions(
     sessions: QuerySet[CourseSession], now: datetime, since: datetime | None = None
 ) -> Iterator[ListedSession]:
-    """Yield the sessions that end after `since` (by default `now`), in chronological order."""
+    """Yield the sessions that end after `since` (by default `now`), in chronological order.
+
+    The seats held for guests who have yet to confirm count as taken, since the next visitor cannot get them.
+    """
+    holds = FilteredRelation("sign_up_requests", condition=Q(sign_up_requests__held_until__gt=now))
     rows = sessions.filter(ends_at__gt=since or now).order_by("starts_at", "pk")
+    rows = rows.annotate(holds=holds, unavailable=F("registered_seats") + Count("holds", distinct=True))
     for row in rows.values_list(
-        *SESSION_COLUMNS, "registered_seats", "cancelled_on", "department", "department__name"
+        *SESSION_COLUMNS, "unavailable", "cancelled_on", "department", "department__name"
     ):
-        *row, registered, cancelled_on, code, name = row
-        row[-1] += registered
+        *row, unavailable, cancelled_on, code, name = row
+        row[-1] += unavailable
         facts = SessionStatusInputs(*row[2:4], *row[7:], cancelled_on is not None)
         yield ListedSession(*row, get_session_status(facts, now), {code: name} if code else {}, [])
 

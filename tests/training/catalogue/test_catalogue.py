@@ -95,6 +95,14 @@ def test_each_session_shows_available_action(site, client):
         assert expected_text in text
 
 
+@pytest.mark.parametrize(("taken", "is_said"), [((20, 3), True), ((20, 20), False), ((3, 3), False)])
+def test_catalogue_names_a_later_date_with_places_when_the_first_is_full(site, client, taken, is_said):
+    course = making.published_course("Deux dates")
+    for days, seats in zip((30, 60), taken, strict=True):
+        making.session(course, days=days, external_seats_taken=seats)
+    assert ("Des places le" in client.get("/formations/").text) == is_said
+
+
 @pytest.mark.search_index
 def test_sessions_appear_in_agenda_and_search(offer, client):
     add(offer.home, EventIndexPage(title="Agenda", slug="agenda"))

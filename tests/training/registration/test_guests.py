@@ -179,6 +179,18 @@ def test_holds_take_at_most_half_of_the_seats_and_are_honoured(session):
         assert confirm(requests[1]).state == "waiting"
 
 
+def test_site_does_not_offer_held_seats(client, session):
+    course_url = f"/formations/{session.course.slug}/"
+    request = ask(session)
+    assert "3&nbsp;places disponibles" in client.get(course_url).text
+    signed_up(session, *map(professional, (1, 2, 3)))
+    for url in ("/formations/", course_url):
+        assert "Complète" in client.get(url).text
+    assert "· Complet" not in client.get(guests.SignUpLink(request).path).text
+    with time_machine.travel(timezone.now() + HOLD_DURATION):
+        assert "1 place" in client.get("/formations/").text
+
+
 def test_seat_is_held_once_per_mailbox_and_never_for_a_moderated_course(session):
     session = making.session(session.course)
     first, second = ask(session), ask(session, name="Autre")

@@ -27,7 +27,7 @@ from training.registration.models import SignUpRequest
 from training.registration.order_forms import OrderForm
 from training.registration.rules.lifecycle import State
 from training.registration.rules.seats import HOLD_DURATION
-from training.registration.services import guests, orders
+from training.registration.services import guests, orders, seats
 from training.registration.services.links import RegistrationLink
 from training.registration.services.registering import CLOSED_SESSION_MESSAGES, register
 from training.registration.workplace import suggest_workplaces
@@ -73,6 +73,7 @@ class SignUpPage(TemplateView):
             "session": self.session,
             "course_title": self.session.course.public_title(),
             "timetable": self.session.timetable,
+            "available_seats": lambda: seats.count_available_seats(self.session),
             "closed": CLOSED_SESSION_MESSAGES.get(self.session.status()),
         }
 
@@ -198,8 +199,11 @@ class ConfirmSignUpView(PersonalLinkMixin, SignUpPage):
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
-        is_held = self.sign_up.holds_seat(timezone.now()) and self.session.status() == SessionStatus.CLOSED
-        return context | {"closed": None} if is_held else context
+        if self.sign_up.holds_seat(timezone.now()):
+            context["available_seats"] = None  # The guest has a seat, even if there is none for others.
+            if self.session.status() == SessionStatus.CLOSED:
+                context["closed"] = None
+        return context
 
     def get_form(self):
         """Return the guest form, with the answers corrected on this page or else the stored ones."""

@@ -14,6 +14,7 @@ from django.utils import timezone
 
 from cms.core import audit
 from training.catalogue.models import CourseSession
+from training.catalogue.rules import places_left
 from training.registration.rules.lifecycle import State
 from training.registration.rules.seats import (
     compute_next_seat,
@@ -86,10 +87,15 @@ def count_reserved_seats(session: CourseSession, held: int, waiting: int) -> int
 
 
 def count_holds(session: CourseSession) -> int:
-    """Count the free seats held for guests who have yet to confirm. They still show as free on the site."""
+    """Count the free seats held for guests who have yet to confirm."""
     if session.capacity is None:
         return 0
     return session.sign_up_requests.filter(held_until__gt=timezone.now()).count()
+
+
+def count_available_seats(session: CourseSession) -> int | None:
+    """Count the seats that a new visitor can get: those left, less the holds. None means unlimited."""
+    return places_left(session.capacity, session.taken + count_holds(session))
 
 
 def update_count(session: CourseSession, held: int | None = None, waiting: int | None = None) -> None:

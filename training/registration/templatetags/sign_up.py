@@ -16,7 +16,7 @@ from training.catalogue.models import CourseSession
 from training.registration.forms import SignUpForm, build_sign_up_form
 from training.registration.models import Registration, SignUpRequest
 from training.registration.rules.deadlines import compute_cancellation_deadline
-from training.registration.services.seats import count_holds
+from training.registration.services.seats import count_available_seats
 from training.registration.services.terms import get_sign_up_terms, get_workshops
 
 register = template.Library()
@@ -34,7 +34,7 @@ def sign_up_form(context, session_id: int, form: SignUpForm | None = None) -> di
     session = CourseSession.objects.select_related("course__sign_up_terms").get(pk=session_id)
     person = get_linked_person(request.user)
     is_moderated = get_sign_up_terms(session.course).is_moderated
-    is_full = session.places_left is not None and session.places_left <= count_holds(session)
+    available_seats = count_available_seats(session)
     return {
         "session": session,
         "form": form or build_sign_up_form(session, person),
@@ -42,7 +42,8 @@ def sign_up_form(context, session_id: int, form: SignUpForm | None = None) -> di
         "is_correction": form is not None and "corriger" in request.GET,
         "registration": person and session.registrations.not_withdrawn().filter(person=person).first(),
         "is_sent": request.GET.get("envoye") == str(session_id),
-        "is_full": is_full and not is_moderated,
+        "available_seats": available_seats,
+        "is_full": available_seats == 0 and not is_moderated,
         "is_moderated": is_moderated,
         "path": request.path,
     }
