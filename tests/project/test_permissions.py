@@ -83,16 +83,7 @@ NOT_THERE = {
 #: URLs under /admin/ that are open to anyone: sign-in, icons, translations and the catch-all.
 OPEN_IN_ADMIN = ("/admin/login/", "/admin/logout/", "/admin/sprite/", "/admin/jsi18n/", "/admin/.*/")
 #: Wagtail views that crash when a POST lacks their form fields, which never happens from a browser.
-BREAKS_ON_JUNK = {
-    "/admin/choose-external-link/",
-    "/admin/failwhale/",
-    "/admin/pages/<int:page_id>/copy/",
-    "/admin/pages/<int:page_id>/edit/",
-    "/admin/pages/<int:page_id>/edit/preview/",
-    "/admin/pages/<int:page_id>/revisions/<int:revision_id>/revert/",
-    "/admin/pages/add/<slug:content_type_app_name>/<slug:content_type_model_name>/<int:parent_page_id>/",
-    "/admin/pages/add/<slug:content_type_app_name>/<slug:content_type_model_name>/<int:parent_page_id>/preview/",
-}
+BREAKS_ON_JUNK = {"/admin/choose-external-link/", "/admin/failwhale/"}
 
 HEADER = f"""# Who may open what. One line an address and method, one column a visitor.
 # {ALLOWED} allowed   {LOGIN} sent to the sign-in page   {DENIED} refused

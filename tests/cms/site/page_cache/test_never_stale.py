@@ -25,7 +25,7 @@ from hypothesis import strategies as st
 from association.people.models import User
 from cms.core import shared_cache
 from cms.core.shared_cache import cached
-from cms.site.page_cache import cached_page, database_writes, versions
+from cms.site.page_cache import cached_page, database_writes, middleware, versions
 from cms.site.page_cache.middleware import PageCacheMiddleware
 from cms.site.page_cache.process_cache import ProcessCache
 from cms.site.page_cache.sql_statements import get_written_table
@@ -168,6 +168,8 @@ def site(request, transactional_db, shared_server, settings, pages_dir, monkeypa
         patches.setattr(shared_cache, "_backends", [lambda *arguments: site.process.values(*arguments)])
         # A page becomes a file only once the second of its last change has passed.
         patches.setattr(cached_page, "time", SimpleNamespace(time=lambda: time.time() + 2))
+        # A read nested in the render of the same page would wait for its own thread.
+        patches.setattr(middleware, "MAX_WAIT_SECONDS", 0)
         versions.get_snapshot()
         yield site
 
@@ -176,7 +178,7 @@ def explore(site):
     """Play random histories. They follow each other on one site, so a failure is not shrunk."""
 
     @hypothesis_settings(
-        max_examples=12, deadline=None, phases=[Phase.generate], suppress_health_check=list(HealthCheck)
+        max_examples=25, deadline=None, phases=[Phase.generate], suppress_health_check=list(HealthCheck)
     )
     @given(steps)
     def play(steps):
