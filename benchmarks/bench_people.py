@@ -8,6 +8,8 @@ time at the larger size over that at 500, and `to_bare` is over that of a minima
 that of the listing.
 """
 
+from unittest.mock import patch
+
 from benchmarks import databases, measuring
 from benchmarks.groups import fill
 from benchmarks.measuring import SMOKE
@@ -32,7 +34,11 @@ def benchmark():
     with databases.scratch_database(serving=True):
         from django.db import connection
 
-        times, largest = measuring.growth(measure, SIZES), str(SIZES[1])
+        from cms.security import alerts
+
+        # Repeated exports would alert the administrators, and add queries to some of them only.
+        with patch.multiple(alerts, EXPORT_THRESHOLD=10**9, ALWAYS_ALERT_THRESHOLD=10**9):
+            times, largest = measuring.growth(measure, SIZES), str(SIZES[1])
         for row in times.values():
             row["to_bare"] = round(row[largest] / times["bare"][largest], 1)
         return {

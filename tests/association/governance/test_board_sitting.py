@@ -59,7 +59,7 @@ def test_present_guest_does_not_count_for_quorum(secretary, meeting):
     response_text = post_check_in(secretary, meeting, "roux")
     assert (
         "Léa Roux : arrivée enregistrée." in response_text
-        and "sur 2 membres ayant voix délibérative, aucun n’est présent" in response_text
+        and "Sur 2 membres ayant voix délibérative, aucun n’est présent" in response_text
     )
 
 
