@@ -81,7 +81,8 @@ def _rank(facility: Organisation, typed: frozenset[str]) -> tuple:
     if described & {"hopital", "hopitaux", "hospitalier"}:
         described |= {"hopital", "centre", "hospitalier"}
     is_unit = bool(words & UNIT_WORDS)
-    return _count_missing(typed, described), is_unit, not facility.has_membership, len(words), label
+    is_member = facility.has_membership  # type: ignore[attr-defined]
+    return _count_missing(typed, described), is_unit, not is_member, len(words), label
 
 
 @lru_cache(maxsize=4096)

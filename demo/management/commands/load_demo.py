@@ -6,6 +6,7 @@ from cms.core.demonstration import DEMO_PASSWORD
 from cms.core.errors import BusinessRuleError
 from cms.ops.installation.progress import StepReporter
 from cms.ops.installation.quiet import suppress_info_logs
+from cms.site.pages.restrictions.team_collections import prepare_collections
 from demo.loading import Outcome, load_demonstration
 from demo.staff import ESPACE_SIGN_INS, STAFF_SIGN_INS
 
@@ -21,6 +22,7 @@ class Command(BaseCommand):
                 outcome = load_demonstration(announce=announce)
         except BusinessRuleError as error:
             raise CommandError(str(error)) from None
+        prepare_collections()
         steps.end()
         if not options["verbosity"]:
             return

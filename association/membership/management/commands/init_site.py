@@ -4,6 +4,7 @@ from django.core.management.base import BaseCommand
 
 from association.membership.services.site import init_site
 from cms.site.pages.models import HomePage
+from cms.site.pages.restrictions.team_collections import prepare_collections
 
 
 class Command(BaseCommand):
@@ -11,6 +12,7 @@ class Command(BaseCommand):
 
     def handle(self, **options):
         created = init_site()
+        prepare_collections()
         if created and options["verbosity"]:
             self.stdout.write("Pages créées : " + ", ".join(page.title for page in created) + ".")
         if options["verbosity"] and any(isinstance(page, HomePage) for page in created):

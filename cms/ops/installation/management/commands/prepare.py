@@ -9,7 +9,6 @@ from django.core.management.base import BaseCommand
 
 from cms.ops.installation.progress import StepReporter
 from cms.ops.installation.quiet import suppress_info_logs
-from cms.site.pages.restrictions.team_collections import prepare_collections
 
 STEP_LABELS = {
     "migrate": "Tables de la base",
@@ -33,7 +32,6 @@ class Command(BaseCommand):
             call_command(command, verbosity=0)
         # The permissions and trash items of the models that an upgrade removed. Their log entries stay.
         call_command("remove_stale_contenttypes", interactive=False, verbosity=0)
-        prepare_collections()
         steps.end()
         with suppress_info_logs():
             call_command("load_demo" if settings.DEMO else "init_site", stdout=self.stdout)
