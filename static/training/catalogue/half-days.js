@@ -31,7 +31,7 @@ fields.querySelector("button").addEventListener("click", () => {
   const [first, last] = inputs.map((input) => input.value);
   const days = first || last ? workingDays(first || last, last || first) : [];
   // The server refuses dates that are still here, since they have given no half-day.
-  if (days.length) inputs.forEach((input) => (input.value = ""));
+  if (days.length) for (const input of inputs) input.value = "";
   for (const day of days) {
     for (const hours of read("usual-hours")) add(fields.dataset.formset, day, hours);
   }
