@@ -100,6 +100,21 @@ PERSON_FORM_PANELS = [
 ]  # fmt: skip
 
 
+class PersonForm(CustomFieldsModelForm):
+    def clean(self):
+        """Compare the addresses with each other: Wagtail only checks them one by one."""
+        emails = self.formsets["emails"]
+        if emails.is_valid():
+            kept = [
+                form.instance for form in emails if form.cleaned_data and form not in emails.deleted_forms
+            ]
+            if sum(email.preferred for email in kept) > 1:
+                self.add_error(None, "Une seule adresse e-mail peut être la préférée : décochez l’autre.")
+            if len({email.address for email in kept}) < len(kept):
+                self.add_error(None, "La même adresse e-mail est saisie deux fois : supprimez-en une.")
+        return super().clean()
+
+
 def format_specialties(person: Person) -> str:
     names = [str(specialty) for specialty in person.specialties.all()]
     return ", ".join([*names, "soins palliatifs"] if person.palliative_care else names)
@@ -354,7 +369,7 @@ class PersonViewSet(CustomColumnsMixin, RecordViewSet):
     search_order = 20
     ordering = ("search_text", "pk")
     transitions = PERSON_ACTION_VIEWS
-    edit_handler = ObjectList(PERSON_FORM_PANELS, base_form_class=CustomFieldsModelForm)
+    edit_handler = ObjectList(PERSON_FORM_PANELS, base_form_class=PersonForm)
     list_display = [
         "__str__",
         Column("professions", label="Profession", accessor=format_professions, classname="bo-wide"),

@@ -75,6 +75,18 @@ def test_preferred_email_changes_in_one_save_and_old_one_is_kept(staffer):
     assert (Person.objects.get().last_name, PersonEmail.objects.get(preferred=True)) == ("Autre", new)
 
 
+@pytest.mark.parametrize(
+    ("added", "refusal"),
+    [(("apres@exemple.invalid", True), "Une seule adresse"), (("Avant@exemple.invalid", False), "deux fois")],
+)
+def test_added_address_that_clashes_with_another_is_refused(staffer, added, refusal):
+    person = factories.person(email="avant@exemple.invalid")
+    old = PersonEmail.objects.get()
+    data = form(**addresses((old, old.address, True), (None, *added)))
+    assert refusal in staffer.post(f"/admin/person/edit/{person.pk}/", data).text
+    assert PersonEmail.objects.get() == old
+
+
 def test_email_corrected_by_staff_is_unverified(staffer):
     """The verification status applied to the former address."""
     person = factories.person(email="avant@exemple.invalid")
