@@ -25,6 +25,7 @@ from benchmarks import serving
 
 TOOLS = Path(os.environ.get("AUDIT_TOOLS", "/tmp/audit")) / "node_modules"
 NODE = Path(playwright.__file__).parent / "driver" / "node"
+BROWSER = serving.find_program("chromium") or serving.find_program("chromium-headless-shell")
 ACCESSIBILITY, PRACTICES = 100, 95
 CHROMIUM = "--headless=new --no-sandbox --disable-gpu --disable-dev-shm-usage"
 
@@ -34,6 +35,8 @@ def main():
         if not needed.exists():
             npm = f"npm i --prefix {TOOLS.parent} --ignore-scripts {needed.name}"
             sys.exit(f"audit-site needs {needed.name}: {npm}")
+    if not BROWSER or not serving.find_program("java"):
+        sys.exit("audit-site needs Chromium and Java: apt-get install chromium default-jre-headless")
     env = os.environ | {"LOG_LEVEL": "ERROR", "PYTHONPATH": str(serving.ROOT)}
     pages = json.loads(serving.python(env, "-m", "benchmarks.demo_pages", "audit"))
     themes = json.loads(serving.python(env, "-m", "benchmarks.demo_pages", "themes"))
@@ -96,7 +99,7 @@ def lighthouse(port, path, folder):
             "--only-categories=accessibility,best-practices", "--throttling-method=provided",
             "--disable-full-page-screenshot",
         ],
-        env=os.environ | {"CHROME_PATH": serving.find_program("chromium") or ""}, check=True,
+        env=os.environ | {"CHROME_PATH": BROWSER}, check=True,
     )  # fmt: skip
     results = json.loads(report.read_text())
     scores, failures = [], []

@@ -61,8 +61,11 @@ class Command(BaseCommand):
     def handle(self, *args, **options):
         # Django refuses queries while Playwright's event loop runs.
         urls = get_back_office_urls()
+        program = shutil.which("chromium") or shutil.which("chromium-headless-shell")
+        if not program:
+            raise CommandError("The screenshots need Chromium: apt-get install chromium")
         with sync_playwright() as playwright:
-            browser = playwright.chromium.launch(executable_path=shutil.which("chromium"))
+            browser = playwright.chromium.launch(executable_path=program)
             page = browser.new_page(base_url=settings.SITE_URL, viewport=VIEWPORT, locale="fr-FR")
             save_screenshot(page, "/", SITE_SCREENSHOT)
             sign_in(page)
