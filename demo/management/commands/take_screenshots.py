@@ -1,5 +1,6 @@
 """The command that takes the screenshots of the user manual and of the README (`make screenshots`)."""
 
+import os
 import shutil
 from io import BytesIO
 from pathlib import Path
@@ -61,11 +62,11 @@ class Command(BaseCommand):
     def handle(self, *args, **options):
         # Django refuses queries while Playwright's event loop runs.
         urls = get_back_office_urls()
-        program = shutil.which("chromium") or shutil.which("chromium-headless-shell")
-        if not program:
-            raise CommandError("The screenshots need Chromium: apt-get install chromium")
+        # Date inputs follow the language of the browser itself, and the headless shell only has English.
+        if not (program := shutil.which("chromium")):
+            raise CommandError("The screenshots need Chromium: apt-get install chromium chromium-l10n")
         with sync_playwright() as playwright:
-            browser = playwright.chromium.launch(executable_path=program)
+            browser = playwright.chromium.launch(executable_path=program, env=os.environ | {"LANGUAGE": "fr"})
             page = browser.new_page(base_url=settings.SITE_URL, viewport=VIEWPORT, locale="fr-FR")
             save_screenshot(page, "/", SITE_SCREENSHOT)
             sign_in(page)
