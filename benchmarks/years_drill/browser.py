@@ -13,6 +13,7 @@ from django.urls import reverse
 from django.utils.crypto import get_random_string
 
 from benchmarks.years_drill.filling import Filler, encode
+from benchmarks.years_drill.kinds import get_view_name
 from benchmarks.years_drill.pages import Button, Form, Page, Refused, Upload
 from benchmarks.years_drill.probe import observe
 
@@ -33,6 +34,8 @@ class Browser:
     def __init__(self, drill: "Drill", name: str, number: int) -> None:
         self.drill, self.name, self.email = drill, name, ""
         self.last_seen_at: datetime | None = None
+        #: The view to which the last form redirected without doing anything, and the view of that form.
+        self._led_to: dict[str, str] = {}
         self.client = Client(
             raise_request_exception=False,
             headers={"host": "localhost", "user-agent": "Mozilla/5.0 (X11; Linux x86_64) Firefox/140.0"},
@@ -110,11 +113,23 @@ class Browser:
         has_acted = not errors and (seen.has_written or is_confirmed or is_download)
         if errors:
             self.drill.note(f"  refused: {' '.join(errors)}")
-        elif has_acted or (answer.status == 302 and not seen.messages):  # Some forms only lead to the next.
-            self.drill.count_action(getattr(answer.response.wsgi_request.resolver_match, "view_name", ""))
         page = self._follow(answer)
         page.errors, page.field_errors, page.has_acted = errors, field_errors, has_acted
+        self._count(answer, page)
         return page
+
+    def _count(self, answer: Page, page: Page) -> None:
+        """Count a form that acted. One that only redirects to another counts once that other has acted."""
+        name = getattr(answer.response.wsgi_request.resolver_match, "view_name", "")
+        earlier = self._led_to.get(name)
+        if page.has_acted:
+            for kind in [earlier, name] if earlier else [name]:
+                self.drill.count_action(kind)
+        if page.has_acted or not earlier:
+            self._led_to = {}
+        if answer.status == 302 and not (page.has_acted or page.errors or page.messages):
+            target = get_view_name(page.url)
+            self._led_to = {target: name} if target and target != name else {}
 
     def _find_errors(self, answer: Page, origin: Page | None) -> list[str]:
         """Return the refusals that are not the errors of a Django form."""

@@ -210,7 +210,7 @@ class Drill:
                 self._play(when, event)
             self._play(end, lambda drill: drill.run_jobs(with_slow_jobs=True))
             for check in checks:
-                with self.surviving():
+                with self.checking():
                     check(self)
             print(
                 f"Seed {self.seed}, month {self.month:2}: {self.action_count} actions of "
@@ -220,22 +220,29 @@ class Drill:
             )
 
     def _play(self, when: datetime, event: Event) -> None:
-        with self.surviving():
+        with self.checking():
             if when > self.now or not self.background.has_run:
                 self.wait(max(when - timezone.now(), timedelta()))
         with self.surviving():
             event(self)
-        with self.surviving():
+        with self.checking():
             self.send_mail()
 
     @contextmanager
     def surviving(self) -> Iterator[None]:
         """Let the drill go on after the block. The site may refuse it; any other error is a violation."""
+        with self.checking():
+            try:
+                yield
+            except (Refused, ObjectDoesNotExist) as error:
+                self.refused_event_count += 1
+                self.note(f"given up: {error}")
+
+    @contextmanager
+    def checking(self) -> Iterator[None]:
+        """Let the drill go on after a block that must reach its end. Any error is a violation."""
         try:
             yield
-        except (Refused, ObjectDoesNotExist) as error:
-            self.refused_event_count += 1
-            self.note(f"given up: {error}")
         except Exception as error:  # noqa: BLE001
             self.report(f"drill: {locate(error)}", format_error(error))
             connection.close_if_unusable_or_obsolete()

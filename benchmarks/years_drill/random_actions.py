@@ -16,6 +16,7 @@ from django.urls import NoReverseMatch, resolve, reverse
 
 from association.people.models import User
 from benchmarks.years_drill.browser import Browser
+from benchmarks.years_drill.checks.public_pages import draw_pages, watching
 from benchmarks.years_drill.engine import Drill, add_months
 from benchmarks.years_drill.kinds import SUPERUSER, Kind, get_view_name
 from benchmarks.years_drill.outsiders import Outsiders
@@ -313,8 +314,9 @@ def plan(drill: Drill, count: int) -> Wanderer:
     wanderer, outsiders = Wanderer(drill), Outsiders(drill)
 
     def work(drill: Drill) -> None:
-        wanderer.work(max(1, count // WORKING_DAYS_PER_MONTH))
-        outsiders.visit(max(1, count // WORKING_DAYS_PER_MONTH // 4))
+        with watching(drill, *draw_pages(drill)):
+            wanderer.work(max(1, count // WORKING_DAYS_PER_MONTH))
+            outsiders.visit(max(1, count // WORKING_DAYS_PER_MONTH // 4))
 
     for month in range(drill.months):
         for day in drill.random.sample(range(1, 28), WORKING_DAYS_PER_MONTH):

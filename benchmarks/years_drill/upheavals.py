@@ -2,6 +2,7 @@
 
 import io
 import shutil
+from collections.abc import Callable
 from datetime import timedelta
 from functools import partial
 
@@ -11,6 +12,7 @@ from django.test.client import ClientHandler
 from django.urls import reverse
 
 from benchmarks.years_drill.checks.erasure import remember_people
+from benchmarks.years_drill.checks.public_pages import draw_pages, watching
 from benchmarks.years_drill.engine import Drill, add_months
 from benchmarks.years_drill.random_actions import Wanderer
 from cms.backoffice.roles import Role
@@ -35,7 +37,8 @@ def erase(drill: Drill, wanderer: Wanderer) -> None:
 
 def switch_modules(drill: Drill, wanderer: Wanderer) -> None:
     """Switch some modules off, work for a few hours, and switch them on again."""
-    _set_modules(drill, off=drill.random.sample(list(Module), drill.random.randint(1, 4)))
+    with watching(drill, *draw_pages(drill)):
+        _set_modules(drill, off=drill.random.sample(list(Module), drill.random.randint(1, 4)))
     try:
         drill.wait(timedelta(hours=2))
         drill.as_role(Role.NETWORK_ADMINISTRATOR).get("/admin/")
@@ -68,6 +71,11 @@ def back_up_and_restore(drill: Drill, wanderer: Wanderer) -> None:
         listener("after_restore")
 
 
+def _watch(upheaval: Callable[[Drill, Wanderer], None], wanderer: Wanderer, drill: Drill) -> None:
+    with watching(drill, *draw_pages(drill)):
+        upheaval(drill, wanderer)
+
+
 def plan(drill: Drill, wanderer: Wanderer) -> None:
     """Schedule each upheaval on a random day of the second half of each of its periods."""
     periods = {
@@ -83,4 +91,4 @@ def plan(drill: Drill, wanderer: Wanderer) -> None:
                 min(add_months(drill.start, first + months), drill.end),
             )
             days = drill.random.randrange((end - start).days // 2, (end - start).days)
-            drill.schedule(start + timedelta(days=days), partial(upheaval, wanderer=wanderer))
+            drill.schedule(start + timedelta(days=days), partial(_watch, upheaval, wanderer))

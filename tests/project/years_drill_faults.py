@@ -135,10 +135,16 @@ def add_dead_end_task(drill):
 
 
 def write_behind_the_cache(drill):
-    drill.visitor().get("/adherents/")
-    # Django does not see what goes through the driver's own connection.
-    connection.connection.execute("UPDATE organisations_organisation SET display_name = 'Autre nom'")
-    return public_pages.check_cached_pages
+    def watch(drill):
+        with public_pages.watching(drill, "/adherents/"):
+            # Django does not see what goes through the driver's own connection.
+            connection.connection.execute("UPDATE organisations_organisation SET display_name = 'Autre nom'")
+
+    return watch
+
+
+def lose_record_during_check(drill):
+    return lambda drill: Organisation.objects.get(pk=0)
 
 
 def publish_internal_note(drill):
@@ -150,7 +156,7 @@ FAULTS = (
     *(alter_invoice, alter_certificate, alter_minutes, reword_exported_entry, forget_signature),
     *(unbalance_entry, lose_bank_line, oversell, seat_second_president, reverse_decision),
     *(send_invoices_again, forget_opt_out, mail_dead_link, keep_erased_name, add_dead_end_task),
-    *(write_behind_the_cache, publish_internal_note),
+    *(write_behind_the_cache, lose_record_during_check, publish_internal_note),
 )
 
 
@@ -160,6 +166,7 @@ def plant_faults(drill: Drill) -> dict[str, tuple[str, list[str]]]:
     for fault in FAULTS:
         drill.violations.clear()
         check = fault(drill)
-        check(drill)
+        with drill.checking():
+            check(drill)
         findings[fault.__name__] = (check.__name__, sorted(drill.violations))
     return findings

@@ -1,8 +1,8 @@
 """What must hold after each simulated month.
 
 A check works out by itself what is expected, from the rows of the database, from what the site serves, and
-from `memory.Memory`. It calls no rule or service of the product. `tests/project/drill_faults.py` plants a
-fault for each.
+from `memory.Memory`. It calls no rule or service of the product. `tests/project/years_drill_faults.py`
+plants a fault for each. The page cache is checked during the month, by `public_pages.watching()`.
 """
 
 from collections.abc import Callable
@@ -11,8 +11,6 @@ from benchmarks.years_drill.checks import documents, erasure, ledger, mail, publ
 from benchmarks.years_drill.engine import Drill
 
 CHECKS: list[Callable[[Drill], None]] = [
-    # This one comes first: signing in is a write, which could clear the cache.
-    public_pages.check_cached_pages,
     public_pages.check_private_records,
     documents.check_documents,
     ledger.check_entries,

@@ -14,10 +14,14 @@ from association.people.models import PersonEmail
 from benchmarks.years_drill.checks.documents import list_documents
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import get_memory
+from benchmarks.years_drill.pages import get_text
+from cms.site.page_cache.tasks import expire_cached_pages
 
 #: The pages that show the most records. They are read every month, with some others of the sitemap.
 MAIN_PAGES = ("/", "/adherents/", "/agenda/", "/formations/", "/instances/", "/rcp/")
-OTHER_PAGE_COUNT = 4
+OTHER_PAGE_COUNT = 3
+#: How many main pages, and how many others, are watched around work that may change any of them.
+WATCHED_MAIN_COUNT, WATCHED_OTHER_COUNT = 2, 1
 
 
 def compare_with_fresh_page(drill: Drill, path: str) -> None:
@@ -26,41 +30,51 @@ def compare_with_fresh_page(drill: Drill, path: str) -> None:
     outside_cache = drill.visitor()
     outside_cache.client.cookies[settings.SESSION_COOKIE_NAME] = "unknown"
     fresh = outside_cache.get(path)
+    served_words, fresh_words = (get_text(page.tree).split() for page in (served, fresh))
     # An error page is never cached, and has a reference of its own.
-    if 200 in (served.status, fresh.status) and served.text != fresh.text:
-        changes = list(unified_diff(served.text.split(), fresh.text.split(), lineterm=""))[2:60]
+    if 200 in (served.status, fresh.status) and served_words != fresh_words:
+        changes = list(unified_diff(served_words, fresh_words, lineterm=""))[2:60]
         drill.report("cached page is stale", f"{path} ({served.status}, {fresh.status}): {' '.join(changes)}")
 
 
 @contextmanager
 def watching(drill: Drill, *paths: str) -> Iterator[None]:
-    """Have a visitor read these pages before the block, which caches them, and compare them after it."""
-    for path in paths:
-        drill.visitor().get(path)
-    yield
-    for path in paths:
-        compare_with_fresh_page(drill, path)
+    """Have a visitor read these pages before the block, which caches them, and compare them after it.
+
+    The cache expires at midnight, so only a comparison on the same day can find a stale page.
+    """
+    with drill.checking():
+        for path in paths:
+            drill.visitor().get(path)
+    try:
+        yield
+    finally:
+        with drill.checking():
+            expire_cached_pages()  # The worker would have run this job every minute of the block.
+            for path in paths:
+                compare_with_fresh_page(drill, path)
 
 
-def check_cached_pages(drill: Drill) -> None:
-    """Compare the main pages, those that were read last month, and some new ones, which stay in the cache."""
-    sitemap = drill.visitor().get(reverse("sitemap")).content.decode()
-    paths = sorted(urlsplit(url).path for url in re.findall("<loc>(.*?)</loc>", sitemap))
-    drawn = drill.random.sample(paths, min(OTHER_PAGE_COUNT, len(paths)))
-    earlier, drill.notes["drawn pages"] = drill.notes.get("drawn pages", []), drawn
-    for path in dict.fromkeys([*MAIN_PAGES, *earlier]):
-        compare_with_fresh_page(drill, path)
-    for path in drawn:
-        drill.visitor().get(path)
+def draw_pages(drill: Drill) -> list[str]:
+    """Return a few pages to watch, among the main ones and those of the last sitemap."""
+    return drill.random.sample(MAIN_PAGES, WATCHED_MAIN_COUNT) + _draw_others(drill, WATCHED_OTHER_COUNT)
+
+
+def _draw_others(drill: Drill, count: int) -> list[str]:
+    paths = drill.notes.get("sitemap", [])
+    return drill.random.sample(paths, min(count, len(paths)))
 
 
 def check_private_records(drill: Drill) -> None:
     """Look for private words in what a visitor can read, and ask for private pages and files as a visitor."""
     visitor, secrets = drill.visitor(), get_memory(drill).secrets
     private_words = [*secrets, *PersonEmail.objects.order_by("pk").values_list("address", flat=True)]
+    sitemap = visitor.get(reverse("sitemap")).content.decode()
+    paths = {urlsplit(url).path for url in re.findall("<loc>(.*?)</loc>", sitemap)}
+    drill.notes["sitemap"] = sorted(paths - set(MAIN_PAGES))
     # A page of results repeats the query, so this one asks for the words that all the secrets share.
     others = (reverse("site_search", query={"q": "garder pour nous dossier"}), reverse("care_json"))
-    for page in map(visitor.get, [*MAIN_PAGES, *drill.notes.get("drawn pages", []), *others]):
+    for page in map(visitor.get, [*MAIN_PAGES, *_draw_others(drill, OTHER_PAGE_COUNT), *others]):
         content = page.content.decode(errors="replace")
         if word := next((word for word in private_words if word in content), None):
             drill.report("private text is public", f"{page.url} shows « {word} ».")
