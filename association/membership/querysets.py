@@ -12,7 +12,10 @@ from cms.core.dated import active_on_q, today
 
 class MembershipQuerySet(models.QuerySet):
     def active(self, on: date | None = None) -> Self:
-        """Return the full members on a date: admitted, with the texts signed, neither suspended nor ended."""
+        """Return the full members on a date: admitted, with the texts signed, neither suspended nor ended.
+
+        If the records of two members were merged since that date, only the membership that ended last counts.
+        """
         on = on or today()
         last_suspension = (
             self.model._meta.get_field("events")
@@ -24,7 +27,12 @@ class MembershipQuerySet(models.QuerySet):
             .order_by("-on", "-id")
             .values("kind")[:1]
         )
-        running = self.filter(active_on_q(on, start="active_from", end="ended_on"))
+        is_running = active_on_q(on, start="active_from", end="ended_on")
+        running = self.filter(is_running)
+        if on < today():
+            same = self.model._base_manager.filter(is_running, organisation=OuterRef("organisation"))
+            latest = same.order_by(F("ended_on").desc(nulls_first=True), "-pk").values("pk")[:1]
+            running = running.filter(pk=Subquery(latest))
         return running.annotate(_last_suspension=Subquery(last_suspension)).filter(
             Q(_last_suspension__isnull=True) | Q(_last_suspension=EventKind.REINSTATEMENT)
         )

@@ -211,6 +211,6 @@ def test_two_members_whose_records_were_merged_are_one_participant_on_a_past_day
         model=Organisation, survivor_id=current.organisation_id, absorbed_id=former.organisation_id, user=None
     )
     meeting.starts_at, meeting.ends_at = yesterday, yesterday + timedelta(minutes=1)
-    assert Membership.objects.active(meeting.roll_day).count() == 2
+    assert list(Membership.objects.active(meeting.roll_day)) == [current]
     fix_roll(meeting)
     assert meeting.participants.get().organisation == current.organisation

@@ -142,9 +142,7 @@ def get_holders_and_deputies(
 def _build_assembly_participants(meeting: Meeting) -> list[Participant]:
     on = meeting.roll_day
     active = Membership.objects.active(on).with_college(on).select_related("organisation")
-    ordered = active.order_by("college_order", "organisation__search_text", "pk")
-    # An organisation has two memberships on a past day if the records of two members were merged since.
-    memberships = {membership.organisation_id: membership for membership in ordered}.values()
+    memberships = list(active.order_by("college_order", "organisation__search_text", "pk"))
     organisations = [membership.organisation_id for membership in memberships]
     holders = dict(
         Representative.objects.active(on)
