@@ -57,11 +57,17 @@ def get_unsent_warnings(subject: Subject) -> QuerySet[Message]:
 def anonymise_messages(rows: QuerySet[Message], subject: Subject) -> None:
     """Erase the messages sent to a person, and the mentions of that person in other messages.
 
-    The dates and the outcome of each message are preserved. Other messages that name the person, or have them
-    as Reply-To, lose those mentions, their HTML body and, once sent, their attachments.
+    The dates and the outcome of each message are preserved.
     """
     erase_message_contents(rows)
-    mentions = Mentions(subject)
+    redact_messages(Mentions(subject))
+
+
+def redact_messages(mentions: Mentions) -> None:
+    """Remove a person from the messages that name them, or have them as Reply-To.
+
+    These messages also lose their HTML body and, once sent, their attachments.
+    """
     # An unsent security warning is left intact.
     others = Message.objects.exclude(
         kind__in=kinds.get_warning_codes(), state__in=(State.QUEUED, State.CLAIMED)

@@ -268,7 +268,10 @@ class ClearHistoriesView(ReauthenticationRequiredMixin, ErasureDecisionView):
     guard = staticmethod(check_erased)
     consequences = [
         "Son nom n’est plus enregistré : saisissez-le tel qu’il figurait dans les textes corrigés.",
-        ("Il est effacé des journaux et des anciennes versions des pages, même s’il y désigne un homonyme."),
+        (
+            "Il est effacé des journaux, des e-mails envoyés et des anciennes versions des pages, même s’il "
+            "y désigne un homonyme."
+        ),
         (
             "Les éléments de la corbeille, "
             "les redirections et les modifications d’annuaire en attente qui "

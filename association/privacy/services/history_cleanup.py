@@ -19,6 +19,7 @@ from association.privacy.services.remaining_mentions import (
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
+from cms.mail.personal_data import redact_messages
 from cms.privacy.erasure_lock import acquire_erasure_lock
 from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
@@ -53,7 +54,7 @@ def clear_histories(
     phone: str = "",
     by: User | None = None,
 ) -> dict[str, dict]:
-    """Remove a name, e-mail address and phone number from histories and redirects, then search again.
+    """Remove a name, e-mail address and phone number from histories, e-mails and redirects; search again.
 
     Staff must type these values, because the erasure kept none of them.
 
@@ -83,6 +84,7 @@ def clear_histories(
         if policy.is_history:
             keys = list(policy.get_rows(subject).values_list("pk", flat=True))
             policy.erase_rows(policy.table.filter(pk__in=keys), subject)
+    redact_messages(mentions)
     mentions.rows(Redirect.objects.all(), "old_path").delete()
     for revision in mentions.rows(Revision.objects.all(), "content"):
         stale = {

@@ -6,7 +6,7 @@ from django.urls import reverse
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Site
 
-from association.people.models import User
+from association.people.models import Person, User
 from association.people.services import own_profile
 from association.privacy.services import requests
 from association.privacy.services.history_cleanup import clear_histories
@@ -60,8 +60,19 @@ def test_name_is_absent_after_page_and_note_are_corrected(site, staff_client, as
     client.post(url, NAME | {"email": "TS@h.invalid", "phone": "0611223344"})
 
     leftovers = find_remaining_mentions(subject, ("06.11.22.33.44",))
-    assert [table for table in leftovers if "search" not in table and table != "outbox.Message"] == []
+    assert [table for table in leftovers if "search" not in table] == []
     assert AuditEntry.objects.filter(values__notes=["Cadre de santé", ""]).exists()
+
+
+def test_unverified_name_leaves_the_email_sent_to_a_colleague_once_staff_type_it():
+    guest = factories.person(**NAME, to_confirm=Person.ToConfirm.IDENTITY)
+    queue_raw_email(
+        kind="outbox.other", to="collegue@h.invalid", subject="Place", text="Tifenn Salaun vous remplace."
+    )
+    request = requests.receive_request(person=guest, received_on=factories.today(), by=None)
+    assert "outbox.Message" in requests.grant_request(request=request, by=None).remaining_mentions
+    clear_histories(request=request, **NAME)
+    assert Message.objects.get(address="collegue@h.invalid").text == "[effacé] vous remplace."
 
 
 def test_history_cleanup_is_refused_before_erasure(asked):
