@@ -1,6 +1,7 @@
 """Site-wide middleware: request references, error responses, redirects, maintenance and privacy headers."""
 
 import codecs
+import re
 import secrets
 from collections.abc import Callable
 from http import HTTPStatus
@@ -18,7 +19,7 @@ from django.http import (
     StreamingHttpResponse,
 )
 from django.shortcuts import render
-from django.urls import is_valid_path
+from django.urls import NoReverseMatch, is_valid_path
 from django.utils.datastructures import MultiValueDictKeyError
 from django.utils.deprecation import MiddlewareMixin
 from wagtail.contrib.redirects.middleware import get_redirect
@@ -58,7 +59,7 @@ class HeadMiddleware(MiddlewareMixin):
 
 
 class MalformedRequestMiddleware(MiddlewareMixin):
-    """Middleware that returns HTTP 400 for a bad charset, query or Accept header, or for a truncated form."""
+    """Middleware that returns HTTP 400 for a bad charset, query or Accept header, or for a forged form."""
 
     def process_request(self, request: HttpRequest) -> None:
         """Reject a request whose Content-Type header declares a charset other than UTF-8.
@@ -81,9 +82,25 @@ class MalformedRequestMiddleware(MiddlewareMixin):
             raise BadRequest("The Accept header is malformed.") from None
 
     def process_exception(self, request: HttpRequest, error: Exception) -> None:
-        """Reject a form without a field that browsers always send, and that Wagtail reads without a check."""
+        """Reject what no page sends, and that Wagtail and other views read without a check.
+
+        This is a form that lacks a field, an ID that is too long for SQLite, or one that is no number. The
+        same error stays a server error if the faulty value is not the client's.
+        """
         if isinstance(error, MultiValueDictKeyError):
             raise BadRequest(f"The field {error} is missing.") from error
+        if isinstance(error, OverflowError | ValueError | NoReverseMatch):
+            sent = [value for data in (request.GET, request.POST) for _, row in data.lists() for value in row]
+            if any(_is_faulty_id(value, error) for value in (request.path, *sent)):
+                raise BadRequest("An ID is malformed.") from error
+
+
+def _is_faulty_id(value: str, error: Exception) -> bool:
+    if isinstance(error, OverflowError):
+        return bool(re.search(r"\d{19}", value))
+    # These are the words of the ORM, of int() and of reverse().
+    starts = ("expected a number but got ", "with base 10: ", "with arguments '(")
+    return any(f"{start}{value!r}" in str(error) for start in starts)
 
 
 class BusyServerMiddleware(MiddlewareMixin):

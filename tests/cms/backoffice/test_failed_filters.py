@@ -15,6 +15,7 @@ from association.custom_fields.services import delete_field
 from cms.backoffice.bulk_actions import get_listed_pks
 from cms.backoffice.roles import Role
 from cms.backoffice.views.listing import RecordIndexView
+from cms.security.middleware import MalformedRequestMiddleware
 from cms.site.pages.models import MenuAndFooterSettings
 from tests import factories
 
@@ -140,6 +141,27 @@ def test_telephone_number_finds_its_person_and_organisation(admin_client, typed)
     factories.person(last_name="Voisin", phone="05 61 02 24 01")
     page = admin_client.get(reverse("global_search"), {"q": typed}).text
     assert [name in page for name in ("Combiné", "Standard", "Voisin")] == [True, True, False]
+
+
+@pytest.mark.parametrize("value", ["9" * 20, "d'o"])
+@pytest.mark.parametrize(
+    "url",
+    [
+        "/admin/pages/?owner=",
+        "/admin/choose-page/?target_pages[]=",
+        "/admin/choose-anchor-link/?parent_page_id=",
+        "/admin/course_chooser/chosen-multiple/?id=",
+        "/admin/careservice/ecrire/?selected=",
+    ],
+)
+def test_forged_id_is_no_server_error(admin_client, site, url, value):
+    assert admin_client.get(url + value).status_code < 500
+
+
+def test_same_error_about_a_value_of_our_own_is_not_blamed_on_the_client(rf):
+    middleware = MalformedRequestMiddleware(lambda request: None)
+    for error in (OverflowError(), ValueError("Field 'id' expected a number but got 'ours'.")):
+        assert middleware.process_exception(rf.get("/", {"id": "theirs"}), error) is None
 
 
 def test_form_without_its_hidden_fields_is_a_bad_request(admin_client, site):
