@@ -6,6 +6,7 @@ import json
 import re
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any, cast
 from urllib.parse import urlencode
 
@@ -21,6 +22,7 @@ from allauth.usersessions.models import UserSession
 from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth import logout
+from django.contrib.sessions.backends.base import UpdateError
 from django.core.exceptions import PermissionDenied
 from django.db import transaction
 from django.db.models.signals import post_save, pre_save
@@ -88,6 +90,7 @@ class SessionAgeMiddleware:
         # without asking for the password, so a stolen copy of the session would survive the owner's sign-out.
         if request.path in ("/peut-envoyer/", "/admin/account/"):
             request.session.cycle_key = lambda: None  # type: ignore[method-assign]
+        is_stamped = False
         if request.user.is_authenticated:
             now = int(time.time())
             session = request.session
@@ -99,7 +102,9 @@ class SessionAgeMiddleware:
             if has_expired or not is_session_listed(request):
                 logout(request)
             elif LAST_ACTIVITY_KEY not in session or now - last_seen_at > ACTIVITY_UPDATE_SECONDS:
+                is_stamped = not session.modified
                 session[SESSION_STARTED_KEY], session[LAST_ACTIVITY_KEY] = started_at, now
+                session.modified = not is_stamped
         former_key, partial_auth = request.session.session_key, get_partial_auth_values(request)
         response = self.get_response(request)
         # Rotate the key (ASVS 7.2.4), or whoever copied the cookie from a shared computer would gain the new
@@ -110,6 +115,10 @@ class SessionAgeMiddleware:
             and get_partial_auth_values(request) - partial_auth
         ):
             request.session.cycle_key()
+        if is_stamped and not request.session.modified:
+            # Only the time has changed. It can wait if an import holds SQLite's lock, and the page is served.
+            with suppress(UpdateError):
+                request.session.save()
         update_listed_session_key(request, former_key)
         known_browsers.refresh_browser_cookie(request, response)
         return response
