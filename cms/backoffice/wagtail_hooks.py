@@ -115,7 +115,8 @@ def back_office_css():
 
 @hooks.register("insert_global_admin_js")
 def back_office_js():
-    scripts = ((static(f"cms/backoffice/{name}.js"),) for name in ("added-rows", "date-picker"))
+    names = ("backoffice/added-rows", "backoffice/date-picker", "site/every-page")
+    scripts = ((static(f"cms/{name}.js"),) for name in names)
     return format_html_join("\n", '<script src="{}"></script>', scripts)
 
 

@@ -1,0 +1,38 @@
+"""A double click sends a form once, on the site and in the back office."""
+
+import pytest
+from django.urls import reverse
+
+from cms.backoffice.roles import Role
+
+pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+
+
+def count_posts_of_double_click(page):
+    """Double-click the form's button. The answers have no content, so the page stays as during a slow one."""
+    posts = []
+
+    def answer(route):
+        posts.append(route.request.method)
+        route.fulfill(status=204)
+
+    page.route(page.url, answer)
+    page.locator("main form[method=post] [type=submit]").first.dblclick(delay=150)
+    page.wait_for_timeout(500)
+    page.unroute(page.url)
+    return posts.count("POST")
+
+
+@pytest.mark.parametrize(("javascript", "count"), [(True, 1), (False, 2)])
+def test_public_form_is_sent_once_and_again_after_a_change(open_page, site, javascript, count):
+    page = open_page(javascript=javascript)
+    page.goto(reverse("account_reset_password"))
+    for address in ("eva@exemple.invalid", "eve@exemple.invalid"):
+        page.locator("main [name=email]").fill(address)
+        assert count_posts_of_double_click(page) == count
+
+
+def test_back_office_form_is_sent_once(enter):
+    page = enter(Role.NETWORK_ADMINISTRATOR)
+    page.goto(reverse("modules"))
+    assert count_posts_of_double_click(page) == 1
