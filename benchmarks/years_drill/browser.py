@@ -150,6 +150,8 @@ class Browser:
         self.drill.tick()
         self.drill.note(f"{self.name} {'GET' if data is None else 'POST'} {url} {typed or ''}".rstrip())
         self.client.handler, self.last_seen_at = self.drill.handler, self.drill.now
+        if data is not None:
+            self.drill.posted_at.append(self.drill.now)
         with observe() as observation:
             response = self.client.get(url) if data is None else self.client.post(url, self._prepare(data))
             page = Page(url, response, observation)

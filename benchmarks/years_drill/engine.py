@@ -47,6 +47,7 @@ class Drill:
         random: The only source of chance that events may use.
         month: The number of the current month, from 1.
         mailbox: What the sender has handed to the mail server, oldest first.
+        posted_at: When each form was sent, oldest first. The clock stands still during a request.
         notes: What events and checks need to remember, under keys of their own.
         listeners: Functions that are called with "before_backup" and "after_restore".
         performed: How many times each kind of action was accepted.
@@ -62,6 +63,7 @@ class Drill:
         self.end = add_months(self.start, months)
         self.month = 1
         self.mailbox: list[Mail] = []
+        self.posted_at: list[datetime] = []
         self.notes: dict[str, Any] = {}
         self.listeners: list[Callable[[str], object]] = []
         self.steps: list[str] = []

@@ -1,5 +1,6 @@
 """What the people around the network know by themselves. The checks compare the site with it."""
 
+from collections import Counter
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
@@ -31,14 +32,14 @@ class Memory:
     Attributes:
         bank: Every operation on the network's account.
         imported_count: How many of the first operations were on a statement that the site accepted.
-        votes: How many members voted (for, against) each text, by resolution ID.
+        votes: How many members voted for each option, such as "for" or a candidate's key, by ballot ID.
         secrets: Words that were typed only in private places, such as internal notes.
         identifiers: The last names and e-mail addresses that each person has had, by person ID.
     """
 
     bank: list[BankOperation] = field(default_factory=list)
     imported_count: int = 0
-    votes: dict[int, tuple[int, int]] = field(default_factory=dict)
+    votes: dict[int, Counter[str]] = field(default_factory=dict)
     opt_outs: list[OptOut] = field(default_factory=list)
     secrets: list[str] = field(default_factory=list)
     identifiers: dict[int, set[str]] = field(default_factory=dict)

@@ -3,11 +3,14 @@
 import json
 import logging
 import subprocess
+from unittest.mock import Mock
 
 import pytest
 from django.test import Client
+from django.urls import reverse
 
 from benchmarks.years_drill.background import Background, ErrorLog
+from benchmarks.years_drill.browser import Browser
 from benchmarks.years_drill.kinds import find_kinds
 from cms.backoffice.roles import Role
 from cms.backoffice.viewsets import RecordViewSet
@@ -54,6 +57,24 @@ def test_failed_job_is_a_violation(violations, monkeypatch):
     monkeypatch.setattr(transports, "SmtpTransport", transports.SmtpTransport)  # The drill replaces it.
     Background([]).run_due_jobs(with_slow_jobs=False)
     assert violations == ["failure: ZeroDivisionError in tests/project/test_years_drill.py, fail()"]
+
+
+@pytest.mark.parametrize(
+    ("next_form", "has_acted", "counted"),
+    [
+        ("invoice:free", True, ["person:add", "invoice:free"]),
+        ("invoice:free", False, []),
+        ("college:add", True, ["college:add"]),
+    ],
+)
+def test_form_that_only_redirects_counts_once_the_form_it_leads_to_has_acted(next_form, has_acted, counted):
+    drill = Mock()
+    browser = Browser(drill, "visitor", 1)
+    for name, status, acts in (("person:add", 302, False), (next_form, 200, has_acted)):
+        answer = Mock(status=status)
+        answer.response.wsgi_request.resolver_match.view_name = name
+        browser._count(answer, Mock(url=reverse("invoice:free"), has_acted=acts, errors=[], messages=[]))
+    assert [call.args[0] for call in drill.count_action.call_args_list] == counted
 
 
 def test_every_transition_of_a_viewset_is_a_kind_of_action():

@@ -20,12 +20,22 @@ EXPECTED = {
     "forget_signature": ["copy of minutes is gone"],
     "unbalance_entry": ["entry does not balance"],
     "lose_bank_line": ["ledger differs from the bank"],
+    "lose_certificates": ["certificate cannot be downloaded"],
+    "cancel_payments_without_entry": ["customers' account is wrong"],
+    "record_payment_twice": ["payment recorded twice"],
     "oversell": ["session is oversold"],
     "seat_second_president": ["office has two holders"],
     "reverse_decision": ["decision cannot be recounted"],
+    "lose_vote": ["decision cannot be recounted"],
+    "elect_winner": [],  # The control of the next two.
+    "elect_loser_too": ["decision cannot be recounted"],
+    "elect_nobody": ["decision cannot be recounted"],
+    "send_link_twice_after_unrelated_action": ["e-mail sent twice"],
     "send_invoices_again": ["e-mail sent twice"],
     "forget_opt_out": ["newsletter after opting out"],
     "mail_dead_link": ["link fails without saying why: invoice:inspect"],
+    "mail_link_to_wrong_role": ["link is refused to its recipient: invoice:index"],
+    "mail_link_to_home_page": ["link fails without saying why: wagtail_serve"],
     "keep_erased_name": [
         "erased person remains in organisations_organisation",
         "erased person remains in the files of oubli",
@@ -34,6 +44,10 @@ EXPECTED = {
     "write_behind_the_cache": ["cached page is stale"],
     "lose_record_during_check": ["drill: DoesNotExist in tests/project/years_drill_faults.py, <lambda>()"],
     "publish_internal_note": ["private text is public"],
+    "serve_invoices_to_visitors": ["private file is public"],
+    "serve_collection_to_visitors": ["private file is public"],
+    "serve_restricted_page_to_visitors": ["restricted page is public"],
+    "unpublish_behind_the_cache": ["draft is public"],
 }
 
 

@@ -3,20 +3,28 @@
 Each function damages the site as a bug could, and returns the check that must notice.
 """
 
+from collections import Counter
 from collections.abc import Callable
 from datetime import timedelta
 from email.message import EmailMessage
 from pathlib import Path
+from unittest import mock
 
 from django.conf import settings
+from django.core import signing
+from django.core.mail import send_mail
 from django.db import connection
 from django.db.models import F
 from django.db.models.fields.files import FieldFile
+from django.http import Http404
+from django.urls import reverse
+from wagtail.contrib.redirects.models import Redirect
 
 from association.finance.journal.models import JournalEntry, JournalLine
-from association.finance.models import BankLine, Invoice, InvoiceFile
-from association.governance.models import Body, Meeting, Resolution, Seat
+from association.finance.models import BankLine, Invoice, InvoiceFile, Payment
+from association.governance.models import Ballot, Body, Meeting, Resolution, Seat
 from association.organisations.models import Organisation
+from association.people.models import User
 from benchmarks.years_drill import calendar
 from benchmarks.years_drill.background import Mail
 from benchmarks.years_drill.calendar import meetings, money, network, newsletters, training
@@ -25,9 +33,11 @@ from benchmarks.years_drill.checks import documents, erasure, ledger, mail, publ
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import get_memory
 from cms.backoffice import dashboard
+from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from newsletter.audiences.models import SubscriptionPreference
 from training.catalogue.models import CourseSession
+from training.registration.backoffice.attendance_views import CertificateDownloadView
 from training.registration.models import Certificate
 
 Check = Callable[[Drill], None]
@@ -74,12 +84,31 @@ def forget_signature(drill):
     return documents.check_documents
 
 
+def lose_certificates(drill):
+    mock.patch.object(CertificateDownloadView, "get", side_effect=Http404).start()
+    return documents.check_documents
+
+
 def unbalance_entry(drill):
     JournalLine.objects.filter(role="bank_fee").update(amount=F("amount") + 1)
     return ledger.check_entries
 
 
+def cancel_payments_without_entry(drill):
+    JournalLine.objects.filter(role="bank_fee").update(amount=F("amount") - 1)  # The entry balances again.
+    Payment.objects.update(cancelled_on=drill.today, cancellation_reason="Erreur")
+    return ledger.check_entries
+
+
+def record_payment_twice(drill):
+    payment = Payment.objects.earliest("pk")
+    payment.pk, payment.number = None, "P0"
+    payment.save()
+    return ledger.check_payments
+
+
 def lose_bank_line(drill):
+    Payment.objects.update(cancelled_on=None, cancellation_reason="")
     line = BankLine.objects.filter(amount__gt=0).earliest("pk")
     line.delete()
     return ledger.check_bank
@@ -100,6 +129,50 @@ def reverse_decision(drill):
     return votes.check_decisions
 
 
+def lose_vote(drill):
+    Resolution.objects.update(state="adopted")
+    ballot = Ballot.objects.earliest("pk")
+    [box] = ballot.result_sheet["urns"]
+    get_memory(drill).votes[ballot.pk] = Counter(box["votes"]) + Counter(["against"])
+    return votes.check_decisions
+
+
+def _elect(drill: Drill, *elected: str) -> Check:
+    """Turn each ballot into an election, in which the candidate "for" has all the votes."""
+    get_memory(drill).votes.clear()
+    for ballot in Ballot.objects.all():
+        ballot.result_sheet |= {"kind": "election", "seats": 1, "absolute": True, "elected": elected}
+        ballot.save()
+    return votes.check_decisions
+
+
+def elect_winner(drill):
+    return _elect(drill, "for")
+
+
+def elect_loser_too(drill):
+    return _elect(drill, "for", "against")
+
+
+def elect_nobody(drill):
+    return _elect(drill)
+
+
+def _send_link(drill: Drill) -> None:
+    """Send a text whose personal link is another at each call."""
+    drill.tick()
+    token = signing.Signer().sign_object([1, 1, drill.now.timestamp()])
+    send_mail("Votre lien", f"{settings.SITE_URL}/?lien={token}", None, ["lecteur@sante.invalid"])
+    drill.send_mail()
+
+
+def send_link_twice_after_unrelated_action(drill):
+    _send_link(drill)
+    network.rename_member(drill)
+    _send_link(drill)
+    return mail.check_duplicates
+
+
 def send_invoices_again(drill):
     Message.objects.filter(kind="finance.invoice").update(state="queued")
     drill.send_mail()
@@ -112,11 +185,25 @@ def forget_opt_out(drill):
     return mail.check_opt_outs
 
 
-def mail_dead_link(drill):
+def _mail_link(drill: Drill, path: str, to: str = "lecteur@sante.invalid") -> Check:
     message = EmailMessage()
-    message.set_content(f"{settings.SITE_URL}/admin/invoice/inspect/{Invoice.objects.count() + 1}/")
-    drill.mailbox.append(Mail("lecteur@sante.invalid", message.as_bytes(), drill.now))
+    message.set_content(f"{settings.SITE_URL}{path}")
+    drill.notes["links"] = {}
+    drill.mailbox.append(Mail(to, message.as_bytes(), drill.now))
     return mail.check_links
+
+
+def mail_dead_link(drill):
+    return _mail_link(drill, f"/admin/invoice/inspect/{Invoice.objects.count() + 1}/")
+
+
+def mail_link_to_wrong_role(drill):
+    return _mail_link(drill, reverse("invoice:index"), drill.as_role(Role.COMMUNICATION_OFFICER).email)
+
+
+def mail_link_to_home_page(drill):
+    Redirect.add_redirect("/ancienne-page", "/")
+    return _mail_link(drill, "/ancienne-page/")
 
 
 def keep_erased_name(drill):
@@ -152,11 +239,44 @@ def publish_internal_note(drill):
     return public_pages.check_private_records
 
 
+def _let_visitors_in() -> None:
+    administrator = User.objects.filter(is_superuser=True).earliest("pk")
+    mock.patch("django.contrib.auth.middleware.get_user", return_value=administrator).start()
+
+
+def serve_invoices_to_visitors(drill):
+    _let_visitors_in()
+    mock.patch.object(public_pages, "PRIVATE_RECORD_COUNT", 0).start()
+    return public_pages.check_private_files
+
+
+def serve_collection_to_visitors(drill):
+    _let_visitors_in()
+    mock.patch.object(public_pages, "list_documents", return_value=[]).start()
+    return public_pages.check_private_files
+
+
+def serve_restricted_page_to_visitors(drill):
+    _let_visitors_in()
+    return public_pages.check_private_pages
+
+
+def unpublish_behind_the_cache(drill):
+    drill.visitor().get("/adherents/")
+    connection.connection.execute("UPDATE wagtailcore_page SET live = (slug != 'adherents')")
+    return public_pages.check_private_pages
+
+
 FAULTS = (
     *(alter_invoice, alter_certificate, alter_minutes, reword_exported_entry, forget_signature),
-    *(unbalance_entry, lose_bank_line, oversell, seat_second_president, reverse_decision),
-    *(send_invoices_again, forget_opt_out, mail_dead_link, keep_erased_name, add_dead_end_task),
+    *(lose_certificates, unbalance_entry, cancel_payments_without_entry, lose_bank_line),
+    *(record_payment_twice, oversell, seat_second_president),
+    *(reverse_decision, lose_vote, elect_winner, elect_loser_too, elect_nobody),
+    *(send_invoices_again, send_link_twice_after_unrelated_action, forget_opt_out),
+    *(mail_dead_link, mail_link_to_wrong_role, mail_link_to_home_page, keep_erased_name, add_dead_end_task),
     *(write_behind_the_cache, lose_record_during_check, publish_internal_note),
+    *(serve_invoices_to_visitors, serve_collection_to_visitors, serve_restricted_page_to_visitors),
+    unpublish_behind_the_cache,
 )
 
 
@@ -168,5 +288,6 @@ def plant_faults(drill: Drill) -> dict[str, tuple[str, list[str]]]:
         check = fault(drill)
         with drill.checking():
             check(drill)
+        mock.patch.stopall()
         findings[fault.__name__] = (check.__name__, sorted(drill.violations))
     return findings

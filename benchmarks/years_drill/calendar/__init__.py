@@ -25,6 +25,7 @@ def plan_founding(drill: Drill, *, member_count: int) -> None:
     for step in (
         network.describe_network,
         network.open_site_sections,
+        network.keep_for_the_team,
         money.set_up_invoicing,
         network.create_colleges,
         network.adopt_founding_texts,

@@ -1,5 +1,6 @@
 """The governing bodies: their seats, the meetings of the boards, and the general assembly."""
 
+from collections import Counter
 from datetime import date, datetime, timedelta
 
 from association.governance.models import AgendaItem, Ballot, Body, Meeting, Participant, Resolution, Seat
@@ -129,7 +130,8 @@ def prepare_election(drill: Drill, meeting: Meeting) -> None:
     secretary.submit(url("meeting:ordre-du-jour", meeting), {"new-title": "Élection", "new-kind": "election"})
     secretary.submit(url("meeting:election", meeting, tous=1), {"seats": seat})
     election = Resolution.objects.get(item__meeting=meeting, seats=seat)
-    for person in get_representatives().exclude(mandates__seat__office__in=Seat.Office.values)[:2]:
+    people = get_representatives().exclude(to_confirm="identity")
+    for person in people.exclude(mandates__seat__office__in=Seat.Office.values)[:2]:
         secretary.submit(url("resolution:candidat", election), {"person": person})
 
 
@@ -186,16 +188,18 @@ def vote_on_text(drill: Drill, resolution: Resolution, phones: list[str]) -> Non
     for phone in phones:
         [choice] = drill.random.choices(["for", "against", "blanc"], [6, 3, 1])
         by_elector |= dict.fromkeys(_vote(drill, phone, choice), choice)
-    cast = list(by_elector.values())
-    get_memory(drill).votes[ballot.pk] = (cast.count("for"), cast.count("against"))
+    get_memory(drill).votes[ballot.pk] = Counter(by_elector.values())
     _close_ballot(drill, ballot)
 
 
 def elect(drill: Drill, election: Resolution, phones: list[str]) -> None:
     """Hold a secret ballot, in which only the last voter prefers the second candidate, and proclaim it."""
     ballot = _open_ballot(drill, election, "secret")
+    by_elector: dict[str, str] = {}  # A secret vote cannot be changed.
     for phone in phones:
-        _vote(drill, phone, ballot.options[-1 if phone == phones[-1] else 0])
+        choice = ballot.options[-1 if phone == phones[-1] else 0]
+        by_elector = dict.fromkeys(_vote(drill, phone, choice), choice) | by_elector
+    get_memory(drill).votes[ballot.pk] = Counter(by_elector.values())
     _close_ballot(drill, ballot)
     with watching(drill, "/instances/"):
         _get_secretary(drill).submit(url("console:proclaim", election.item.meeting_id, texte=election))

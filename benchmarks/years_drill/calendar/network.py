@@ -1,14 +1,14 @@
 """The network itself: its identity, its public pages, its members and their people."""
 
 from django.db.models import QuerySet
-from wagtail.models import Page
+from wagtail.models import Collection, Page
 
 from association.membership.models import College, Membership, MembershipRules
 from association.organisations.models import Organisation
 from association.people.models import Person, User
 from association.privacy.models import ErasureRequest
 from benchmarks.years_drill.browser import PASSWORD, Browser
-from benchmarks.years_drill.calendar.steps import choose, find_link, url
+from benchmarks.years_drill.calendar.steps import choose, find_link, press, url
 from benchmarks.years_drill.checks.erasure import remember_people
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
@@ -38,6 +38,20 @@ def open_site_sections(drill: Drill) -> None:
     drafts = Page.objects.filter(live=False, slug__in=PUBLISHED_SECTIONS).order_by("pk")
     query = "&".join(f"id={page.pk}" for page in drafts)
     editor.submit(f"{url('wagtail_bulk_action', 'wagtailcore', 'page', 'publish')}?{query}")
+
+
+def keep_for_the_team(drill: Drill) -> None:
+    """Add a document to the team's collection, and reserve a published page to those who sign in."""
+    editor, slug = drill.as_role(Role.NETWORK_ADMINISTRATOR), drill.values.code()
+    collection = choose(drill, Collection.objects.exclude(view_restrictions=None), "private collection")
+    document = {"title": drill.values.title(), "file": drill.values.pdf(), "collection": collection}
+    editor.submit(url("wagtaildocs:add"), document)
+    news = {"title": drill.values.title(), "slug": slug, "summary": make_secret(drill)}
+    index = Page.objects.get(slug="actualites")
+    editor.submit(url("wagtailadmin_pages:add", "pages", "newspage", index), news, button="Publier")
+    page = Page.objects.get(slug=slug)
+    with watching(drill, "/", "/actualites/", page.url):
+        press(editor, url("wagtailadmin_pages:set_privacy", page), {"restriction_type": "login"})
 
 
 def create_colleges(drill: Drill) -> None:

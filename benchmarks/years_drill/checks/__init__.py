@@ -12,9 +12,12 @@ from benchmarks.years_drill.engine import Drill
 
 CHECKS: list[Callable[[Drill], None]] = [
     public_pages.check_private_records,
+    public_pages.check_private_files,
+    public_pages.check_private_pages,
     documents.check_documents,
     ledger.check_entries,
     ledger.check_bank,
+    ledger.check_payments,
     seats.check_sessions,
     seats.check_offices,
     votes.check_decisions,

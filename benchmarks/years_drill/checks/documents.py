@@ -11,6 +11,7 @@ from association.finance.models import Invoice
 from association.governance.models import Meeting, ReplacedMinutes
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.kinds import SUPERUSER
+from cms.core.models import AuditEntry
 from observatory.reports.models import Edition
 from training.registration.models import Certificate
 
@@ -74,8 +75,13 @@ def list_journals(drill: Drill) -> Iterator[Document]:
 
 
 def list_reports() -> Iterator[Document]:
+    """Yield the PDF and the figures of each version. Linking the vote that approved it makes another PDF."""
     for edition in Edition.objects.order_by("pk"):
-        yield Document("report", f"edition {edition.pk}", reverse("edition:file", args=[edition.pk, "pdf"]))
+        pdf, figures = (reverse("edition:file", args=[edition.pk, kind]) for kind in ("pdf", "csv"))
+        count = AuditEntry.objects.for_instance(edition).filter(action="observatory.approve").count()
+        for rank in range(count + 1):
+            yield Document("report", f"edition {edition.pk}, file {rank + 1}", pdf if rank == count else "")
+        yield Document("table of a report", f"edition {edition.pk}", figures)
 
 
 def list_documents(drill: Drill) -> list[Document]:

@@ -22,6 +22,7 @@ from benchmarks.years_drill.memory import get_memory
 from cms.privacy.table_policies import Erasure, get_table_policies
 
 #: The search is made in the month of the erasure, and again in case a job or an undo brings something back.
+#: The last month searches for everybody once more.
 SEARCH_COUNT = 2
 #: A shorter name was not invented by `Values.last_name()`.
 MIN_NAME_LENGTH = 12
@@ -67,7 +68,7 @@ def check_erased_people(drill: Drill) -> None:
     )
     wanted: set[str] = set()
     for person_id, identifiers in find_erased_people(drill).items():
-        if searches.setdefault(person_id, 0) < SEARCH_COUNT:
+        if searches.setdefault(person_id, 0) < SEARCH_COUNT or drill.month == drill.months:
             searches[person_id] += 1
             wanted |= identifiers
     words = sorted(word for word in wanted if len(word) >= MIN_NAME_LENGTH and word not in living)

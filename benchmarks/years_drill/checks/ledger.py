@@ -1,6 +1,6 @@
 """The ledger balances, agrees with the invoices and the payments, and equals the bank."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable
 from decimal import Decimal
 
@@ -8,6 +8,10 @@ from association.finance.journal.models import JournalLine
 from association.finance.models import BankLine, Invoice, Payment, WriteOff
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import get_memory
+from cms.core.models import AuditEntry
+
+#: A shorter reference, unlike the number of a cheque, could be in the label of any operation.
+MIN_REFERENCE_LENGTH = 7
 
 
 def _add(amounts: Iterable[Decimal]) -> Decimal:
@@ -64,3 +68,23 @@ def check_bank(drill: Drill) -> None:
             f"The ledger shows {balance}. The bank shows {at_bank}, of which {to_match} is left to match, "
             f"and {unbanked} of payments are on no statement.",
         )
+
+
+def check_payments(drill: Drill) -> None:
+    """Report a credit of the bank that several payments each record in full.
+
+    The reconciliation cannot see it: the second payment passes for one that is on no statement yet.
+    """
+    credits = Counter((" ".join(label.split()), amount) for _, label, amount in get_memory(drill).bank)
+    # Undoing a match keeps its payment, and staff may then choose to record another.
+    undone = AuditEntry.objects.filter(action="finance.reopen_line").values_list("object_id", flat=True)
+    reopened = BankLine.objects.filter(pk__in=list(undone)).values_list("label", flat=True)
+    payments = [
+        payment
+        for payment in Payment.objects.filter(cancelled_on=None, refunded_payment=None).order_by("pk")
+        if len(payment.reference) >= MIN_REFERENCE_LENGTH
+    ]
+    for label, amount in sorted(key for key in credits if key[0] not in reopened):
+        found = [str(row) for row in payments if row.amount == amount and row.reference in label]
+        if len(found) > sum(n for (other, total), n in credits.items() if other == label and total >= amount):
+            drill.report("payment recorded twice", f"{', '.join(found)} record « {label} », of {amount}.")

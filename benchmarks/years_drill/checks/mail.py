@@ -1,26 +1,35 @@
 """Nobody gets an e-mail twice, or a newsletter that they left, and each link works or says why not."""
 
+import html
 import re
+from bisect import bisect_right
 from collections import defaultdict
-from datetime import timedelta
+from datetime import datetime, timedelta
 from urllib.parse import urlsplit
 
+from django.core import signing
 from django.urls import Resolver404, resolve
+from django.utils.translation import gettext
 
+from association.people.models import User
+from association.people.services.staff import get_expired_role_groups
 from benchmarks.years_drill.background import Mail
+from benchmarks.years_drill.browser import PASSWORD
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.kinds import SUPERUSER
 from benchmarks.years_drill.memory import get_memory
-from benchmarks.years_drill.pages import Page
-from cms.core.models import AuditEntry
+from benchmarks.years_drill.pages import Page, contains
+from cms.mail.models import Message, MessageEvent
 from newsletter.audiences.models import SubscriptionPreference
 
 #: The same text may come again after this long, as a weekly reminder does.
 REPEAT_INTERVAL = timedelta(days=6)
-#: An e-mail that follows an action this closely was asked for by it.
+#: A task that runs this soon after a form was queued by it.
 SENDING_DELAY = timedelta(minutes=10)
 #: Each month, this many links of each kind are opened among the new ones, and among the older ones.
 NEW_LINK_COUNT, OLD_LINK_COUNT = 2, 1
+#: What Django signs: a value, perhaps a time, and a signature.
+SIGNED_TOKEN = re.compile(r"(?<=[/=])([\w.-]+):(?:\w+:)?[\w-]{43}")
 
 
 def get_list_id(mail: Mail) -> str:
@@ -40,20 +49,48 @@ def check_duplicates(drill: Drill) -> None:
     last: dict[tuple[str, ...], Mail] = drill.notes.setdefault("last mail", {})
     for mail in _take_new_mail(drill, "mail compared"):
         identity = (mail.to, str(mail.message["Message-ID"]))
-        # Each copy of a newsletter has links of its own.
-        content = (mail.to, mail.subject, get_list_id(mail) or mail.text)
+        content = (mail.to, mail.subject, get_list_id(mail) or SIGNED_TOKEN.sub(_mask_token, mail.text))
         former = last.get(identity) or last.get(content)
-        if former and (identity in last or not _is_repeated_on_purpose(former, mail)):
+        if former and not _is_repeated_on_purpose(drill, former, mail):
             detail = f"{mail.to} got « {mail.subject} » at {former.sent_at} and at {mail.sent_at}."
             drill.report("e-mail sent twice", detail)
         last[identity] = last[content] = mail
 
 
-def _is_repeated_on_purpose(former: Mail, mail: Mail) -> bool:
-    """Return whether an e-mail with the text of an earlier one is a later reminder, or was just asked for."""
-    since = max(former.sent_at, mail.sent_at - SENDING_DELAY)
-    actions = AuditEntry.objects.filter(timestamp__gt=since, timestamp__lte=mail.sent_at).exclude(user=None)
-    return not get_list_id(mail) and (mail.sent_at - former.sent_at >= REPEAT_INTERVAL or actions.exists())
+def _mask_token(token: re.Match[str]) -> str:
+    """Return the record that a personal link opens, or "" for another token.
+
+    Whoever sits for two members rightly gets two convocations, which differ only by that record.
+    """
+    try:
+        payload = signing.JSONSerializer().loads(signing.b64_decode(token[1].encode()))
+    except ValueError:
+        return ""
+    return str(payload[0]) if isinstance(payload, list) else ""
+
+
+def _is_repeated_on_purpose(drill: Drill, former: Mail, mail: Mail) -> bool:
+    """Return whether a repeat is a later reminder, or is what somebody asked for with another form."""
+    message_id = str(mail.message["Message-ID"])
+    if message_id == str(former.message["Message-ID"]):
+        resendings = MessageEvent.objects.filter(message__message_id=message_id, kind="resent")
+        return resendings.filter(created_at__range=(former.sent_at, mail.sent_at)).exists()
+    if get_list_id(mail):
+        return False
+    is_later = mail.sent_at - former.sent_at >= REPEAT_INTERVAL
+    return is_later or _find_request(drill, mail) not in (None, _find_request(drill, former))
+
+
+def _find_request(drill: Drill, mail: Mail) -> datetime | None:
+    """Return when the form was sent that queued an e-mail, by itself or through a task, or None."""
+    message = Message.objects.filter(message_id=str(mail.message["Message-ID"])).first()
+    queued_at = message.created_at if message else mail.sent_at
+    if not (count := bisect_right(drill.posted_at, queued_at)):
+        return None
+    posted_at = drill.posted_at[count - 1]
+    # Tasks run at the same instant as the sender, and periodic jobs a second earlier.
+    is_by_task = queued_at == mail.sent_at and queued_at - posted_at <= SENDING_DELAY
+    return posted_at if queued_at == posted_at or is_by_task else None
 
 
 def check_opt_outs(drill: Drill) -> None:
@@ -76,24 +113,64 @@ def _get_link_kind(link: str) -> str:
 
 def check_links(drill: Drill) -> None:
     """Open some links of each kind, new and old, and report those that fail without saying why."""
-    old: dict[str, list[str]] = drill.notes.setdefault("links", {})
-    new: dict[str, list[str]] = defaultdict(list)
-    for link in dict.fromkeys(link for mail in _take_new_mail(drill, "mail followed") for link in mail.links):
-        new[_get_link_kind(link)].append(link)
+    old: dict[str, list[tuple[str, str]]] = drill.notes.setdefault("links", {})
+    new: dict[str, list[tuple[str, str]]] = defaultdict(list)
+    recipients = {link: mail.to for mail in _take_new_mail(drill, "mail followed") for link in mail.links}
+    for link, to in recipients.items():
+        new[_get_link_kind(link)].append((link, to))
+    steady = _find_steady_accounts(drill)
     for kind in sorted({*old, *new}):
         for links, count in ((new[kind], NEW_LINK_COUNT), (old.get(kind, []), OLD_LINK_COUNT)):
-            for link in drill.random.sample(links, min(count, len(links))):
-                if _fails_without_reason(drill, link):
-                    drill.report(f"link fails without saying why: {kind}", link)
+            for link, to in drill.random.sample(links, min(count, len(links))):
+                if failure := _open_link(drill, link, to, must_admit=links is new[kind] and to in steady):
+                    drill.report(f"link {failure}: {kind}", f"{link}, sent to {to}")
         old.setdefault(kind, []).extend(new[kind])
 
 
-def _fails_without_reason(drill: Drill, link: str) -> bool:
-    """Return whether a link gets an error page that says no more than that of a URL which never existed."""
+def _find_steady_accounts(drill: Drill) -> set[str]:
+    """Return the addresses of the accounts whose rights are those of last month."""
+    rights = {
+        user.email: (user.is_superuser, sorted(group.pk for group in user.groups.all()))
+        for user in User.objects.prefetch_related("groups")
+    }
+    former, drill.notes["rights"] = drill.notes.get("rights", {}), rights
+    return {email for email in rights if former.get(email) == rights[email]}
+
+
+def _find_account(address: str, link: str) -> User | None:
+    """Return the account with which the recipient of a link signs in, if the link needs one and they can."""
+    accounts = User.objects.filter(is_active=True, emailaddress__email=address, emailaddress__verified=True)
+    user = accounts.filter(email=address).first() if link.startswith(("/admin/", "/espace/")) else None
+    if user is None or not user.check_password(PASSWORD):
+        return None
+    is_staff = user.has_perm("wagtailadmin.access_admin") and not get_expired_role_groups(user)
+    return user if is_staff or not link.startswith("/admin/") else None
+
+
+def _open_link(drill: Drill, link: str, to: str, *, must_admit: bool) -> str:
+    """Open a link as its recipient, and return how it fails, or "".
+
+    The superuser stands in for a recipient who has no access to the back office, such as a shared mailbox.
+    """
     root = "/admin/" if link.startswith("/admin/") else "/"
-    reader = drill.visitor() if root == "/" else drill.as_role(SUPERUSER)
+    user = _find_account(to, link)
+    reader = drill.as_user(user) if user else drill.visitor() if root == "/" else drill.as_role(SUPERUSER)
     page = reader.get(link)
-    return page.status >= 400 and _get_heading(page) in ("", _get_heading(reader.get(f"{root}nulle-part/")))
+    if page.status >= 400:
+        # It must say more than the error page of a URL which never existed.
+        is_silent = _get_heading(page) in ("", _get_heading(reader.get(f"{root}nulle-part/")))
+    elif urlsplit(page.url).path == root != urlsplit(link).path:
+        if user and must_admit and any(_is_about_rights(text) for text in page.messages):
+            return "is refused to its recipient"
+        is_silent = not page.messages
+    else:
+        is_silent = page.status == 200 and not (page.text if page.is_html else page.content)
+    return "fails without saying why" if is_silent else ""
+
+
+def _is_about_rights(message: str) -> bool:
+    refusal = gettext("Sorry, you do not have permission to access this area.")
+    return contains(html.unescape(message), refusal)
 
 
 def _get_heading(page: Page) -> str:

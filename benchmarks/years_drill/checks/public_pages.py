@@ -8,7 +8,8 @@ from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.urls import reverse
-from wagtail.models import Page
+from wagtail.documents import get_document_model
+from wagtail.models import CollectionViewRestriction, Page, PageViewRestriction
 
 from association.people.models import PersonEmail
 from benchmarks.years_drill.checks.documents import list_documents
@@ -20,6 +21,8 @@ from cms.site.page_cache.tasks import expire_cached_pages
 #: The pages that show the most records. They are read every month, with some others of the sitemap.
 MAIN_PAGES = ("/", "/adherents/", "/agenda/", "/formations/", "/instances/", "/rcp/")
 OTHER_PAGE_COUNT = 3
+#: How many drafts, restricted pages and private documents are asked for each month.
+PRIVATE_RECORD_COUNT = 2
 #: How many main pages, and how many others, are watched around work that may change any of them.
 WATCHED_MAIN_COUNT, WATCHED_OTHER_COUNT = 2, 1
 
@@ -66,7 +69,7 @@ def _draw_others(drill: Drill, count: int) -> list[str]:
 
 
 def check_private_records(drill: Drill) -> None:
-    """Look for private words in what a visitor can read, and ask for private pages and files as a visitor."""
+    """Look for private words in what a visitor can read."""
     visitor, secrets = drill.visitor(), get_memory(drill).secrets
     private_words = [*secrets, *PersonEmail.objects.order_by("pk").values_list("address", flat=True)]
     sitemap = visitor.get(reverse("sitemap")).content.decode()
@@ -79,13 +82,35 @@ def check_private_records(drill: Drill) -> None:
         if word := next((word for word in private_words if word in content), None):
             drill.report("private text is public", f"{page.url} shows « {word} ».")
 
-    documents = {document.kind: document.url for document in list_documents(drill) if document.url}
-    for kind, url in documents.items():
-        if not visitor.get(url).is_html:
-            drill.report("private file is public", f"A visitor downloads the {kind} at {url}")
-    drafts = list(Page.objects.filter(live=False).order_by("pk"))
-    for draft in drill.random.sample(drafts, min(2, len(drafts))):
-        for url in (draft.url, reverse("api:pages:detail", args=[draft.pk])):
-            page = visitor.get(url) if url else None
-            if page and page.status == 200 and page.url == url:
-                drill.report("draft is public", f"A visitor reads {url}")
+
+def check_private_files(drill: Drill) -> None:
+    """Ask, as a visitor, for an issued document of each kind, and for some of the private collections."""
+    urls = {document.kind: document.url for document in list_documents(drill) if document.url}
+    closed = tuple(CollectionViewRestriction.objects.values_list("collection__path", flat=True))
+    documents = get_document_model().objects.select_related("collection").order_by("pk")
+    for document in _draw(drill, [row for row in documents if row.collection.path.startswith(closed)]):
+        urls[f"document {document.pk}"] = document.url
+    visitor = drill.visitor()
+    for name, url in urls.items():
+        page = visitor.get(url)
+        if page.status == 200 and not page.is_html:
+            drill.report("private file is public", f"A visitor downloads the {name} at {url}")
+
+
+def check_private_pages(drill: Drill) -> None:
+    """Ask, as a visitor, for some drafts and some restricted pages, on the site and through its API."""
+    closed = tuple(PageViewRestriction.objects.values_list("page__path", flat=True))
+    pages, visitor = list(Page.objects.order_by("pk")), drill.visitor()
+    for kind, private_pages in {
+        "draft": [page for page in pages if not page.live],
+        "restricted page": [page for page in pages if page.live and page.path.startswith(closed)],
+    }.items():
+        for private in _draw(drill, private_pages):
+            for url in filter(None, (private.url, reverse("api:pages:detail", args=[private.pk]))):
+                page = visitor.get(url)
+                if page.status == 200 and page.url == url and not page.tree.xpath("//*[@type='password']"):
+                    drill.report(f"{kind} is public", f"A visitor reads {url}")
+
+
+def _draw(drill: Drill, records: list) -> list:
+    return drill.random.sample(records, min(PRIVATE_RECORD_COUNT, len(records)))

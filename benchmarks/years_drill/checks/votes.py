@@ -16,8 +16,8 @@ def check_decisions(drill: Drill) -> None:
                 drill.report("decision cannot be recounted", f"Ballot {ballot.pk}: {discrepancy}")
 
 
-def _recount(ballot: Ballot, cast: tuple[int, int] | None) -> Iterator[str]:
-    """Yield what is wrong with a ballot. `cast` is how many voted for and against, if the drill knows."""
+def _recount(ballot: Ballot, cast: Counter[str] | None) -> Iterator[str]:
+    """Yield what is wrong with a ballot. `cast` is how many voted for each option, if the drill knows."""
     sheet = ballot.result_sheet
     heads: Counter[str] = Counter()
     votes: Counter[str] = Counter()
@@ -26,8 +26,10 @@ def _recount(ballot: Ballot, cast: tuple[int, int] | None) -> Iterator[str]:
             yield f"{box['ballots']} ballots for {box['electors']} electors."
         heads.update(box["votes"])
         votes.update({option: count * box["voices"] for option, count in box["votes"].items()})
-    if cast and not ballot.corrections and cast != (heads["for"], heads["against"]):
-        yield f"the members voted {cast} for and against, and the sheet says {dict(heads)}."
+    # The drill does not know what visitors voted by post, nor what staff corrected.
+    is_known = not (ballot.corrections or ballot.resolution.written_votes.exists())
+    if cast is not None and is_known and any(cast[key] != heads[key] for key in sheet["options"]):
+        yield f"the members voted {dict(cast)}, and the sheet says {dict(heads)}."
     if sheet["kind"] == "election":
         yield from _recount_election(sheet, votes)
     elif not (votes["for"] == votes["against"] and (sheet.get("casting_vote") or ballot.outcome == "tied")):
@@ -47,11 +49,20 @@ def _is_adopted(sheet: dict, votes: Counter[str]) -> bool:
 
 
 def _recount_election(sheet: dict, votes: Counter[str]) -> Iterator[str]:
-    """Check that nobody was elected with fewer votes than a rival, or than the majority required."""
+    """Check that nobody was elected with fewer votes than a rival, or than the majority required.
+
+    Whoever has that majority, and is clearly ahead, must be elected.
+    """
     valid = sum((box["ballots"] - box["blank"] - box["void"]) * box["voices"] for box in sheet["urns"])
-    for _, options in sheet.get("contests", [(0, sheet["options"])]):
+    # Between lists, only the first is sure of a seat.
+    seat_count = 1 if "method" in sheet else sheet["seats"]
+    for seats, options in sheet.get("contests", [(seat_count, sheet["options"])]):
         best_loser = max((votes[key] for key in options if key not in sheet["elected"]), default=0)
         for key in options:
             is_short = votes[key] < best_loser or (sheet["absolute"] and 2 * votes[key] <= valid)
             if key in sheet["elected"] and is_short:
                 yield f"candidate {key} is elected with {dict(votes)}."
+            is_ahead = sum(votes[other] >= votes[key] for other in options) <= seats
+            has_majority = 2 * votes[key] > (valid if sheet["absolute"] else 0)
+            if is_ahead and has_majority and key not in sheet["elected"]:
+                yield f"candidate {key} is not elected with {dict(votes)}."
