@@ -195,8 +195,9 @@ class ChooseInvoicesView(BankLineTransition):
             )
         else:
             self.label, self.consequences = "Choisir les paiements revenus impayés", RETURN_CONSEQUENCES
-            items, describe = services.get_origins(amount__lte=-line.amount), describe_origin
-            label, fee_help = "Paiements à annuler", "Si ce débit comprend aussi des frais de rejet."
+            items, describe = services.get_origin_choices(line), describe_origin
+            label = f"Paiements à annuler, reçus jusqu’au {line.booked_on:%d/%m/%Y}"
+            fee_help = "Si ce débit comprend aussi des frais de rejet."
         candidates = {get_choice_value((item,)): item for item in items}
         form.fields["candidates"] = forms.TypedMultipleChoiceField(
             label=label,

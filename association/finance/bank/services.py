@@ -77,6 +77,13 @@ def get_origins(**filters: object) -> list[Candidate]:
     ]
 
 
+def get_origin_choices(line: BankLine) -> list[Candidate]:
+    """Return the money that a debit may undo, received by its day: the same means first, then by amount."""
+    origins = [item for item in get_origins(amount__lte=-line.amount) if item.on <= line.booked_on]
+    means = rules.get_means(line.label)
+    return sorted(origins, key=lambda item: (item.means == means, item.amount, item.on), reverse=True)
+
+
 def get_refunds(amounts: Iterable[Decimal]) -> list[Candidate]:
     """Return the refunds of these amounts that the network has recorded."""
     refunds = Payment.objects.banked().exclude(refunded_payment=None)
@@ -171,7 +178,7 @@ def reconcile(
 
     Raises:
         BusinessRuleError: The line is not pending or is in the future, a payment or a balance has changed
-            since the candidates were read, or the amounts do not add up.
+            since the candidates were read, the amounts do not add up, or a debit precedes what it undoes.
     """
     line = _lock_pending(line)
     check_not_future(line.booked_on)
@@ -248,6 +255,10 @@ def _record_credit(
 
 
 def _record_return(line: BankLine, candidates: Sequence[Candidate], user: User | None) -> list[Payment]:
+    if any(item.on > line.booked_on for item in candidates):
+        raise BusinessRuleError(
+            f"Ce débit du {line.booked_on:%d/%m/%Y} ne peut pas annuler une somme reçue après lui."
+        )
     if all(item.is_payment for item in candidates):
         reason = f"Revenu impayé le {line.booked_on:%d/%m/%Y}, selon le relevé bancaire"
         return [

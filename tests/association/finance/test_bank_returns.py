@@ -201,6 +201,22 @@ def test_deposit_net_of_fees_has_one_entry_and_one_of_its_cheques_comes_back_wit
     assert Payment.objects.received().count() == 1
 
 
+def test_return_cannot_undo_money_received_after_it():
+    cheque = pay(bill("Léa", 150), received_on=ago(20), means="cheque")
+    same_day = pay(bill("Noé", 150), received_on=ago(2), means="transfer")
+    pay(bill("Zoé", 150), received_on=ago(1), means="cheque")
+    make_bank_line("VIR SEPA INCONNU", 150, on=ago(1))
+    debit = make_bank_line("CHEQUE IMPAYE 1234567", -150, on=ago(2))
+    choices = services.get_origin_choices(debit)
+    assert [item.number for item in choices] == [cheque.number, same_day.number]
+    later_payment, later_credit = (item for item in services.get_origins() if item not in choices)
+    for item in (later_payment, later_credit):
+        with pytest.raises(BusinessRuleError, match="reçue après lui"):
+            services.reconcile(line=debit, candidates=[item])
+    services.reconcile(line=debit, candidates=choices[1:])
+    assert Payment.objects.exclude(cancelled_on=None).get() == same_day
+
+
 def test_return_of_an_imported_payment_reaches_the_accountant():
     invoice = make_invoice(250, customer=Customer("Clinique du Parc"), on=ago(200), imported=True)
     pay(invoice, received_on=ago(20), imported=True, means="cheque")

@@ -105,7 +105,9 @@ class Ledger(RuleBasedStateMachine):
                 Candidate(row.pk, row.number, row.total, row.issued_on, (), frozenset()) for row in unpaid
             ]
         elif kind == "return":
-            candidates = [item for item in bank.get_origins() if item.is_payment][:1]
+            candidates = [
+                item for item in bank.get_origins() if item.is_payment and item.on <= today() - delay
+            ][:1]
         amount = sum(item.amount for item in candidates) * (1 if kind == "deposit" else -1) - fee
         line = BankLine.objects.create(booked_on=today() - delay, amount=amount, label=kind)
         before = add_up(read_fec(), "CompteNum").get("512000", 0)
