@@ -105,6 +105,27 @@ class ClosingView(YearMixin, ReportView):
             ),
         ]
 
+    def build_movements_section(self) -> TableSection:
+        """Build the table that leads from the customers' opening balance to their closing one."""
+        first_day = date(self.year, 1, 1)
+        lines = JournalLine.objects.filter(role="customer", entry__booked_on__lte=self.last_day)
+        of_year = lines.filter(entry__booked_on__gte=first_day)
+        posted = of_year.exclude(entry__journal=Journal.HISTORY)
+        selections = {
+            f"Solde d’ouverture au {first_day:%d/%m/%Y}": lines.filter(entry__booked_on__lt=first_day),
+            f"Historique importé de {self.year}, hors journal": of_year.filter(
+                entry__journal=Journal.HISTORY
+            ),
+            "Débits de l’exercice": posted.filter(amount__gt=0),
+            "Crédits de l’exercice": posted.filter(amount__lt=0),
+            f"Solde au {self.last_day:%d/%m/%Y}": lines,
+        }
+        rows = [
+            [label, euros(sum(selection.values_list("amount", flat=True), ZERO_EUROS))]
+            for label, selection in selections.items()
+        ]
+        return TableSection("Mouvements du compte clients (411)", ["Libellé", "Montant"], rows)
+
     def get_sums(self) -> dict[str, str]:
         """Return the amounts that the screen explains, or "" for those that are nil."""
         lines = JournalLine.objects.filter(entry__booked_on__lte=self.last_day)
@@ -114,7 +135,6 @@ class ClosingView(YearMixin, ReportView):
             # Version 1.0 booked as income the dues that it called in advance.
             "undeferred": lines.filter(role=Source.DUES, entry__reference__in=later_dues.values("number")),
             "imported": lines.exclude(role="customer").filter(entry__journal=Journal.HISTORY),
-            "posted": lines.exclude(role="customer").exclude(entry__journal=Journal.HISTORY),
         }
         sums = {
             name: -rows.aggregate(sum=Sum("amount", default=0))["sum"] for name, rows in selections.items()
@@ -135,7 +155,11 @@ class ClosingView(YearMixin, ReportView):
             "can_reopen": not get_refusal(closing.check_reopenable, self.year),
             "pending": [link(*work) for work in self.get_pending_work()],
             "sums": self.get_sums(),
-            "sections": [*self.build_debtor_sections(), build_totals_section(entries)],
+            "sections": [
+                *self.build_debtor_sections(),
+                self.build_movements_section(),
+                build_totals_section(entries),
+            ],
         }
 
 

@@ -138,7 +138,9 @@ class JournalActionView(ActionView):
 
 
 class UntilForm(forms.Form):
-    until = DatePickerField("Écritures datées jusqu’au", initial=today, help_text="Ce jour est compris.")
+    until = DatePickerField(
+        "Écritures datées jusqu’au", initial=closing.get_export_day, help_text="Ce jour est compris."
+    )
 
 
 class ExportNewEntriesView(JournalActionView):

@@ -72,6 +72,13 @@ def get_working_year(on: date | None = None, until_month: int = 1) -> int:
     return on.year - is_closing
 
 
+def get_export_day(on: date | None = None) -> date:
+    """Return the day to export up to: today or, in January, the end of last year until it is exported."""
+    on = on or today()
+    year_end = date(on.year - 1, 12, 31)
+    return year_end if on.month == 1 and JournalEntry.objects.to_export(year_end).exists() else on
+
+
 @transaction.atomic
 def export_new_entries(*, until: date, user: User | None = None) -> list[JournalExport]:
     """Gather the entries up to a day that no export has taken, in one export a year, as programs import them.

@@ -50,11 +50,23 @@ def test_debtors_are_as_they_stood_on_the_day():
     assert get_balance("411000", LAST_DAY) == 105
 
 
-def test_balance_is_the_imported_opening_balance_plus_the_journal():
+def test_balance_is_the_opening_balance_plus_the_imported_history_and_the_journal():
     pay(make_invoice(50, on=JUNE, imported=True), amount=20, received_on=JUNE)
+    make_invoice(150, on=date(YEAR - 1, 12, 31))
+    make_invoice(7, on=date(YEAR, 1, 1))
+    make_invoice(1000, on=NEW_YEAR)
     view = ClosingView(year=YEAR)
-    sums = view.get_sums()
-    assert [sums["imported"], sums["posted"], view.balance] == [euros(Decimal(sum)) for sum in (50, -20, 30)]
+    amounts = [amount for _, amount in view.build_movements_section().rows]
+    assert amounts == [euros(Decimal(amount)) for amount in (150, 50, 7, -20, 187)]
+    assert [view.get_sums()["imported"], view.balance] == [amounts[1], amounts[-1]]
+
+
+def test_export_of_january_proposes_to_finish_last_year():
+    make_invoice(on=LAST_DAY)
+    february = date(YEAR + 1, 2, 1)
+    assert [closing.get_export_day(day) for day in (NEW_YEAR, february)] == [LAST_DAY, february]
+    closing.export_new_entries(until=LAST_DAY)
+    assert closing.get_export_day(NEW_YEAR) == NEW_YEAR
 
 
 def test_dues_called_in_advance_become_income_in_their_year():
@@ -139,7 +151,7 @@ def test_accountant_closes_a_year_then_enters_a_forgotten_cheque(staff_client):
     invoice = make_invoice(on=day)
     make_invoice(70, source="dues", subject=f"Cotisation {year + 1}", on=day, income_year=year + 1)
     page = client.get(reverse("finance_closing"))
-    assert [bool(amount) for amount in page.context["sums"].values()] == [True, False, False, True]
+    assert [bool(amount) for amount in page.context["sums"].values()] == [True, False, False]
     assert "170,00" in page.text
     assert invoice.number in client.get(reverse("finance_closing"), {"export": "csv"}).getvalue().decode()
     client.post(reverse("finance_close_year"))

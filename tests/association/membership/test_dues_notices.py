@@ -5,6 +5,7 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
+from association.finance.journal.closing import close_year
 from association.finance.models import FinanceSettings
 from association.membership.dues.services import dues
 from association.membership.models import Due
@@ -30,6 +31,9 @@ def test_closing_and_board_name_the_dues_that_were_never_called(admin_client):
     assert len(admin_client.get(url).context_data["object_list"]) == 2
     board = shown(admin_client.get(reverse("due:year", args=[year])))
     assert f"1 cotisation à appeler pour {year} : 120,00 €" in board
+    close_year(year=year)
+    page = shown(admin_client.get(reverse("finance_closing")))
+    assert "Reste à faire" not in page and "compte dans l’exercice ouvert" in page
 
 
 def test_previews_name_the_members_that_paid_less_last_year(admin_client):
