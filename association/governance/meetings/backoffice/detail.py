@@ -7,6 +7,7 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.html import format_html_join
 from django.utils.safestring import mark_safe
+from django.utils.text import capfirst
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.governance.meetings.backoffice.agenda import format_agenda_duration
@@ -21,7 +22,7 @@ from association.governance.meetings.services.minutes import check_minutes_unsig
 from association.governance.meetings.services.officers import describe_assessors, describe_chairs
 from association.governance.meetings.services.quorum import build_quorum_records, get_expected_quorums
 from association.governance.meetings.services.roll_updates import describe_pending_changes
-from association.governance.models import AgendaItem, Meeting, Resolution
+from association.governance.models import AgendaItem, Meeting, QuorumRecord, Resolution
 from association.governance.status_tones import (
     get_resolution_tone,
 )
@@ -35,7 +36,7 @@ from cms.backoffice.views.inspection import (
     TableSection,
 )
 from cms.core.errors import get_refusal
-from cms.core.french import french_date, french_time
+from cms.core.french import format_list, french_date, french_time
 
 State = Meeting.State
 
@@ -279,13 +280,24 @@ def _describe_quorum(meeting: Meeting) -> str:
         when, counts = "d’après les réponses", build_quorum_records(meeting, get_expected_quorums(meeting))
     else:
         when, counts = "à la dernière vérification", meeting.quorum_records.all()
-    return display_value(
-        "\n".join(
-            f"{count.get_regime_display()} : quorum {'' if count.reached else 'non '}atteint {when} "
-            f"({count.present + count.represented} sur {count.entitled}, il en faut {count.required}"
-            f"{', et une part de chaque collège' if any(college[3] for college in count.colleges) else ''})."
-            for count in {count.regime: count for count in counts}.values()
-        )
+    latest = {count.regime: count for count in counts}.values()
+    return display_value("\n".join(describe_quorum_record(count, when) for count in latest))
+
+
+def describe_quorum_record(count: QuorumRecord, when: str) -> str:
+    """Return whether a quorum is reached and which colleges fall short, then the count that shows it."""
+    short = [
+        f"« {name} »"
+        for name, present, represented, required, _ in count.colleges
+        if present + represented < required
+    ]
+    where = (
+        f" dans {'les collèges' if len(short) > 1 else 'le collège'} {format_list(short)}" if short else ""
+    )
+    clauses = capfirst(count.explanation).replace("; ", ";\n")
+    return (
+        f"{count.get_regime_display()}, {when} : quorum {'' if count.reached else 'non '}atteint{where}.\n"
+        f"{clauses}."
     )
 
 

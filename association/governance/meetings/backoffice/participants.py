@@ -66,13 +66,14 @@ class ParticipantSections:
         """Return the display names by participant id."""
         return {participant.pk: format_participant(participant) for participant in self.lines}
 
-    def totals(self) -> list[tuple[str, int]]:
-        """Return the totals by kind of answer, such as ("Viennent", 12), once the meeting is convened."""
-        answer_kinds = [line.answer for line in self.lines if line.invited_at and not line.removed_at]
-        if not answer_kinds:
-            return []
-        counts = [(label, answer_kinds.count(value)) for value, label in ANSWER_TOTAL_LABELS.items()]
-        return [("Convoqués", len(answer_kinds)), *((label, number) for label, number in counts if number)]
+    def totals(self) -> list[tuple[str, str]]:
+        """Return the totals by kind of answer, with how many have no vote and are left out of the quorum."""
+        invited = [line for line in self.lines if line.invited_at and not line.removed_at]
+        groups = {"Convoqués": invited} | {
+            label: [line for line in invited if line.answer == value]
+            for value, label in ANSWER_TOTAL_LABELS.items()
+        }
+        return [(label, _format_total(lines)) for label, lines in groups.items() if lines]
 
     def listing(self) -> TableSection:
         can_record = self.meeting.state == Meeting.State.CONVENED and self.user.has_perm(
@@ -200,6 +201,11 @@ class ParticipantSections:
         return TableSection(
             "Pouvoirs", ["Donné par", "Donné à", "Date", "Origine", "Statut"], rows, tab="Participants"
         )
+
+
+def _format_total(lines: list[Participant]) -> str:
+    without_vote = sum(bool(line.is_guest or line.no_vote_reason) for line in lines)
+    return f"{len(lines)}, dont {without_vote} sans droit de vote" if without_vote else str(len(lines))
 
 
 def _format_voting_right(participant: Participant) -> str:
