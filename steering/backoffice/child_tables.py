@@ -33,6 +33,8 @@ class ChildTable:
         form_fields: The form fields, each with its label, or None to use the model's.
         columns: By heading, an attribute name or a function that takes the row.
         related: The relations to pass to select_related().
+        initial: The values proposed for a new row.
+        required: The fields that a new row needs, although the model lets them be empty.
         outcome: Sentences shown with the form about the effects of saving.
         after_save: A function called with the row after it is saved.
     """
@@ -44,6 +46,8 @@ class ChildTable:
     columns: dict
     related: tuple = ()
     widgets: dict = field(default_factory=dict)
+    initial: dict = field(default_factory=dict)
+    required: tuple = ()
     outcome: tuple = ()
     after_save: Callable | None = None
 
@@ -107,7 +111,7 @@ class ChildRowView(TransitionView):
         rows = getattr(self.object, self.table.name)
         if "ligne" in self.request.GET:
             return get_object_or_404(rows, pk=parse_pk(self.request.GET["ligne"]))
-        return rows.model(**{rows.field.name: self.object})
+        return rows.model(**{rows.field.name: self.object}, **self.table.initial)
 
     @property
     def label(self):
@@ -121,8 +125,8 @@ class ChildRowView(TransitionView):
             isinstance(self.object, Project) and self.object.public and self.table.name != "attachments"
         )
         warning = (
-            "Cette fiche est publique : ces informations seront affichées sur le site, sauf le responsable "
-            "et l’échéance."
+            "Cette fiche est publique : ces informations seront affichées sur le site, sauf les personnes "
+            "et les échéances."
         )
         return [*self.table.outcome, *([warning] if is_public else [])]
 
@@ -136,6 +140,8 @@ class ChildRowView(TransitionView):
             widgets=table.widgets,
             formfield_callback=formfield_for_dbfield,
         )(instance=self.child, **self.get_form_kwargs())
+        for name in () if self.child.pk else table.required:
+            form.fields[name].required = True
         if self.child.pk:
             help_text = (
                 "Le fichier sera supprimé."

@@ -5,7 +5,9 @@ from django.urls import reverse
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column
 
+from association.people.backoffice import sections as person_sections
 from association.people.backoffice.choosers import person_chooser
+from association.people.models import Person, User
 from association.people.services.follow_up_tasks import notify_responsible
 from care.page_urls import get_public_page_url
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, link_to_record, status_tag, tone_by
@@ -19,7 +21,7 @@ from observatory.lessons.backoffice import get_task_tone
 from steering.backoffice import child_tables
 from steering.backoffice.kinds import KindCreateView, KindDependentForm, OwnedRecordForm
 from steering.fields import format_amount
-from steering.models import Call, Project, ProjectsPage
+from steering.models import Call, Project, ProjectsPage, Step
 
 Kind = Project.Kind
 PERSON_CHOOSER = person_chooser.widget_class
@@ -39,33 +41,56 @@ PARTNERS_TABLE = child_tables.ChildTable(
 ATTACHMENT_HEADINGS = {Kind.EVALUATION: "Rapport et documents", Kind.FOLLOW_UP: "Fiches de suivi vierges"}
 
 
-def build_steps_table(kind: str) -> child_tables.ChildTable:
+def format_step_status(step: Step) -> str:
+    return status_tag(step.status_display, get_task_tone(step))
+
+
+def build_steps_table(project: Project) -> child_tables.ChildTable:
     """Return the table of a project's steps, labelled for its kind."""
-    heading, singular_label = Project.STEP_HEADINGS[kind]
+    heading, singular_label = Project.STEP_HEADINGS[project.kind]
+    is_review = project.kind == Kind.REVIEW
     labels = {
-        Kind.REVIEW: {"title": "Texte à relire", "responsible": "Correspondant", "done_on": "Transmis le"},
-        Kind.EVALUATION: {"title": "Recommandation"},
-    }.get(kind, {})
+        Kind.REVIEW: {"responsible": "Correspondant", "title": "Texte à relire"},
+        Kind.EVALUATION: {"title": "Recommandation", "responsible": "Responsable"},
+    }.get(project.kind, {"title": "Intitulé", "responsible": "Responsable"})
+    outcome_label = "Avis" if is_review else "Résultat"
     return child_tables.ChildTable(
         "steps",
         heading,
         f"Ajouter {singular_label}",
-        dict.fromkeys(["title", "responsible", "due_on", "done_on", "outcome"]) | labels,
-        {
-            "Intitulé": "title",
-            "Responsable": "responsible",
-            "Échéance": "due_on",
-            "Statut": lambda step: status_tag(step.status_display, get_task_tone(step)),
-            "Résultat": "outcome",
-        },
+        labels | {"due_on": None, "done_on": "Transmis le" if is_review else None, "outcome": outcome_label},
+        {label: name for name, label in labels.items()}
+        | {"Échéance": "due_on", "Statut": format_step_status, outcome_label: "outcome"},
         related=("responsible",),
         widgets={"responsible": PERSON_CHOOSER},
+        initial={"title": project.title} if is_review else {},
+        required=("responsible",) if is_review else (),
         outcome=(
-            "Tant que l’étape n’est pas terminée, son responsable est prévenu par e-mail (s’il a une "
-            "adresse), puis relancé après l’échéance.",
+            f"Le {labels['responsible'].lower()} est prévenu par e-mail (s’il a une adresse), puis relancé "
+            "après l’échéance, sauf s’il a déjà terminé.",
         ),
         after_save=notify_responsible,
     )
+
+
+@person_sections.register_section
+def build_person_steps_section(person: Person, user: User) -> TableSection | None:
+    """Build the section that lists the reviews and other steps entrusted to a person, if there are any."""
+    if not user.has_perm("steering.view_project"):
+        return None
+    steps = Step.objects.filter(responsible=person).select_related("project").order_by("-pk")
+    rows = [
+        [
+            link_to_record(step.project),
+            step.project.get_kind_display(),
+            step.title,
+            french_date(step.due_on),
+            format_step_status(step),
+        ]
+        for step in steps
+    ]
+    headings = ["Projet", "Nature", "Objet", "Échéance", "Statut"]
+    return TableSection("Relectures et tâches de projets", headings, rows, tab="Rôles") if rows else None
 
 
 class ProjectForm(KindDependentForm):
@@ -200,7 +225,7 @@ class ProjectViewSet(RecordViewSet):
     def get_child_tables(self, project):
         kind = project.kind
         return [
-            build_steps_table(kind),
+            build_steps_table(project),
             PHASES_TABLE,
             *([] if kind in (Kind.EVALUATION, Kind.REVIEW) else [PARTNERS_TABLE]),
             child_tables.build_attachments_table(ATTACHMENT_HEADINGS.get(kind, "Documents"), public=True),

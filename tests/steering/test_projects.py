@@ -1,11 +1,13 @@
 """Tests of projects, their child records, their public pages and data shared with third parties."""
 
 import pytest
+from django.contrib.auth.models import AnonymousUser
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from cms.backoffice.display import Tone, status_tag
 from cms.backoffice.roles import Role
 from steering.models import Attachment, Call, Project, Step
+from steering.projects.backoffice import build_person_steps_section
 from steering.services import save_child_row
 from steering.tasks import remind
 from tests import factories
@@ -59,6 +61,19 @@ def test_step_assignee_is_notified_once_then_when_late_unless_project_ended(dire
     remind(), remind()
     assert [subject for _, subject in making.reminders()[1:]] == ["Échéance dépassée : Côlon"]
     assert "Ligne retirée" in director.get(f"/admin/project/history/{review.pk}/").text
+
+
+def test_review_needs_a_correspondent_and_shows_on_her_record(director):
+    review, anne = making.project(kind="relecture", title="Côlon"), factories.person()
+    form = director.get(line(review, "steps")).context["form"]
+    assert form["title"].value() == "Côlon"
+    assert set(director.post(line(review, "steps"), {"title": "Côlon"}).context["form"].errors) == {
+        "responsible"
+    }
+    assert review.get_backoffice_url() not in director.get(anne.get_backoffice_url()).text
+    director.post(line(review, "steps"), {"title": "Côlon", "responsible": anne.pk})
+    assert review.get_backoffice_url() in director.get(anne.get_backoffice_url()).text
+    assert build_person_steps_section(anne, AnonymousUser()) is None
 
 
 def test_child_record_is_reachable_only_through_its_parent(director):
