@@ -55,6 +55,7 @@ def make(posts):
             published=True,
             show_title=True,
             show_professions=True,
+            show_specialties=True,
             show_affiliations=True,
             show_groups=True,
         )

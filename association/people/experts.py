@@ -10,8 +10,8 @@ from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_reque
 
 
 def get_expert_profiles() -> QuerySet[PublicProfile]:
-    """Return the public profiles whose owners chose to show their specialties."""
-    return get_published_profiles().filter(show_specialties=True)
+    """Return the public profiles whose owners have specialties and chose to show them."""
+    return get_published_profiles().filter(show_specialties=True).exclude(person__specialties=None)
 
 
 def get_listed_specialties() -> QuerySet[Specialty]:

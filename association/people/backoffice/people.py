@@ -21,6 +21,7 @@ from association.people.backoffice.departure_actions import RecordDepartureView,
 from association.people.backoffice.detaching import DetachAccountView
 from association.people.backoffice.filters import PersonFilterSet
 from association.people.backoffice.sections import get_person_sections
+from association.people.experts import get_expert_profiles
 from association.people.models import InterestDeclaration, Person, PersonEmail
 from association.people.person_labels import format_person_with_work, format_professions
 from association.people.services.consents import get_consent_statuses
@@ -120,6 +121,12 @@ def format_specialties(person: Person) -> str:
     return ", ".join([*names, "soins palliatifs"] if person.palliative_care else names)
 
 
+def describe_published_skills(person: Person) -> str:
+    """Return whether the site shows a person's specialties, and where the person decides it."""
+    answer = "Oui" if get_expert_profiles().filter(person=person).exists() else "Non"
+    return f"{answer}. La personne en décide dans Mon espace › Ma fiche publique, case « mes spécialités »."
+
+
 def format_main_affiliation(person: Person) -> str:
     """Return the function and organisation annotated on the person, on one line."""
     return ", ".join(part for part in (person.main_function, person.main_organisation) if part)
@@ -197,6 +204,7 @@ class PersonInspectView(RecordInspectView):
                     "rpps",
                     ("Professions", format_professions),
                     ("Spécialités", format_specialties),
+                    ("Compétences publiées sur le site", describe_published_skills),
                     "phone",
                     ("Référence interne", "reference"),
                 ],

@@ -54,7 +54,11 @@ class PublicProfileForm(ModuleFieldsMixin, forms.Form):
     published = forms.BooleanField(label="Publier ma fiche sur le site", required=False)
     show_title = forms.BooleanField(label="ma civilité", required=False)
     show_professions = forms.BooleanField(label="ma profession", required=False)
-    show_specialties = forms.BooleanField(label="mes spécialités", required=False)
+    show_specialties = forms.BooleanField(
+        label="mes spécialités",
+        required=False,
+        help_text="Ce sont vos compétences publiées : les visiteurs vous trouvent grâce à elles.",
+    )
     show_affiliations = forms.BooleanField(label="mes lieux d’exercice", required=False)
     show_groups = forms.BooleanField(label="mes groupes de travail", required=False)
     show_phone = forms.BooleanField(label="mon téléphone professionnel", required=False)

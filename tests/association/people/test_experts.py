@@ -1,6 +1,7 @@
 """Tests that the skills register lists only people who published their specialty."""
 
 from association.people.backoffice.filters import PersonFilterSet
+from association.people.backoffice.people import describe_published_skills
 from association.people.models import Specialty
 from association.people.services.public_profiles import set_public_profile
 from tests import factories
@@ -15,6 +16,8 @@ def test_specialty_lists_only_people_who_published_it(site, client, rf):
         doctor = factories.person(last_name=name)
         doctor.specialties.add(Specialty.objects.get(code="SM36"))
         set_public_profile(person=doctor, user=None, published=published, show_specialties=shows)
+        assert describe_published_skills(doctor).startswith("Oui" if published and shows else "Non")
+    set_public_profile(person=factories.person(), user=None, published=True, show_specialties=True)
     assert "Visible" not in client.get("/personnes/").text
     page = client.get("/personnes/?specialite=SM36").text
     assert [name in page for name in ("Visible", "Réservée", "Retirée")] == [True, False, False]
