@@ -33,10 +33,10 @@ PARTNERS = [
         "Réseau régional voisin de l’Ouest",
         "reseau-regional",
         None,
-        "network",
+        "neighbour",
         "Recours partagé",
     ),
-    ("Réseau régional voisin de l’Est", "reseau-regional", None, "network", "Recours partagé"),
+    ("Réseau régional voisin de l’Est", "reseau-regional", None, "neighbour", "Recours partagé"),
     ("Université du Midi", "universite", "Toulouse", "research", "Formation et recherche"),
     (
         "Fédération des aidants du Midi",

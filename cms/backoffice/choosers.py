@@ -66,7 +66,13 @@ class ChooserPermissionMixin:
 
 
 class ChooserColumnsMixin(ChooserPermissionMixin):
-    """Mixin that adds the viewset's extra columns to the results table."""
+    """Mixin that adds the viewset's extra columns to the results, and a link to add a missing record."""
+
+    results_template_name = "cms/backoffice/chooser_results.html"
+
+    def can_add_elsewhere(self) -> bool:
+        policy = policy_registry.get_by_type(self.model_class)
+        return bool(self.viewset.add_url_name) and policy.user_has_permission(self.request.user, "add")
 
     @property
     def columns(self):
@@ -127,6 +133,8 @@ class RecordChooserViewSet(ChooserViewSet):
     #: Extra columns that distinguish records with the same name: (heading, attribute name or function of the
     #: record).
     extra_columns = ()
+    #: For a chooser without a creation form, the URL name of the page that adds a record.
+    add_url_name = ""
     create_action_label = "Enregistrer et choisir"
 
     def get_object_list(self) -> QuerySet:

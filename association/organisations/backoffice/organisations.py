@@ -406,6 +406,7 @@ class OrganisationChooserViewSet(RecordChooserViewSet):
     choose_one_text = "Choisir une organisation"
     choose_another_text = "Choisir une autre organisation"
     edit_item_text = "Modifier cette organisation"
+    add_url_name = "organisation:add"
     extra_columns = (("Commune", "town"), ("Type", "type"), ("Personnalité juridique", "get_kind_display"))
 
     def get_object_list(self):

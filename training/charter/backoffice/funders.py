@@ -167,6 +167,7 @@ class FunderChooserViewSet(RecordChooserViewSet):
     choose_one_text = "Choisir un financeur"
     choose_another_text = "Choisir un autre financeur"
     edit_item_text = "Modifier ce financeur"
+    add_url_name = "funder:add"
     extra_columns = (("Nature", "get_kind_display"), ("N° SIREN", "siren"))
 
 
