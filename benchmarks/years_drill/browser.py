@@ -161,6 +161,8 @@ class Browser:
         page.messages = [text for _, text in observation.messages]
         if page.status >= 400:
             self.drill.note(f"  status {page.status}")
+        if page.status == 400:  # The site keeps this answer for what none of its pages sends.
+            self.drill.report(f"bad request: {get_view_name(url) or 'public page'}", url)
         return page
 
     def _prepare(self, data: dict[str, Any]) -> dict[str, Any]:

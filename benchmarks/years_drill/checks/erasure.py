@@ -13,12 +13,15 @@ from django.conf import settings
 from django.contrib.sessions.models import Session
 from django.db import connection
 from django.db.models import FileField
+from django.urls import reverse
 from pypdf import PdfReader
 from pypdf.errors import PyPdfError
 
 from association.people.models import Person, PersonEmail, User
+from association.privacy.models import ErasureRequest
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import get_memory
+from cms.backoffice.roles import Role
 from cms.privacy.table_policies import Erasure, get_table_policies
 
 #: The search is made in the month of the erasure, and again in case a job or an undo brings something back.
@@ -43,6 +46,10 @@ def remember_people(drill: Drill) -> None:
     """Note who is called what, while the site still says it. Call it before erasing somebody."""
     for person_id, identifiers in _read_identifiers().items():
         get_memory(drill).identifiers.setdefault(person_id, set()).update(identifiers)
+    for person in Person.objects.filter(to_confirm=Person.ToConfirm.IDENTITY):
+        if not person.is_erased:
+            name = {"first_name": person.first_name, "last_name": person.last_name}
+            get_memory(drill).unverified_names[person.pk] = name
 
 
 def find_erased_people(drill: Drill) -> dict[int, set[str]]:
@@ -59,6 +66,15 @@ def find_erased_people(drill: Drill) -> dict[int, set[str]]:
     }
 
 
+def _type_unverified_name(drill: Drill, person_id: int) -> None:
+    """Finish an erasure as the manual says. The site does not look for a name that it cannot trust."""
+    name = get_memory(drill).unverified_names.pop(person_id, None)
+    request = ErasureRequest.objects.filter(state=ErasureRequest.State.DONE).order_by("pk").last()
+    if name and request:
+        url = reverse("erasurerequest:historiques", args=[request.pk])
+        drill.as_role(Role.NETWORK_ADMINISTRATOR).submit(url, name)
+
+
 def check_erased_people(drill: Drill) -> None:
     remember_people(drill)
     searches: dict[int, int] = drill.notes.setdefault("searches", {})
@@ -68,6 +84,7 @@ def check_erased_people(drill: Drill) -> None:
     )
     wanted: set[str] = set()
     for person_id, identifiers in find_erased_people(drill).items():
+        _type_unverified_name(drill, person_id)
         if searches.setdefault(person_id, 0) < SEARCH_COUNT or drill.month == drill.months:
             searches[person_id] += 1
             wanted |= identifiers

@@ -49,7 +49,9 @@ def check_duplicates(drill: Drill) -> None:
     last: dict[tuple[str, ...], Mail] = drill.notes.setdefault("last mail", {})
     for mail in _take_new_mail(drill, "mail compared"):
         identity = (mail.to, str(mail.message["Message-ID"]))
-        content = (mail.to, mail.subject, get_list_id(mail) or SIGNED_TOKEN.sub(_mask_token, mail.text))
+        # Each copy of a newsletter has links of its own.
+        text = re.sub(r"http\S+", "", mail.text) if get_list_id(mail) else mail.text
+        content = (mail.to, mail.subject, SIGNED_TOKEN.sub(_mask_token, text))
         former = last.get(identity) or last.get(content)
         if former and not _is_repeated_on_purpose(drill, former, mail):
             detail = f"{mail.to} got « {mail.subject} » at {former.sent_at} and at {mail.sent_at}."
