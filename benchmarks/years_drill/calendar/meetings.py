@@ -3,9 +3,11 @@
 from collections import Counter
 from datetime import date, datetime, timedelta
 
+from association.governance.meetings.models.approvals import Approval
+from association.governance.meetings.services.approvals import get_approver
 from association.governance.models import AgendaItem, Ballot, Body, Meeting, Participant, Resolution, Seat
 from benchmarks.years_drill.browser import Browser
-from benchmarks.years_drill.calendar.network import get_representatives
+from benchmarks.years_drill.calendar.network import get_representatives, give_address
 from benchmarks.years_drill.calendar.steps import at, choose, find_links, plan_step, press, take_step, url
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
@@ -42,7 +44,7 @@ def create_bodies(drill: Drill) -> None:
 # What every meeting goes through.
 
 
-def _prepare(drill: Drill, kind: str, day: date) -> Meeting:
+def prepare_meeting(drill: Drill, kind: str, day: date) -> Meeting:
     """Plan a meeting, and add two texts to its usual agenda."""
     body = choose(drill, Body.objects.in_use().filter(kind=kind).order_by("pk")[:1], "such body")
     secretary, title = _get_secretary(drill), f"{body.short_name} du {day:%d/%m/%Y}"
@@ -69,6 +71,10 @@ def _draft_minutes(drill: Drill, meeting: Meeting) -> None:
 def sign_minutes(drill: Drill, meeting: Meeting) -> None:
     """Have the chair and the secretary sign from their e-mail."""
     since = drill.now
+    meeting.refresh_from_db()
+    for subject in (Approval.Subject.MINUTES, Approval.Subject.SECRETARY):
+        if signer := get_approver(meeting, subject):
+            give_address(drill, signer)
     _get_secretary(drill).submit(url("meeting:faire-signer", meeting))
     for link in find_links(drill, "/seances/presidence/", since=since).values():
         drill.visitor().submit(link, button="Signer le procès-verbal")
@@ -82,7 +88,7 @@ def plan_board_meeting(drill: Drill, kind: str, day: date) -> None:
 
 
 def convene_board(drill: Drill, kind: str, day: date) -> None:
-    meeting = _prepare(drill, kind, day)
+    meeting = prepare_meeting(drill, kind, day)
     _get_secretary(drill).submit(url("meeting:convoquer", meeting))
     plan_step(drill, at(day, HOUR), hold_board_meeting, meeting)
 
@@ -114,7 +120,7 @@ def plan_assembly(drill: Drill, day: date) -> None:
 
 
 def convene_assembly(drill: Drill, day: date) -> None:
-    meeting = _prepare(drill, Body.Kind.ASSEMBLY, day)
+    meeting = prepare_meeting(drill, Body.Kind.ASSEMBLY, day)
     take_step(drill, prepare_election, meeting)
     since = drill.now
     _get_secretary(drill).submit(url("meeting:convoquer", meeting))
@@ -172,6 +178,11 @@ def hold_assembly(drill: Drill, meeting: Meeting, links: dict[Participant, str])
     phones = [f"{links[member]}voter/" for member in present]
     for resolution in Resolution.objects.filter(item__meeting=meeting, state="prepared").order_by("pk"):
         take_step(drill, elect if resolution.is_election else vote_on_text, resolution, phones)
+    close_assembly(drill, meeting)
+
+
+def close_assembly(drill: Drill, meeting: Meeting) -> None:
+    secretary = _get_secretary(drill)
     for item in meeting.items.filter(kind="patients"):
         press(secretary, url("console:action", meeting), {"silence": item})
     press(secretary, url("console:close_meeting", meeting), {"lever": "1"})
@@ -183,7 +194,7 @@ def check_in(drill: Drill, member: Participant) -> None:
 
 
 def vote_on_text(drill: Drill, resolution: Resolution, phones: list[str]) -> None:
-    ballot = _open_ballot(drill, resolution, "nominatif")
+    ballot = open_ballot(drill, resolution, "nominatif")
     by_elector: dict[str, str] = {}  # Whoever votes again changes their vote.
     for phone in phones:
         [choice] = drill.random.choices(["for", "against", "blanc"], [6, 3, 1])
@@ -194,7 +205,7 @@ def vote_on_text(drill: Drill, resolution: Resolution, phones: list[str]) -> Non
 
 def elect(drill: Drill, election: Resolution, phones: list[str]) -> None:
     """Hold a secret ballot, in which only the last voter prefers the second candidate, and proclaim it."""
-    ballot = _open_ballot(drill, election, "secret")
+    ballot = open_ballot(drill, election, "secret")
     by_elector: dict[str, str] = {}  # A secret vote cannot be changed.
     for phone in phones:
         choice = ballot.options[-1 if phone == phones[-1] else 0]
@@ -205,7 +216,7 @@ def elect(drill: Drill, election: Resolution, phones: list[str]) -> None:
         _get_secretary(drill).submit(url("console:proclaim", election.item.meeting_id, texte=election))
 
 
-def _open_ballot(drill: Drill, resolution: Resolution, way: str) -> Ballot:
+def open_ballot(drill: Drill, resolution: Resolution, way: str) -> Ballot:
     secretary, item = _get_secretary(drill), AgendaItem.objects.get(pk=resolution.item_id)
     press(secretary, url("console:action", item.meeting_id), {"point": item})
     secretary.submit(url("console:open_vote", item.meeting_id, texte=resolution), {"comment": way})

@@ -83,19 +83,30 @@ def admit_member(drill: Drill) -> None:
         for _ in MembershipRules.current().required_texts:
             signature = {"signed_on": drill.today, "signatory": "La direction", "capacity": "Direction"}
             secretary.submit(url("membership:sign", membership), signature)
-    person = _create_person(drill, secretary)
+    person = create_person(drill)
     secretary.submit(url("person:affilier", person), {"organisation": organisation, "function": "Direction"})
     mandate = {"organisation": organisation, "person": person, "kind": "holder", "start_on": drill.today}
     secretary.submit(url("representative:add"), mandate)
 
 
-def _create_person(drill: Drill, secretary: Browser) -> Person:
+def create_person(drill: Drill) -> Person:
+    secretary = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     first_name, last_name, email = drill.values.person()
     form = secretary.get(url("person:add")).form(field="last_name")
     form.add_row("emails")
     names = {"first_name": first_name, "last_name": last_name, "notes": make_secret(drill)}
     secretary.submit(form, names | {"emails-0-address": email, "professions": "Médecin"})
     return Person.objects.get(last_name=last_name)
+
+
+def give_address(drill: Drill, person: Person) -> None:
+    """Record an e-mail address for somebody who has none left, as the site asks before it writes to them."""
+    if not person.preferred_email:
+        administrator = drill.as_role(Role.NETWORK_ADMINISTRATOR)
+        form = administrator.get(url("person:edit", person)).form(field="last_name")
+        row = form.controls["emails-TOTAL_FORMS"].values[0]
+        form.add_row("emails")
+        administrator.submit(form, {f"emails-{row}-address": drill.values.email()})
 
 
 def get_representatives() -> QuerySet[Person]:

@@ -8,6 +8,7 @@ from association.organisations.models import TumourSite
 from benchmarks.years_drill.calendar.steps import choose, press, url
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.pages import Refused
 from care.models import TumorBoard, ValidationBatch
 from cms.backoffice.roles import Role
 from observatory.reports.models import Edition, Report
@@ -59,7 +60,14 @@ def publish_report(drill: Drill, year: int) -> None:
     manager = drill.as_role(Role.NETWORK_ADMINISTRATOR)
     if not Report.objects.filter(year=year).exists():
         manager.submit(url("report:add"), {"year": year})
-    manager.submit(url("edition:freeze", "rapport", year), {"accepted": True, "reason": "Chiffres complétés"})
+    freeze, values = (
+        url("edition:freeze", "rapport", year),
+        {"accepted": True, "reason": "Chiffres complétés"},
+    )
+    try:
+        manager.submit(freeze, values)
+    except Refused:  # The first try brought the curves up to date, which the drill does only once a month.
+        manager.submit(freeze, values)
     edition = Edition.objects.filter(kind="rapport", year=year).latest("pk")
     with watching(drill, "/observatoire/"):
         manager.submit(url("edition:publier", edition))
