@@ -6,6 +6,7 @@ import logging
 import re
 import traceback
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from email.message import EmailMessage
@@ -65,10 +66,10 @@ class Mail:
 
 
 class MailServer(transports.LocalTransport):
-    """A connection to a mail server that accepts everything, and adds it to a mailbox."""
+    """A connection to a mail server that adds each e-mail to a mailbox, unless a mishap awaits it."""
 
-    def __init__(self, mailbox: list[Mail]) -> None:
-        self.mailbox, self.recipient, self.content = mailbox, "", b""
+    def __init__(self, mailbox: list[Mail], mishaps: dict[str, Exception]) -> None:
+        self.mailbox, self.mishaps, self.recipient, self.content = mailbox, mishaps, "", b""
 
     def send_rcpt_to(self, recipient: str) -> None:  # type: ignore[override]
         self.recipient = recipient
@@ -77,6 +78,8 @@ class MailServer(transports.LocalTransport):
         self.content = content
 
     def read_final_reply(self) -> tuple[int, str]:
+        if mishap := self.mishaps.pop(self.recipient.lower(), None):
+            raise mishap
         self.mailbox.append(Mail(self.recipient.lower(), self.content, timezone.now()))
         return 250, "OK"
 
@@ -85,7 +88,9 @@ class Background:
     """The work of `manage.py worker`, done in turn with the requests so that a seed replays."""
 
     def __init__(self, mailbox: list[Mail]) -> None:
-        transports.SmtpTransport = partial(MailServer, mailbox)  # type: ignore[misc,assignment]
+        #: What the mail server does with the next e-mail to an address, instead of accepting it.
+        self.mishaps: dict[str, Exception] = {}
+        transports.SmtpTransport = partial(MailServer, mailbox, self.mishaps)  # type: ignore[misc,assignment]
         self.worker = register_worker(Worker.Kind.WORKER)
         self.has_run = False
 
@@ -101,7 +106,8 @@ class Background:
             QueueWorker(batch=True).run_as_worker(self.worker)
         for queue in QUEUES_BY_NAME.values():
             if queue.has_work():
-                drain(queue)
+                with suppress(transports.ServerUnreachableError):  # The worker, too, tries again later.
+                    drain(queue)
 
 
 def _get_own_frames(error: BaseException) -> list[traceback.FrameSummary]:

@@ -50,6 +50,7 @@ class Drill:
         posted_at: When each form was sent, oldest first. The clock stands still during a request.
         notes: What events and checks need to remember, under keys of their own.
         listeners: Functions that are called with "before_backup" and "after_restore".
+        explorers: Functions that try the actions of a page, given its URL. The random actions add theirs.
         performed: How many times each kind of action was accepted.
         done_steps: How many times each step of the ordinary year went to its end.
         skipped_steps: How many times the site refused each.
@@ -66,6 +67,7 @@ class Drill:
         self.posted_at: list[datetime] = []
         self.notes: dict[str, Any] = {}
         self.listeners: list[Callable[[str], object]] = []
+        self.explorers: list[Callable[[str], object]] = []
         self.steps: list[str] = []
         self.violations: Counter[str] = Counter()
         self.kinds = find_kinds()

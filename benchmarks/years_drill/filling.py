@@ -185,8 +185,10 @@ class Filler:
             blamed = [control for control in blamed if control.is_required]
         elif not blamed:
             blamed = [control for control in controls if self._may_be_at_fault(control)]
+            if not blamed and self.optional:  # The form may only want something to change.
+                blamed = self.random.sample(controls, min(1, len(controls)))
         for control in blamed:
-            if control.is_required or control.is_empty or self.random.random() < 0.4:
+            if control.is_required or control.is_empty or len(controls) == 1 or self.random.random() < 0.4:
                 self._invent(control)
             else:
                 self.invented[control.name] = None if control.options else ""

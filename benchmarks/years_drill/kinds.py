@@ -53,6 +53,7 @@ def _is_action(route: Route) -> bool:
     return (
         route.pattern.startswith("/admin/")
         and hasattr(view_class, "post")
+        and "post" in view_class.http_method_names
         and not view_class.__module__.startswith("wagtail")
         and not route.name.startswith(("wagtail", ":"))
         and bool(route.name)

@@ -31,6 +31,8 @@ NEVER_DRAWN = {"modules"}
 MAX_CONFIRMATIONS = 3
 #: How many of the newest records are searched for one that allows an action.
 SEARCHED_RECORDS = 25
+#: How many actions are tried on a page that the ordinary year hands over.
+EXPLORED_ACTIONS = 4
 
 
 @dataclass(frozen=True)
@@ -100,6 +102,22 @@ class Wanderer:
         if not offers:
             raise Refused(f"{page.url} does not offer {name}")
         self._perform(browser, offers[0])
+
+    def explore(self, url: str) -> None:
+        """Try the actions of a page that nobody has performed yet."""
+        browser, tried = self.drill.as_role(SUPERUSER), set()
+        for _ in range(EXPLORED_ACTIONS):
+            offers = [
+                offer
+                for offer in self._read(browser.get(url))
+                if not self.drill.performed[offer.kind.name] and offer.kind.name not in tried
+            ]
+            if not offers:
+                return
+            offer = self._choose_offer(offers)
+            tried.add(offer.kind.name)
+            with self.drill.surviving():
+                self._perform(browser, offer)
 
     def _weigh(self, kind: Kind) -> float:
         return (0.01 if self.drill.performed[kind.name] else 1) / (1 + self.setbacks[kind.name]) ** 1.5
@@ -216,7 +234,7 @@ class Wanderer:
         optional = self.random.choice([0.05, 0.3, 0.7])
         form = offer.form
         if form is None:
-            page = browser.get(offer.url)
+            page = browser.get(offer.url + self._select_suitable(offer))
             if not page.forms and (steps := self._get_next_steps(page, offer.kind)):
                 page = browser.get(self.random.choice(steps))
             if get_view_name(page.url) != offer.kind.name or not page.forms:
@@ -237,6 +255,14 @@ class Wanderer:
             page = browser.submit(page)
         self.drill.send_mail()
         return page
+
+    def _select_suitable(self, offer: Offer) -> str:
+        """Return what adds to the random selection of a bulk action a record that allows it, or ""."""
+        transition = self._get_transition(offer.kind) if offer.kind.name.endswith("_bulk") else None
+        if transition is None or "?" not in offer.url:
+            return ""
+        record = next(filter(transition.is_possible, self._get_records(offer.kind)), None)
+        return f"&{urlencode({'selected': record.pk})}" if record else ""
 
     def _get_next_steps(self, page: Page, kind: Kind) -> list[str]:
         """Return the choices of a page that asks which sort of record is meant before showing its form."""
@@ -261,7 +287,7 @@ class Wanderer:
         )
 
     def _carry_on(self, browser: Browser, page: Page | None) -> None:
-        """Go on from page to page while they offer something new, keeping what ends a record for the last."""
+        """Go on from page to page while they offer something new."""
         while page is not None:
             offers = [
                 offer
@@ -270,15 +296,19 @@ class Wanderer:
             ]
             if not offers or self.remaining <= 0:
                 return
-            counts = Counter(offer.kind.name for offer in offers)
-            weights = [
-                (0.05 if getattr(offer.kind.view_class, "is_destructive", False) else 1)
-                / counts[offer.kind.name]
-                for offer in offers
-            ]
-            offer = self.random.choices(offers, weights)[0]
+            offer = self._choose_offer(offers)
             self.setbacks[offer.kind.name] += 1
             page = self._perform(browser, offer)
+
+    def _choose_offer(self, offers: list[Offer]) -> Offer:
+        """Draw a kind of action, seldom one that ends its record, then one of its offers."""
+        counts = Counter(offer.kind.name for offer in offers)
+        weights = [(0.05 if _ends_record(offer.kind) else 1) / counts[offer.kind.name] for offer in offers]
+        return self.random.choices(offers, weights)[0]
+
+
+def _ends_record(kind: Kind) -> bool:
+    return kind.name.endswith(":delete") or getattr(kind.view_class, "is_destructive", False)
 
 
 def _remember(urls: deque[str], url: str) -> None:
@@ -312,6 +342,7 @@ def _get_page_url(kind: Kind, record: Model) -> str:
 def plan(drill: Drill, count: int) -> Wanderer:
     """Schedule `count` random actions a month, on a few working days, with the visits of outsiders."""
     wanderer, outsiders = Wanderer(drill), Outsiders(drill)
+    drill.explorers.append(wanderer.explore)
 
     def work(drill: Drill) -> None:
         with watching(drill, *draw_pages(drill)):

@@ -8,7 +8,15 @@ from datetime import date, datetime, time, timedelta
 from django.utils import timezone
 
 from association.governance.models import Body
-from benchmarks.years_drill.calendar import meetings, money, network, newsletters, observatory, training
+from benchmarks.years_drill.calendar import (
+    meetings,
+    money,
+    network,
+    newsletters,
+    observatory,
+    stories,
+    training,
+)
 from benchmarks.years_drill.calendar.steps import plan_step
 from benchmarks.years_drill.engine import Drill
 
@@ -18,6 +26,7 @@ def plan(drill: Drill) -> None:
     plan_founding(drill, member_count=drill.random.randint(7, 10))
     for year in range(drill.start.year, drill.end.year + 1):
         _plan_year(drill, year)
+    stories.plan(drill)
 
 
 def plan_founding(drill: Drill, *, member_count: int) -> None:

@@ -48,6 +48,13 @@ def publish_news(drill: Drill) -> None:
 
 def send_issue(drill: Drill) -> None:
     """Publish a piece of news, and send an issue that features what is new on the site."""
+    issue = write_issue(drill)
+    path = url("issue_send", issue, segments=Segment.objects.get(name=SEGMENT_NAME))
+    drill.as_role(Role.NEWSLETTER_MANAGER).submit(path)
+    drill.wait(timedelta(minutes=15))
+
+
+def write_issue(drill: Drill) -> IssuePage:
     take_step(drill, publish_news)
     manager, title = drill.as_role(Role.NEWSLETTER_MANAGER), drill.values.title()
     editor = manager.submit(
@@ -56,8 +63,7 @@ def send_issue(drill: Drill) -> None:
     issue = IssuePage.objects.get(title=title)
     manager.submit(editor, {"preheader": "Ce qui change"}, button="Enregistrer le brouillon")
     manager.submit(url("issue_new_content", issue))
-    manager.submit(url("issue_send", issue, segments=Segment.objects.get(name=SEGMENT_NAME)))
-    drill.wait(timedelta(minutes=15))
+    return issue
 
 
 def opt_out(drill: Drill) -> None:

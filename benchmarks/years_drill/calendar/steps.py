@@ -28,6 +28,13 @@ def take_step(drill: Drill, step: Callable[..., object], *arguments: object) -> 
     outcome[step.__name__] += 1
 
 
+def hand_over(drill: Drill, *paths: str) -> None:
+    """Let the random actions try what these pages offer. They may leave the records in any state."""
+    for path in paths:
+        for explore in drill.explorers:
+            explore(path)
+
+
 def at(day: date, hour: int) -> datetime:
     return timezone.make_aware(datetime.combine(day, time(hour)))
 

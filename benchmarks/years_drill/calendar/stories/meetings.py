@@ -1,0 +1,91 @@
+"""Meetings that do not go as planned: one moves and lacks its quorum, another uses the whole console."""
+
+from datetime import timedelta
+
+from association.governance.models import Body, Meeting, Resolution
+from benchmarks.years_drill.browser import Browser
+from benchmarks.years_drill.calendar.meetings import (
+    HOUR,
+    check_in,
+    close_assembly,
+    open_ballot,
+    prepare_meeting,
+)
+from benchmarks.years_drill.calendar.steps import (
+    at,
+    choose,
+    hand_over,
+    plan_step,
+    press,
+    take_step,
+    url,
+)
+from benchmarks.years_drill.engine import Drill
+from cms.backoffice.roles import Role
+
+
+def _get_secretary(drill: Drill) -> Browser:
+    return drill.as_role(Role.GOVERNANCE_SECRETARY)
+
+
+def move_meeting(drill: Drill) -> None:
+    """Move a board meeting that was convened by post, and record an answer given by phone."""
+    secretary, day = _get_secretary(drill), drill.today + timedelta(days=20)
+    meeting = prepare_meeting(drill, Body.Kind.BOARD, day)
+    secretary.submit(url("meeting:deja-convoquee", meeting), {"sent_on": drill.today})
+    day += timedelta(days=2)
+    secretary.submit(url("meeting:deplacer", meeting), {"on": day})
+    member = choose(drill, meeting.participants.filter(no_vote_reason="").order_by("pk"), "member")
+    secretary.submit(url("meeting:reponse", meeting, member), {"kind": "absent"})
+    hand_over(drill, url("resolution:inspect", Resolution.objects.filter(item__meeting=meeting).latest("pk")))
+    plan_step(drill, at(day, HOUR), miss_quorum, meeting)
+
+
+def miss_quorum(drill: Drill, meeting: Meeting) -> None:
+    """Note that too few members came."""
+    _get_secretary(drill).get(url("console:console", meeting))
+    check_in(drill, choose(drill, meeting.participants.filter(no_vote_reason="").order_by("pk"), "member"))
+    _open(drill, meeting)
+    press(_get_secretary(drill), url("console:close_meeting", meeting), {"carence": "1"})
+    hand_over(drill, url("meeting:inspect", meeting))
+
+
+def _open(drill: Drill, meeting: Meeting) -> None:
+    page = press(_get_secretary(drill), url("console:action", meeting), {"ouvrir": "1"})
+    if page.url.startswith(url("console:officers", meeting)):
+        _get_secretary(drill).submit(page)
+
+
+def hold_eventful_meeting(drill: Drill) -> None:
+    day = drill.today + timedelta(days=20)
+    meeting = prepare_meeting(drill, Body.Kind.ASSEMBLY, day)
+    _get_secretary(drill).submit(url("meeting:convoquer", meeting))
+    plan_step(drill, at(day, HOUR), use_console, meeting)
+
+
+def use_console(drill: Drill, meeting: Meeting) -> None:
+    """Take a proxy on paper, cancel a vote, reword its text, and vote by show of hands and by roll call."""
+    secretary = _get_secretary(drill)
+    secretary.get(url("console:console", meeting))
+    *present, absent = meeting.participants.filter(no_vote_reason="").order_by("pk")
+    for member in present:
+        take_step(drill, check_in, member)
+    holder = choose(drill, [member for member in present if member.college_id == absent.college_id], "holder")
+    secretary.submit(url("console:proxy", meeting, membre=absent), {"porteur": holder})
+    secretary.submit(url("console:code", meeting, membre=holder))
+    _open(drill, meeting)
+    *_, first, second = Resolution.objects.filter(item__meeting=meeting).order_by("pk")
+    ballot = open_ballot(drill, first, "mains")
+    secretary.submit(url("console:cancel_ballot", meeting, scrutin=ballot), {"motif": "Texte à revoir"})
+    secretary.submit(url("console:text", meeting, texte=first), {"mots": drill.values.sentence()})
+    secretary.submit(url("console:interest", meeting), {"membre": present[0], "raison": "Partie au contrat"})
+    press(secretary, url("console:note", meeting), {"point": first.item_id, "dit": drill.values.sentence()})
+    secretary.submit(url("console:speaking", meeting, point=first.item_id), {"dit": drill.values.sentence()})
+    secretary.submit(
+        url("console:count", meeting, scrutin=open_ballot(drill, first, "mains")), button="Unanimité"
+    )
+    roll_call = url("console:roll_call", meeting, scrutin=open_ballot(drill, second, "nominatif"))
+    press(secretary, roll_call, {"autres": "1"})
+    press(secretary, roll_call, {"fin": "1"})
+    hand_over(drill, url("console:console", meeting))
+    close_assembly(drill, meeting)

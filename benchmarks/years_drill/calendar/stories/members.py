@@ -1,0 +1,145 @@
+"""Members who arrive in a spreadsheet or apply online, who correct their record, or are merged by mistake."""
+
+from datetime import timedelta
+
+from association.membership.models import Application, ChangeProposal, College, Membership
+from association.merging.models import Merge
+from association.people.models import Person
+from benchmarks.years_drill.browser import Browser
+from benchmarks.years_drill.calendar.network import (
+    COLLEGES,
+    create_person,
+    sign_in_to_espace,
+)
+from benchmarks.years_drill.calendar.steps import (
+    choose,
+    find_link,
+    hand_over,
+    plan_step,
+    press,
+    url,
+)
+from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.pages import Upload
+from cms.backoffice.roles import Role
+from cms.imports.models import ImportBatch
+
+HEADINGS = (
+    "Organisation",
+    "N° SIRET",
+    "Code postal",
+    "Commune",
+    "Collège",
+    "Admission le",
+    "Représentant : nom",
+    "Représentant : prénom",
+    "Représentant : e-mail",
+)
+
+
+def _get_secretary(drill: Drill) -> Browser:
+    return drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
+
+
+def _choose_college(drill: Drill) -> College:
+    return choose(drill, College.objects.filter(slug__in=COLLEGES, in_use=True).order_by("pk"), "college")
+
+
+def import_members(drill: Drill) -> None:
+    """Correct and import a spreadsheet, import it again, undo that, and leave a third one in preview."""
+    college, rows = _choose_college(drill).name, []
+    for _ in range(3):
+        first_name, last_name, email = drill.values.person()
+        member = [f"Centre {drill.values.last_name()}", drill.values.siret(), "21000", "Dijon", college]
+        rows.append([*member, f"{drill.today:%d/%m/%Y}", last_name, first_name, email])
+    secretary = _get_secretary(drill)
+    batch = _upload(drill, [[cell.replace(rows[0][1], "123") for cell in row] for row in rows])
+    form = secretary.get(url("imports:correct", batch, 2)).form()
+    wrong = [name for name, control in form.controls.items() if control.values == ["123"]]
+    secretary.submit(form, dict.fromkeys(wrong, rows[0][1]))
+    press(secretary, url("imports:tick", batch, 4), {"retenir": "non"})
+    press(secretary, url("imports:analyse", batch), {})
+    _confirm(drill, batch)
+    again = _upload(drill, rows)
+    _confirm(drill, again)
+    secretary.submit(url("imports:undo", again))
+    drill.send_mail()
+    # A name close to a known one raises a question.
+    hand_over(drill, url("imports:batch", _upload(drill, [[rows[0][0][:-1], "", *rows[0][2:]], rows[2]])))
+
+
+def _upload(drill: Drill, rows: list[list[str]]) -> ImportBatch:
+    file = Upload(
+        f"{drill.values.code()}.csv", "".join(f"{';'.join(row)}\n" for row in (HEADINGS, *rows)).encode()
+    )
+    _get_secretary(drill).submit(url("imports:upload", "memberships"), {"file": file})
+    drill.send_mail()
+    return ImportBatch.objects.latest("pk")
+
+
+def _confirm(drill: Drill, batch: ImportBatch) -> None:
+    secretary = _get_secretary(drill)
+    page = secretary.get(url("imports:batch", batch))
+    for form in page.forms:
+        if form.action == url("imports:answer", batch):
+            answers = {
+                name: next(filter(None, field.options), None)
+                for name, field in form.controls.items()
+                if field.options
+            }
+            page = secretary.submit(form, answers)
+    confirming = [form for form in page.forms if form.action.startswith(url("imports:confirm", batch))]
+    secretary.submit(choose(drill, confirming, "import to confirm"))
+    drill.send_mail()
+
+
+def receive_applications(drill: Drill) -> None:
+    """Have an applicant correct their application when asked, and leave it to the staff with two others."""
+    secretary, since = _get_secretary(drill), drill.now
+    first, *others = [_apply(drill) for _ in range(3)]
+    secretary.submit(url("application:corriger", first))
+    link = find_link(drill, "/adherer/suivi/", since=since, to=first.contact_email)
+    drill.visitor().submit(link, {"street": "4 rue Basse"})
+    hand_over(drill, *(url("application:inspect", application) for application in (first, *others)))
+    hand_over(drill, url("membership:index"), url("membership:inspect", Membership.objects.latest("pk")))
+
+
+def _apply(drill: Drill) -> Application:
+    applicant, email, since = drill.visitor(), drill.values.email(), drill.now
+    values = {
+        "name": f"Maison {drill.values.last_name()}",
+        "college": _choose_college(drill),
+        "contact_email": email,
+    }
+    applicant.submit(url("apply"), values)
+    applicant.submit(find_link(drill, "/adherer/suivi/", since=since, to=email))
+    return Application.objects.get(contact_email=email)
+
+
+def receive_proposals(drill: Drill) -> None:
+    """Have a representative propose a change to their organisation's record, twice."""
+    representative = sign_in_to_espace(drill)
+    links = [link for _, link in representative.get(url("espace_organisation")).links if "/proposer/" in link]
+    link = choose(drill, links, "organisation to correct")
+    for _ in range(2):
+        representative.submit(link, {"address_extra": drill.values.title()})
+        hand_over(drill, url("changeproposal:inspect", ChangeProposal.objects.latest("pk")))
+
+
+def merge_by_mistake(drill: Drill) -> None:
+    """Merge two namesakes and undo it. They then wait among the possible duplicates."""
+    administrator = drill.as_role(Role.NETWORK_ADMINISTRATOR)
+    first, second = create_person(drill), create_person(drill)
+    administrator.submit(
+        url("person:edit", second), {"first_name": first.first_name, "last_name": first.last_name}
+    )
+    administrator.submit(url("merging_compare", "personnes", first, second))
+    administrator.submit(url("merging_undo", Merge.objects.latest("pk")))
+    if Person.objects.filter(last_name=first.last_name).count() != 2:
+        drill.report("merge not undone", f"{first} and their namesake are not two people again.")
+    plan_step(drill, drill.today + timedelta(days=32), review_duplicates)
+
+
+def review_duplicates(drill: Drill) -> None:
+    """Leave to the staff the pairs that the monthly search has found."""
+    hand_over(drill, url("merging", genre="personnes"), url("merging", genre="personnes", etat="ecartes"))
