@@ -16,6 +16,7 @@ STORIES = (
     members.receive_applications,
     members.receive_proposals,
     members.merge_by_mistake,
+    members.chase_members,
     guidelines.write_guideline,
     courses.fund_course,
     courses.welcome_participants,
@@ -25,12 +26,13 @@ STORIES = (
     mail.lose_emails,
     mail.interrupt_issue,
     meetings.move_meeting,
+    meetings.convene_group,
     meetings.hold_eventful_meeting,
 )
 #: The first and the last day of the network's life on which a story may start.
 FIRST_DAY, LAST_DAY = 90, 600
 #: How many stories a seed draws. Each costs three seconds or so.
-STORIES_PER_SEED = 10
+STORIES_PER_SEED = 11
 
 
 def plan(drill: Drill) -> None:

@@ -17,7 +17,7 @@ from benchmarks.years_drill.calendar.steps import (
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
 from care.entries.models.contacts import CENTRE_TYPE_CODE
-from care.models import ErrorReport, TumorBoard
+from care.models import ErrorReport, RegionalNeed, TumorBoard
 from cms.backoffice.roles import Role
 from observatory.models import Collection, Cycle, Indicator, Sentinel
 
@@ -81,8 +81,13 @@ def consult_sentinels(drill: Drill) -> None:
 
 
 def receive_corrections(drill: Drill) -> None:
-    """Have a visitor report an error on a tumour board."""
+    """Have a visitor report an error on a tumour board, and note that a national guideline is lacking."""
     board = choose(drill, TumorBoard.objects.public().order_by("pk"), "tumour board")
     visitor = drill.visitor()
     visitor.submit(visitor.get(f"/rcp/{board.slug}/").link("erreur"), {"message": drill.values.sentence()})
     hand_over(drill, url("errorreport:inspect", ErrorReport.objects.latest("pk")))
+    manager = drill.as_role(Role.DIRECTORY_MANAGER)
+    manager.submit(url("regionalneed:add"), {"topic": "national"})
+    hand_over(
+        drill, url("regionalneed:index"), url("regionalneed:inspect", RegionalNeed.objects.latest("pk"))
+    )

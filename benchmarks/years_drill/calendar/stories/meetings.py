@@ -1,8 +1,9 @@
-"""Meetings that do not go as planned: one moves and lacks its quorum, another uses the whole console."""
+"""Unusual meetings: one moves and lacks its quorum, one uses the whole console, and one is a group's."""
 
 from datetime import timedelta
 
 from association.governance.models import Body, Meeting, Resolution
+from association.groups.models import GroupMeeting, WorkingGroup
 from benchmarks.years_drill.browser import Browser
 from benchmarks.years_drill.calendar.meetings import (
     HOUR,
@@ -11,6 +12,7 @@ from benchmarks.years_drill.calendar.meetings import (
     open_ballot,
     prepare_meeting,
 )
+from benchmarks.years_drill.calendar.network import get_representatives
 from benchmarks.years_drill.calendar.steps import (
     at,
     choose,
@@ -89,3 +91,17 @@ def use_console(drill: Drill, meeting: Meeting) -> None:
     press(secretary, roll_call, {"fin": "1"})
     hand_over(drill, url("console:console", meeting))
     close_assembly(drill, meeting)
+
+
+def convene_group(drill: Drill) -> None:
+    """Set up a working group, and convene its first meeting."""
+    secretary, name = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR), drill.values.title()
+    secretary.submit(url("group:add"), {"name": name, "kind": "transversal"})
+    group = WorkingGroup.objects.get(name=name)
+    for person in get_representatives().filter(to_confirm="")[:2]:
+        secretary.submit(url("grouprole:add", group=group), {"person": person})
+    venue = {"on": drill.today + timedelta(days=15), "place": "Siège", "link": drill.values.url()}
+    secretary.submit(url("groupmeeting:add", group=group), venue | {"agenda": drill.values.sentence()})
+    meeting = GroupMeeting.objects.filter(group=group).latest("pk")
+    secretary.submit(url("groupmeeting:convoquer", meeting))
+    plan_step(drill, drill.today + timedelta(days=8), hand_over, url("groupmeeting:inspect", meeting))

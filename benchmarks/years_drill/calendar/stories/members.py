@@ -2,7 +2,16 @@
 
 from datetime import timedelta
 
-from association.membership.models import Application, ChangeProposal, College, Membership
+from association.membership.models import (
+    Application,
+    ChangeProposal,
+    College,
+    Confirmation,
+    ConfirmationCampaign,
+    FoundingText,
+    Membership,
+    SignatureCampaign,
+)
 from association.merging.models import Merge
 from association.people.models import Person
 from benchmarks.years_drill.browser import Browser
@@ -14,6 +23,7 @@ from benchmarks.years_drill.calendar.network import (
 from benchmarks.years_drill.calendar.steps import (
     choose,
     find_link,
+    find_links,
     hand_over,
     plan_step,
     press,
@@ -143,3 +153,26 @@ def merge_by_mistake(drill: Drill) -> None:
 def review_duplicates(drill: Drill) -> None:
     """Leave to the staff the pairs that the monthly search has found."""
     hand_over(drill, url("merging", genre="personnes"), url("merging", genre="personnes", etat="ecartes"))
+
+
+def chase_members(drill: Drill) -> None:
+    """Ask the members to confirm their record and to sign new rules. One answers, with a remark."""
+    secretary, since, deadline = _get_secretary(drill), drill.now, drill.today + timedelta(days=30)
+    secretary.submit(url("confirmationcampaign:add"), {"deadline": deadline})
+    link = choose(drill, find_links(drill, "/confirmation/", since=since).values(), "member to confirm")
+    member = drill.visitor()
+    link = member.get(link).link("Corriger")
+    member.submit(link, {"remarks": drill.values.sentence()}, button="Transmettre les corrections")
+    text = {"kind": "Règlement intérieur", "version": drill.values.code(), "adopted_on": drill.today}
+    secretary.submit(url("foundingtext:add"), text)
+    secretary.submit(
+        url("signaturecampaign:add"), {"text": FoundingText.objects.latest("pk"), "deadline": deadline}
+    )
+    signing = SignatureCampaign.objects.latest("pk")
+    secretary.submit(url("signaturecampaign:ouvrir", signing))
+    pages = [
+        url("confirmation:inspect", Confirmation.objects.exclude(remarks="").latest("pk")),
+        url("confirmationcampaign:inspect", ConfirmationCampaign.objects.latest("pk")),
+        url("signaturecampaign:inspect", signing),
+    ]
+    plan_step(drill, drill.today + timedelta(days=10), hand_over, *pages)
