@@ -64,7 +64,7 @@ def _document_text_changed(instance, **kwargs):
 @receiver([post_save, post_delete], sender=Resource)
 @receiver(m2m_changed, sender=Resource.themes.through)
 def _resource_changed(instance, raw=False, **kwargs):
-    if not raw:
+    if not raw and instance.document_id:
         document_source.refresh_document_entries([instance.document_id])
 
 

@@ -158,17 +158,22 @@ class VersionFileView(PermissionCheckedMixin, View):
 
 
 def document_download_link(resource: Resource) -> str:
-    document = resource.document
+    if not (document := resource.document):
+        return format_html('<a href="{0}">{0}</a>', resource.url)
     return format_html('<a href="{}">{}</a>', document.url, document.filename)
 
 
 def document_edit_link(resource: Resource) -> str:
+    if not resource.document_id:
+        return ""
     url = reverse("wagtaildocs:edit", args=[resource.document_id])
     return format_html('<a href="{}">Collection et étiquettes du document</a>', url)
 
 
 class ResourceInspectView(RecordInspectView):
     def get_notices(self):
+        if not self.object.document_id:
+            return []
         if not get_public_documents().filter(pk=self.object.document_id).exists():
             return [
                 Notice(
@@ -178,7 +183,8 @@ class ResourceInspectView(RecordInspectView):
         return [] if self.object.in_library else [Notice(get_unlisted_warning(self.object.document))]
 
     def get_sections(self):
-        return [*super().get_sections(), get_versions_section(self.object.document)]
+        versions = [get_versions_section(self.object.document)] if self.object.document else []
+        return [*super().get_sections(), *versions]
 
 
 class ResourceViewSet(RecordViewSet):
@@ -189,7 +195,7 @@ class ResourceViewSet(RecordViewSet):
     add_label = "Ajouter une ressource"
     inspect_view_class = ResourceInspectView
     select_related = ("document",)
-    search_fields = ("document__title", "publisher", "co_publishers", "description")
+    search_fields = ("document__title", "link_title", "publisher", "co_publishers", "description")
     list_filter = ["kind", "audience", "in_library", "themes"]
     list_display = [
         "__str__",
@@ -201,7 +207,7 @@ class ResourceViewSet(RecordViewSet):
     edit_handler = ObjectList(
         [
             MultiFieldPanel(
-                [FieldPanel("title"), FieldPanel("file"), FieldPanel("existing"), FieldPanel("note")],
+                [FieldPanel(name) for name in ("title", "file", "existing", "url", "note")],
                 heading="Document",
             ),
             FieldRowPanel([FieldPanel("kind"), FieldPanel("audience")]),
@@ -214,7 +220,7 @@ class ResourceViewSet(RecordViewSet):
         base_form_class=ResourceForm,
     )
     export = [
-        ("Titre", "document.title"),
+        ("Titre", str),
         ("Nature", "get_kind_display"),
         ("Public", "get_audience_display"),
         ("Éditeur", "publisher"),
@@ -222,9 +228,10 @@ class ResourceViewSet(RecordViewSet):
         ("Licence", "licence"),
         ("Date de publication", "published_on"),
         ("Dans la bibliothèque", "in_library"),
+        ("Lien", "url"),
     ]
     sections = [
-        ("Document", [("Fichier", document_download_link), ("Médiathèque", document_edit_link)]),
+        ("Document", [("Fichier ou lien", document_download_link), ("Médiathèque", document_edit_link)]),
         (
             "Notice",
             ["kind", "audience", "publisher", "co_publishers", "licence", "published_on", "description",

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+from django.db.models.functions import Coalesce
+
 from cms.core.cleaners import fold_text, normalize_text
 from cms.site.pages.audiences import Audience
 from knowledge.facets import FacetedFilter
@@ -83,7 +85,15 @@ def _load_search_rows() -> tuple[list[SearchRow], dict[str, str]]:
     A resource intended for everyone matches every audience filter.
     """
     resources = Resource.objects.in_library()
-    columns = ("pk", "document__title", "description", "kind", "audience", "publisher", "co_publishers")
+    columns = (
+        "pk",
+        Coalesce("document__title", "link_title"),
+        "description",
+        "kind",
+        "audience",
+        "publisher",
+        "co_publishers",
+    )
     rows_by_id = {}
     for pk, title, description, kind, audience, publisher, co_publishers in resources.values_list(*columns):
         audiences = set(AUDIENCE_LABELS) if audience == Audience.EVERYONE else {audience}

@@ -13,7 +13,7 @@ declare_table(
     retention="Aussi longtemps que le document",
     erasure=Erasure.KEEP,
     reason=MANUAL_ERASURE_REASON,
-    texts=("description", "publisher", "co_publishers"),
+    texts=("link_title", "url", "description", "publisher", "co_publishers"),
 )
 declare_table(
     "knowledge.DocumentVersion",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 
@@ -41,7 +42,7 @@ def get_unlisted_warning(document: AbstractDocument) -> str:
 
 
 class ResourceForm(WagtailAdminModelForm):
-    """A form that creates a resource from an upload or an existing document, or replaces its file."""
+    """A form that creates a resource from an upload, an existing document or a link, or replaces its file."""
 
     title = forms.CharField(label="Titre", max_length=255, required=False)
     file = WagtailDocumentField(label="Fichier", required=False)
@@ -51,17 +52,26 @@ class ResourceForm(WagtailAdminModelForm):
         required=False,
         widget=AdminDocumentChooser,
     )
+    url = forms.CharField(
+        label="ou lien, ou DOI",
+        required=False,
+        help_text="Pour un texte publié ailleurs, comme un article dont le PDF appartient à la revue.",
+    )
     note = forms.CharField(label="Motif du remplacement", max_length=200, required=False)
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["file"].validators.append(FileExtensionValidator(settings.WAGTAILDOCS_EXTENSIONS))
-        if self.instance.pk:
-            del self.fields["existing"]
+        if self.instance.document_id:
+            del self.fields["existing"], self.fields["url"]
             self.fields["title"].initial = self.instance.document.title
             self.fields["title"].required = True
             self.fields["in_library"].help_text = get_unlisted_warning(self.instance.document)
             self.fields["file"].help_text = f"{REPLACEMENT_HELP} {get_upload_help_text()}"
+        elif self.instance.pk:
+            del self.fields["existing"], self.fields["file"], self.fields["note"]
+            self.fields["title"].initial = self.instance.link_title
+            self.fields["url"].label, self.fields["url"].required = "Lien ou DOI", True
         else:
             self.fields["file"].help_text = get_upload_help_text()
             self.fields["title"].help_text = "Par défaut, le nom du fichier."
@@ -70,11 +80,21 @@ class ResourceForm(WagtailAdminModelForm):
     def clean_file(self):
         return check_document_file(self.cleaned_data["file"])
 
+    def clean_url(self) -> str:
+        """Return the address of a link, or of a DOI such as "doi:10.1000/182"."""
+        url = re.sub(r"(?i)^(doi\s*:?\s*)?(?=10\.\d+/)", "https://doi.org/", self.cleaned_data["url"])
+        return forms.URLField(required=False, assume_scheme="https").clean(url)
+
     def clean(self):
         cleaned = super().clean()
-        if not self.instance.pk and bool(cleaned.get("file")) == bool(cleaned.get("existing")):
-            if "file" not in self.errors:
-                self.add_error("file", "Envoyez un fichier, ou choisissez un document existant.")
+        if cleaned.get("url") and cleaned.get("title") == "":
+            self.add_error("title", "Indiquez le titre du texte auquel mène ce lien.")
+        if not self.instance.pk and sum(bool(cleaned.get(name)) for name in ("file", "existing", "url")) != 1:
+            if not {"file", "url"} & self.errors.keys():
+                self.add_error(
+                    "file",
+                    "Indiquez soit un fichier, soit un document existant, soit un lien.",
+                )
         elif cleaned.get("file") and not self._has_document_permission(
             "change" if self.instance.pk else "add"
         ):
@@ -85,7 +105,11 @@ class ResourceForm(WagtailAdminModelForm):
             and (reason := get_file_lock_reason(self.instance.document, self.for_user))
         ):
             self.add_error("file", reason)
-        if self.instance.pk and "title" in self.changed_data and not self._has_document_permission("change"):
+        if (
+            self.instance.document_id
+            and "title" in self.changed_data
+            and not self._has_document_permission("change")
+        ):
             self.add_error("title", "Vous n’avez pas le droit de renommer ce document.")
         return cleaned
 
@@ -97,7 +121,9 @@ class ResourceForm(WagtailAdminModelForm):
 
     @transaction.atomic
     def save(self, commit=True):
-        if self.instance.pk:
+        if self.instance.url:
+            self.instance.link_title = self.cleaned_data["title"]
+        elif self.instance.pk:
             self._change_document()
         else:
             self.instance.document = self.cleaned_data["existing"] or self._create_document()

@@ -7,6 +7,8 @@ from wagtail.documents.models import Document
 
 from cms.site.pages.models import Theme
 from knowledge.models import LibraryPage, Resource
+from observatory.indicators.sources.network_output import get_publication_tables
+from observatory.indicators.sources.year import ReportingYear
 from tests.knowledge.sheets import document
 from tests.public_site import make_site, publish
 
@@ -74,6 +76,21 @@ def test_staff_add_document_with_record_then_replace_file(library, officer):
     detail_page = officer.get(reverse("resources:inspect", args=[record.pk])).text
     assert "Coquille" in detail_page
     assert "Guide 2" in officer.get(reverse("resources:index")).text
+
+
+def test_article_is_recorded_by_its_doi_then_listed_on_the_site_and_in_the_report(client, library, officer):
+    data = NOTICE | {"kind": "publication", "url": "DOI : 10.1000/182", "published_on": "26/03/2026"}
+    for wrong in ({"title": ""}, {"url": "javascript:alert(1)"}, {"existing": document("Autre").pk}):
+        assert "w-field__errors" in officer.post(reverse("resources:add"), data | wrong).text
+    officer.post(reverse("resources:add"), data)
+    record = Resource.objects.get()
+    page = officer.post(reverse("resources:edit", args=[record.pk]), data | {"title": "Délais"}, follow=True)
+    assert 'href="https://doi.org/10.1000/182"' in page.text
+    assert '<a href="https://doi.org/10.1000/182">Délais' in client.get(library.url, {"q": "delais"}).text
+    resource("Réservé", reserved=True, kind="publication", published_on="2026-03-26")
+    resource("Guide", published_on="2026-03-26")
+    for year, titles in ((2025, []), (2026, ["Délais"])):
+        assert [row[0] for row in get_publication_tables(ReportingYear(year))[0][2]] == titles
 
 
 def test_record_can_describe_existing_document(library, officer):

@@ -5,6 +5,7 @@ from typing import Self
 from django.db import models
 from wagtail.documents import get_document_model
 
+from cms.core.cleaners import MAX_URL_LENGTH
 from cms.site.pages.audiences import Audience
 from cms.site.pages.models import Theme
 from cms.site.pages.restrictions.public_documents import get_public_documents
@@ -12,12 +13,14 @@ from cms.site.pages.restrictions.public_documents import get_public_documents
 
 class ResourceQuerySet(models.QuerySet):
     def in_library(self) -> Self:
-        """Return the resources marked for the library whose document is not in a restricted collection."""
-        return self.filter(in_library=True, document__in=get_public_documents())
+        """Return the resources marked for the library, except the documents of a restricted collection."""
+        return self.filter(
+            models.Q(document=None) | models.Q(document__in=get_public_documents()), in_library=True
+        )
 
 
 class Resource(models.Model):
-    """The catalogue record of a document: its type, audience, publishers and licence."""
+    """The catalogue record of a document, or of a link to one that is published elsewhere."""
 
     class Kind(models.TextChoices):
         GUIDE = "guide", "Guide"
@@ -31,8 +34,11 @@ class Resource(models.Model):
         OTHER = "other", "Autre document"
 
     document = models.OneToOneField(
-        get_document_model(), models.CASCADE, related_name="resource", verbose_name="document"
+        get_document_model(), models.CASCADE, related_name="resource", verbose_name="document", null=True
     )
+    #: The title and the address of a resource that has no document.
+    link_title = models.CharField("titre du lien", max_length=255, blank=True, editable=False)
+    url = models.URLField("lien", max_length=MAX_URL_LENGTH, blank=True)
     kind = models.CharField("nature", max_length=20, choices=Kind.choices, default=Kind.GUIDE)
     audience = models.CharField("public", max_length=20, choices=Audience.choices, default=Audience.EVERYONE)
     publisher = models.CharField("éditeur", max_length=120, blank=True)
@@ -59,4 +65,4 @@ class Resource(models.Model):
         ordering = ["-published_on", "-id"]
 
     def __str__(self):
-        return self.document.title
+        return self.document.title if self.document else self.link_title

@@ -192,7 +192,7 @@ CHAPTER_TABLES: dict[str, list[Callable]] = {
     Topic.GROUPS: [association_life.get_group_tables],
     Topic.ORGANISATION: [boards.get_board_tables],
     Topic.QUALITY: [network_output.get_quality_tables],
-    Topic.EXPERTISE: [network_output.get_sentinel_tables],
+    Topic.EXPERTISE: [network_output.get_publication_tables, network_output.get_sentinel_tables],
     Topic.INFORMATION: [network_output.get_course_tables],
     Topic.INDEPENDENCE: [network_output.get_funder_tables],
     Topic.FINANCES: [network_output.get_finance_tables],

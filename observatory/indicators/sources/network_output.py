@@ -20,7 +20,7 @@ from cms.site.pages.models import NewsPage
 from cms.site.traffic.yearly_figures import get_yearly_series
 from knowledge.drugs.backoffice.drug_sheets_by_year import count_drug_sheets_by_year as drug_sheets_by_year
 from knowledge.guidelines.rules import is_overdue
-from knowledge.models import GuidelineFeedback, GuidelinePage, GuidelineVersion
+from knowledge.models import GuidelineFeedback, GuidelinePage, GuidelineVersion, Resource
 from newsletter.sending.models import Campaign
 from observatory.audits.models import PracticeAudit, PracticeMeasure
 from observatory.indicators.rules import MIN_PERCENT_BASE, Coverage, Unit, format_indicator_value
@@ -139,6 +139,18 @@ def _count_difficulties_by_theme(year: ReportingYear) -> Counter[str]:
 
 def count_difficulties(year: ReportingYear) -> int:
     return year.cached(_count_difficulties_by_theme).total()
+
+
+def get_publication_tables(year: ReportingYear) -> list[tuple]:
+    """List the scientific publications of the public library that are dated in the year."""
+    articles = Resource.objects.in_library().filter(
+        kind=Resource.Kind.PUBLICATION, published_on__range=year.period
+    )
+    rows = [
+        (str(item), ", ".join(filter(None, (item.publisher, french_date(item.published_on), item.url))))
+        for item in articles.select_related("document").order_by("published_on", "pk")
+    ]
+    return [("Les publications de l’année", ["Titre", "Référence"], rows, "named_items")]
 
 
 def get_sentinel_tables(year: ReportingYear) -> list[tuple]:
