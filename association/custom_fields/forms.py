@@ -30,7 +30,11 @@ def build_form_field(field: CustomField) -> forms.Field:
             return forms.CharField(max_length=MAX_TEXT_LENGTH, **options)
         case CustomField.Kind.NUMBER:
             return forms.DecimalField(
-                min_value=-MAX_NUMBER, max_value=MAX_NUMBER, decimal_places=DECIMAL_PLACES, **options
+                min_value=-MAX_NUMBER,
+                max_value=MAX_NUMBER,
+                decimal_places=DECIMAL_PLACES,
+                localize=True,
+                **options,
             )
         case CustomField.Kind.DATE:
             return DatePickerField(**options)

@@ -87,7 +87,7 @@ def _build_filters(field: CustomField, path: str) -> dict[str, django_filters.Fi
         return {field.key: django_filters.CharFilter(label=field.label, method=method)}
     if field.kind == CustomField.Kind.NUMBER:
         stored, convert, words = Cast(stored, FloatField()), float, ("minimum", "maximum")
-        build_filter = django_filters.NumberFilter
+        build_filter = partial(django_filters.NumberFilter, localize=True)
     elif field.kind == CustomField.Kind.DATE:
         convert, words = str, ("à partir du", "jusqu’au")
         build_filter = partial(DateFilter, widget=AdminDateInput)

@@ -20,6 +20,8 @@ class BackofficeConfig(AppConfig):
         register_form_field_override(
             models.DateTimeField, override={"form_class": fields.DateTimeField, "widget": AdminDateTimeInput}
         )
+        # A browser set to English drops the comma typed in an `<input type="number">`: 1,50 becomes 150.
+        register_form_field_override(models.DecimalField, override={"localize": True})
         connection_created.connect(alphabetical_order.add_fold_function)
         discovery.autodiscover()
         collection_logging.connect_signals()

@@ -76,6 +76,7 @@ class PublishForm(forms.Form):
         self.fields |= forms.fields_for_model(
             Course,
             [*COURSE_FIELDS, "themes"],
+            localized_fields=["price"],
             widgets={"themes": SearchableCheckboxSelect, "objectives": forms.Textarea(attrs={"rows": 3})},
         )
         self.fields |= forms.fields_for_model(

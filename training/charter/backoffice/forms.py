@@ -20,6 +20,7 @@ class BudgetForm(forms.Form):
         min_value=Decimal(0),
         max_digits=10,
         decimal_places=2,
+        localize=True,
         required=False,
         help_text=(
             "Coût total sur l’année, dons en nature compris. Il sert à calculer la part des entreprises."
@@ -72,6 +73,7 @@ class FundingLineForm(forms.ModelForm):
             "ends_on", "status", "filed_on", "filing",
         ]  # fmt: skip
         widgets = {"funder": funder_chooser.widget_class}
+        localized_fields = ["amount"]
 
 
 class ExamineInterestsForm(forms.Form):
@@ -149,6 +151,7 @@ class ReceivedAmountsForm(forms.Form):
                 min_value=Decimal(0),
                 max_digits=10,
                 decimal_places=2,
+                localize=True,
                 required=False,
                 help_text=(
                     f"Montant signé : {euros(line.amount)}{withdrawn}. Laissez vide si le montant reçu "

@@ -1,5 +1,6 @@
 """A block that shows places on a map of the territory and in an equivalent list."""
 
+from django import forms
 from django.core.validators import MaxValueValidator, MinValueValidator
 from wagtail import blocks
 
@@ -11,13 +12,16 @@ WIDTH, MARGIN = 640, 26
 
 
 def _make_coordinate_block(label: str, max_degrees: int, help_text: str) -> blocks.DecimalBlock:
-    return blocks.DecimalBlock(
+    block = blocks.DecimalBlock(
         label=label,
         max_digits=9,
         decimal_places=6,
         validators=[MinValueValidator(-max_degrees), MaxValueValidator(max_degrees)],
         help_text=help_text,
     )
+    # The block has no `localize` option, which accepts a decimal comma in any browser.
+    block.field = forms.DecimalField(localize=True, help_text=help_text, validators=block.field.validators)
+    return block
 
 
 class PlaceBlock(blocks.StructBlock):

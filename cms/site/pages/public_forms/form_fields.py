@@ -48,6 +48,9 @@ class AccessibleFormBuilder(FormBuilder):
         options["widget"] = forms.Textarea(attrs={"rows": 7})
         return super().create_multiline_field(field, options)
 
+    def create_number_field(self, field, options):
+        return forms.DecimalField(localize=True, widget=forms.TextInput({"inputmode": "decimal"}), **options)
+
     def create_scale_field(self, field, options):
         return ScaleField(**options)
 
