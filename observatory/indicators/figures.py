@@ -67,14 +67,24 @@ class YearMeasurements:
 
     @cached_property
     def _asked(self) -> dict[int, dict[int, Submission]]:
-        """The latest Submission that asks for each indicator, by indicator id and then organisation id."""
+        """The Submission that asks for each indicator, by indicator id and then organisation id.
+
+        When several collections ask for an indicator, one that nobody answered gives way to the others, and
+        an organisation counts once, as on time if one of its answers was.
+        """
         requests = defaultdict(dict)
         submissions = Submission.objects.filter(collection__year=self.year.number).select_related(
             "collection"
         )
-        for submission in submissions.order_by("pk").defer("cells", "comment"):
+        submissions = submissions.order_by("pk").defer("cells", "comment")
+        answered = {item.collection_id for item in submissions if item.submitted_on}
+        covered = {
+            key for item in submissions if item.collection_id in answered for key in item.indicator_ids
+        }
+        for submission in sorted(submissions, key=lambda item: item.is_on_time):
             for indicator_id in submission.indicator_ids:
-                requests[indicator_id][submission.organisation_id] = submission
+                if submission.collection_id in answered or indicator_id not in covered:
+                    requests[indicator_id][submission.organisation_id] = submission
         return requests
 
     @property
@@ -183,6 +193,8 @@ class YearMeasurements:
         ]
         limit = format_count(len(known), "structure") if known else ""
         text = describe_response_rate(expected) or limit
+        if len(collections := {item.collection_id for item in asked}) > 1:
+            text += f", en réunissant {len(collections)} collectes"
         all_replied = bool(expected) and all(item.counted for item in expected)
         if expected:
             replies = sum(item.counted for item in expected)

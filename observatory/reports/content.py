@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import TYPE_CHECKING
 
+from django.db.models import Count, Q
 from django.utils.functional import cached_property
 from wagtail.rich_text import expand_db_html
 
@@ -25,7 +26,7 @@ from observatory.indicators.rules import Unit, Value
 from observatory.indicators.small_counts import MASKED_LABEL, get_suppressed_cells, is_too_small_to_publish
 from observatory.indicators.sources import CHAPTER_TABLES
 from observatory.indicators.value_fields import format_plain_number, is_mean
-from observatory.models import Edition, Highlight, Lesson, Report
+from observatory.models import Collection, Edition, Highlight, Lesson, Report, Submission
 from observatory.reports import rules as reports_rules
 from observatory.reports.rendering import UNKNOWN, describe_like_for_like, get_figures_by_code
 
@@ -370,7 +371,13 @@ class EditionContent:
             for item in self.chapters
             if item.topic in TOPICS_REQUIRING_TEXT and not (item.text and item.written_at)
         ]
+        unread = [
+            str(item)
+            for item in self.chapters
+            if item.topic not in TOPICS_REQUIRING_TEXT and item.text and not item.written_at
+        ]
         lacking = {
+            f"Textes proposés, encore à relire : {' ; '.join(unread)}.": unread,
             "Aucun chiffre n’est connu pour cette année.": not any(
                 item["value"] for item in self.by_code.values()
             ),
@@ -379,6 +386,13 @@ class EditionContent:
             "Les documents comptables ne sont pas joints : ils sont obligatoires.": self.report
             and not self.report.annexes.filter(withdrawn=False).exists(),
         }
+        waiting = Count("submissions", filter=Q(submissions__state=Submission.State.SUBMITTED))
+        for collection in Collection.objects.filter(year=self.year).annotate(waiting=waiting):
+            lacking |= {
+                f"La collecte « {collection} » est encore ouverte.": not collection.closed_on,
+                f"Collecte « {collection} » : {format_count(collection.waiting, 'réponse')} à valider. "
+                "Seules les réponses validées sont comptées.": collection.waiting,
+            }
         problems += [(None, reports_rules.TextProblem(text)) for text, lacks in lacking.items() if lacks]
         if provisional := sum(item["provisional"] for item in self.by_code.values() if item["value"]):
             problems.append(

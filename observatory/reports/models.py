@@ -21,6 +21,7 @@ from cms.backoffice.fields import validate_plausible_date
 from cms.core.account_field import account_field
 from cms.core.cleaners import MAX_URL_LENGTH
 from cms.core.dated import today
+from cms.core.french import euros
 from cms.imports.models import private_storage
 from cms.mail.models import Message
 from cms.site.pages.blocks import BODY_BLOCKS
@@ -50,6 +51,18 @@ class Report(ClusterableModel):
 
     def get_backoffice_url(self):
         return reverse("report:inspect", args=[self.pk])
+
+    def describe_totals(self) -> list[str]:
+        """Return two French sentences, on the budget and on the accounts: income, spending and result."""
+        lines, sentences = list(FinanceLine.objects.filter(report=self)), []
+        for name, label in (("budget", "Budget"), ("actual", "Réalisé")):
+            income = sum(getattr(line, name) or 0 for line in lines if not line.is_spent)
+            spending = sum(getattr(line, name) or 0 for line in lines if line.is_spent)
+            sentences.append(
+                f"{label} : {euros(income)} de produits, {euros(spending)} de charges, soit un "
+                f"résultat de {euros(income - spending)}."
+            )
+        return sentences
 
 
 class Chapter(models.Model):

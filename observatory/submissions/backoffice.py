@@ -6,7 +6,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from django import forms
-from django.db.models import Count
+from django.db.models import Count, Q, QuerySet
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
@@ -27,7 +27,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from cms.documents import exports
-from observatory.indicators.backoffice.actions import year_field
+from observatory.indicators.backoffice.actions import get_reporting_year, year_field
 from observatory.indicators.rules import ExpectedResponse, describe_response_rate
 from observatory.models import Collection, Indicator, Submission
 from observatory.submissions import services
@@ -77,6 +77,11 @@ class OpenCollectionView(ActionView):
     permission_required = "add"
     form_class = OpenCollectionForm
     success_message = "la collecte est ouverte."
+    template_name = "observatory/submissions/backoffice/open_collection.html"
+
+    def get_existing_collections(self) -> QuerySet[Collection]:
+        """Return the collections that are open, or that are about the proposed year."""
+        return Collection.objects.filter(Q(closed_on=None) | Q(year=get_reporting_year()))
 
     def get_initial(self):
         """Preselect the six quality criteria with `?autoevaluation`, else all other indicators."""
@@ -132,6 +137,25 @@ class ReopenCollectionView(CloseCollectionView):
     slug, label, icon = "rouvrir", "Rouvrir la collecte", "lock-open"
     consequences = ["Les liens déjà envoyés permettent à nouveau de répondre. Personne n’est prévenu."]
     guard = staticmethod(services.check_is_closed)
+
+
+class DeleteCollectionView(TransitionView):
+    slug, label, icon, is_destructive = "supprimer", "Supprimer la collecte", "bin", True
+    guard = staticmethod(services.check_is_unanswered)
+    success_message = "la collecte est supprimée."
+
+    def get_consequences(self) -> list[str]:
+        drafts = self.object.submissions.filter(revision__gt=0).count()
+        return [
+            f"Personne n’a répondu. La suppression est définitive. Brouillons perdus : {drafts or 'aucun'}.",
+            "Les liens déjà envoyés diront que la collecte est annulée. Aucun e-mail n’est envoyé.",
+        ]
+
+    def perform(self, data: dict) -> None:
+        services.delete_collection(collection=self.object, user=self.request.user)
+
+    def get_back_url(self) -> str:
+        return reverse("collection:index") if self.request.method == "POST" else super().get_back_url()
 
 
 def get_reviews_section(submissions: list[Submission], year: int, **options) -> TableSection:
@@ -333,7 +357,7 @@ class CollectionViewSet(RecordViewSet):
     add_view_class, inspect_view_class = OpenCollectionView, CollectionDetailView
     index_view_class = CollectionIndexView
     edit_enabled = False
-    transitions = (CloseCollectionView, ReopenCollectionView)
+    transitions = (CloseCollectionView, ReopenCollectionView, DeleteCollectionView)
     list_display = [
         "__str__",
         Column(

@@ -4,6 +4,7 @@ from typing import Self
 
 from django.db import models
 from django.urls import reverse
+from django.utils.functional import cached_property
 
 from association.organisations.models import Organisation
 from cms.core.account_field import account_field
@@ -31,6 +32,11 @@ class Collection(models.Model):
 
     def get_backoffice_url(self):
         return reverse("collection:inspect", args=[self.pk])
+
+    @cached_property
+    def sent(self) -> int:
+        """The number of organisations that have answered. Lists set it by an annotation."""
+        return self.submissions.exclude(submitted_on=None).count()
 
 
 class SubmissionQuerySet(models.QuerySet):

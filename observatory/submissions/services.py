@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.db.models import QuerySet
+from wagtail.log_actions import log
 
 from association.membership.representatives.services import (
     get_link_recipients,
@@ -17,6 +18,7 @@ from association.organisations.models import Organisation
 from association.people.recipients import Recipient
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from care.entries.services.contacts import get_contact_recipients, get_current_contacts
+from care.models import YearlyReview
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -129,7 +131,9 @@ def open_collection(
     """
     ObservatorySettings.locked()
     if Collection.objects.filter(title=title, year=year).exists():
-        raise BusinessRuleError("Une collecte de ce nom existe déjà pour cette année.")
+        raise BusinessRuleError(
+            f"La collecte « {title} {year} » existe déjà : poursuivez-la, ou rouvrez-la si elle est close."
+        )
     collection, previous_year, submissions = (
         Collection.objects.create(title=title, year=year, due_on=due_on),
         ReportingYear(year - 1),
@@ -192,6 +196,28 @@ def set_closed(*, collection: Collection, closed: bool, user: User | None = None
     audit.record(
         collection, "observatory.close_collection" if closed else "observatory.open_collection", user=user
     )
+
+
+def check_is_unanswered(collection: Collection) -> None:
+    if collection.sent:
+        raise BusinessRuleError("Une structure a déjà répondu : cette collecte ne peut plus être supprimée.")
+
+
+@transaction.atomic
+def delete_collection(*, collection: Collection, user: User | None = None) -> None:
+    """Delete a collection opened by mistake, with its drafts and the reviews of boards that it asked for.
+
+    Raises:
+        BusinessRuleError: An organisation has answered, or the collection is already deleted.
+    """
+    submissions = list(collection.submissions.select_for_update())
+    if not (current := Collection.objects.filter(pk=collection.pk).first()):
+        raise BusinessRuleError("Cette collecte est déjà supprimée.")
+    check_is_unanswered(current)
+    board_ids = [board_id for submission in submissions for board_id in submission.board_ids]
+    YearlyReview.objects.filter(year=current.year, board__in=board_ids, answered_on=None).delete()
+    log(current, "wagtail.delete", user=user, deleted=True)
+    current.delete()
 
 
 # Submissions: saving, submitting, requesting a correction and validating.

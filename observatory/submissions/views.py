@@ -81,3 +81,9 @@ class SubmissionLinkView(PersonalLinkMixin, BaseSubmissionFormView):
     target_name = "submission"
     invalid_link_template = "observatory/submissions/link/expired.html"
     invalid_link_status = 410
+
+    def load_link(self, token: str) -> SubmissionLink | None:
+        link = super().load_link(token)
+        if not link and SubmissionLink.has_lost_target(token):
+            self.invalid_link_template = "observatory/submissions/link/cancelled.html"
+        return link

@@ -7,7 +7,7 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.generic import View
-from wagtail.admin.panels import FieldRowPanel, InlinePanel
+from wagtail.admin.panels import FieldRowPanel, HelpPanel, InlinePanel
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.people.models import User
@@ -15,6 +15,7 @@ from cms.backoffice.display import AbsoluteDateColumn, Tone, link, status_tag
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.uploaded_documents import DocumentField
+from cms.backoffice.views.editing import RecordEditView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection, get_transition_buttons
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_count, french_date, french_time
@@ -335,12 +336,24 @@ class ReportDetailView(RecordInspectView):
         ]
 
 
+class EditFinancesView(RecordEditView):
+    page_title = "Budget et comptes"
+
+    def get_breadcrumbs_items(self) -> list[dict]:
+        return [*super().get_breadcrumbs_items()[:-1], {"url": "", "label": self.page_title}]
+
+    def get_success_message(self) -> str:
+        return " ".join(["Les comptes sont enregistrés.", *self.object.describe_totals()])
+
+
 class ReportViewSet(RecordViewSet):
     model = Report
     icon = "doc-full"
     add_label = CreateReportView.label
     add_view_class, inspect_view_class = CreateReportView, ReportDetailView
+    edit_view_class = EditFinancesView
     panels = [
+        HelpPanel(template="observatory/reports/backoffice/totals.html", heading="Totaux enregistrés"),
         InlinePanel(
             "finances",
             heading="Budget, comptes et subventions",

@@ -1,0 +1,90 @@
+"""Tests of a second collection for one year, of its deletion, and of what the report says of collections."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.urls import reverse
+
+from care.models import TumorBoard, YearlyReview
+from cms.core.errors import BusinessRuleError
+from observatory.indicators.figures import YearMeasurements
+from observatory.models import Collection, Indicator, Submission
+from observatory.reports.content import EditionContent
+from observatory.reports.services.reports import open_report
+from observatory.submissions import services
+from tests import factories
+from tests.care import making as care
+from tests.observatory import making
+
+
+@pytest.fixture
+def collection(db):
+    centre = care.centre()
+    care.secretary(centre)
+    making.board(centre=centre)
+    TumorBoard.objects.update(opened_on=date(2025, 1, 1))
+    return making.collection("pps.remis")
+
+
+def answer(collection):
+    submission = collection.submissions.latest("pk")
+    Submission.objects.filter(pk=submission.pk).update(state="submitted", submitted_on=factories.today())
+    return submission
+
+
+def test_second_collection_counts_only_once_it_is_answered(collection):
+    indicator = Indicator.objects.get(code="pps.remis")
+    making.value("pps.remis", 2026, 200, organisation=answer(collection).organisation)
+    care.centre()
+    second = services.open_collection(
+        title="Bis", year=2026, due_on=factories.today() + timedelta(days=9), indicators=[indicator]
+    )
+    services.set_closed(collection=second, closed=True)
+    reading = YearMeasurements(2026).for_indicator(indicator)
+    assert (reading.coverage.text, reading.provisional) == ("1 réponse sur 1, 1 à temps", True)
+    newcomer = second.submissions.exclude(organisation=collection.submissions.get().organisation)
+    newcomer.update(submitted_on=factories.today())
+    text = YearMeasurements(2026).for_indicator(indicator).coverage.text
+    assert text == "1 réponse sur 2, 2 à temps, en réunissant 2 collectes"
+
+
+def test_answered_collection_cannot_be_deleted(collection):
+    answer(collection)
+    with pytest.raises(BusinessRuleError, match="a déjà répondu"):
+        services.delete_collection(collection=collection)
+
+
+def test_form_leads_to_the_open_collection_whose_links_explain_its_deletion(collection, manager):
+    link = making.get_submission_link(collection.submissions.get())
+    assert YearlyReview.objects.exists()
+    assert collection.get_backoffice_url() in manager.get(reverse("collection:add")).text
+    response = manager.post(reverse("collection:supprimer", args=[collection.pk]))
+    assert response.url == reverse("collection:index")
+    assert not Collection.objects.exists()
+    assert not YearlyReview.objects.exists()
+    assert "demande est annulée" in manager.get(link).text
+    assert "demande est annulée" not in manager.get(reverse("submission_form", args=["faux"])).text
+
+
+def test_freezing_warns_of_open_collections_waiting_answers_and_unread_texts(collection):
+    def get_warnings():
+        problems = EditionContent("rapport", 2026).get_problems()
+        return " ".join(" ".join(problem.text for _, problem in problems).split())
+
+    open_report(year=2026).chapters.filter(topic="reseau").update(text="<p>Proposé</p>")
+    answer(collection)
+    for text in ("est encore ouverte", "1 réponse à valider", "encore à relire"):
+        assert text in get_warnings()
+    services.set_closed(collection=collection, closed=True)
+    collection.submissions.update(state="validated")
+    assert "ollecte" not in get_warnings()
+
+
+def test_totals_of_the_accounts(db):
+    report = open_report(year=2026)
+    for kind, actual in (("subvention", 100), ("produit", 20), ("charge", 50), ("charge", None)):
+        report.finances.create(kind=kind, label="Poste", actual=actual)
+    report.save()
+    assert [word for word in report.describe_totals()[1].split() if word[0].isdigit()] == [
+        "120,00", "50,00", "70,00",
+    ]  # fmt: skip
