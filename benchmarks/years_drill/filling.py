@@ -280,7 +280,8 @@ class Filler:
             yield from re.findall(r"\b[A-Z]{5,}\b", f"{bound.label} {bound.help_text}")
         yield from re.findall(r"exemple «\s(.+?)\s»", self._get_error(control))
         yield from (make(self.values) for pattern, make in TEXTS if re.search(pattern, description))
-        if control.type == "number" or control.element.get("inputmode") == "numeric":
+        is_decimal = bound is not None and isinstance(bound.field, forms.DecimalField)
+        if is_decimal or control.type == "number" or control.element.get("inputmode") == "numeric":
             yield self.random.randint(1, 12)
             yield control.element.get("min", "1")
         elif control.type in ("textarea", "hidden"):
