@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any
 
-from django.db.models import DecimalField, Field, Model, QuerySet
+from django.db.models import Model, QuerySet
 from django.forms import ModelForm
 from django.http import HttpRequest
 from django.urls import URLPattern, path
@@ -136,10 +136,6 @@ class RecordViewSet(ModelViewSet):
     def get_form_class(self, for_update: bool = False) -> type[ModelForm] | None:
         """Return None if panels define the form, so that it is built by the view and not at startup."""
         return None if self._edit_handler else super().get_form_class(for_update)
-
-    def formfield_for_dbfield(self, db_field: Field, **kwargs: Any) -> Any:
-        """Accept a decimal comma in `form_fields` too, which ignore the overrides of apps.py."""
-        return super().formfield_for_dbfield(db_field, localize=isinstance(db_field, DecimalField), **kwargs)
 
     def get_add_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
         if issubclass(self.add_view_class, ActionView):

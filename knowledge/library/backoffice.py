@@ -164,23 +164,20 @@ def document_download_link(resource: Resource) -> str:
 
 
 def document_edit_link(resource: Resource) -> str:
-    if not resource.document_id:
-        return ""
-    url = reverse("wagtaildocs:edit", args=[resource.document_id])
-    return format_html('<a href="{}">Collection et étiquettes du document</a>', url)
+    url = resource.document_id and reverse("wagtaildocs:edit", args=[resource.document_id])
+    return format_html('<a href="{}">Collection et étiquettes du document</a>', url) if url else ""
 
 
 class ResourceInspectView(RecordInspectView):
     def get_notices(self):
-        if not self.object.document_id:
-            return []
-        if not get_public_documents().filter(pk=self.object.document_id).exists():
+        document = self.object.document
+        if document and not get_public_documents().filter(pk=document.pk).exists():
             return [
                 Notice(
-                    "Ce document est dans une collection réservée : il n’apparaît pas dans la bibliothèque."
+                    "Ce document est dans une collection réservée : il n’apparaît pas dans la bibliothèque."
                 )
             ]
-        return [] if self.object.in_library else [Notice(get_unlisted_warning(self.object.document))]
+        return [Notice(get_unlisted_warning(document))] if document and not self.object.in_library else []
 
     def get_sections(self):
         versions = [get_versions_section(self.object.document)] if self.object.document else []

@@ -73,10 +73,12 @@ class YearMeasurements:
         an organisation counts once, as on time if one of its answers was.
         """
         requests = defaultdict(dict)
-        submissions = Submission.objects.filter(collection__year=self.year.number).select_related(
-            "collection"
+        submissions = (
+            Submission.objects.filter(collection__year=self.year.number)
+            .select_related("collection")
+            .order_by("pk")
+            .defer("cells", "comment")
         )
-        submissions = submissions.order_by("pk").defer("cells", "comment")
         answered = {item.collection_id for item in submissions if item.submitted_on}
         covered = {
             key for item in submissions if item.collection_id in answered for key in item.indicator_ids
@@ -193,8 +195,6 @@ class YearMeasurements:
         ]
         limit = format_count(len(known), "structure") if known else ""
         text = describe_response_rate(expected) or limit
-        if len(collections := {item.collection_id for item in asked}) > 1:
-            text += f", en réunissant {len(collections)} collectes"
         all_replied = bool(expected) and all(item.counted for item in expected)
         if expected:
             replies = sum(item.counted for item in expected)

@@ -143,13 +143,10 @@ class DeleteCollectionView(TransitionView):
     slug, label, icon, is_destructive = "supprimer", "Supprimer la collecte", "bin", True
     guard = staticmethod(services.check_is_unanswered)
     success_message = "la collecte est supprimée."
-
-    def get_consequences(self) -> list[str]:
-        drafts = self.object.submissions.filter(revision__gt=0).count()
-        return [
-            f"Personne n’a répondu. La suppression est définitive. Brouillons perdus : {drafts or 'aucun'}.",
-            "Les liens déjà envoyés diront que la collecte est annulée. Aucun e-mail n’est envoyé.",
-        ]
+    consequences = [
+        "Personne n’a répondu. La suppression est définitive, et efface les éventuels brouillons.",
+        "Les liens déjà envoyés diront que la demande est annulée. Aucun e-mail n’est envoyé.",
+    ]
 
     def perform(self, data: dict) -> None:
         services.delete_collection(collection=self.object, user=self.request.user)

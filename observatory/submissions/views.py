@@ -79,11 +79,10 @@ class BaseSubmissionFormView(TemplateView):
 class SubmissionLinkView(PersonalLinkMixin, BaseSubmissionFormView):
     link_class = SubmissionLink
     target_name = "submission"
-    invalid_link_template = "observatory/submissions/link/expired.html"
     invalid_link_status = 410
 
-    def load_link(self, token: str) -> SubmissionLink | None:
-        link = super().load_link(token)
-        if not link and SubmissionLink.has_lost_target(token):
-            self.invalid_link_template = "observatory/submissions/link/cancelled.html"
-        return link
+    @cached_property
+    def invalid_link_template(self) -> str:
+        if SubmissionLink.has_lost_target(self.kwargs["token"]):
+            return "observatory/submissions/link/cancelled.html"
+        return "observatory/submissions/link/expired.html"

@@ -45,7 +45,7 @@ def test_second_collection_counts_only_once_it_is_answered(collection):
     newcomer = second.submissions.exclude(organisation=collection.submissions.get().organisation)
     newcomer.update(submitted_on=factories.today())
     text = YearMeasurements(2026).for_indicator(indicator).coverage.text
-    assert text == "1 réponse sur 2, 2 à temps, en réunissant 2 collectes"
+    assert text == "1 réponse sur 2, 2 à temps"
 
 
 def test_answered_collection_cannot_be_deleted(collection):

@@ -342,9 +342,6 @@ class EditFinancesView(RecordEditView):
     def get_breadcrumbs_items(self) -> list[dict]:
         return [*super().get_breadcrumbs_items()[:-1], {"url": "", "label": self.page_title}]
 
-    def get_success_message(self) -> str:
-        return " ".join(["Les comptes sont enregistrés.", *self.object.describe_totals()])
-
 
 class ReportViewSet(RecordViewSet):
     model = Report

@@ -253,7 +253,7 @@ class DuesRateViewSet(RecordViewSet):
     select_related = ("college", "bracket_field")
     ordering = ("-year", "college__order", "pk")
     list_filter = ["year", "college"]
-    form_fields = ["year", "college", "amount", "bracket_field", "brackets", "decision"]
+    panels = ["year", "college", "amount", "bracket_field", "brackets", "decision"]
     list_display = [
         "college",
         Column("year", label="Année", sort_key="year"),
