@@ -105,7 +105,8 @@ class Wanderer:
 
     def explore(self, url: str) -> None:
         """Try the actions of a page that nobody has performed yet."""
-        browser, tried = self.drill.as_role(SUPERUSER), set()
+        browser = self.drill.as_role(SUPERUSER)
+        tried: set[str] = set()
         for _ in range(EXPLORED_ACTIONS):
             offers = [
                 offer

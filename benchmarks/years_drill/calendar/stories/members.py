@@ -175,4 +175,4 @@ def chase_members(drill: Drill) -> None:
         url("confirmationcampaign:inspect", ConfirmationCampaign.objects.latest("pk")),
         url("signaturecampaign:inspect", signing),
     ]
-    plan_step(drill, drill.today + timedelta(days=10), hand_over, *pages)
+    plan_step(drill, drill.today + timedelta(days=15), hand_over, *pages)
