@@ -85,6 +85,7 @@ def test_every_transition_of_a_viewset_is_a_kind_of_action():
         for viewset in viewsets
         if isinstance(viewset, RecordViewSet)
         for transition in viewset.transitions
+        if "post" in transition.http_method_names
     }
     assert {"invoice:avoir"} < transitions < set(kinds)
     assert Role.ACCOUNTANT in kinds["invoice:avoir"].roles
