@@ -25,7 +25,7 @@ from benchmarks import serving
 
 TOOLS = Path(os.environ.get("AUDIT_TOOLS", "/tmp/audit")) / "node_modules"
 NODE = Path(playwright.__file__).parent / "driver" / "node"
-BROWSER = serving.find_program("chromium") or serving.find_program("chromium-headless-shell")
+BROWSER = serving.find_program("chromium-headless-shell") or serving.find_program("chromium")
 ACCESSIBILITY, PRACTICES = 100, 95
 CHROMIUM = "--headless=new --no-sandbox --disable-gpu --disable-dev-shm-usage"
 
