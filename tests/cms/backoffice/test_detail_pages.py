@@ -78,3 +78,9 @@ def test_one_action_is_primary_and_destructive_ones_come_last(labels, primary, o
 def test_column_of_counts_or_amounts_is_aligned_right_unless_it_is_the_first(cells, is_aligned):
     section = TableSection("", [], [[cell, cell] for cell in cells])
     assert section.number_columns == ({1} if is_aligned else set())
+
+
+def test_link_to_a_deleted_record_says_why_it_shows_nothing(admin_client):
+    gone = admin_client.get("/admin/organisation/inspect/999999/")
+    assert (gone.status_code, "supprimée, ou fusionnée" in gone.text) == (404, True)
+    assert "Cette adresse n’existe pas" in admin_client.get("/admin/nulle-part/").text
