@@ -97,7 +97,7 @@ class OrganisationForm(ModuleFieldsMixin, CustomFieldsModelForm):
 
     def clean(self):
         data = super().clean()
-        attached = data.get("parent") and "parent" in self.changed_data
+        attached = self.instance.pk and data.get("parent") and "parent" in self.changed_data
         if attached and self.instance.memberships.open().exists():
             raise ValidationError(
                 {

@@ -110,6 +110,12 @@ def test_several_organisations_can_have_no_finess(staffer):
     assert Organisation.objects.filter(finess=None).count() == 2
 
 
+def test_site_is_created_under_its_legal_entity(staffer):
+    parent, url = OrganisationFactory(kind="legal_entity"), reverse("organisation:add")
+    staffer.post(url, edit_data(staffer, url, name="Annexe", kind="site", parent=parent.pk))
+    assert parent.sites.get().name == "Annexe"
+
+
 def test_member_cannot_be_given_a_parent_by_plain_edit(staffer):
     site = member(OrganisationFactory(kind="site")).organisation
     parent = OrganisationFactory()
