@@ -11,9 +11,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
-from django.db.models import Model, QuerySet
+from django.db.models import ForeignKey, Model, QuerySet
 
 from association.merging.services.columns import deserialize_values, serialize_row
 from cms.core import merged_records
@@ -22,6 +22,9 @@ from cms.core.errors import BusinessRuleError
 if TYPE_CHECKING:
     from association.people.models import Person, User
     from association.records.term_services import TermService
+
+Row = TypeVar("Row", bound=Model)
+DELETED_PLACE_MESSAGE = "Un de ses rôles dépendait d’une fiche qui a été supprimée depuis."
 
 
 class DepartureHandler:
@@ -108,10 +111,9 @@ class TermDepartureHandler(DepartureHandler):
     def restore(self, person, undo_data, user):
         failures = []
         for pk, values in undo_data:
-            row = self.terms.model(
-                pk=pk, **deserialize_values(self.terms.model, values) | {"person_id": person.pk}
-            )
-            _follow_merges(row)
+            if not (row := rebuild_row(self.terms.model, pk, values, person)):
+                failures.append(DELETED_PLACE_MESSAGE)
+                continue
             try:
                 self.check_place(row)
                 self.terms.restore(row=row, user=user)
@@ -140,16 +142,19 @@ class TermDepartureHandler(DepartureHandler):
         return not type(row).objects.active().filter(**same_role).exclude(pk=row.pk).exists()
 
 
-def _follow_merges(row: Model) -> None:
-    """Update the foreign keys of a restored row whose targets have since been merged into other records."""
-    for field in row._meta.concrete_fields:
-        key = getattr(row, field.attname)
-        if (
-            field.many_to_one
-            and key
-            and (successor := merged_records.get_successor_pk(field.related_model, key))
-        ):
-            setattr(row, field.attname, successor)
+def rebuild_row(model: type[Row], pk: int, values: Mapping[str, object], person: Person) -> Row | None:
+    """Return, unsaved, the row of a person that `serialize_row()` described.
+
+    Its foreign keys follow the merges made since. The result is None if a record that it needs was deleted.
+    """
+    row = model(pk=pk, **deserialize_values(model, values) | {"person_id": person.pk})
+    for field in model._meta.concrete_fields:
+        if isinstance(field, ForeignKey) and (key := getattr(row, field.attname)):
+            target = merged_records.get_record_or_successor(field.related_model._base_manager.all(), key)
+            if target is None and not field.null:
+                return None
+            setattr(row, field.name, target)
+    return row
 
 
 _handlers = []

@@ -4,10 +4,16 @@ from __future__ import annotations
 
 from contextlib import suppress
 
+from django.db import IntegrityError, transaction
 from django.db.models import QuerySet
 
-from association.merging.services.columns import deserialize_values, serialize_row
-from association.people.departure_handlers import DepartureHandler, register_departure_handler
+from association.merging.services.columns import serialize_row
+from association.people.departure_handlers import (
+    DELETED_PLACE_MESSAGE,
+    DepartureHandler,
+    rebuild_row,
+    register_departure_handler,
+)
 from association.people.models import Affiliation, Person
 from association.people.services import staff
 from association.people.services.affiliations import end_affiliation
@@ -41,10 +47,12 @@ class AffiliationDepartureHandler(DepartureHandler):
         return undo_data
 
     def restore(self, person, undo_data, user):
-        # No affiliation can be added to a departed person, so the restored rows cannot conflict.
-        for pk, values in undo_data:
-            Affiliation(pk=pk, **deserialize_values(Affiliation, values) | {"person_id": person.pk}).save()
-        return []
+        rows = [rebuild_row(Affiliation, pk, values, person) for pk, values in undo_data]
+        for row in filter(None, rows):
+            # Two affiliations are now the same one if their organisations were merged since.
+            with suppress(IntegrityError), transaction.atomic():
+                row.save()
+        return [] if all(rows) else [DELETED_PLACE_MESSAGE]
 
 
 class AccountDepartureHandler(DepartureHandler):

@@ -11,6 +11,7 @@ from association.governance.models import Body, Seat
 from association.membership.models import Membership
 from association.membership.representatives.services import representatives
 from association.membership.services.memberships import dissolve
+from association.merging.services.merging import merge
 from association.people.merging import get_merge_obstacles
 from association.people.models import Person
 from association.people.services.account_linking import link_by_verified_address
@@ -192,3 +193,17 @@ def test_departed_person_cannot_be_merged_with_record_that_has_account(db):
         record_departure(person=person, reason="left", on=today()) for person in (victim, impostor)
     )
     assert "Annulez d’abord le départ" in get_merge_obstacles(victim, impostor, {})[0]
+
+
+def test_undoing_departure_follows_merged_organisations_and_reports_a_deleted_one(db):
+    person = factories.person()
+    kept, duplicate, deleted = factories.OrganisationFactory.create_batch(3)
+    for organisation in (duplicate, kept, deleted):
+        begin_affiliation(person=person, organisation=organisation, start_on=today())
+    representatives.designate(person=person, organisation=deleted, start_on=today())
+    record_departure(person=person, reason=LEFT, on=today())
+    merge(model=type(kept), survivor_id=kept.pk, absorbed_id=duplicate.pk, user=None)
+    deleted.delete()
+    _, not_restored = cancel_departure(person=person)
+    assert person.affiliations.get().organisation == kept
+    assert ["supprimée depuis" in sentence for sentence in not_restored] == [True, True]
