@@ -8,6 +8,7 @@ from wagtail.models import WorkflowState
 from association.people.models import InterestDeclaration
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
+from cms.site.editorial.pages_to_review import filter_drafts
 from knowledge.guidelines.services import publication, reviews
 from knowledge.models import GuidelinePage
 from tests import factories
@@ -199,6 +200,7 @@ def test_withdrawn_guideline_is_flagged_and_unlisted(site, client):
     index = making.index(site).url
     assert status.page.title not in client.get(index).text
     assert status.page.title in client.get(f"{index}?etat=retire").text
+    assert not filter_drafts(type(status.page).objects.all())
     publication.revise(lifecycle=status, trigger="other", reason="Le reprendre")
     assert "ne l’utilisez plus" in client.get(status.page.url).text
     publication.publish(lifecycle=making.validated(making.get_guideline_status(status.page)))

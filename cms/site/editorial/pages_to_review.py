@@ -58,6 +58,8 @@ def filter_drafts(pages: QuerySet[Page]) -> QuerySet[Page]:
         status=WorkflowState.STATUS_IN_PROGRESS,
     )
     changed = exclude_root_page(pages).filter(has_unpublished_changes=True)
+    # A withdrawn guideline is marked as changed, though nobody has written a draft of it.
+    changed = changed.exclude(live=True, latest_revision=F("live_revision"))
     changed = changed.exclude(latest_revision__approved_go_live_at__isnull=False)
     return changed.exclude(Exists(workflows_in_progress))
 
