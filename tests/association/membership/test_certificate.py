@@ -79,3 +79,4 @@ def test_representative_downloads_only_that_of_their_member(client):
     urls = [reverse("espace_membership_certificate", args=[row.pk]) for row in (mine, other, candidate)]
     assert urls[0] in client.get(reverse("espace_organisation_detail", args=[mine.pk])).text
     assert [client.get(url).status_code for url in urls] == [200, 404, 404]
+    assert "Votre rôle a peut-être pris fin" in client.get(urls[1]).text
