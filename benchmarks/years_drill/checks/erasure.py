@@ -17,6 +17,7 @@ from django.urls import reverse
 from pypdf import PdfReader
 from pypdf.errors import PyPdfError
 
+from association.governance.models import AgendaDocument
 from association.people.models import Person, PersonEmail, User
 from association.privacy.models import ErasureRequest
 from benchmarks.years_drill.engine import Drill
@@ -119,10 +120,13 @@ def _read_tables() -> Iterator[tuple[str, str]]:
 
 
 def _read_files() -> Iterator[tuple[str, str]]:
-    """Yield the folder and the text of each stored file that belongs to no kept row."""
+    """Yield the folder and the text of each stored file that belongs to no kept row.
+
+    The papers of a meeting are kept too, since they include a copy of the previous minutes.
+    """
     kept = {
         Path(field.storage.path(name))
-        for model in set(apps.get_models()) & set(_get_kept_models())
+        for model in set(apps.get_models()) & {*_get_kept_models(), AgendaDocument}
         for field in model._meta.concrete_fields
         if isinstance(field, FileField)
         for name in model._base_manager.values_list(field.name, flat=True)

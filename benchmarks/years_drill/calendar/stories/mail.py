@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from association.membership.models import Membership
 from benchmarks.years_drill.calendar.network import get_representatives
-from benchmarks.years_drill.calendar.newsletters import SEGMENT_NAME, write_issue
+from benchmarks.years_drill.calendar.newsletters import write_issue
 from benchmarks.years_drill.calendar.steps import hand_over, url
 from benchmarks.years_drill.engine import Drill
 from cms.backoffice.roles import Role
@@ -61,7 +61,7 @@ def interrupt_issue(drill: Drill) -> None:
 
 
 def _send(drill: Drill, issue: IssuePage, **query: str) -> Campaign:
-    path = url("issue_send", issue, segments=Segment.objects.get(name=SEGMENT_NAME), **query)
+    path = url("issue_send", issue, segments=Segment.objects.earliest("pk"), **query)
     drill.as_role(Role.NEWSLETTER_MANAGER).submit(path)
     return Campaign.objects.filter(issue=issue).latest("pk")
 
