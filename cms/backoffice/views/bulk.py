@@ -29,10 +29,12 @@ from cms.core.french import format_count
 
 #: The name of the checkboxes of a list, whose values are primary keys.
 SELECTION_PARAM = "selected"
-#: The URL parameter that names a submission, and the session key of the results of the last one.
+#: The URL parameter that names a submission.
 RESULT_PARAM = "bulk_result"
 #: How long a submission is remembered, so that it is not applied again.
 SUBMISSION_SECONDS = 24 * 3600
+#: How long its outcomes can be read. They name people, so they must not last as long as a session.
+RESULT_SECONDS = 3600
 
 
 def filter_selected(queryset: QuerySet, parameters: QueryDict) -> QuerySet:
@@ -149,12 +151,16 @@ class BulkTransitionView(ActionView):
         """Return the longest of the records' forms, so that a question that only some need is asked."""
         return max(self.possible_views, key=lambda view: len(view.get_form_class().base_fields)).get_form()
 
+    @property
+    def result_key(self) -> str:
+        return f"{RESULT_PARAM}:{self.request.user.pk}"
+
     def form_valid(self, form: forms.Form) -> HttpResponse:
         if cache.add(self.submission_key, True, timeout=SUBMISSION_SECONDS):  # False after a double click.
             started_at = timezone.now()
             outcomes = [asdict(self.apply(view.object)) for view in self.views]
             warn_if_emails_not_sent(self.request, since=started_at)
-            self.request.session[RESULT_PARAM] = {self.submission_key: outcomes}
+            cache.set(self.result_key, {self.submission_key: outcomes}, timeout=RESULT_SECONDS)
         return self.redirect_to_result()
 
     def redirect_to_result(self) -> HttpResponse:
@@ -163,8 +169,8 @@ class BulkTransitionView(ActionView):
         return redirect(f"{self.request.path}?{parameters.urlencode()}")
 
     def render_result(self) -> HttpResponse:
-        """Show the outcomes of a submission, unless it is still running or a later one has replaced them."""
-        stored = self.request.session.get(RESULT_PARAM, {}).get(self.request.GET[RESULT_PARAM])
+        """Show the outcomes of a submission, unless it is still running, is old or is not the last one."""
+        stored = cache.get(self.result_key, {}).get(self.request.GET[RESULT_PARAM])
         if stored is None:
             messages.info(self.request, "Cette action a déjà été lancée : vérifiez son résultat.")
             return redirect(self.get_back_url())

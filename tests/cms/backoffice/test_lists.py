@@ -179,6 +179,7 @@ def test_bulk_action_is_applied_once_per_confirmation_page(administrator, monkey
         result = administrator.get(result_url)
         assert "1 ligne sur 1" in result.text and result.context["back_url"] == reverse("due:index") + "?q=a"
     assert len(calls) == 1
+    assert "sentences" not in str(administrator.session.load()), "the outcomes name people"
 
     administrator.post(url, open_confirmation())
     assert len(calls) == 2
