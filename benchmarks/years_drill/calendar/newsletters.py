@@ -14,25 +14,23 @@ from cms.backoffice.roles import Role
 from newsletter.audiences.models import Segment
 from newsletter.issues.models import IssuePage, Newsletter
 
-SLUG, SEGMENT_NAME = "la-lettre", "Les adhérents"
-
 
 def create_newsletter(drill: Drill) -> None:
     """Create a newsletter for the people of the members, to which anybody can also subscribe."""
     manager = drill.as_role(Role.NEWSLETTER_MANAGER)
     options = {"legal_basis": "mission", "sending_hours": "any", "has_public_form": True}
-    manager.submit(url("newsletter:add"), {"name": "La lettre", "slug": SLUG} | options)
+    manager.submit(url("newsletter:add"), {"name": "La lettre", "slug": "la-lettre"} | options)
     condition = {"criterion": "college", "rendered_criterion": "college", "of": list(College.objects.all())}
     manager.submit(
         url("segment:add"),
-        {"name": SEGMENT_NAME} | {f"lignes-0-{name}": value for name, value in condition.items()},
+        {"name": "Les adhérents"} | {f"lignes-0-{name}": value for name, value in condition.items()},
         button="Enregistrer",
     )
 
 
 def subscribe(drill: Drill) -> None:
     reader, email, since = drill.visitor(), drill.values.email(), drill.now
-    reader.submit(url("newsletter_subscribe", SLUG), {"email": email})
+    reader.submit(url("newsletter_subscribe", Newsletter.objects.earliest("pk").slug), {"email": email})
     reader.submit(find_link(drill, "/lettre/confirmer/", since=since, to=email))
 
 
@@ -58,7 +56,7 @@ def write_issue(drill: Drill) -> IssuePage:
     take_step(drill, publish_news)
     manager, title = drill.as_role(Role.NEWSLETTER_MANAGER), drill.values.title()
     editor = manager.submit(
-        url("issue_create"), {"newsletter": Newsletter.objects.get(slug=SLUG), "title": title}
+        url("issue_create"), {"newsletter": Newsletter.objects.earliest("pk"), "title": title}
     )
     issue = IssuePage.objects.get(title=title)
     manager.submit(editor, {"preheader": "Ce qui change"}, button="Enregistrer le brouillon")
