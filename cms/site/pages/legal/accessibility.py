@@ -137,8 +137,8 @@ UNTESTED_ASPECTS = [
 ]
 
 LAST_AUDIT = AuditResult(
-    on=date(2026, 12, 25),
-    pages=34,
+    on=date(2027, 1, 1),
+    pages=43,
     lighthouse="12.8.2",
     validator="26.10.12",
     accessibility=100,
