@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import TYPE_CHECKING
 
-from django.db.models import QuerySet
+from django.db.models import PROTECT, Exists, ManyToOneRel, OuterRef, QuerySet
 
 from association.people.models import InterestDeclaration, InterestLink, Person
 from cms.privacy.mentions import Mentions
@@ -46,8 +46,18 @@ def is_referenced(person: Person) -> bool:
     """Return whether rows of other tables still refer to the person."""
     return any(
         relation.related_model._base_manager.filter(**{relation.field.name: person}).exists()
-        for relation in Person._meta.related_objects
+        for relation in (*Person._meta.related_objects, *_get_hidden_protecting_relations())
     )
+
+
+def _get_hidden_protecting_relations() -> list[ManyToOneRel]:
+    """Return the foreign keys that forbid deleting a person, and have no reverse name."""
+    relations = Person._meta.get_fields(include_hidden=True)
+    return [
+        relation
+        for relation in relations
+        if isinstance(relation, ManyToOneRel) and relation.hidden and relation.on_delete is PROTECT
+    ]
 
 
 def anonymise_person(person: Person) -> None:
@@ -70,6 +80,10 @@ def get_subject_declarations(subject: Subject) -> QuerySet[InterestDeclaration]:
 def get_unreferenced_erased_people(cutoff: datetime) -> QuerySet[Person]:
     """Return the anonymised records, last changed before the cutoff, that nothing refers to any more."""
     return Person.objects.filter(
+        *(
+            ~Exists(relation.related_model._base_manager.filter(**{relation.field.name: OuterRef("pk")}))
+            for relation in _get_hidden_protecting_relations()
+        ),
         source=Person.ERASED,
         updated_at__lt=cutoff,
         **{relation.name: None for relation in Person._meta.related_objects},

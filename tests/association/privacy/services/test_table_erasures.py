@@ -1,12 +1,15 @@
 """The erasure of each table that has its own functions: the subject's data goes, and a bystander's stays."""
 
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 from django.contrib.sessions.backends.db import SessionStore
 from django.contrib.sessions.models import Session
+from django.utils import timezone
 
 from association.people.models import Person
+from association.people.personal_data import get_unreferenced_erased_people
 from cms.privacy.subjects import Subject
 from tests.association.privacy.services.erasing import (
     EMAIL,
@@ -28,6 +31,7 @@ from tests.association.privacy.services.making import (
     read,
     unchanged,
 )
+from tests.steering.making import agreement
 
 
 class TestDefaultErasure:
@@ -79,6 +83,12 @@ class TestPeople:
         erase("people.Person", subject)
         assert_stored(person, last_name=f"Personne effacée n° {person.pk}", first_name="", title="")
         assert_stored(person, phone="", notes="", rpps=None, user=None)
+
+    def test_record_that_only_an_agreement_names_is_emptied_and_not_purged(self, subject, person):
+        agreement(person=person)
+        erase("people.Person", subject)
+        assert_stored(person, first_name="")
+        assert not get_unreferenced_erased_people(timezone.now() + timedelta(days=1))
 
     def test_declaration_is_kept_without_the_hash_of_the_address(self, subject, person):
         own = make("people.InterestDeclaration", person=person, declarant_email_hash="a")
