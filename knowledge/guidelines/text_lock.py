@@ -1,5 +1,6 @@
 """The Wagtail lock that prevents editing a guideline outside drafting and revision."""
 
+from django.utils.html import format_html
 from wagtail.locks import BaseLock
 
 
@@ -10,10 +11,12 @@ class ReviewedTextLock(BaseLock):
         return True
 
     def get_message(self, user):
-        state = self.object.lifecycle.get_state_display().lower()
-        return (
-            f"Ce référentiel est « {state} » : son texte est verrouillé. Pour le modifier, renvoyez-le aux "
-            "auteurs ou ouvrez une révision, depuis son suivi."
+        lifecycle = self.object.lifecycle
+        return format_html(
+            "Ce référentiel est « {} » : son texte est verrouillé. Pour le modifier, renvoyez-le aux "
+            "auteurs ou ouvrez une révision, depuis <a href='{}'>son suivi</a>.",
+            lifecycle.get_state_display().lower(),
+            lifecycle.get_backoffice_url(),
         )
 
     def get_description(self, user):
