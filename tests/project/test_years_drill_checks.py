@@ -33,7 +33,7 @@ EXPECTED = {
     "send_link_twice_after_unrelated_action": ["e-mail sent twice"],
     "send_invoices_again": ["e-mail sent twice"],
     "forget_opt_out": ["newsletter after opting out"],
-    "mail_dead_link": ["link fails without saying why: invoice:inspect"],
+    "mail_dead_link": ["link fails without saying why: wagtail.admin.views.home.default"],
     "mail_link_to_wrong_role": ["link is refused to its recipient: invoice:index"],
     "mail_link_to_home_page": ["link fails without saying why: wagtail_serve"],
     "keep_erased_name": [

@@ -21,7 +21,7 @@ from django.urls import reverse
 from wagtail.contrib.redirects.models import Redirect
 
 from association.finance.journal.models import JournalEntry, JournalLine
-from association.finance.models import BankLine, Invoice, InvoiceFile, Payment
+from association.finance.models import BankLine, InvoiceFile, Payment
 from association.governance.models import Ballot, Body, Meeting, Resolution, Seat
 from association.organisations.models import Organisation
 from association.people.models import User
@@ -194,7 +194,7 @@ def _mail_link(drill: Drill, path: str, to: str = "lecteur@sante.invalid") -> Ch
 
 
 def mail_dead_link(drill):
-    return _mail_link(drill, f"/admin/invoice/inspect/{Invoice.objects.count() + 1}/")
+    return _mail_link(drill, "/admin/ancienne-page/")
 
 
 def mail_link_to_wrong_role(drill):
