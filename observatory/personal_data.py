@@ -186,6 +186,7 @@ declare_table(
     address=("address",),
     texts=("name",),
     anonymous_values={"address": "", "name": ""},
+    is_history=True,
     export_columns={"Année": "edition__year", "Adresse": "address", "Nom": "name", "Date": "asked_on"},
 )
 declare_retention(

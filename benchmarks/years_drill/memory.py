@@ -35,7 +35,7 @@ class Memory:
         votes: How many members voted for each option, such as "for" or a candidate's key, by ballot ID.
         secrets: Words that were typed only in private places, such as internal notes.
         identifiers: The last names and e-mail addresses that each person has had, by person ID.
-        unverified_names: The first and last names that staff have not verified, by person ID.
+        retyped: What staff must type in « Effacer des historiques » after an erasure, by person ID.
     """
 
     bank: list[BankOperation] = field(default_factory=list)
@@ -44,7 +44,7 @@ class Memory:
     opt_outs: list[OptOut] = field(default_factory=list)
     secrets: list[str] = field(default_factory=list)
     identifiers: dict[int, set[str]] = field(default_factory=dict)
-    unverified_names: dict[int, dict[str, str]] = field(default_factory=dict)
+    retyped: dict[int, list[dict[str, str]]] = field(default_factory=dict)
 
 
 def get_memory(drill: Drill) -> Memory:

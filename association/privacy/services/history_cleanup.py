@@ -10,6 +10,7 @@ from django.utils import timezone
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Revision
 
+from association.people.models import PersonEmail
 from association.privacy.models import ErasureRequest
 from association.privacy.services.remaining_mentions import (
     find_remaining_mentions,
@@ -19,7 +20,7 @@ from association.privacy.services.remaining_mentions import (
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
-from cms.mail.personal_data import redact_messages
+from cms.mail.personal_data import erase_message_contents, get_messages_to, redact_messages
 from cms.privacy.erasure_lock import acquire_erasure_lock
 from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
@@ -84,6 +85,9 @@ def clear_histories(
         if policy.is_history:
             keys = list(policy.get_rows(subject).values_list("pk", flat=True))
             policy.erase_rows(policy.table.filter(pk__in=keys), subject)
+    # A former address is not erased with its owner. What was sent to it goes, unless somebody has it today.
+    if not PersonEmail.objects.filter(address__in=subject.emails).exists():
+        erase_message_contents(get_messages_to(subject).exclude(settled_at=None))
     redact_messages(mentions)
     mentions.rows(Redirect.objects.all(), "old_path").delete()
     for revision in mentions.rows(Revision.objects.all(), "content"):

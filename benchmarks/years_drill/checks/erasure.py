@@ -45,12 +45,14 @@ def _read_identifiers() -> dict[int, set[str]]:
 
 def remember_people(drill: Drill) -> None:
     """Note who is called what, while the site still says it. Call it before erasing somebody."""
+    memory = get_memory(drill)
+    people = Person.objects.in_bulk()
     for person_id, identifiers in _read_identifiers().items():
-        get_memory(drill).identifiers.setdefault(person_id, set()).update(identifiers)
-    for person in Person.objects.filter(to_confirm=Person.ToConfirm.IDENTITY):
-        if not person.is_erased:
-            name = {"first_name": person.first_name, "last_name": person.last_name}
-            get_memory(drill).unverified_names[person.pk] = name
+        known, person = memory.identifiers.setdefault(person_id, set()), people[person_id]
+        name = {"first_name": person.first_name, "last_name": person.last_name}
+        former = [name | {"email": word} for word in sorted(known - identifiers) if "@" in word]
+        memory.retyped[person_id] = former or ([name] if person.has_unverified_identity else [])
+        known.update(identifiers)
 
 
 def find_erased_people(drill: Drill) -> dict[int, set[str]]:
@@ -67,13 +69,12 @@ def find_erased_people(drill: Drill) -> dict[int, set[str]]:
     }
 
 
-def _type_unverified_name(drill: Drill, person_id: int) -> None:
-    """Finish an erasure as the manual says. The site does not look for a name that it cannot trust."""
-    name = get_memory(drill).unverified_names.pop(person_id, None)
-    request = ErasureRequest.objects.filter(state=ErasureRequest.State.DONE).order_by("pk").last()
-    if name and request:
+def _clear_histories(drill: Drill, person_id: int) -> None:
+    """Finish an erasure as the manual says. The site erases no unverified name or former address."""
+    for values in get_memory(drill).retyped.pop(person_id, []):
+        request = ErasureRequest.objects.filter(state=ErasureRequest.State.DONE).latest("pk")
         url = reverse("erasurerequest:historiques", args=[request.pk])
-        drill.as_role(Role.NETWORK_ADMINISTRATOR).submit(url, name)
+        drill.as_role(Role.NETWORK_ADMINISTRATOR).submit(url, values)
 
 
 def check_erased_people(drill: Drill) -> None:
@@ -85,7 +86,7 @@ def check_erased_people(drill: Drill) -> None:
     )
     wanted: set[str] = set()
     for person_id, identifiers in find_erased_people(drill).items():
-        _type_unverified_name(drill, person_id)
+        _clear_histories(drill, person_id)
         if searches.setdefault(person_id, 0) < SEARCH_COUNT or drill.month == drill.months:
             searches[person_id] += 1
             wanted |= identifiers

@@ -75,6 +75,16 @@ def test_unverified_name_leaves_the_email_sent_to_a_colleague_once_staff_type_it
     assert Message.objects.get(address="collegue@h.invalid").text == "[effacé] vous remplace."
 
 
+@pytest.mark.parametrize("is_in_use", [False, True])
+def test_mail_sent_to_a_former_address_is_erased_unless_somebody_has_it(asked, is_in_use):
+    factories.person(email="ancienne@h.invalid" if is_in_use else "autre@h.invalid")
+    sent = queue_raw_email(kind="outbox.other", to="ancienne@h.invalid", subject="Rapport", text="Le voici.")
+    Message.objects.update(state="accepted", settled_at=sent.created_at)
+    requests.grant_request(request=asked, by=None)
+    clear_histories(request=asked, email="ancienne@h.invalid", **NAME)
+    assert Message.objects.filter(address="ancienne@h.invalid").exists() == is_in_use
+
+
 def test_history_cleanup_is_refused_before_erasure(asked):
     with pytest.raises(BusinessRuleError, match="pas encore été effectué"):
         clear_histories(request=asked, **NAME)
