@@ -19,6 +19,7 @@ from association.people.public_profile import PublicProfileView
 from cms.backoffice.collection_logging import CollectionEditView
 from cms.backoffice.imports.redirect_import import start_import
 from cms.backoffice.site_history import SiteHistoryView
+from cms.backoffice.views.editing import SettingEditView
 from cms.ops.jobs.views import health
 from cms.site import views
 from cms.site.pages.api.urls import router as api
@@ -43,6 +44,10 @@ admin_overrides = [
     path(
         "reports/workflow_tasks/results/",
         never_cache(require_admin_access(WorkflowTasksView.as_view(results_only=True))),
+    ),
+    path(
+        "settings/<slug:app_name>/<slug:model_name>/<int:pk>/",
+        never_cache(require_admin_access(SettingEditView.as_view())),
     ),
 ]
 

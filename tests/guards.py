@@ -68,6 +68,8 @@ PASSED_THROUGH = (
     "/cms/backoffice/csp",
     "/cms/backoffice/site_history",
     "/cms/core/modules",
+    "/cms/forms/renderer",
+    "/cms/forms/uploads",
     "/cms/site/page_cache/database_writes",
     "/cms/site/pages/scheduled_publishing",
     "/cms/patches/",
@@ -117,7 +119,19 @@ class RequestGuardMiddleware:
             guard = QueryGuard(request)
             for connection in connections.all(initialized_only=True):
                 stack.enter_context(connection.execute_wrapper(guard))
-            return self.get_response(request)
+            response = self.get_response(request)
+        check_snapshot_is_shown(request, response)
+        return response
+
+
+def check_snapshot_is_shown(request, response):
+    """Fail if a page shows a form that has a snapshot without it: that form would undo concurrent edits."""
+    context = getattr(response, "context_data", None) or {}
+    form = context.get("form")
+    if not hasattr(form, "concurrent_edits") or 'name="form_snapshot"' in response.text:
+        return
+    if any(f'name="{field.html_name}"' in response.text for field in form.visible_fields()):
+        raise AssertionError(f"{response.template_name} must include cms/forms/concurrent_edits.html")
 
 
 class UndefinedVariable(str):

@@ -49,7 +49,9 @@ class CustomValuesForm(forms.Form):
         self.record, self.definitions = record, CustomFieldSet(type(record))
         if self.definitions.tags:
             self.fields["custom_tags"] = build_tags_field(TAGS_LABEL, self.definitions.tag_choices)
-            self.initial["custom_tags"] = list(record.custom_values)
+            self.initial["custom_tags"] = [
+                tag.key for tag in self.definitions.tags if tag.key in record.custom_values
+            ]
         for field in self.definitions.fields:
             self.fields[field.key] = build_form_field(field)
             if field.kind == CustomField.Kind.DATE:
@@ -72,6 +74,7 @@ class CustomFieldsModelForm(WagtailAdminModelForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         self.custom_form = CustomValuesForm(self.data if self.is_bound else None, self.instance)
+        self.subforms = [self.custom_form]
 
     @property
     def media(self):

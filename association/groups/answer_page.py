@@ -13,6 +13,7 @@ from association.groups.services.meeting_emails import MeetingAnswerLink
 from association.groups.services.meetings import answer, is_action_allowed
 from association.meetings.schedule import format_long_date, format_meeting_place, format_meeting_time
 from cms.core.refusals import shows_refusal_on_form
+from cms.forms.views import ConcurrentEditsMixin
 from cms.links.views import PersonalLinkMixin
 
 
@@ -31,7 +32,7 @@ class InvitationAnswerForm(forms.Form):
         self.fields["answer"].choices = meeting.answer_choices
 
 
-class InvitationAnswerView(PersonalLinkMixin, FormView):
+class InvitationAnswerView(PersonalLinkMixin, ConcurrentEditsMixin, FormView):
     """The form for one invitee's answer to one meeting.
 
     Opening the link records nothing. An answer is accepted until the meeting starts.

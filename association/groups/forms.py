@@ -12,7 +12,7 @@ from django import forms
 
 from association.groups.models import Decision, GroupMeeting, Invitee
 from association.groups.services import recipients
-from association.groups.services.decisions import NotesConflictError, get_notes_hash, save_meeting_notes
+from association.groups.services.decisions import save_meeting_notes
 from association.meetings.forms import MeetingScheduleForm
 from cms.backoffice.fields import NativeLastDayField
 from cms.core.cleaners import max_lines_validator
@@ -112,11 +112,9 @@ class AttendanceForm(HeldMeetingForm):
 class NotesForm(HeldMeetingForm):
     """The summary of a meeting, and one row per decision. Emptying a text deletes that decision.
 
-    A bound form has as many rows as were submitted, even if decisions were saved since it was displayed.
+    A bound form has the rows that were submitted, and those of decisions saved since it was displayed.
     """
 
-    #: The hash of the notes as they were when the form was opened.
-    notes_hash = forms.CharField(required=False, max_length=64, widget=forms.HiddenInput)
     summary = forms.CharField(
         label="Résumé des débats",
         required=False,
@@ -125,16 +123,15 @@ class NotesForm(HeldMeetingForm):
         widget=forms.Textarea(attrs={"rows": 8}),
         help_text="N’indiquez aucune donnée de patient.",
     )
-    #: After a concurrent edit, the meeting as the other user saved it.
-    concurrent_version: GroupMeeting | None = None
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.initial = {"summary": self.meeting.summary, "notes_hash": get_notes_hash(self.meeting)}
+        self.initial = {"summary": self.meeting.summary}
         saved = list(self.meeting.decisions.all())
         self.row_count = len(saved) + BLANK_DECISION_ROWS
         if self.is_bound:
-            self.row_count = sum(name.startswith("text_") for name in self.data)
+            submitted_count = sum(name.startswith("text_") for name in self.data)
+            self.row_count = max(submitted_count, len(saved))
         for number in range(self.row_count):
             decision = saved[number] if number < len(saved) else Decision()
             self.fields[f"text_{number}"] = forms.CharField(
@@ -155,20 +152,13 @@ class NotesForm(HeldMeetingForm):
         return [(self[f"text_{number}"], self[f"method_{number}"]) for number in range(self.row_count)]
 
     def save(self, user: User) -> GroupMeeting:
-        """Save the notes. After a concurrent edit, refresh the form's hash so that a resubmission works."""
         data = self.cleaned_data
-        try:
-            return save_meeting_notes(
-                meeting=self.meeting,
-                summary=data["summary"],
-                decisions=[(data[text.name], data[method.name]) for text, method in self.rows],
-                notes_hash=data["notes_hash"],
-                user=user,
-            )
-        except NotesConflictError:
-            self.concurrent_version = GroupMeeting.objects.get(pk=self.meeting.pk)
-            self.data = {**dict(self.data.items()), "notes_hash": get_notes_hash(self.concurrent_version)}
-            raise
+        return save_meeting_notes(
+            meeting=self.meeting,
+            summary=data["summary"],
+            decisions=[(data[text.name], data[method.name]) for text, method in self.rows],
+            user=user,
+        )
 
 
 class PublishMinutesForm(HeldMeetingForm):

@@ -16,6 +16,7 @@ from association.meetings.schedule import format_meeting_time, make_slot
 from cms.backoffice.fields import NativeDateField
 from cms.core.errors import BusinessRuleError
 from cms.core.refusals import shows_refusal_on_form
+from cms.forms.views import ConcurrentEditsMixin
 from cms.links.views import PersonalLinkMixin
 
 MAX_DATES = 8
@@ -150,7 +151,7 @@ class DatePollMixin:
         return url
 
 
-class DatePollAnswerView(PersonalLinkMixin, FormView):
+class DatePollAnswerView(PersonalLinkMixin, ConcurrentEditsMixin, FormView):
     """The page on which a person says which dates suit them, without an account."""
 
     template_name = "association/meetings/date_poll_answer.html"

@@ -24,6 +24,7 @@ from association.privacy.services.subjects import build_self_service_subject
 from cms.core.errors import BusinessRuleError
 from cms.core.refusals import shows_refusal_on_form
 from cms.documents.exports import attachment_header
+from cms.forms.views import ConcurrentEditsMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 
 if TYPE_CHECKING:
@@ -97,7 +98,7 @@ class DataDownloadView(PersonalDataPage, View):
 
 
 @require_reauthentication_on_post
-class ErasureRequestView(PersonalDataPage, FormView):
+class ErasureRequestView(PersonalDataPage, ConcurrentEditsMixin, FormView):
     """The erasure preview and request form, with the user's pending and past requests."""
 
     title = "Effacer mes données"

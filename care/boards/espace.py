@@ -3,6 +3,8 @@
 from itertools import groupby
 
 from django.contrib import messages
+from django.db.models import Model
+from django.forms import BaseForm
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import path, reverse
@@ -144,6 +146,10 @@ class ChangeBoardView(ManagedBoardPage, ServiceFormView):
     title = "Modifier une RCP"
     form_class = BoardForm
     template_name = "care/boards/espace/board_form.html"
+    edits_record = True
+
+    def get_edited_record(self, form: BaseForm) -> Model | None:
+        return self.board
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"entry": self.board, "user": self.request.user, "staff": False}

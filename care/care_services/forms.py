@@ -113,9 +113,7 @@ class PractitionerApplicationForm(HoneypotForm, ServiceForm):
     def values_from(data: Mapping[str, object]) -> dict[str, object]:
         """Convert cleaned data to {field: value}, in the format of care/entries/values.py."""
         values = {
-            name: serialize_value(value)
-            for name, value in data.items()
-            if name not in ("displayed_hash", "site_web", "agrees")
+            name: serialize_value(value) for name, value in data.items() if name not in ("site_web", "agrees")
         }
         return values | {"kind": SUPPORT}
 

@@ -12,6 +12,7 @@ from care.boards.querysets import get_managed_organisation_ids
 from care.coverage.services import get_requesting_organisations, needs_followed_by, submit_need, withdraw_need
 from care.models import DccDeployment, RegionalNeed
 from cms.core.primary_keys import parse_pk
+from cms.forms.views import ConcurrentEditsMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 
 
@@ -28,7 +29,7 @@ class RegionalNeedForm(forms.ModelForm):
         field.queryset, field.required, field.empty_label = organisations, True, None
 
 
-class RegionalNeedView(PersonalAreaMixin, FormView):
+class RegionalNeedView(PersonalAreaMixin, ConcurrentEditsMixin, FormView):
     title = "Demandes au réseau"
     template_name = "care/coverage/espace/need.html"
     form_class = RegionalNeedForm

@@ -1,7 +1,5 @@
 """The entry form shared by directory contacts and staff, and the form that accepts or refuses changes."""
 
-import hashlib
-import json
 from itertools import groupby
 
 from django import forms
@@ -13,7 +11,6 @@ from care.entries.values import get_entry_values, serialize_value
 from care.models import Entry
 from cms.backoffice.fields import DateField
 from cms.backoffice.filters import RelatedRecordsField
-from cms.backoffice.views.editing import EDIT_CONFLICT_MESSAGE
 from cms.core.cleaners import normalize_line, normalize_multiline
 from cms.core.fields import CleanedField
 
@@ -29,8 +26,6 @@ def native_date_field(label: str, **options) -> DateField:
 class EntryForm(forms.Form):
     """The base form of an entry, prefilled with the values it will have once pending changes are accepted.
 
-    The hidden `displayed_hash` field holds a hash of those values, to detect concurrent edits.
-
     Args:
         entry: The entry to edit, or None to create one.
         staff: Whether the user is staff. Their input counts as checked, and only they get the STAFF_FIELDS
@@ -44,7 +39,6 @@ class EntryForm(forms.Form):
 
     model = None
     parts = folded_parts = ()
-    displayed_hash = forms.CharField(widget=forms.HiddenInput, required=False)
 
     def __init__(self, *args, entry, user, staff, **kwargs):
         super().__init__(*args, **kwargs)
@@ -57,8 +51,7 @@ class EntryForm(forms.Form):
             for name, value in self.requested_values.items()
             if staff or name not in self.model.STAFF_FIELDS
         }
-        self.current_hash = hashlib.sha256(json.dumps(shared, sort_keys=True).encode()).hexdigest()[:20]
-        self.initial = shared | {"displayed_hash": self.current_hash}
+        self.initial = dict(shared)
         for name in shared:
             if any(name in names for _, names in self.parts):
                 self.fields[name] = self._field(self.model._meta.get_field(name))
@@ -89,10 +82,6 @@ class EntryForm(forms.Form):
 
     def clean(self):
         data = super().clean()
-        if data.get("displayed_hash") and data["displayed_hash"] != self.current_hash:
-            self.data = self.data.copy()
-            self.data["displayed_hash"] = self.current_hash
-            raise ValidationError(EDIT_CONFLICT_MESSAGE)
         for name in [name for name in self.requested_values if isinstance(data.get(name), str)]:
             model_field = self.model._meta.get_field(name)
             normalize = normalize_multiline if isinstance(model_field, models.TextField) else normalize_line

@@ -78,6 +78,7 @@ class ModulesView(TopLevelPageMixin, ActionView):
     icon = "cogs"
     success_message = "Les modules sont enregistrés."
     index_url_name = "modules"
+    edits_record = True
 
     def form_valid(self, form: forms.Form) -> HttpResponse:
         """Ask for a confirmation first if something in progress would stop."""

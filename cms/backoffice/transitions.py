@@ -24,6 +24,7 @@ from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 from cms.core.detail_pages import DetailPageMixin
 from cms.core.errors import get_refusal
 from cms.core.refusals import shows_refusal_on_form
+from cms.forms.views import ConcurrentEditsMixin
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -34,7 +35,7 @@ if TYPE_CHECKING:
 STALE_PREVIEW_MESSAGE = "Cette liste a changé depuis que vous l’avez ouverte : relisez-la avant de confirmer."
 
 
-class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
+class ActionView(PermissionCheckedMixin, ConcurrentEditsMixin, WagtailAdminTemplateMixin, FormView):
     """Base view for an action: a form, a list of its consequences in French, and one service call.
 
     Subclasses define `perform(data)`. It receives the form's cleaned data (the form itself is `self.form`),

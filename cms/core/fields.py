@@ -7,7 +7,6 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxLengthValidator
 from django.db import models
-from django.forms.renderers import DjangoTemplates
 
 #: A value longer than twice its maximum length plus this many characters is rejected without being cleaned.
 EXTRA_LENGTH_ALLOWANCE = 2000
@@ -23,19 +22,6 @@ def validate_indexed_url(url: str) -> None:
     """Raise ValidationError for a URL whose accents make it too large for a unique index of PostgreSQL."""
     if len(url.encode()) > 2600:
         raise ValidationError("Cette adresse est trop longue.")
-
-
-class FormRenderer(DjangoTemplates):
-    """Renders every widget without `maxlength`, with which a browser cuts a pasted text in silence.
-
-    The form then refuses the text and shows it again. The limit stays in `data-maxlength`, for stylesheets.
-    """
-
-    def render(self, template_name: str, context: dict[str, Any], request: Any = None) -> Any:
-        attrs = context.get("widget", {}).get("attrs", {})
-        if "maxlength" in attrs:
-            attrs["data-maxlength"] = attrs.pop("maxlength")
-        return super().render(template_name, context, request)
 
 
 class CleanedField(models.CharField):

@@ -35,6 +35,7 @@ INSTALLED_APPS = [
     "cms.ops.installation",  # It is first, so that its `migrate` command overrides Django's.
     "cms.core",
     "cms.security",
+    "cms.forms",
     "cms.imports",
     "cms.backoffice.apps.BackofficeConfig",
     "cms.patches",
@@ -133,6 +134,7 @@ MIDDLEWARE = [
     "allauth.account.middleware.AccountMiddleware",
     "association.people.accounts.middleware.StaffAccessMiddleware",
     "association.people.accounts.group_restrictions.GroupRestrictionMiddleware",
+    "cms.forms.uploads.KeptUploadsMiddleware",
     "cms.backoffice.middleware.ExportLogMiddleware",
     "cms.security.middleware.BusyServerMiddleware",
     "cms.core.query_filters.UnknownChoiceMiddleware",
@@ -269,7 +271,7 @@ LOCALE_PATHS = [BASE_DIR / "locale"]
 TIME_ZONE = "Europe/Paris"
 USE_TZ = True
 USE_THOUSAND_SEPARATOR = True
-FORM_RENDERER = "cms.core.fields.FormRenderer"
+FORM_RENDERER = "cms.forms.renderer.FormRenderer"
 
 STATIC_URL = "/static/"
 STATIC_ROOT = env.str("STATIC_ROOT", default=str(BASE_DIR / "staticfiles"))

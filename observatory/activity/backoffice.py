@@ -48,6 +48,7 @@ class ExplainAlertView(TransitionView):
     consequences = [
         "L’alerte pourra ensuite être transmise à l’ARS ou à l’INCa. Rien n’est envoyé à cette étape."
     ]
+    edits_record = True
 
     @classmethod
     def is_next_step(cls, alert):

@@ -7,6 +7,7 @@ from django.utils.functional import cached_property
 from django.views.generic import FormView
 
 from cms.core.errors import BusinessRuleError
+from cms.forms.views import ConcurrentEditsMixin
 from cms.links.views import PersonalLinkMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 from observatory.models import Answer, Cycle, ObservatoryPage
@@ -15,7 +16,7 @@ from observatory.sentinels.forms import HandOverForm, SurveyAnswerForm
 from observatory.sentinels.services import SentinelLink
 
 
-class BaseSentinelLinkView(PersonalLinkMixin, FormView):
+class BaseSentinelLinkView(PersonalLinkMixin, ConcurrentEditsMixin, FormView):
     link_class = SentinelLink
     target_name = "sentinel"
     invalid_link_template = "observatory/sentinels/link_expired.html"

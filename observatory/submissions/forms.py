@@ -55,7 +55,6 @@ class SubmissionForm(forms.Form):
         shared_totals: The denominators that several rates have in common, which are asked once.
     """
 
-    revision = forms.IntegerField(widget=forms.HiddenInput)
     comment = make_patient_free_text_field(
         "Commentaire sur l’année", 6000, rows=6, required=False,
         help_text="Réussites, difficultés, attentes. N’indiquez aucune information sur un patient.",

@@ -226,10 +226,6 @@ State = Submission.State
 SUBMISSION_CLOSED_MESSAGE = (
     "Ces données ont déjà été envoyées, ou la collecte est close. Votre saisie n’a pas été enregistrée."
 )
-EDIT_CONFLICT_MESSAGE = (
-    "Quelqu’un d’autre a enregistré ce formulaire entre-temps. Vos chiffres sont ci-dessous, pas encore "
-    "enregistrés : validez à nouveau pour remplacer les siens."
-)
 
 
 def _lock_submission(submission: Submission) -> Submission:
@@ -246,7 +242,6 @@ def save_submission(
     submission: Submission,
     cells: dict[str, dict[str, str]],
     comment: str,
-    revision: int,
     is_submitting: bool,
     report_url: str = "",
 ) -> None:
@@ -254,21 +249,15 @@ def save_submission(
 
     Submitting also confirms its tumour boards and records their reviews.
 
-    Args:
-        revision: The revision that the user started from.
-
     Raises:
-        BusinessRuleError: The link was replaced since the submission was loaded, it is already submitted, the
-            collection is closed, or someone else saved different values first.
+        BusinessRuleError: The link was replaced since the submission was loaded, it is already submitted, or
+            the collection is closed.
     """
     address, submission = submission.address, _lock_submission(submission)
     if address != submission.address:
         raise BusinessRuleError("Ce lien a été remplacé par un lien plus récent.")
     if not submission.is_open:
         raise BusinessRuleError(SUBMISSION_CLOSED_MESSAGE)
-    saved = submission.cells, submission.comment, submission.report_url
-    if revision != submission.revision and (cells, comment, report_url) != saved:
-        raise BusinessRuleError(EDIT_CONFLICT_MESSAGE)
     submission.cells, submission.comment, submission.report_url = cells, comment, report_url
     submission.revision += 1
     if is_submitting:

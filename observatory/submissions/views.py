@@ -10,6 +10,8 @@ from django.views.generic import TemplateView
 
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.forms.concurrent_edits import merge_edits, track_edits
+from cms.forms.views import EditLockMixin
 from cms.links.views import PersonalLinkMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 from observatory.submissions import services
@@ -18,7 +20,7 @@ from observatory.submissions.lines import get_submission_lines
 from observatory.submissions.services import SubmissionLink
 
 
-class BaseSubmissionFormView(TemplateView):
+class BaseSubmissionFormView(EditLockMixin, TemplateView):
     """The base view of the submission form. Subclasses provide the Submission as `self.submission`."""
 
     template_name = "observatory/submissions/link/submission.html"
@@ -33,6 +35,8 @@ class BaseSubmissionFormView(TemplateView):
         )
 
     def show(self, form: SubmissionForm | None, message: str = "") -> HttpResponse:
+        if form:
+            track_edits(form)
         return self.render_to_response(
             {
                 "submission": self.submission,
@@ -57,16 +61,15 @@ class BaseSubmissionFormView(TemplateView):
         form = SubmissionForm(
             request.POST, submission=self.submission, lines=self.lines, is_submitting=action == "envoyer"
         )
+        merge_edits(form, record=self.submission)
         if not form.is_valid():
-            return self.show(form)
-        arguments = {name: form.cleaned_data[name] for name in ("comment", "report_url", "revision")}
+            return self.show(form, " ".join(form.non_field_errors()))
+        arguments = {name: form.cleaned_data[name] for name in ("comment", "report_url")}
         try:
             services.save_submission(
                 submission=self.submission, cells=form.cells(), is_submitting=form.is_submitting, **arguments
             )
         except BusinessRuleError as error:
-            form.data = form.data.copy()
-            form.data["revision"] = self.submission.revision
             return self.show(form, str(error))
         if not form.is_submitting:
             messages.success(

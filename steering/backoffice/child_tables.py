@@ -98,6 +98,7 @@ class ChildRowView(TransitionView):
     """The form that adds a child row or, with `?ligne=<pk>`, edits or deletes one."""
 
     button_label = "Enregistrer"
+    edits_record = True
 
     @cached_property
     def table(self):

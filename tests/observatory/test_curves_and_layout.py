@@ -17,7 +17,6 @@ from wagtail.images.tests.utils import get_test_image_file
 from wagtail.models import CollectionViewRestriction
 from wagtail.test.utils.form_data import nested_form_data, streamfield
 
-from cms.core.errors import BusinessRuleError
 from cms.documents.blocks import render_pdf
 from cms.documents.word import render_docx
 from observatory.indicators import services
@@ -28,11 +27,11 @@ from observatory.models import Edition, Indicator
 from observatory.reports import rendering
 from observatory.reports.content import EditionContent
 from observatory.reports.services.editions import freeze_edition, set_published
-from observatory.reports.services.reports import get_chapter_digest, save_chapter
 from steering.models import Project
 from steering.projects.report_tables import get_project_tables
 from tests.care import making as care
 from tests.cms.documents.reading import read as read_pdf
+from tests.cms.forms.pages import read_form
 from tests.observatory import making
 from tests.observatory.test_activity import read
 from tests.observatory.test_assessments import plain
@@ -262,19 +261,18 @@ def test_edition_of_version_1_0_is_still_shown_with_its_terms():
 
 def test_table_is_saved_with_its_chapter_and_not_overwritten_from_an_older_page(manager):
     chapter = making.report(2026).chapters.get(topic="information")
-    version = get_chapter_digest(chapter)
-    data = {"text": typed(""), "displayed_version": version, "illustrations": streamfield([("table", TABLE)])}
+    opened = read_form(manager.get(chapter.get_backoffice_url())) | {"illustrations-count": 0}
+    data = {"text": typed(""), "illustrations": streamfield([("table", TABLE)])}
     for _ in range(2):
-        assert manager.post(chapter.get_backoffice_url(), nested_form_data(data)).status_code == 302
+        assert manager.post(chapter.get_backoffice_url(), opened | nested_form_data(data)).status_code == 302
+    assert manager.post(chapter.get_backoffice_url(), opened | {"text": typed("Le mien.")}).status_code == 302
     assert get_tables("information")[0]["rows"] == [["Médecins & internes", "104"], ["Hors équipe", ""]]
-    with pytest.raises(BusinessRuleError, match="entre-temps"):
-        save_chapter(chapter=chapter, text="", illustrations=chapter.illustrations, displayed_version=version)
 
 
 @pytest.mark.parametrize("count", ["x", "", "3"])
 def test_malformed_illustrations_are_a_bad_request(manager, count):
     chapter = making.report(2026).chapters.get(topic="information")
-    data = {"text": typed(""), "displayed_version": get_chapter_digest(chapter), "illustrations-count": count}
+    data = {"text": typed(""), "illustrations-count": count}
     assert manager.post(chapter.get_backoffice_url(), data).status_code == 400
 
 

@@ -31,11 +31,12 @@ from observatory.reports.services.editions import (
     get_integrity_error,
     set_published,
 )
-from observatory.reports.services.reports import get_chapter_digest, open_report, remind_chapter_owners
+from observatory.reports.services.reports import open_report, remind_chapter_owners
 from steering.models import Project
 from tests import factories
 from tests.association.governance import voting
 from tests.cms.documents.reading import read as read_pdf
+from tests.cms.forms.pages import read_form
 from tests.observatory import making
 from tests.observatory.test_activity import mails, read
 from tests.observatory.test_assessments import plain
@@ -232,7 +233,6 @@ def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff,
     owner, client = staff(Role.TRAINING_MANAGER, email="louis@x.invalid"), Client()
     data = {
         "text": typed(""),
-        "displayed_version": get_chapter_digest(chapter),
         "owner": owner.pk,
         "due_on": "01/03/2027",
         "illustrations-count": 0,
@@ -244,17 +244,14 @@ def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff,
     client.force_login(owner)
     assert client.get(other.get_backoffice_url()).status_code == 302
     chapter.refresh_from_db()
-    digest = get_chapter_digest(chapter)
+    opened = data | read_form(manager.get(chapter.get_backoffice_url()))
     client.post(
         chapter.get_backoffice_url(),
-        data | {"text": typed("Le sien."), "displayed_version": digest, "owner": ""},
+        data | {"text": typed("Le sien."), "owner": ""},
     )
-    assert (
-        "a modifié ce texte"
-        in manager.post(
-            chapter.get_backoffice_url(), data | {"text": typed("Le mien."), "displayed_version": digest}
-        ).content.decode()
-    )
+    conflict = manager.post(chapter.get_backoffice_url(), opened | {"text": typed("Le mien.")})
+    assert f"Version enregistrée par {owner}" in conflict.text
+    assert manager.post(chapter.get_backoffice_url(), opened).status_code == 302
     chapter.refresh_from_db()
     assert (html_to_text(chapter.text), chapter.owner) == ("Le sien.", owner)
     next_report = open_report(year=2027)

@@ -18,6 +18,7 @@ from observatory.indicators.services import install_default_indicators
 from observatory.models import Collection, Indicator, IndicatorValue, Submission
 from observatory.submissions import services
 from tests.care import making as care
+from tests.cms.forms.pages import read_form
 from tests.observatory import making
 from tests.observatory.test_activity import mails, read
 from tests.observatory.test_assessments import plain
@@ -53,13 +54,9 @@ def cells(**typed):
     }
 
 
-def post(submission, action="envoyer", revision=None, more=None, **typed):
+def post(submission, action="envoyer", more=None, **typed):
     submission.refresh_from_db()
-    data = (
-        {"acte": action, "revision": submission.revision if revision is None else revision}
-        | cells(**typed)
-        | (more or {})
-    )
+    data = {"acte": action} | cells(**typed) | (more or {})
     response = Client().post(making.get_submission_link(submission), data, follow=True)
     submission.refresh_from_db()
     return response
@@ -125,8 +122,10 @@ def test_expected_respondents_are_frozen_and_not_applicable_is_not_missing(manag
 
 
 def test_concurrent_edit_is_reported(submission):
+    opened = read_form(Client().get(making.get_submission_link(submission)))
     post(submission, "brouillon")
-    assert "Quelqu’un d’autre" in post(submission, revision=0, pps_remis={"first": 205}).content.decode()
+    page = post(submission, more={"form_snapshot": opened["form_snapshot"]}, pps_remis={"first": 205})
+    assert "quelle version garder" in page.text
     assert submission.cells["pps.remis"]["first"] == "210"
 
 
@@ -319,7 +318,7 @@ def test_staff_submit_in_own_name_without_seeing_link(manager, submission):
     assert "/donnees-a-rendre/" not in manager.get(submission.get_backoffice_url()).text
     page = reverse("collection:fill", args=[submission.pk])
     assert "Année précédente : 200" in read(manager, page)
-    manager.post(page, {"acte": "envoyer", "revision": submission.revision} | cells())
+    manager.post(page, {"acte": "envoyer"} | cells())
     assert AuditEntry.objects.get(action="observatory.submit").user is not None
 
 
@@ -367,9 +366,7 @@ def test_collection_opens_once_with_constant_query_count(manager):
 def test_link_revoked_during_request_saves_nothing(submission):
     services.send_link_to_address(submission=submission, address="autre@exemple.invalid")
     with pytest.raises(BusinessRuleError, match="remplacé"):
-        services.save_submission(
-            submission=submission, cells={}, comment="", revision=submission.revision, is_submitting=True
-        )
+        services.save_submission(submission=submission, cells={}, comment="", is_submitting=True)
 
 
 def test_link_to_the_centre_s_report_reaches_the_reviewer(manager, submission):

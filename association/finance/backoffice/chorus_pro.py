@@ -150,6 +150,7 @@ class CorrectReferencesView(InvoiceTransition):
         "Pour facturer une autre entité (un autre SIREN), il faut un avoir, puis une nouvelle facture.",
         "Pour les prochaines factures, corrigez aussi les coordonnées de facturation du client.",
     ]
+    edits_record = True
 
     def get_initial(self):
         """Propose the organisation's references where the invoice has none."""

@@ -76,6 +76,7 @@ class BillingDetailsView(CustomerActionView):
         "Les documents à déposer sur Chorus Pro reçoivent les références qui leur manquent, sauf ceux d’un "
         "exercice clôturé.",
     ]
+    edits_record = True
 
     @cached_property
     def organisation(self) -> Organisation:
@@ -97,6 +98,7 @@ class SectorsView(CustomerActionView):
     consequences = [
         "Les factures impayées des clients publics rejoindront la liste à déposer sur Chorus Pro."
     ]
+    edits_record = True
 
     @cached_property
     def organisations(self) -> dict[str, Organisation]:

@@ -1,6 +1,8 @@
 """The « Préfecture » screens: the declaration to make, the officers' details, and past declarations."""
 
 from django import forms
+from django.db.models import Model
+from django.forms import BaseForm
 from django.http import Http404
 from django.urls import reverse
 from django.utils.functional import cached_property
@@ -98,6 +100,10 @@ class OfficerDetailsView(ActionView):
     )
     template_name = "association/governance/prefecture/backoffice/officer_details.html"
     success_message = "les coordonnées sont enregistrées."
+    edits_record = True
+
+    def get_edited_record(self, form: BaseForm) -> Model | None:
+        return self.officer.person
 
     @cached_property
     def officers(self) -> list[ListedOfficer]:

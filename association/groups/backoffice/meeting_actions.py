@@ -150,6 +150,7 @@ class EditMeetingView(BaseNotifyInviteesView):
     service = staticmethod(meetings.change)
     form_class = MeetingForm
     success_message = "la réunion est modifiée."
+    edits_record = True
 
     def get_initial(self):
         return self.form_class.get_initial_for(self.object)
@@ -200,6 +201,7 @@ class RecordAttendanceView(HeldMeetingView):
     form_class = StaffAttendanceForm
     template_name = "association/groups/backoffice/roll_call.html"
     success_message = "l’émargement est enregistré."
+    edits_record = True
 
     @classmethod
     def is_next_step(cls, meeting: GroupMeeting) -> bool:
@@ -223,6 +225,7 @@ class EditMeetingNotesView(HeldMeetingView):
     form_class = NotesForm
     template_name = "association/groups/backoffice/notes.html"
     success_message = "les notes sont enregistrées."
+    edits_record = True
 
     @classmethod
     def is_next_step(cls, meeting: GroupMeeting) -> bool:

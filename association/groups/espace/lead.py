@@ -17,6 +17,7 @@ from association.groups.espace.pages import GroupPage, get_accessible_groups
 from association.groups.figures.participation import get_participation_rows, get_past_invitees
 from association.groups.models import GroupMeeting, WorkingGroup
 from association.people.espace.pages import ServiceFormView
+from cms.forms.concurrent_edits import track_edits
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 from cms.site.pages.models import NetworkSettings
 
@@ -64,6 +65,9 @@ class GroupManagementView(LeadPageMixin, TemplateView):
         desk = LeadMeetingPanel(group, self.get_selected_meeting_id())
         tabs = {name: label for name, label in TABS.items() if name != "derniere" or desk.last}
         tab = TAB_BY_ANCHOR.get(problem, problem) or self.request.GET.get("onglet")
+        meeting_forms = desk.blank_forms()
+        for form in meeting_forms.values():
+            track_edits(form)
         settled = group.actions.exclude(done_on=None, dropped_on=None).select_related("owner")
         return super().get_context_data(**kwargs) | {
             **get_group_context(group),
@@ -71,7 +75,7 @@ class GroupManagementView(LeadPageMixin, TemplateView):
             "problem": problem,
             "tabs": tabs,
             "tab": tab if tab in tabs else "derniere" if desk.has_minutes_to_write else "prochaine",
-            "forms": self.blank_forms() | desk.blank_forms() | (bound or {}),
+            "forms": self.blank_forms() | meeting_forms | (bound or {}),
             "desk": desk,
             "settled": settled.order_by("-updated_at")[:MAX_CLOSED_ACTIONS_SHOWN],
             "given": forms.ASSIGNABLE_ROLES,

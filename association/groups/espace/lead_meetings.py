@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from django.db.models import Model
+from django.forms import BaseForm
 from django.shortcuts import get_object_or_404
 from django.utils.functional import cached_property
 
@@ -90,6 +92,13 @@ class EditMeetingView(NotifyInviteesView):
     anchor = "modifier"
     service = staticmethod(meetings.change)
     success_message = "La réunion est modifiée"
+    edits_record = True
+
+    def get_initial(self) -> dict[str, object]:
+        return self.form_class.get_initial_for(self.meeting)
+
+    def get_edited_record(self, form: BaseForm) -> Model | None:
+        return self.meeting
 
 
 class ConveneMeetingView(NotifyInviteesView):
@@ -138,6 +147,10 @@ class RecordAttendanceView(HeldMeetingView):
     name = "attendance"
     anchor = "presence"
     success_message = "La feuille de présence est enregistrée."
+    edits_record = True
+
+    def get_edited_record(self, form: BaseForm) -> Model | None:
+        return self.meeting
 
     def perform(self, data):
         take_attendance(meeting=self.meeting, user=self.request.user, **data)
@@ -148,6 +161,10 @@ class MeetingNotesView(HeldMeetingView):
     name = "record"
     anchor = "releve"
     success_message = "Les décisions et le compte rendu sont enregistrés."
+    edits_record = True
+
+    def get_edited_record(self, form: BaseForm) -> Model | None:
+        return self.meeting
 
     def perform(self, data):
         self.form.save(self.request.user)

@@ -6,8 +6,6 @@ it as held even if it was never convened, because it may have been arranged by t
 
 from __future__ import annotations
 
-import hashlib
-import json
 from collections.abc import Iterable
 from datetime import datetime
 
@@ -89,16 +87,6 @@ def get_main_role(roles: Iterable[str]) -> str:
         ValueError: There is no role.
     """
     return min(roles, key=ROLE_PRECEDENCE.index)
-
-
-def hash_notes(summary: str, decisions: Iterable[tuple[str, str]]) -> str:
-    """Return a hash of the notes of a meeting, used to detect concurrent edits.
-
-    Args:
-        decisions: The (text, Decision.Method) pairs, in order.
-    """
-    payload = json.dumps([summary, [list(pair) for pair in decisions]], ensure_ascii=False)
-    return hashlib.sha256(payload.encode()).hexdigest()[:32]
 
 
 def split_agenda(agenda: str) -> list[str]:

@@ -9,7 +9,7 @@ from django.db import transaction
 from django.utils.text import Truncator
 
 from association.groups.models import Decision, GroupMeeting
-from association.groups.rules.meetings import GroupMeetingAction, hash_notes
+from association.groups.rules.meetings import GroupMeetingAction
 from association.groups.services.attendance import mark_minutes_outdated
 from association.groups.services.meetings import check_action_allowed, lock_group_meeting
 from cms.core import audit
@@ -19,10 +19,6 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-NOTES_CONFLICT_MESSAGE = (
-    "Quelqu’un a modifié les décisions ou le compte rendu entre-temps. Votre texte n’a pas été enregistré : "
-    "comparez-le à la version actuelle, complétez-le, puis enregistrez de nouveau."
-)
 #: The audit log keeps this many characters of the removed text, and as many of the added text. It is limited
 #: because the erasure of personal data reads them all.
 MAX_LOGGED_LENGTH = 5_000
@@ -32,40 +28,24 @@ MAX_LOGGED_LENGTH = 5_000
 MAX_DECISIONS = 60
 
 
-class NotesConflictError(BusinessRuleError):
-    """The error raised when somebody else has changed the notes since the form was opened."""
-
-
 @transaction.atomic
 def save_meeting_notes(
     *,
     meeting: GroupMeeting,
     summary: str,
     decisions: Iterable[tuple[str, str]],
-    notes_hash: str,
     user: User | None = None,
 ) -> GroupMeeting:
-    """Replace the summary and the decisions of a meeting, unless they were edited concurrently.
-
-    Args:
-        notes_hash: The result of `get_notes_hash()` when the form was opened.
+    """Replace the summary and the decisions of a meeting.
 
     Raises:
-        NotesConflictError: The notes have changed since then.
         BusinessRuleError: See `record_decisions()` and `save_summary()`.
     """
     meeting = lock_group_meeting(meeting)
-    if notes_hash != get_notes_hash(meeting):
-        raise NotesConflictError(NOTES_CONFLICT_MESSAGE)
     # Browsers submit line breaks as CRLF.
     decisions = [(text.replace("\r\n", "\n"), method) for text, method in decisions]
     record_decisions(meeting=meeting, decisions=decisions, user=user)
     return save_summary(meeting=meeting, summary=summary.replace("\r\n", "\n"), user=user)
-
-
-def get_notes_hash(meeting: GroupMeeting) -> str:
-    """Return the hash of the current summary and decisions of a meeting."""
-    return hash_notes(meeting.summary, [(row.text, row.method) for row in meeting.decisions.all()])
 
 
 @transaction.atomic

@@ -300,6 +300,8 @@ def get_reauthentication_redirect(request: HttpRequest, next_url: str | None = N
         next_url: The page to show afterwards. It defaults to the current page.
     """
     if not is_reauthentication_required(request, app=""):
+        # The page then holds its form back if the sign-in is no longer recent when it is sent.
+        request.needs_recent_sign_in = True  # type: ignore[attr-defined]
         return None
     if request.method not in ("GET", "HEAD"):
         messages.warning(

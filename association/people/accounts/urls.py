@@ -4,6 +4,7 @@ from django.urls import path
 
 from association.people.accounts import recovery_codes
 from association.people.accounts.psc import views as psc
+from association.people.accounts.session_renewal import SessionRenewedView, session_status
 from association.people.accounts.views import (
     AcceptInvitationView,
     ActiveSessionsView,
@@ -33,6 +34,8 @@ urlpatterns = [
     path(f"{RECOVERY_CODES_PATH}download/", recovery_codes.download, name="mfa_download_recovery_codes"),
     path("invitation/<str:key>/", AcceptInvitationView.as_view(), name="accept_invitation"),
     path("premier/<str:key>/", FirstAdministratorView.as_view(), name="first_administrator"),
+    path("session/", session_status, name="session_status"),
+    path("session/reprise/", SessionRenewedView.as_view(), name="session_renewed"),
     path("sessions/", ActiveSessionsView.as_view(), name="usersessions_list"),
     path("oidc/<slug:provider_id>/login/", psc.login, name="openid_connect_login"),
     path("oidc/<slug:provider_id>/login/callback/", psc.callback, name="openid_connect_callback"),

@@ -124,6 +124,7 @@ class BaseCorrectTermView(TermActionView):
     slug, label, icon = "corriger", "Corriger", "edit"
     success_message = "la correction est enregistrée."
     instead = ""
+    edits_record = True
 
     def get_initial(self):
         return {name: getattr(self.object, name) for name in self.form_class.base_fields}

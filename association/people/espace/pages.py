@@ -15,6 +15,7 @@ from django.views.generic import FormView
 from association.people.espace import registry
 from association.people.models import Person, User
 from cms.core.refusals import shows_refusal_on_form
+from cms.forms.views import ConcurrentEditsMixin
 
 
 def get_linked_person(user: User) -> Person | None:
@@ -58,7 +59,7 @@ class PersonalAreaMixin(LoginRequiredMixin):
         }
 
 
-class ServiceFormView(FormView):
+class ServiceFormView(ConcurrentEditsMixin, FormView):
     """A form view that calls a service and shows its BusinessRuleError as a form error.
 
     A subclass defines `perform(data)`, which receives the cleaned data (the form itself is `self.form`),

@@ -25,6 +25,7 @@ from cms.core.cleaners import normalize_text
 from cms.core.dated import has_ended, today
 from cms.core.errors import BusinessRuleError
 from cms.core.refusals import perform_and_report, shows_refusal_on_form
+from cms.forms.views import ConcurrentEditsMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 
 if TYPE_CHECKING:
@@ -87,7 +88,7 @@ class ProfileView(ProfileViewMixin, TemplateView):
         }
 
 
-class ProfileFormView(ProfileViewMixin, FormView):
+class ProfileFormView(ProfileViewMixin, ConcurrentEditsMixin, FormView):
     """A form view whose perform() calls a service. A BusinessRuleError is shown as a form error."""
 
     template_name = "association/people/espace/form.html"
@@ -110,6 +111,7 @@ class ProfileFormView(ProfileViewMixin, FormView):
 class EditProfileView(ProfileFormView):
     title = "Modifier mon profil"
     form_class = ProfileForm
+    edits_record = True
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"instance": self.person}

@@ -1,6 +1,8 @@
 """The « Ma fiche publique » page, where people choose which details are public and preview them."""
 
 from django.contrib import messages
+from django.db.models import Model
+from django.forms import BaseForm
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.views.generic import FormView
@@ -11,14 +13,19 @@ from association.people.models import ConsentPurpose, PublicProfile
 from association.people.public_profile import get_profile_lines
 from association.people.services.consents import has_consented
 from association.people.services.public_profiles import VISIBILITY_FIELDS, set_public_profile
+from cms.forms.views import ConcurrentEditsMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 
 
-class PublicProfileView(PersonalAreaMixin, FormView):
+class PublicProfileView(PersonalAreaMixin, ConcurrentEditsMixin, FormView):
     title = "Ma fiche publique"
     needs_person = True
     template_name = "association/people/espace/public_profile.html"
     form_class = PublicProfileForm
+    edits_record = True
+
+    def get_edited_record(self, form: BaseForm) -> Model | None:
+        return self.person
 
     @property
     def profile(self) -> PublicProfile | None:

@@ -1,6 +1,8 @@
 """The pages behind a contact's personal link, where they confirm, correct or withdraw their services."""
 
 from django.contrib import messages
+from django.db.models import Model
+from django.forms import BaseForm
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -15,6 +17,7 @@ from care.entries.status import get_entry_status, open_changes
 from care.models import CareService, EntryConfirmation
 from cms.core.primary_keys import parse_pk
 from cms.core.refusals import shows_refusal_on_form
+from cms.forms.views import ConcurrentEditsMixin
 from cms.links.views import PersonalLinkMixin
 
 
@@ -82,9 +85,13 @@ class ContactServicesView(ContactLinkMixin, TemplateView):
         )
 
 
-class CorrectServiceView(ContactLinkMixin, FormView):
+class CorrectServiceView(ContactLinkMixin, ConcurrentEditsMixin, FormView):
     template_name = "care/care_services/contact_service_form.html"
     form_class = ServiceForm
+    edits_record = True
+
+    def get_edited_record(self, form: BaseForm) -> Model | None:
+        return self.service
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"entry": self.service, "user": None, "staff": False}

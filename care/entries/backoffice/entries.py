@@ -72,6 +72,7 @@ class CreateEntryView(EntryFormMixin, ActionView):
 class EditEntryView(EntryFormMixin, TransitionView):
     slug, label, icon, is_primary = "modifier", "Modifier", "edit", True
     guard = staticmethod(changes.check_can_edit)
+    edits_record = True
 
 
 class CheckChangesForm(ChangeReviewForm):

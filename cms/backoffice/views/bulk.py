@@ -151,6 +151,10 @@ class BulkTransitionView(ActionView):
         """Return the longest of the records' forms, so that a question that only some need is asked."""
         return max(self.possible_views, key=lambda view: len(view.get_form_class().base_fields)).get_form()
 
+    def get_merged_form(self) -> forms.Form:
+        """Merge nothing, because the initial values of one record say nothing of the others."""
+        return self.get_form()
+
     @property
     def result_key(self) -> str:
         return f"{RESULT_PARAM}:{self.request.user.pk}"

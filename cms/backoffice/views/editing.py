@@ -1,4 +1,4 @@
-"""Create, edit and delete views of `RecordViewSet`."""
+"""Create, edit and delete views of `RecordViewSet`, and the edit view of settings."""
 
 # Wagtail has no annotations, so mypy infers that its labels can only be lazy translations.
 # mypy: disable-error-code="assignment"
@@ -7,27 +7,21 @@ from __future__ import annotations
 
 from typing import Any, cast
 
-from django import forms
 from django.contrib.admin.utils import quote
 from django.db import transaction
 from django.db.models import Model, ProtectedError
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
-from django.utils.functional import cached_property
 from wagtail.admin import messages
 from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import Button
+from wagtail.contrib.settings import views as settings_views
 
-from cms.backoffice.changes import hash_editable_state
 from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.trash import snapshot
 from cms.backoffice.views.base import ViewSetMixin
-
-EDIT_CONFLICT_MESSAGE = (
-    "Quelqu’un a modifié cette fiche depuis que vous l’avez ouverte : vos modifications ne sont pas "
-    "enregistrées. Consultez la fiche à jour, puis enregistrez de nouveau."
-)
+from cms.forms.views import ConcurrentEditsMixin
 
 
 class RecordFormMixin(ViewSetMixin):
@@ -84,12 +78,13 @@ class RecordDeleteView(generic.DeleteView):
         return super().dispatch(request, *args, **kwargs)
 
 
-class RecordEditView(RecordFormMixin, generic.EditView):  # type: ignore[misc]
-    """Edit view that rejects the form if the record has changed since the form was displayed."""
+class RecordEditView(RecordFormMixin, ConcurrentEditsMixin, generic.EditView):  # type: ignore[misc]
+    """Edit view that keeps what somebody else saved since the form was displayed."""
 
     page_title = "Modifier"
     success_message = "Modifications enregistrées : « %(object)s »."
     delete_item_label = "Supprimer"
+    edits_record = True
 
     @transaction.atomic
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
@@ -97,27 +92,6 @@ class RecordEditView(RecordFormMixin, generic.EditView):  # type: ignore[misc]
         get_object_or_404(self.model._base_manager.select_for_update(of=("self",)), pk=self.object_pk)
         self.object = self.get_object()
         return super().post(request, *args, **kwargs)
-
-    @cached_property
-    def stored_hash(self) -> str:
-        """The hash of the record's editable values, as stored in the database."""
-        return hash_editable_state(self.object)
-
-    def get_form(self, form_class: type[forms.ModelForm] | None = None) -> forms.ModelForm:
-        form = super().get_form(form_class)
-        form.fields["stored_hash"] = forms.CharField(
-            widget=forms.HiddenInput, initial=self.stored_hash, required=False
-        )
-        return form
-
-    def is_valid(self, form: forms.ModelForm) -> bool:
-        submitted_hash = self.request.POST.get("stored_hash", self.stored_hash)
-        if submitted_hash != self.stored_hash:
-            form.add_error(None, EDIT_CONFLICT_MESSAGE)
-            data = self.request.POST.copy()
-            data["stored_hash"] = self.stored_hash
-            form.data = data
-        return super().is_valid(form)
 
     def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         items = super().get_breadcrumbs_items()
@@ -127,3 +101,9 @@ class RecordEditView(RecordFormMixin, generic.EditView):  # type: ignore[misc]
     @property
     def header_more_buttons(self) -> list[Button]:  # type: ignore[override]
         return [button for button in super().header_more_buttons if button.url != self.get_inspect_url()]
+
+
+class SettingEditView(ConcurrentEditsMixin, settings_views.EditView):  # type: ignore[misc]
+    """Wagtail's view of a setting, which keeps what somebody else saved since the form was displayed."""
+
+    edits_record = True

@@ -8,10 +8,17 @@ from django.http import QueryDict
 
 from cms.core.modules import get_disabled_modules
 from cms.core.primary_keys import parse_pk
-from newsletter.audiences.criteria import CRITERIA_BY_CODE, CRITERIA_BY_MODULE, get_criteria
+from newsletter.audiences.criteria import (
+    CRITERIA_BY_CODE,
+    CRITERIA_BY_MODULE,
+    get_criteria,
+    get_criteria_labels,
+)
 from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.rules import AND, EXCEPT, OR
 from newsletter.issues.models import Newsletter
+
+JOIN_LABELS = {OR: "ou bien", EXCEPT: "sauf"}
 
 OPERATOR_CHOICES = [(AND, "et"), (OR, "ou bien"), (EXCEPT, "sauf")]
 #: A segment with more conditions than this would be unreadable.
@@ -146,3 +153,41 @@ def _get_submitted_line(data: QueryDict, prefix: str) -> dict:
         else []
     )
     return {"join": data.get(f"{prefix}-join", AND), "criterion": criterion, "of": values}
+
+
+def get_condition_rows(lines: list[dict]) -> list[list[str]]:
+    """Return a row of labels for each condition of a segment: its join, its criterion and its values."""
+    value_labels = get_criteria_labels(lines)
+    criteria = get_criteria(value_labels)
+    return [
+        [
+            JOIN_LABELS.get(line["join"], "et") if rank or line["join"] == EXCEPT else "",
+            criteria[line["is"]].label,
+            ", ".join(value_labels[line["is"]].get(value, "(valeur supprimée)") for value in line["of"]),
+        ]
+        for rank, line in enumerate(lines)
+    ]
+
+
+def describe_conditions(lines: list[dict]) -> str:
+    """Return the conditions of a segment in French, one a line."""
+    ordered = [line | {"of": sorted(line["of"])} for line in lines]
+    rows = get_condition_rows(ordered)
+    return "\n".join(f"{join} {criterion} : {values}".strip() for join, criterion, values in rows)
+
+
+class ConditionsSummaryForm(forms.Form):
+    """The conditions of a segment as one value, for `merge_edits()`: they only make sense together."""
+
+    conditions = forms.CharField(label="Conditions", required=False)
+
+    def __init__(self, *, stored: list[dict], submitted: list[dict]) -> None:
+        self.submitted_text = describe_conditions(submitted)
+        data = QueryDict(mutable=True)
+        data["conditions"] = self.submitted_text
+        super().__init__(data, initial={"conditions": describe_conditions(stored)})
+
+    @property
+    def keeps_stored(self) -> bool:
+        """Whether the merge replaced the submitted conditions with the stored ones."""
+        return self.data.get("conditions", "") != self.submitted_text

@@ -9,9 +9,12 @@ from wagtail.admin import messages
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
 from cms.core.primary_keys import parse_pk
+from cms.forms.concurrent_edits import merge_edits, track_edits
+from cms.forms.views import EditLockMixin
 from newsletter.audiences.backoffice.segment_forms import (
     MAX_CONDITIONS,
     ConditionFormSet,
+    ConditionsSummaryForm,
     SegmentForm,
     get_initial_lines,
     get_submitted_lines,
@@ -39,7 +42,7 @@ def preview_segment(lines: list[dict], contacts: list[str], newsletter: Newslett
     }
 
 
-class SegmentFormView(PermissionCheckedMixin, WagtailAdminTemplateMixin, View):
+class SegmentFormView(PermissionCheckedMixin, EditLockMixin, WagtailAdminTemplateMixin, View):
     """Create and edit view of a segment.
 
     The buttons « Ajouter une condition » and « Actualiser » submit the form without saving it.
@@ -63,14 +66,26 @@ class SegmentFormView(PermissionCheckedMixin, WagtailAdminTemplateMixin, View):
 
     def get(self, request, pk=None):
         form = SegmentForm(instance=self.segment, initial={"contacts": self.segment.contacts})
+        form.subforms = [ConditionsSummaryForm(stored=self.segment.lines, submitted=[])]
         lines = ConditionFormSet(initial=get_initial_lines(self.segment), prefix=FORMSET_PREFIX)
         return self.render_form(form, lines, self.segment.lines, self.segment.contacts, None)
 
     def post(self, request, pk=None):
-        form = SegmentForm(request.POST, instance=self.segment)
+        form = SegmentForm(request.POST, instance=self.segment, initial={"contacts": self.segment.contacts})
         lines = ConditionFormSet(request.POST, prefix=FORMSET_PREFIX)
-        valid = form.is_valid() & lines.is_valid()
-        conditions, contacts = lines.get_cleaned_lines(), form.cleaned_data.get("contacts", [])
+        has_valid_lines = lines.is_valid()
+        conditions = lines.get_cleaned_lines()
+        if "save" in request.POST and has_valid_lines:
+            summary = ConditionsSummaryForm(stored=self.segment.lines, submitted=conditions)
+            form.subforms = [summary]
+            if edits := merge_edits(form, record=None):
+                for conflict in edits.conflicts:
+                    conflict.author = str(self.segment.changed_by or "")
+            if summary.keeps_stored:
+                conditions = self.segment.lines
+                lines = ConditionFormSet(initial=get_initial_lines(self.segment), prefix=FORMSET_PREFIX)
+        valid = form.is_valid() and has_valid_lines
+        contacts = form.cleaned_data.get("contacts", [])
         if "save" not in request.POST:
             edited_lines = self.get_edited_lines(request.POST)
             lines, conditions = (
@@ -100,6 +115,7 @@ class SegmentFormView(PermissionCheckedMixin, WagtailAdminTemplateMixin, View):
         return redirect(segment.get_backoffice_url())
 
     def render_form(self, form, lines, conditions, contacts, newsletter):
+        track_edits(form)
         context = self.get_context_data(
             form=form, lines=lines, preview=preview_segment(conditions, contacts, newsletter)
         )

@@ -7,26 +7,10 @@ from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSect
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.errors import get_refusal
 from cms.core.french import format_large_count
+from newsletter.audiences.backoffice.segment_forms import get_condition_rows
 from newsletter.audiences.backoffice.segment_views import RecipientCountView, SegmentFormView, preview_segment
-from newsletter.audiences.criteria import check_segments, get_criteria, get_criteria_labels
+from newsletter.audiences.criteria import check_segments
 from newsletter.audiences.models import Contact, Segment
-from newsletter.audiences.rules import EXCEPT, OR
-
-JOIN_LABELS = {OR: "ou bien", EXCEPT: "sauf"}
-
-
-def get_condition_rows(segment: Segment) -> list[list[str]]:
-    """Return a row of labels for each condition of a segment: its join, its criterion and its values."""
-    value_labels = get_criteria_labels(segment.lines)
-    criteria = get_criteria(value_labels)
-    return [
-        [
-            JOIN_LABELS.get(line["join"], "et") if rank or line["join"] == EXCEPT else "",
-            criteria[line["is"]].label,
-            ", ".join(value_labels[line["is"]].get(value, "(valeur supprimée)") for value in line["of"]),
-        ]
-        for rank, line in enumerate(segment.lines)
-    ]
 
 
 class SegmentInspectView(RecordInspectView):
@@ -43,7 +27,7 @@ class SegmentInspectView(RecordInspectView):
         kinds = [Contact.Kind(kind).label for kind in self.object.contacts]
         sections = [
             TableSection(
-                "Conditions", ["", "Critère", "Valeurs"], get_condition_rows(self.object), "Personne."
+                "Conditions", ["", "Critère", "Valeurs"], get_condition_rows(self.object.lines), "Personne."
             )
         ]
         if kinds:

@@ -33,6 +33,7 @@ class EditHighlightView(ActionView):
     form_class = HighlightForm
     template_name = "observatory/reports/backoffice/highlight.html"
     consequences = ["Cette ligne figurera dans le rapport d’activité, qui est public."]
+    edits_record = True
 
     def highlight(self) -> Highlight:
         """Return the highlight to edit, or a new unsaved one."""

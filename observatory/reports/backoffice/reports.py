@@ -2,7 +2,8 @@
 
 from django import forms
 from django.core.exceptions import BadRequest, PermissionDenied
-from django.db.models import OuterRef, Subquery
+from django.db.models import Model, OuterRef, Subquery
+from django.forms import BaseForm
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
@@ -31,7 +32,6 @@ from observatory.reports.services.reports import (
     attach_annex,
     check_has_annexes,
     detach_annex,
-    get_chapter_digest,
     save_chapter,
 )
 
@@ -54,7 +54,6 @@ class CreateReportView(ActionView):
 
 
 class ChapterForm(forms.Form):
-    displayed_version = forms.CharField(widget=forms.HiddenInput)
     owner = forms.ModelChoiceField(
         User.objects.filter(is_active=True, groups__isnull=False).distinct().order_by("last_name"),
         label="Confié à", required=False,
@@ -89,6 +88,10 @@ class EditChapterView(ActionView):
     label, button_label = "Écrire un chapitre", "Enregistrer et vérifier"
     form_class = ChapterForm
     template_name = "observatory/reports/backoffice/chapter.html"
+    edits_record = True
+
+    def get_edited_record(self, form: BaseForm) -> Model | None:
+        return self.chapter.report
 
     def dispatch(self, request, *args, **kwargs):
         self.keeps = self.user_has_permission("change")
@@ -123,7 +126,6 @@ class EditChapterView(ActionView):
             "text": figure_editor.show_figures(
                 self.previous_text if "reprendre" in self.request.GET else chapter.text, self.content.by_code
             ),
-            "displayed_version": get_chapter_digest(chapter),
             "illustrations": chapter.illustrations,
             "owner": chapter.owner,
             "due_on": chapter.due_on,
@@ -134,11 +136,6 @@ class EditChapterView(ActionView):
         if not self.keeps:
             del form.fields["owner"], form.fields["due_on"]
         return form
-
-    def form_invalid(self, form):
-        form.data = form.data.copy()
-        form.data["displayed_version"] = get_chapter_digest(self.chapter)
-        return super().form_invalid(form)
 
     def perform(self, data):
         data["text"] = figure_editor.restore_placeholders(data["text"])

@@ -62,7 +62,7 @@ def open_report(*, year: int, user: User | None = None) -> Report:
 
 
 def get_chapter_digest(chapter: Chapter) -> str:
-    """Return a short hash of a chapter's text and illustrations, used to detect concurrent edits."""
+    """Return a short hash of a chapter's text and illustrations, which tells whether they changed."""
     illustrations = [block["value"] for block in chapter.illustrations.get_prep_value()]
     return hashlib.sha256(json.dumps([chapter.text, illustrations], sort_keys=True).encode()).hexdigest()[:16]
 
@@ -73,7 +73,6 @@ def save_chapter(
     chapter: Chapter,
     text: str,
     illustrations: StreamValue | None = None,
-    displayed_version: str | None = None,
     user: User | None = None,
     **assignment: User | date | None,
 ) -> None:
@@ -82,12 +81,7 @@ def save_chapter(
     The owner is notified when someone else changes the assignment.
 
     Args:
-        displayed_version: The get_chapter_digest() of the text that the user started from. None skips the
-            check.
         **assignment: `owner` and `due_on`.
-
-    Raises:
-        BusinessRuleError: Someone else changed the text in the meantime.
     """
     chapter = Chapter.objects.select_for_update(of=("self",)).get(pk=chapter.pk)
     stored_text, stored_version = chapter.text, get_chapter_digest(chapter)
@@ -96,12 +90,6 @@ def save_chapter(
         chapter.illustrations if illustrations is None else illustrations,
     )
     if get_chapter_digest(chapter) != stored_version:
-        if displayed_version not in (None, stored_version):
-            raise BusinessRuleError(
-                f"{chapter.written_by or 'Quelqu’un'} a modifié ce texte entre-temps (voir l’aperçu "
-                "ci-dessous). Votre texte n’est pas enregistré : enregistrez à nouveau pour remplacer le "
-                "sien."
-            )
         audit.record(chapter.report, "observatory.write", changes={"text": [stored_text, text]}, user=user)
         chapter.written_at, chapter.written_by = timezone.now(), user
     is_reassigned = any(getattr(chapter, name) != value for name, value in assignment.items())

@@ -44,6 +44,7 @@ from tests.association.governance.sitting import HTMX, console_url
 from tests.association.governance.voting import by_hand, hands, sitting
 from tests.cms.backoffice.forms import shown
 from tests.cms.documents.reading import read
+from tests.cms.forms.pages import answer_conflicts, read_form
 from tests.images import png
 
 pytestmark = pytest.mark.django_db
@@ -217,15 +218,16 @@ def test_secretary_previews_minutes_as_draft_until_they_are_issued(secretary):
 def test_concurrent_edits_do_not_silently_overwrite_each_other(secretary):
     meeting = held()
     item = meeting.items.get(title="Rapport moral")
-    data = notes(secretary, meeting, **{"Rapport moral": "Mon texte"})
-    opening_and_closing.save_item_notes(item=item, notes="Le sien")
+    data = read_form(secretary.get(meeting_action_url(meeting, "notes"))) | {f"said_{item.pk}": "Mon texte"}
+    opening_and_closing.save_item_notes(
+        item=item, notes="Le sien", user=factories.UserFactory(first_name="Léa", last_name="Roux")
+    )
     page = secretary.post(meeting_action_url(meeting, "notes"), data)
-    assert "entre-temps" in shown(page)
+    assert "Version enregistrée par Léa Roux" in shown(page)
     assert "Le sien" in shown(page) and "Mon texte" in shown(page)
     item.refresh_from_db()
     assert item.notes == "Le sien"
-    seen = page.context["form"][f"seen_{item.pk}"].value()
-    secretary.post(meeting_action_url(meeting, "notes"), data | {f"seen_{item.pk}": seen})
+    secretary.post(meeting_action_url(meeting, "notes"), answer_conflicts(page, "submitted"))
     item.refresh_from_db()
     assert item.notes == "Mon texte"
 

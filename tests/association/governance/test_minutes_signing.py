@@ -139,7 +139,7 @@ def test_correction_is_a_new_version_and_the_signed_file_is_kept(
     with django_capture_on_commit_callbacks(execute=True):
         meeting = minutes.save_minutes_notes(
             meeting=meeting,
-            notes={item.pk: (minutes.hash_notes(""), "Un oubli.")},
+            notes={item.pk: "Un oubli."},
             chair=meeting.chair,
             secretary=meeting.secretary,
         )
@@ -188,7 +188,7 @@ def test_only_the_proposed_sentence_approves_minutes(meeting, text, against, is_
 
 def edit_notes(meeting):
     item = meeting.items.first()
-    notes = {item.pk: (minutes.hash_notes(item.notes), "Un oubli.")}
+    notes = {item.pk: "Un oubli."}
     return minutes.save_minutes_notes(
         meeting=meeting, notes=notes, chair=meeting.chair, secretary=meeting.secretary
     )

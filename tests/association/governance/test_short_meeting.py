@@ -20,6 +20,7 @@ from tests.association.governance.making import (
     seat,
 )
 from tests.association.governance.sitting import console_url, read
+from tests.cms.forms.pages import read_form
 
 pytestmark = pytest.mark.django_db
 
@@ -44,9 +45,7 @@ def load(secretary, meeting):
     url = console_url(meeting, "short")
 
     def load_page():
-        data = {}
-        for field in secretary.get(url).context["form"]:
-            data[field.name] = data[field.html_initial_name] = field.value() or ""
+        data = read_form(secretary.get(url), having="action")
         return lambda action, **typed: secretary.post(url, data | typed | {"action": action}, follow=True)
 
     return load_page

@@ -218,7 +218,9 @@ def test_draft_version_is_validated_and_can_be_discarded(assembly):
         **build_rule_changes(draft, board_can_convene=False, president_can_convene=False, callers_numerator=0)
     )
     with pytest.raises(statutes.RuleSetChangedError, match="a modifié cette version entre-temps"):
-        statutes.change_rules(**build_rule_changes(draft, notice_days=3), seen_as=fingerprint)
+        statutes.adopt_rules(
+            rule_set=draft, effective_on=date(2090, 1, 1), adopted_by="AGE", seen_as=fingerprint
+        )
     with pytest.raises(BusinessRuleError, match="Indiquez qui peut convoquer"):
         statutes.adopt_rules(rule_set=draft, effective_on=date(2090, 1, 1), adopted_by="AGE")
     statutes.discard_rules(rule_set=draft)

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from association.groups.backoffice.meeting_actions import StaffAttendanceForm
 from association.groups.forms import NotesForm
@@ -14,6 +15,7 @@ from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.groups.doing import convened, held, in_days, messages_to, moved_back
 from tests.cms.backoffice.forms import shown
+from tests.cms.forms.pages import answer_conflicts, read_form
 
 pytestmark = pytest.mark.django_db
 
@@ -23,8 +25,8 @@ def meeting_data(**changes):
     return {"title": "Soirée", "mode": "on_site", "place": "Salle des Essais"} | hours | changes
 
 
-def notes_data(meeting, *texts):
-    data = {"summary": "Mon texte", "notes_hash": decisions.get_notes_hash(meeting)}
+def notes_data(*texts):
+    data = {"summary": "Mon texte"}
     for number, text in enumerate(texts):
         data |= {f"text_{number}": text, f"method_{number}": "noted"}
     return data
@@ -43,9 +45,7 @@ def test_attendance_is_prefilled_from_answers_and_offers_members_who_were_not_in
 
 def test_decision_is_limited_in_lines_and_a_meeting_gains_none_beyond_the_maximum(monkeypatch):
     meeting = held("Durand")
-    assert (
-        "plus de 50 lignes" in NotesForm(notes_data(meeting, "a\n" * 60), meeting=meeting).errors["text_0"][0]
-    )
+    assert "plus de 50 lignes" in NotesForm(notes_data("a\n" * 60), meeting=meeting).errors["text_0"][0]
     decisions.record_decisions(meeting=meeting, decisions=[("Une", "noted")] * 3)
     monkeypatch.setattr(decisions, "MAX_DECISIONS", 2)
     decisions.record_decisions(meeting=meeting, decisions=[("Corrigée", "noted")] * 3)
@@ -62,22 +62,37 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, staff, room, i
         url = reverse(lead_name, args=["sein", *args]) if is_lead else reverse(staff_name, args=args)
         return client.post(url, {"group": room.group.pk} | data, follow=True)
 
+    def open_form(staff_name, tab, field):
+        lead_url = reverse("espace_group_lead", args=["sein"], query={"onglet": tab})
+        return read_form(client.get(lead_url if is_lead else reverse(staff_name, args=[meeting.pk])), field)
+
     refusal = post("groupmeeting:add", "lead_plan", **meeting_data(begins="14:00", ends="12:00"))
     assert "ne peut pas finir à 12" in shown(refusal)
     post("groupmeeting:add", "lead_plan", **meeting_data())
     meeting = GroupMeeting.objects.get()
     assert meeting.ends_at - meeting.starts_at == timedelta(hours=4, minutes=30)
 
+    opened = open_form("groupmeeting:modifier", "prochaine", "agenda")
+    for change in ({"on": in_days(12)}, {"agenda": "Budget"}):
+        post("groupmeeting:modifier", "lead_change", meeting.pk, **opened | change)
+    meeting.refresh_from_db()
+    assert (timezone.localdate(meeting.starts_at), meeting.agenda) == (
+        in_days(12),
+        "Budget",
+    )
+
     moved_back(meeting)
     post("groupmeeting:emarger", "lead_attendance", meeting.pk, person=paul, presence="remote")
     assert list(meeting.invitees.values_list("person", "presence")) == [(room.paul.pk, "remote")]
 
-    notes = notes_data(meeting, "Ma décision", "", "Une autre")
+    notes = open_form("groupmeeting:noter", "derniere", "summary") | notes_data(
+        "Ma décision", "", "Une autre"
+    )
     decisions.record_decisions(meeting=meeting, decisions=[("La leur", "majority")])
     conflict = post("groupmeeting:noter", "lead_record", meeting.pk, **notes)
-    for expected in ("entre-temps", "Mon texte", "Une autre", "La leur (à la majorité)"):
+    for expected in ("entre-temps", "Mon texte", "Une autre", "La leur"):
         assert expected in shown(conflict), expected
-    notes["notes_hash"] = conflict.context["form"]["notes_hash"].value()
+    notes = answer_conflicts(conflict, "submitted")
     post("groupmeeting:noter", "lead_record", meeting.pk, **notes)
     assert [decision.text for decision in meeting.decisions.all()] == ["Ma décision", "Une autre"]
 

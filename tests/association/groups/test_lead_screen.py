@@ -9,7 +9,6 @@ from django.utils import timezone
 from association.groups.espace.lead import TABS
 from association.groups.models import GroupMeeting, GroupRole, Invitee
 from association.groups.services import groups, meetings
-from association.groups.services.decisions import get_notes_hash
 from cms.mail.models import Message
 from tests import factories
 from tests.association.groups.doing import messages_to, moved_back, planned
@@ -32,10 +31,9 @@ def post_action(client, meeting, name, **data):
     return client.post(f"{SCREEN}reunions/{meeting.pk}/{name}/", data, follow=True)
 
 
-def recorded(meeting, *decisions, summary=""):
-    """Return the POST data of the decisions form, with the hash of the meeting's current notes."""
+def recorded(*decisions, summary=""):
+    """Return the POST data of the decisions form."""
     data = {"summary": summary}
-    data["notes_hash"] = get_notes_hash(GroupMeeting.objects.get(pk=meeting.pk))
     for rank, text in enumerate(decisions):
         data |= {f"text_{rank}": text, f"method_{rank}": "consensus"}
     return data
@@ -142,7 +140,7 @@ def test_lead_records_decisions_then_publishes_and_corrects_minutes(lead, room):
     meeting = moved_back(planned(room.group))
     rows = {f"i{row.pk}": "on_site" for row in meeting.invitees.all()}
     post_action(lead, meeting, "presence", **rows)
-    data = recorded(meeting, "Adopter le référentiel", "", "Revoir le circuit", summary="Tout fut dit.")
+    data = recorded("Adopter le référentiel", "", "Revoir le circuit", summary="Tout fut dit.")
     assert "sont enregistrés" in shown(post_action(lead, meeting, "decisions", **data))
     assert [decision.text for decision in meeting.decisions.all()] == [
         "Adopter le référentiel",
@@ -152,9 +150,7 @@ def test_lead_records_decisions_then_publishes_and_corrects_minutes(lead, room):
     assert "Le compte rendu est publié" in text
     assert f"/espace/groupes/comptes-rendus/{meeting.pk}/" in text
     assert lead.get(f"/espace/groupes/comptes-rendus/{meeting.pk}/").getvalue().startswith(b"%PDF-")
-    post_action(
-        lead, meeting, "decisions", **recorded(meeting, "Adopter le référentiel", summary="Tout fut dit.")
-    )
+    post_action(lead, meeting, "decisions", **recorded("Adopter le référentiel", summary="Tout fut dit."))
     assert "publiez une version corrigée" in shown(lead.get(SCREEN))
     assert "Champ requis" in shown(post_action(lead, meeting, "compte-rendu"))
     text = shown(post_action(lead, meeting, "compte-rendu", correction="Une décision de trop"))

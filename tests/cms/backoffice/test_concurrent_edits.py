@@ -9,10 +9,17 @@ from django.db import connections
 from django.test import Client
 from django.urls import reverse
 
-from association.organisations.models import Organisation
+from association.groups.backoffice.meeting_actions import EditMeetingView
+from association.people.models import PersonEmail, Profession
 from cms.backoffice.changes import LoggedEditAction
 from cms.backoffice.roles import Role
+from cms.forms import views as form_views
+from cms.site.pages.models import NetworkSettings
+from newsletter.audiences.models import Segment
+from tests import factories
+from tests.association.groups.doing import convened
 from tests.cms.backoffice.forms import edit_data
+from tests.cms.forms.pages import answer_conflicts, read_form
 from tests.factories import OrganisationFactory
 from tests.racing import without_locks
 from tests.training import making
@@ -29,23 +36,103 @@ def manager(staff):
 
 
 @pytest.mark.django_db
-def test_stale_form_reports_conflict(staff_client):
-    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    organisation = OrganisationFactory(city="Toulouse", phone="05 61 00 00 00")
+def test_both_changes_are_kept_and_a_conflict_names_its_author(client, staff):
+    client.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR, first_name="Léa", last_name="Roux"))
+    organisation = OrganisationFactory(city="Toulouse", street="1 rue Vieille")
     url = reverse("organisation:edit", args=[organisation.pk])
-    data = edit_data(client, url, city="Albi")
-    Organisation.objects.filter(pk=organisation.pk).update(phone="05 61 99 99 99")
-    page = client.post(url, data)
-    assert "Quelqu’un a modifié cette fiche" in page.text
+    opened = read_form(client.get(url))
+    client.post(url, opened | {"street": "2 rue Neuve"})
+    client.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR))
+    assert client.post(url, opened | {"city": "Albi"}).status_code == 302
+    conflict = client.post(url, opened | {"street": "3 rue Haute"})
+    assert "Version enregistrée par Léa Roux<" in conflict.text
     organisation.refresh_from_db()
-    assert (organisation.city, organisation.phone) == ("Toulouse", "05 61 99 99 99")
-    resubmitted_data = data | {
-        "stored_hash": page.context["form"]["stored_hash"].value(),
-        "phone": "05 61 99 99 99",
-    }
-    assert client.post(url, resubmitted_data).status_code == 302
+    assert (organisation.city, organisation.street) == ("Albi", "2 rue Neuve")
+    client.post(url, answer_conflicts(conflict, "submitted"))
     organisation.refresh_from_db()
-    assert (organisation.city, organisation.phone) == ("Albi", "05 61 99 99 99")
+    assert (organisation.city, organisation.street) == ("Albi", "3 rue Haute")
+
+
+@pytest.mark.django_db
+def test_inline_rows_that_somebody_else_changed_added_or_deleted(staff_client):
+    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    person = factories.person(email="a@x.invalid")
+    rows = PersonEmail.objects.filter(person=person)
+    addresses = rows.order_by("address").values_list("address", flat=True)
+    deleted = rows.create(person=person, address="b@x.invalid")
+    url = reverse("person:edit", args=[person.pk])
+    opened = read_form(client.get(url))
+    rows.filter(address="a@x.invalid").update(address="a2@x.invalid")
+    rows.create(person=person, address="c@x.invalid")
+    deleted.delete()
+    new_row = {"emails-TOTAL_FORMS": 3, "emails-2-address": "d@x.invalid", "emails-2-id": ""}
+    assert client.post(url, opened | new_row).status_code == 302
+    assert list(addresses.all()) == ["a2@x.invalid", "c@x.invalid", "d@x.invalid"]
+    page = client.post(url, opened | {"emails-1-address": "b2@x.invalid"})
+    assert "a été supprimée entre-temps" in page.text
+    client.post(url, read_form(page))
+    assert list(addresses.all()) == ["a2@x.invalid", "b2@x.invalid", "c@x.invalid", "d@x.invalid"]
+
+
+@pytest.mark.django_db
+def test_setting_keeps_both_changes(client):
+    client.force_login(factories.UserFactory(is_superuser=True))
+    network = NetworkSettings.load()
+    url = reverse("wagtailsettings:edit", args=["pages", "networksettings", network.pk])
+    opened = read_form(client.get(url))
+    for change in ({"name": "Onco Essai"}, {"email": "contact@essai.invalid"}):
+        assert client.post(url, opened | change).status_code == 302
+    network.refresh_from_db()
+    assert (network.name, network.email) == ("Onco Essai", "contact@essai.invalid")
+
+
+@pytest.mark.django_db
+def test_renaming_a_segment_keeps_its_new_conditions(staff_client):
+    client = staff_client(Role.NEWSLETTER_MANAGER)
+    segment = Segment.objects.create(name="Presse", contacts=["press"])
+    url = reverse("segment:edit", args=[segment.pk])
+    opened = read_form(client.get(url))
+    lines = [{"join": "and", "is": "profession", "of": [str(Profession.objects.first().pk)]}]
+    Segment.objects.update(lines=lines)
+    client.post(url, opened | {"name": "Journalistes", "save": "1"})
+    segment.refresh_from_db()
+    assert (segment.name, segment.lines, segment.contacts) == ("Journalistes", lines, ["press"])
+
+
+@pytest.mark.postgresql
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("is_locked", [True, False])
+def test_simultaneous_edits_are_merged(staff, monkeypatch, is_locked):
+    """Without the edit lock, the first form would save the place that it read before the second one."""
+    meeting = convened("Durand")
+    url = reverse("groupmeeting:modifier", args=[meeting.pk])
+    first = Client()
+    second = Client()
+    for client in (first, second):
+        client.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR))
+    opened = read_form(first.get(url))
+    perform = EditMeetingView.perform
+
+    def save_second():
+        second.post(url, opened | {"place": "Foix"})
+        connections.close_all()
+
+    thread = Thread(target=save_second)
+
+    def perform_late(view, data):
+        if thread.ident is None:
+            thread.start()
+            thread.join(timeout=1 if is_locked else 30)
+        return perform(view, data)
+
+    monkeypatch.setattr(EditMeetingView, "perform", perform_late)
+    if not is_locked:
+        monkeypatch.setattr(form_views, "acquire_edit_lock", lambda: None)
+    first.post(url, opened | {"agenda": "Budget"})
+    thread.join()
+    meeting.refresh_from_db()
+    assert meeting.agenda == "Budget"
+    assert (meeting.place == "Foix") is is_locked
 
 
 @pytest.mark.postgresql

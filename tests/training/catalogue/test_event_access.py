@@ -31,7 +31,8 @@ def make_view(viewset, name, request, instance=None):
     view_function = getattr(viewset, f"{name}_view")
     view = view_function.view_class(**view_function.view_initkwargs)
     view.request, view.args, view.kwargs, view.object = request, (), {}, instance
-    view.panel, view.locale, view.stored_hash = view.get_panel(), None, ""
+    view.panel = view.get_panel()
+    view.locale = None
     return view
 
 

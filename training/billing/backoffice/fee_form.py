@@ -1,6 +1,7 @@
 """The back-office form in which staff complete or correct a registration's price and payer."""
 
-from django.forms import model_to_dict
+from django.db.models import Model
+from django.forms import BaseForm, model_to_dict
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
@@ -25,6 +26,10 @@ class EditFeeView(ActionView):
     consequences = [
         "Les devis et conventions déjà établis ne sont pas modifiés. Établissez-en de nouveaux si nécessaire."
     ]
+    edits_record = True
+
+    def get_edited_record(self, form: BaseForm) -> Model | None:
+        return self.fee
 
     @cached_property
     def fee(self) -> Fee:

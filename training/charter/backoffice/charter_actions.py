@@ -61,6 +61,7 @@ class DeclareBudgetView(TransitionView):
         "Votre nom et la date du jour sont enregistrés pour chaque engagement coché.",
         "Toute correction du budget est relue, signée, puis publiée avec son motif.",
     ]
+    edits_record = True
 
     def get_form_kwargs(self):
         text = get_applicable_text(self.object)

@@ -61,6 +61,7 @@ class ChangeLineView(FundingLineActionView):
     label, icon = "Modifier ce financement", "edit"
     form_class = forms.FundingLineForm
     success_message = "le financement est modifié."
+    edits_record = True
 
     def get_form_kwargs(self):
         # The form gets its own copy of the row, because the service compares the input with the unmodified

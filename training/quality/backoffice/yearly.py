@@ -195,6 +195,7 @@ class TraineeStatusesView(ActionView):
         "Le bilan sera recalculé immédiatement.",
         "Le secteur d’un employeur se renseigne sur sa fiche et s’applique à tous ses salariés.",
     ]
+    edits_record = True
 
     @cached_property
     def rows(self):

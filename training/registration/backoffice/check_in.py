@@ -135,6 +135,7 @@ class ShareReplayView(CourseSessionActionView):
         "Les personnes inscrites, présentes ou non, trouvent le lien sur la page de leur inscription.",
         "Elles sont prévenues par e-mail, une seule fois. Le lien n’est pas publié sur le site.",
     ]
+    edits_record = True
 
     def get_initial(self):
         return {"replay_url": self.session.replay_url}

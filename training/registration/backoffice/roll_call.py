@@ -185,6 +185,10 @@ class RollCallView(CourseSessionActionView):
         wants_prefill = "read" in request.POST and self.remote
         return self.prefill() if wants_prefill else super().post(request, *args, **kwargs)
 
+    def get_merged_form(self) -> RollCallForm:
+        """Merge nothing: marks are only ever added, and the service compares them with the newer ones."""
+        return self.get_form()
+
     def prefill(self) -> HttpResponse:
         """Render the form prefilled from the uploaded connection report, for review. Nothing is saved."""
         roll = self.roll()

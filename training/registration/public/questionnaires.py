@@ -7,6 +7,7 @@ from django.views.generic import FormView
 
 from cms.core.cleaners import normalize_multiline
 from cms.core.errors import BusinessRuleError
+from cms.forms.views import ConcurrentEditsMixin
 from cms.links.views import PersonalLinkMixin
 
 RATING_CHOICES = [("1", "1 : pas du tout"), ("2", "2"), ("3", "3"), ("4", "4"), ("5", "5 : tout à fait")]
@@ -31,7 +32,7 @@ class QuestionnaireForm(forms.Form):
         return normalize_multiline(self.cleaned_data["comment"])
 
 
-class QuestionnaireView(PersonalLinkMixin, FormView):
+class QuestionnaireView(PersonalLinkMixin, ConcurrentEditsMixin, FormView):
     """A view that shows a questionnaire to the holder of a personal link, then thanks them.
 
     The target of the link, `self.invitation`, has the attributes `session` and `answered`. A subclass defines

@@ -63,6 +63,7 @@ class EditDraftView(RuleSetActionView):
     success_message = "les règles sont enregistrées."
 
     guard = staticmethod(services.check_is_unused)
+    edits_record = True
 
     @classmethod
     def is_next_step(cls, rule_set):
@@ -92,14 +93,7 @@ class EditDraftView(RuleSetActionView):
         return self.render_to_response(self.get_context_data(form=self.get_form()))
 
     def perform(self, data):
-        try:
-            return services.change_rules(rule_set=self.object, user=self.request.user, **self.form.values())
-        except services.RuleSetChangedError:
-            self.form.data = self.form.data.copy()
-            self.form.data["read_as"] = services.get_rule_set_fingerprint(
-                RuleSet.objects.get(pk=self.object.pk)
-            )
-            raise
+        return services.change_rules(rule_set=self.object, user=self.request.user, **self.form.values())
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs) | {"changes": None}

@@ -213,10 +213,9 @@ class DecisionRuleForm(RuleForm):
 
 
 class DraftRuleSetForm(RuleForm):
-    """The form for a whole version. `read_as` holds its hash when opened, to detect concurrent edits."""
+    """The form for a whole version."""
 
     shares = ("callers",)
-    read_as = forms.CharField(widget=forms.HiddenInput, required=False)
     shows_all = forms.BooleanField(
         label="Afficher toutes les règles et les articles des statuts", required=False
     )
@@ -246,6 +245,7 @@ class DraftRuleSetForm(RuleForm):
             DecisionRuleForm(kwargs.get("data"), regime=regime, instance=rules.get(regime))
             for regime in Regime.values
         ]
+        self.subforms = self.decisions
 
     @property
     def enabled_decision_forms(self) -> list[DecisionRuleForm]:
@@ -277,7 +277,6 @@ class DraftRuleSetForm(RuleForm):
             "decisions": {item.regime: item.values() for item in self.enabled_decision_forms},
             "college_weights": self.college_weights(),
             "types": self.weights_by_type(),
-            "seen_as": data["read_as"],
         }
 
     def groups(self) -> Iterator[RuleGroup]:

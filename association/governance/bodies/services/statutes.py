@@ -148,7 +148,6 @@ def change_rules(
     decisions: Mapping[str, dict],
     college_weights: Mapping[int, int],
     types: Mapping[OrganisationType, int],
-    seen_as: str | None = None,
     user: User | None = None,
 ) -> RuleSet:
     """Update a rule set that no meeting has used, adopted or not, and return it.
@@ -158,14 +157,12 @@ def change_rules(
         decisions: The DecisionRule field values, by regime. A regime that is left out loses its rule.
         college_weights: Votes per member, by college id.
         types: Votes per member, for the organisation types that override their college.
-        seen_as: The fingerprint of the version that the user was shown.
 
     Raises:
-        RuleSetChangedError: Somebody else has edited the draft since `seen_as`.
         BusinessRuleError: The version is used or deleted, nothing changes, or an adopted version would
             become incomplete.
     """
-    draft = _lock_rule_set(rule_set, seen_as)
+    draft = _lock_rule_set(rule_set)
     check_is_unused(draft)
     before, draft = load_statutes(draft), copy(draft)
     for name, value in values.items():

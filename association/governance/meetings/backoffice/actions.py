@@ -113,6 +113,7 @@ class EditMeetingView(MeetingActionView):
     form_class = forms.MeetingForm
     success_message = "la séance est modifiée."
     consequences = ["Aucun e-mail n’est envoyé : la séance n’est pas encore convoquée."]
+    edits_record = True
 
     def get_initial(self):
         return self.form_class.get_initial_for(self.object)

@@ -32,6 +32,7 @@ from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_time
 from cms.core.primary_keys import get_submitted_record
+from cms.forms.concurrent_edits import merge_edits, track_edits
 
 if TYPE_CHECKING:
     from django.core.files.uploadedfile import UploadedFile
@@ -158,6 +159,7 @@ class EditAgendaView(MeetingActionView):
     #: The submitted form that failed validation, by prefix.
     invalid_forms = {}
     rule_error = ""
+    edits_record = True
 
     def post(self, request, *args, **kwargs):
         handler = {
@@ -214,6 +216,7 @@ class EditAgendaView(MeetingActionView):
     def change(self) -> str | None:
         item = self.get_posted_item()
         form = AgendaItemForm(self.request.POST, instance=item, prefix=f"item-{item.pk}", parts=self.regimes)
+        merge_edits(form, record=self.object)
         if not form.is_valid():
             return self.redisplay(form)
         if form.has_changed():
@@ -348,6 +351,7 @@ class EditAgendaView(MeetingActionView):
             edit_form = self.invalid_forms.get(change) or AgendaItemForm(
                 instance=item, prefix=change, parts=self.regimes
             )
+            track_edits(edit_form)
             same_part = {"regime": item.regime}
             insert_form = self.invalid_forms.get(follow) or NewAgendaItemForm(
                 initial=same_part, prefix=follow, parts=self.regimes

@@ -209,6 +209,7 @@ class RescheduleMeetingView(NotifyParticipantsView):
     service = staticmethod(rescheduling.move_meeting)
     form_class = forms.RescheduleForm
     success_message = "la séance est modifiée."
+    edits_record = True
 
     def get_initial(self):
         return self.form_class.get_initial_for(self.object)

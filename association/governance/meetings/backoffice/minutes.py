@@ -1,6 +1,5 @@
 """The actions after a meeting: write notes, generate and approve the minutes, or call a second meeting."""
 
-from collections.abc import Iterable
 from datetime import date
 
 from django import forms
@@ -39,7 +38,7 @@ CONFIDENTIAL_HELP_TEXT = (
 
 
 class AgendaNotesForm(forms.Form):
-    """The notes of each agenda item, each with a hash of its initial text to detect concurrent edits."""
+    """The notes of each agenda item, and the names of the signers."""
 
     chair = forms.ChoiceField(
         label="Présidence de séance", required=False, help_text="Parmi les personnes présentes."
@@ -58,9 +57,6 @@ class AgendaNotesForm(forms.Form):
                 widget=forms.Textarea(attrs={"rows": 4}),
                 help_text=self.get_item_help_text(item),
             )
-            self.fields[f"seen_{item.pk}"] = forms.CharField(
-                initial=minutes.hash_notes(item.notes), required=False, widget=forms.HiddenInput
-            )
 
     @staticmethod
     def get_item_help_text(item: AgendaItem) -> str:
@@ -68,19 +64,9 @@ class AgendaNotesForm(forms.Form):
             return CONFIDENTIAL_HELP_TEXT
         return PATIENT_SLOT_HELP_TEXT if item.kind == ItemKind.PATIENTS else ""
 
-    def notes(self) -> dict[int, tuple[str, str]]:
-        """Return (hash of the initial text, new text) by item id, as write_notes() expects."""
-        data = self.cleaned_data
-        return {
-            item.pk: (data[f"seen_{item.pk}"], data[f"said_{item.pk}"].replace("\r\n", "\n"))
-            for item in self.items
-        }
-
-    def redisplay(self, items: Iterable[AgendaItem]) -> None:
-        """Refresh the hashes of the conflicting items, so that the user's text can be submitted again."""
-        self.data = self.data.copy()
-        for item in items:
-            self.data[f"seen_{item.pk}"] = minutes.hash_notes(item.notes)
+    def notes(self) -> dict[int, str]:
+        """Return the text of each item, by its ID."""
+        return {item.pk: self.cleaned_data[f"said_{item.pk}"].replace("\r\n", "\n") for item in self.items}
 
 
 class EditAgendaNotesView(MeetingActionView):
@@ -90,8 +76,7 @@ class EditAgendaNotesView(MeetingActionView):
     form_class = AgendaNotesForm
     template_name = "association/governance/meetings/backoffice/notes.html"
     success_message = "les notes sont enregistrées."
-    #: The items whose notes somebody else changed while the form was open.
-    written = ()
+    edits_record = True
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {
@@ -114,30 +99,24 @@ class EditAgendaNotesView(MeetingActionView):
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
         form = context["form"]
-        written = {item.pk: item.notes for item in self.written}
         return context | {
             "parts": [
                 (
                     heading,
-                    [(form[f"said_{item.pk}"], written.get(item.pk)) for item in items],
+                    [form[f"said_{item.pk}"] for item in items],
                 )
                 for heading, items in get_agenda_parts(self.object)
             ]
         }
 
     def perform(self, data):
-        try:
-            return minutes.save_minutes_notes(
-                meeting=self.object,
-                notes=self.form.notes(),
-                chair=data["chair"],
-                secretary=data["secretary"],
-                user=self.request.user,
-            )
-        except minutes.NotesConflictError as error:
-            self.written = error.items
-            self.form.redisplay(error.items)
-            raise
+        return minutes.save_minutes_notes(
+            meeting=self.object,
+            notes=self.form.notes(),
+            chair=data["chair"],
+            secretary=data["secretary"],
+            user=self.request.user,
+        )
 
 
 class GenerateMinutesView(MeetingActionView):

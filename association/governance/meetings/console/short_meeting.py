@@ -21,6 +21,7 @@ from association.governance.votes.services import resolutions
 from association.governance.votes.services.show_of_hands import record_show_of_hands
 from cms.core.errors import BusinessRuleError
 from cms.core.primary_keys import get_submitted_record, parse_pk
+from cms.forms.concurrent_edits import merge_edits, track_edits
 
 
 class ShortMeetingView(BaseConsolePageView):
@@ -37,42 +38,42 @@ class ShortMeetingView(BaseConsolePageView):
         live_meeting = LiveMeeting(self.meeting)
         return self.render_page(live_meeting, ShortMeetingForm(live_meeting=live_meeting))
 
-    def render_page(self, live_meeting: LiveMeeting, form: ShortMeetingForm, error="", conflicts=()):
+    def render_page(self, live_meeting: LiveMeeting, form: ShortMeetingForm, error=""):
+        track_edits(form)
         context = {
             "live_meeting": live_meeting,
             "meeting": live_meeting.meeting,
             "form": form,
             "tab": SHORT_MEETING_TAB,
         }
-        return self.render_to_response(self.get_context_data(error=error, conflicts=conflicts, **context))
+        return self.render_to_response(self.get_context_data(error=error, **context))
 
     def post(self, request, *args, **kwargs):
-        data, conflicts = request.POST.copy(), []
+        action, _, argument = request.POST.get("action", "").partition(":")
         try:
             with transaction.atomic():
                 self.meeting = lock_meeting(self.meeting)
-                self.form = ShortMeetingForm(data, live_meeting=LiveMeeting(self.meeting))
-                return redirect(self.save_and_perform(*data.get("action", "").partition(":")[::2]))
-        except minutes.NotesConflictError as error:
-            message, conflicts = str(error), error.items
-            for item in conflicts:
-                data[self.form[f"notes_{item.pk}"].html_initial_name] = item.notes
+                self.form = self.get_merged_form(LiveMeeting(self.meeting))
+                return redirect(self.save_and_perform(action, argument))
         except BusinessRuleError as error:
             message = str(error)
         del self.meeting  # It is loaded again, because its changes were rolled back.
         live_meeting = LiveMeeting(self.meeting)
-        return self.render_page(
-            live_meeting,
-            ShortMeetingForm(data, live_meeting=live_meeting),
-            error=message,
-            conflicts=conflicts,
-        )
+        return self.render_page(live_meeting, self.get_merged_form(live_meeting), error=message)
+
+    def get_merged_form(self, live_meeting: LiveMeeting) -> ShortMeetingForm:
+        form = ShortMeetingForm(self.request.POST, live_meeting=live_meeting)
+        edits = merge_edits(form, record=self.meeting)
+        self.updated_keys = edits.updated_keys if edits else set()
+        return form
 
     def save_and_perform(self, action: str, argument: str) -> str:
         """Save the form, perform the action of the button, and return the URL to redirect to."""
         form, user, path = self.form, self.request.user, self.request.path
         if not form.is_valid():
-            raise BusinessRuleError("Corrigez les champs signalés ci-dessous.")
+            raise BusinessRuleError(
+                " ".join(form.non_field_errors()) or "Corrigez les champs signalés ci-dessous."
+            )
         for row in form.attendance:
             self.save_attendance(row, is_forced=action == "everybody")
         self.save_officers(opens=action == "open")
@@ -162,11 +163,7 @@ class ShortMeetingView(BaseConsolePageView):
 
     def save_notes(self) -> None:
         form = self.form
-        notes = {
-            row.item.pk: (minutes.hash_notes(form.get_displayed_text(row.notes)), form.get_value(row.notes))
-            for row in form.items
-            if form.is_changed(row.notes)
-        }
+        notes = {row.item.pk: form.get_value(row.notes) for row in form.items if form.is_changed(row.notes)}
         if notes:
             chair, secretary = self.meeting.get_signers()
             minutes.save_minutes_notes(
@@ -195,9 +192,9 @@ class ShortMeetingView(BaseConsolePageView):
     def vote(self, row: TextRow, resolution: Resolution | None, *, is_unanimous: bool) -> str:
         if resolution is None:
             raise BusinessRuleError(f"« {row.item} » : saisissez le texte de la décision.")
-        if resolution.text.replace("\r\n", "\n") != self.form.get_value(row.text):
+        if row.text.name in self.updated_keys:
             raise BusinessRuleError(
-                f"« {row.item} » : le texte a été modifié entre-temps. Rechargez la page."
+                f"« {row.item} » : le texte a été modifié entre-temps. Relisez-le avant de le faire voter."
             )
         against, abstentions = self.form.get_value(row.against), self.form.get_value(row.abstentions)
         if is_unanimous == bool(against or abstentions):

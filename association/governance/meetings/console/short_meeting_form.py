@@ -58,8 +58,8 @@ class ItemRow:
 class ShortMeetingForm(forms.Form):
     """The fields that the state of the meeting allows.
 
-    Each field posts back the value that was displayed, so `changed_data` holds only what this user changed.
-    Saving therefore does not undo what others did meanwhile, such as checking in from their own link.
+    The view merges it with what others did meanwhile, such as checking in from their own link, so
+    `changed_data` holds only what this user changed.
     """
 
     def __init__(self, *args, live_meeting: LiveMeeting, **kwargs):
@@ -79,7 +79,7 @@ class ShortMeetingForm(forms.Form):
         self.items = [self._add_item(item) for item in live_meeting.items]
 
     def _add(self, name: str, field_class: type[forms.Field], **options) -> forms.BoundField:
-        self.fields[name] = field_class(required=False, show_hidden_initial=True, **options)
+        self.fields[name] = field_class(required=False, **options)
         return self[name]
 
     def _add_attendance(self, line: ParticipantLine) -> AttendanceRow:
@@ -89,6 +89,7 @@ class ShortMeetingForm(forms.Form):
             attendee = self._add(
                 f"attendee_{line.pk}",
                 forms.ChoiceField,
+                label=line.title,
                 choices=[(person.pk, f"{person}, {role}") for person, role in line.possible_attendees],
                 initial=presence.person_id if presence else line.expected_attendee.pk,
             )
@@ -131,7 +132,9 @@ class ShortMeetingForm(forms.Form):
         meeting, notes = self.meeting, None
         if not get_refusal(check_takes_notes, meeting):
             widget = forms.Textarea(attrs={"rows": 2})
-            notes = self._add(f"notes_{item.pk}", forms.CharField, initial=item.notes, widget=widget)
+            notes = self._add(
+                f"notes_{item.pk}", forms.CharField, label=item.title, initial=item.notes, widget=widget
+            )
         statuses = [ResolutionStatus(resolution) for resolution in item.resolutions.all()]
         if item.kind != ItemKind.DECISION or not is_action_allowed(meeting, MeetingAction.PREPARE_VOTE):
             return ItemRow(item, notes, statuses, [])
@@ -144,6 +147,7 @@ class ShortMeetingForm(forms.Form):
         text = self._add(
             f"text_{key}",
             forms.CharField,
+            label=f"Décision sur « {item.title} »",
             initial=resolution.text if resolution else get_proposed_text(item),
             max_length=4000,
             widget=forms.Textarea(attrs={"rows": 2}),
@@ -158,10 +162,6 @@ class ShortMeetingForm(forms.Form):
         """Return the cleaned value of a field, with the line endings that are stored."""
         value = self.cleaned_data[field.name]
         return value.replace("\r\n", "\n") if isinstance(value, str) else value
-
-    def get_displayed_text(self, field: forms.BoundField) -> str:
-        """Return the text that a field had when the page was displayed."""
-        return self.data.get(field.html_initial_name, "").replace("\r\n", "\n")
 
     def is_changed(self, *fields: forms.BoundField | None) -> bool:
         return any(field.name in self.changed_data for field in fields if field is not None)

@@ -30,7 +30,7 @@ from association.governance.meetings.services.minutes_distribution import (
 )
 from association.governance.meetings.services.officers import get_chair_names
 from association.governance.meetings.services.opening_and_closing import save_item_notes
-from association.governance.models import AgendaItem, Meeting
+from association.governance.models import Meeting
 from association.people.models import Person, User
 from association.records.names import normalize_for_search
 from cms.core.errors import BusinessRuleError, check_length
@@ -40,23 +40,8 @@ if TYPE_CHECKING:
     from django.core.files import File
 
 
-class NotesConflictError(BusinessRuleError):
-    """The error raised when somebody else has edited the notes of the same agenda items.
-
-    Attributes:
-        items: The conflicting items, with their current notes.
-    """
-
-    def __init__(self, items: list[AgendaItem]) -> None:
-        super().__init__(
-            "Quelqu’un a modifié les mêmes points entre-temps : son texte est affiché à côté du vôtre. "
-            "Fusionnez les deux textes, puis enregistrez."
-        )
-        self.items = items
-
-
 def hash_notes(text: str) -> str:
-    """Return a short hash of a text, which forms post back to detect concurrent edits."""
+    """Return a short hash of a text, which names the version that somebody approves."""
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
@@ -94,7 +79,7 @@ def check_takes_notes(meeting: Meeting) -> None:
 def save_minutes_notes(
     *,
     meeting: Meeting,
-    notes: Mapping[int, tuple[str, str]],
+    notes: Mapping[int, str],
     chair: str,
     secretary: str,
     user: User | None = None,
@@ -104,18 +89,15 @@ def save_minutes_notes(
     Minutes that were already drafted are generated again.
 
     Args:
-        notes: For each item ID, the `hash_notes()` of the text that was displayed, and the new text.
+        notes: The text of each item, by its ID.
 
     Raises:
-        NotesConflictError: Somebody else edited one of these notes. Nothing is saved.
         BusinessRuleError: `check_takes_notes()` refuses, or a signer was absent.
     """
     meeting = lock_meeting(meeting)
     check_takes_notes(meeting)
     items = {item.pk: item for item in meeting.items.all()}
-    changed = {items[pk]: text for pk, (_, text) in notes.items() if items[pk].notes != text.strip()}
-    if conflicts := [item for item in changed if hash_notes(item.notes) != notes[item.pk][0]]:
-        raise NotesConflictError(conflicts)
+    changed = {items[pk]: text for pk, text in notes.items() if items[pk].notes != text.strip()}
     for item, text in changed.items():
         save_item_notes(item=item, notes=text, user=user)
     signers = {"chair": check_length(chair, 150), "secretary": check_length(secretary, 150)}

@@ -49,6 +49,7 @@ class EditResolutionTextView(ResolutionActionView):
     guard = staticmethod(resolutions.check_unvoted)
     form_class = forms.ResolutionTextForm
     success_message = "le texte est modifié."
+    edits_record = True
 
     def get_consequences(self):
         return list(filter(None, [self.object.amendment_warning]))
@@ -81,6 +82,7 @@ class AssignFollowUpView(ResolutionActionView):
     consequences = [
         "La décision figure parmi les décisions à exécuter jusqu’à ce qu’elle soit marquée comme exécutée."
     ]
+    edits_record = True
 
     def get_initial(self):
         return {"owner": self.object.owner_id, "due_on": self.object.due_on}

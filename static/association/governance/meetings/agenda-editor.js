@@ -8,7 +8,7 @@ for (const form of document.querySelectorAll("[data-joins]")) {
   const input = form.querySelector("input[type=file]");
   const send = () => {
     form.setAttribute("aria-busy", "true");
-    form.submit();
+    form.requestSubmit();
   };
   form.querySelector("button").hidden = true;
   input.addEventListener("change", send);

@@ -1,0 +1,147 @@
+"""The merge of a submitted form with what somebody else saved while it was open."""
+
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any
+
+from django import forms
+from django.db.models import Model
+from django.utils import timezone
+from wagtail.log_actions import registry as log_registry
+
+from cms.forms.field_values import FieldValues
+from cms.forms.rules import Outcome, merge_value
+from cms.forms.snapshots import Snapshot, iter_fields, load_snapshot
+
+CONFLICT_MESSAGE = (
+    "Cette fiche a été modifiée entre-temps. Rien n’est encore enregistré : choisissez ci-dessous la version "
+    "à garder."
+)
+
+
+@dataclass
+class Conflict:
+    """A field that two people changed, and the question that the second one is asked.
+
+    An answer names the stored value that was shown, so it does not hold if that value changes again.
+    """
+
+    key: str
+    values: FieldValues
+    stored_digest: str
+    author: str = ""
+
+    @property
+    def input_name(self) -> str:
+        return f"conflict-{self.key}-{self.stored_digest}"
+
+    @property
+    def stored_text(self) -> str:
+        return self.values.describe(self.values.stored)
+
+    @property
+    def submitted_text(self) -> str:
+        return self.values.describe(self.values.submitted)
+
+    @property
+    def can_keep_both(self) -> bool:
+        is_long_text = isinstance(self.values.widget, forms.Textarea)
+        return is_long_text and bool(self.stored_text and self.submitted_text)
+
+    def resolve(self, answer: str | None) -> bool:
+        """Apply the answer to the form, and return whether it was one of those offered."""
+        if answer == "stored":
+            self.values.submit(self.values.stored)
+            return True
+        if answer == "both" and self.can_keep_both:
+            self.values.submit(f"{self.stored_text}\n\n{self.submitted_text}")
+            return True
+        return answer == "submitted"
+
+
+@dataclass
+class ConcurrentEdits:
+    """What templates/cms/forms/concurrent_edits.html shows.
+
+    Attributes:
+        updated_keys: The fields that took somebody else's value without a question.
+    """
+
+    snapshot: Snapshot
+    conflicts: list[Conflict] = field(default_factory=list)
+    updated_keys: set[str] = field(default_factory=set)
+
+
+def track_edits(form: Any) -> None:
+    """Give a form that is about to be shown its `concurrent_edits`, unless `merge_edits()` has."""
+    if hasattr(form, "concurrent_edits"):
+        return
+    snapshot = load_snapshot(form.data)
+    if snapshot is None:
+        digests = {key: values.get_digest(values.stored) for key, values in iter_fields(form)}
+        if not digests:
+            return
+        snapshot = Snapshot(timezone.now(), digests)
+    form.concurrent_edits = ConcurrentEdits(snapshot)
+
+
+def merge_edits(form: Any, *, record: Model | None, always_ask: bool = False) -> ConcurrentEdits | None:
+    """Bring into a bound form what others saved since it was opened. A conflict makes the form invalid.
+
+    Call it before validation, on a form whose initial values are those that are stored now.
+
+    Args:
+        record: The record whose history tells who made the other change.
+        always_ask: Ask even about a field that this person left alone. It suits an action whose initial
+            values are proposals, such as an amount or recipients, which must not change unseen.
+
+    Returns:
+        The result, which is also the form's `concurrent_edits`, or None if the form has no snapshot.
+    """
+    snapshot = load_snapshot(form.data)
+    if snapshot is None:
+        return None
+    edits = form.concurrent_edits = ConcurrentEdits(snapshot)
+    for key, values in iter_fields(form):
+        displayed = snapshot.get_digest(key)
+        stored = values.get_digest(values.stored)
+        if stored == displayed or _follows_the_clock(values, always_ask):
+            continue
+        outcome = merge_value(
+            displayed=displayed, stored=stored, submitted=values.get_digest(values.submitted)
+        )
+        if outcome == Outcome.STORED and not always_ask:
+            values.submit(values.stored)
+            edits.updated_keys.add(key)
+        elif outcome != Outcome.SUBMITTED:
+            conflict = Conflict(key, values, stored)
+            if not conflict.resolve(form.data.get(conflict.input_name)):
+                conflict.author = _get_author(record, values.bound_field.name, since=snapshot.taken_at)
+                edits.conflicts.append(conflict)
+                continue
+        snapshot.digests[key] = stored
+    if edits.conflicts:
+        form.add_error(None, CONFLICT_MESSAGE)
+    return edits
+
+
+def _follows_the_clock(values: FieldValues, is_proposal: bool) -> bool:
+    """Return whether the initial value is a default such as today's date, which changes by itself."""
+    bound_field = values.bound_field
+    if bound_field.name not in bound_field.form.initial:
+        return callable(values.field.initial)
+    return is_proposal and bound_field.initial == timezone.localdate()
+
+
+def _get_author(record: Model | None, field_name: str, *, since: datetime) -> str:
+    """Return who last changed a field, or else all who changed its record, or "" if the log does not say."""
+    if record is None or record.pk is None:
+        return ""
+    log = log_registry.get_logs_for_instance(record).filter(timestamp__gte=since)
+    entries = list(log.select_related("user").order_by("-timestamp"))
+    for entry in entries:
+        if field_name in entry.data.get("fields", ()):
+            return str(entry.user or "")
+    if not all(entry.user for entry in entries):
+        return ""
+    return " ou ".join(dict.fromkeys(str(entry.user) for entry in entries))

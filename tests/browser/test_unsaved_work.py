@@ -1,0 +1,78 @@
+"""What is typed in a form survives a wrong click, an expired sign-in and an expired CSRF token."""
+
+import pytest
+from django.conf import settings
+from django.contrib.sessions.models import Session
+from django.urls import reverse
+from playwright.sync_api import expect
+
+from cms.backoffice.roles import Role
+from tests.association.groups.doing import held
+from tests.browser.conftest import PASSWORD
+
+pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+
+
+def sign_in_from_dialog(page, link, user):
+    with page.context.expect_page() as opened:
+        page.get_by_role("link", name=link).click()
+    tab = opened.value
+    if link == "Changer de compte":
+        tab.get_by_role("button", name="Se déconnecter").click()
+    tab.get_by_label("E-mail").fill(user.email)
+    tab.get_by_label("Mot de passe", exact=True).fill(PASSWORD)
+    tab.get_by_role("button", name="Se connecter", exact=True).click()
+    expect(tab.get_by_role("heading", name="Votre formulaire vous attend")).to_be_visible()
+    tab.close()
+
+
+def test_minutes_survive_leaving_and_an_expired_sign_in_for_their_writer_only(signed_in, staff, sound):
+    meeting = held("Durand")
+    writer = staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    colleague = staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    page = signed_in(writer)
+    questions = []
+
+    def stay(dialog):
+        questions.append(dialog.type)
+        dialog.dismiss()
+
+    page.on("dialog", stay)
+    page.goto(reverse("groupmeeting:noter", args=[meeting.pk]))
+    summary = page.get_by_label("Résumé des débats")
+    summary.click()
+    page.reload()
+    assert questions == []
+    summary.fill("Une soirée de travail.")
+    with page.expect_event("dialog"):
+        page.get_by_role("link", name="Annuler").click(no_wait_after=True)
+
+    Session.objects.all().delete()
+    page.get_by_role("button", name="Enregistrer").click()
+    expect(page.get_by_role("dialog", name="Votre session a expiré")).to_be_visible()
+    sound(page)
+    sign_in_from_dialog(page, "Me reconnecter", colleague)
+    page.get_by_role("button", name="Continuer").click()
+    expect(page.get_by_role("dialog", name="Un autre compte est connecté")).to_be_visible()
+    sign_in_from_dialog(page, "Changer de compte", writer)
+    page.get_by_role("button", name="Continuer").click()
+    expect(page.get_by_text("les notes sont enregistrées")).to_be_visible()
+    meeting.refresh_from_db()
+    assert meeting.summary == "Une soirée de travail."
+    assert questions == ["beforeunload"]
+
+
+def test_profile_survives_an_expired_token_and_a_conflict(signed_in, anne, sound):
+    page = signed_in(anne)
+    page.goto(reverse("espace_profile_edit"))
+    page.get_by_label("Téléphone professionnel").fill("05 36 49 00 02")
+    anne.person.phone = "05 36 49 00 03"
+    anne.person.save()
+    page.context.clear_cookies(name=settings.CSRF_COOKIE_NAME)
+    page.get_by_role("button", name="Enregistrer").click()
+    page.get_by_role("radio", name="05 36 49 00 02").check()
+    sound(page, fits=True)
+    page.get_by_role("button", name="Enregistrer").click()
+    expect(page.get_by_text("Vos modifications sont enregistrées")).to_be_visible()
+    anne.person.refresh_from_db()
+    assert anne.person.phone == "05 36 49 00 02"
