@@ -7,7 +7,7 @@ from knowledge.guidelines.services.word_import import import_word_file
 from knowledge.models import GuidelinePage
 from tests import public_site
 from tests.knowledge import making
-from tests.knowledge.test_word_import import cell, paragraph, picture, run, table, upload, values
+from tests.knowledge.test_word_import import RAISED, cell, paragraph, picture, run, table, upload, values
 
 TABLE = table(cell("A") + cell("1"))
 CHART = paragraph("<w:r><w:drawing><wp:inline><c:chart/></wp:inline></w:drawing></w:r>")
@@ -39,7 +39,36 @@ def test_text_box_on_a_picture_does_not_part_it_from_its_caption():
     )
     _, _, figure, text = values(picture(), paragraph("Texte"), paragraph(box + run("Figure 1a: Âge") + image))
     assert figure["caption"] == "Figure 1a: Âge"
-    assert text.endswith("dont le texte suit]</p><p>Fictif</p>")
+    assert text.endswith("« Fictif »]</p>")
+
+
+def text_box(*paragraphs):
+    content = "".join(map(paragraph, paragraphs))
+    return f"<w:r><w:pict><v:rect><w:txbxContent>{content}</w:txbxContent></v:rect></w:pict></w:r>"
+
+
+def test_each_flowchart_is_one_mark_that_holds_its_text():
+    dose = run("6") + run("0", "<w:vanish/>") + run(" m", '<w:rFonts w:ascii="Symbol"/>') + run("g")
+    assert values(
+        paragraph(text_box("Bras A [2]") + run("Schéma"), "Heading1"),
+        paragraph("<w:r><w:pict><v:line/></w:pict></w:r>"),
+        paragraph(""),
+        paragraph(text_box("J1", dose) + text_box(run("&lt;b 10") + run("9", RAISED))),
+        paragraph("Ensuite"),
+        paragraph(text_box("Suivi")),
+    ) == [
+        "<h2>Schéma</h2><p>[à compléter : dessin non converti. Ses textes, dans le désordre : "
+        "« Bras A (2) », « J1 ; 6 µg », « &lt;b 10⁹ »]</p>"
+        "<p>Ensuite</p><p>[à compléter : dessin non converti. Son texte : « Suivi »]</p>"
+    ]
+
+
+def test_long_text_box_stays_in_the_text_only_if_it_is_alone():
+    advice = "Peser le patient. " * 12 + "Fin."
+    box = text_box(advice)
+    [text] = values(paragraph(box), paragraph("Ensuite"), paragraph(box * 2))
+    assert f"vérifiez sa place]</p><p>{advice}</p><p>Ensuite</p>" in text
+    assert text.endswith(f"« {advice} », « {advice} »]</p>")
 
 
 def test_embedded_workbook_is_named():

@@ -245,7 +245,7 @@ def test_picture_needs_a_caption_or_a_description_and_a_known_format():
             "<v:oval>{0}</v:oval></w:pict></mc:Fallback></mc:AlternateContent></w:r>".format(
                 f"<w:txbxContent>{paragraph('Stade II')}</w:txbxContent>"
             ),
-            "<p>[à compléter : dessin ou zone de texte non converti, dont le texte suit]</p><p>Stade II</p>",
+            "<p>[à compléter : dessin non converti. Son texte : « Stade II »]</p>",
         ),
     ],
 )

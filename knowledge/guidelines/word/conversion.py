@@ -14,7 +14,9 @@ from mammoth.documents import Image
 from cms.core.rich_text import html_to_text
 from cms.site.pages.images.image_uploads import PILLOW_ERRORS, reencode_image
 from cms.site.pages.tables import clean_table
-from knowledge.guidelines.word.preparation import Preparation, make_mark
+from knowledge.guidelines.word.drawings import quote_drawings
+from knowledge.guidelines.word.marks import make_mark
+from knowledge.guidelines.word.preparation import Preparation
 
 STYLE_MAP = "\n".join(
     [
@@ -66,10 +68,6 @@ REPLACEMENTS = {
     # Word proposes a description, and some programs give the name of the file.
     r'<img alt="[^"]*(automatiquement|automatically|l.IA|AI-generated|\\|://|\.png|\.jpe?g)[^"]*"': "<img",
     r"(\[à compléter[^\]]*\])(?:(?:\s|</p><p>)*\1)+": r"\1",  # A drawing has many shapes.
-    # The text of a box follows the picture that it is drawn on. So does its mark, which would hide a caption.
-    r"<p>(?=(?:(?!</p>).)*<img)((?:(?!</p>).)*?)(\[à compléter.:.dessin ou zone[^\]]*\])(.*?)</p>": (
-        r"<p>\1\3</p><p>\2</p>"
-    ),
     r"(<(?:p|li|h\d)>)(?:\s|<br />)+": r"\1",
     r"(?:\s|<br />){1,20}(</(?:p|li|h\d)>)": r"\1",
 }
@@ -110,7 +108,7 @@ def convert(content: bytes) -> tuple[list[dict], list[bytes], list[str]]:
     ).value
     for pattern, replacement in REPLACEMENTS.items():
         html = re.sub(pattern, replacement, html)
-    root = lxml.html.fragment_fromstring(html, create_parent="div")
+    root = lxml.html.fragment_fromstring(quote_drawings(html), create_parent="div")
     for link in root.findall(".//a"):  # REPLACEMENTS misses a link that is inside another.
         if not re.match(KEPT_LINK, link.get("href", "")):
             link.drop_tag()

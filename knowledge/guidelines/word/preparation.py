@@ -6,19 +6,21 @@ numbers, charts and simple fields. What cannot be converted gets a draft mark in
 
 import re
 from collections import defaultdict
-from html import escape
 from io import BytesIO
 from zipfile import ZipFile
 
 from docx.oxml import OxmlElement, parse_xml
-from docx.oxml.ns import nsdecls, qn
+from docx.oxml.ns import qn
 from docx.text.font import Font
 from lxml import etree
 from lxml.etree import _Element as Element
 
 from cms.core.symbol_fonts import PRIVATE_USE_OFFSET, SYMBOL_FONT_TO_UNICODE, WINGDINGS_TO_UNICODE
 from cms.site.pages.tables import MAX_COLUMNS, MAX_ROWS
+from knowledge.guidelines.word.colours import TextColours, mark_coloured_cells
+from knowledge.guidelines.word.drawings import gather_drawings
 from knowledge.guidelines.word.formats import Formats, Properties, find, is_on, read_properties
+from knowledge.guidelines.word.marks import make_mark, make_run
 
 PART_PATTERN = re.compile(r"word/(document|styles|numbering|footnotes|endnotes)\d*\.xml")
 #: What is removed first, and the remark that quotes it, if any.
@@ -39,15 +41,10 @@ REMOVALS = {
 }
 #: What gets a draft mark, and the problem that the mark names.
 MARKS = {
-    "//w:pict[.//w:txbxContent//w:t]": "dessin ou zone de texte non converti, dont le texte suit",
-    "//w:pict[not(.//w:txbxContent//w:t)][.//v:group or not(.//v:imagedata or .//@*[local-name() = 'hr'])]": (
-        "dessin non converti"
-    ),
     "//w:object[*[starts-with(@ProgID, 'Excel.')]]": (
         "classeur Excel incorporé, à coller dans un tableau ou à joindre comme document"
     ),
     "//w:drawing[.//c:chart]": "graphique non converti",
-    "//w:drawing[not(.//c:chart or */a:graphic/*/pic:pic/*/a:blip/@r:embed)]": "dessin non converti",
     "//w:r[.//a:srcRect[@* > 1000] or .//v:imagedata[@*[starts-with(name(), 'crop')]]]/*[last()]": (
         "cette image était rognée dans Word, elle est reprise en entier"
     ),
@@ -91,10 +88,6 @@ SIGN_FONTS = dict.fromkeys(("symbol", "symbolmt"), SYMBOL_FONT_TO_UNICODE) | {
 }
 
 
-def make_mark(problem: str) -> str:
-    return f"[à compléter : {problem}]"
-
-
 def translate_signs(text: str, font: str) -> str:
     """Translate the characters of Symbol and Wingdings, written as letters or as private-use characters."""
     font = font.lower().replace(" ", "")
@@ -103,10 +96,6 @@ def translate_signs(text: str, font: str) -> str:
         lambda sign: SIGN_FONTS.get(font, {}).get(ord(sign[0]) % PRIVATE_USE_OFFSET, make_mark("symbole")),
         text,
     )
-
-
-def make_run(text: str) -> Element:
-    return parse_xml(f'<w:r {nsdecls("w")}><w:t xml:space="preserve">{escape(text)}</w:t></w:r>')
 
 
 class Preparation:
@@ -125,10 +114,13 @@ class Preparation:
         self.formats = Formats(root)
         self.remarks: dict[str, list[str]] = defaultdict(list)
         self.is_in_references = False
+        self.colours = TextColours()
         self.rewrite_structure(root)
         # A document in another dialect, such as Strict Open XML, has no such body.
         for paragraph in find(find(root, "w:document/w:body")[0], "//w:p"):
             self.rewrite_paragraph(paragraph)
+        mark_coloured_cells(root)
+        self.colours.add_marks()
         # mammoth would spend most of its time on the layout, which it does not use.
         etree.strip_elements(
             root,
@@ -156,11 +148,10 @@ class Preparation:
                 element.getparent().remove(element)
         # mammoth drops the first three with their text, and a bookmark stops it from merging cells.
         etree.strip_tags(root, "{*}fldSimple", "{*}dir", "{*}bdo", "{*}bookmarkStart", "{*}bookmarkEnd")
+        gather_drawings(root)
         for path, problem in MARKS.items():
             for element in find(root, path):
                 element.addnext(make_run(f" {make_mark(problem)} "))
-        for box in reversed(find(root, "//w:txbxContent")):
-            find(box, "ancestor::w:p")[-1].addnext(box)
         for element in find(root, FRAME_XPATH):
             element.tag = qn("w:customXml")
         for run in find(root, CITATION_XPATH):
@@ -174,8 +165,7 @@ class Preparation:
     def rewrite_paragraph(self, paragraph: Element) -> None:
         own = read_properties(paragraph)
         properties = self.formats.get_style(own.get("pStyle")) | own
-        for run in list(paragraph.iter(qn("w:r"))):
-            self.rewrite_run(run, properties)
+        runs = {run: self.rewrite_run(run, properties) for run in list(paragraph.iter(qn("w:r")))}
         text, depth = "".join(find(paragraph, ".//w:t/text()")).strip(), int(properties.get("ilvl", 0))
         marker, level = (
             self.formats.count_item(properties["numId"], depth) if "numId" in properties else ("", {})
@@ -200,8 +190,10 @@ class Preparation:
             self.is_in_references or "bibliograph" in properties.get("name", "").lower()
         ):
             paragraph.style = "reference"
+        self.colours.read(paragraph, runs)
 
-    def rewrite_run(self, run: Element, inherited: Properties) -> None:
+    def rewrite_run(self, run: Element, inherited: Properties) -> Properties:
+        """Rewrite a run, and return its properties with those that it inherits."""
         own = read_properties(run)
         properties = inherited | self.formats.get_style(own.get("rStyle")) | own
         for child in run.iterchildren(qn("w:t")):
@@ -228,3 +220,4 @@ class Preparation:
         )
         if script in ("superscript", "subscript") and text:
             setattr(Font(run), script, True)
+        return properties
