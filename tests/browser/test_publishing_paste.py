@@ -89,6 +89,11 @@ TABLE = f"""<table><tr><td><p>Jour</p></td><td><p>Seuil</p></td></tr>
 <tr><td><p>J1</p><p>5 mg</p></td><td><p>10<sup>9</sup>/L<br><s>1</s>2 {in_font("Symbol", "m")}g</p></td></tr>
 <tr><td colspan=2>2400 mg</td></tr><tr style='display:none'><td>J2</td><td>9</td></tr></table>"""
 TABLE_CELLS = "Jour\tSeuil\nJ1 ; 5 mg\t10⁹/L ; 2 µg\n2400 mg\t(cellule fusionnée)"
+CALENDAR = """<table><tr style='background:#D9D9D9'><td></td><td>M3</td><td>M6</td></tr>
+<tr><td>Scanner</td><td>&nbsp;</td><td style='background:#E2EFD9'>&nbsp;</td></tr>
+<tr style='background:#F2F2F2'><td>ACE</td><td>X</td><td></td></tr></table>"""
+TEXT_BOX = """<![if !mso]><table><tr><td><![endif]><div v:shape="Zone_x0020_2" class=shape>
+<p class=MsoNormal>6 mg/jour</p></div><![if !mso]></td></tr></table><![endif]>"""
 #: Excel styles a cell like its first word, and styles the other words through CSS classes.
 EXCEL = """<html><head><style>.xl65 {text-decoration:line-through;} .font5 {text-decoration:none;}
 .font6 {text-decoration:none; font-family:Symbol, serif;}</style></head><body><table><tr><td class=xl65>
@@ -176,11 +181,12 @@ def test_word_paste_keeps_doses_and_reports_changes(news_editor):
     paragraphs = "\n".join(f"<p class=MsoNormal>{copied}<o:p></o:p></p>" for copied, _, _ in PARAGRAPHS)
     items = list_item(1, "3.", "Un") + list_item(2, "o", "Deux") + list_item(3, "§", "Trois")
     news_editor.locator(".public-DraftEditor-content").evaluate(
-        PASTE, WORD % f"{paragraphs}{TABLE}{items}{list_item(4, '·', 'Quatre')}"
+        PASTE, WORD % f"{paragraphs}{TEXT_BOX}{TABLE}{items}{list_item(4, '·', 'Quatre')}"
     )
     notice = news_editor.locator(".bo-paste-notice")
     for message in [*(message for _, _, message in PARAGRAPHS), "Vérifiez les renvois à : « 3. »"]:
         expect(notice).to_contain_text(message)
+    expect(notice).to_contain_text("zones de texte n’ont pas été collés : « 6 mg/jour »")
     expect(notice).not_to_contain_text("cellules fusionnées")
     expect(news_editor.locator(".bo-grid")).to_be_visible()
     notice.get_by_role("button", name="Fermer").click()
@@ -232,6 +238,7 @@ def test_plain_fields_keep_pasted_doses_and_dropped_superscript_is_refused(news_
         (title, "", "5 \uf06dg", "5 µg"),
         (title, "<b>Rien de spécial</b>", "collage ordinaire", "collage ordinaire"),
         (summary, WORD % TABLE, "x", TABLE_CELLS),
+        (summary, WORD % CALENDAR, "x", "\tM3\tM6\nScanner\t\t[à compléter : cellule en couleur]\nACE\tX\t"),
     ]:
         field.fill("")
         paste(news_editor, html, text)

@@ -8,8 +8,10 @@ import json
 import re
 
 from django.core.exceptions import BadRequest
+from django.forms import Media
 from django.utils.html import escape
 from wagtail.admin.rich_text import DraftailRichTextArea
+from wagtail.admin.staticfiles import versioned_static
 from wagtail.rich_text import features as feature_registry
 
 from cms.core.symbol_fonts import PRIVATE_USE_SIGN_PATTERN, translate_private_use
@@ -27,6 +29,13 @@ class RichTextEditor(DraftailRichTextArea):
         """Add superscript and subscript to the features of every field: without them, 10⁹ reads 109."""
         features = feature_registry.get_default_features() if features is None else features
         super().__init__(*args, features=[*features, "superscript", "subscript"], **kwargs)
+        self.options["placeholder"] = "Écrivez ici"  # Wagtail's suggests typing a slash.
+
+    @property
+    def media(self) -> Media:
+        """Add the script that turns off Draftail's slash commands and Markdown shortcuts, after Draftail."""
+        scripts = [versioned_static("wagtailadmin/js/draftail.js"), "cms/site/pages/typed-text.js"]
+        return super().media + Media(js=scripts)
 
     def value_from_datadict(self, data, files, name):
         """Return the submitted text as HTML. Raise BadRequest for data that the editor would never send."""

@@ -14,6 +14,7 @@ window.clipboardReader = (() => {
   // A page that holds one of these marks cannot be published (cms/site/pages/editing/placeholders.py).
   const UNKNOWN_SIGN = "[à vérifier\u00a0: symbole]";
   const MISSING_EQUATION = "[à compléter\u00a0: formule]";
+  const COLORED_CELL = "[à compléter\u00a0: cellule en couleur]";
   // A space would make one number of "1" and "500 mg"; a slash or a dash would make a ratio or a range.
   const LINE_SEPARATOR = "\u00a0; ";
   const MERGED_CELL = "(cellule fusionnée)";
@@ -89,6 +90,8 @@ window.clipboardReader = (() => {
   // Returns the kind of change under which the text of an element is left out, if it is.
   const getRemoval = (element, style) => {
     if (element.matches("del, .msoDel, .TrackChangeTextDeletion")) return "deleted";
+    // Word writes the text boxes of a drawing in the order in which they were drawn, not read.
+    if (element.localName === "v:textbox" || (element.matches("div") && element.hasAttribute("v:shape"))) return "image";
     const role = style["mso-element"] || style["mso-special-character"] || "";
     if (role.startsWith("comment") || element.matches(".msocomanchor, .msocomoff")) return "comment";
     const isHidden = style.display === "none" || style.visibility === "hidden" || style["mso-hide"] === "all";
@@ -360,6 +363,23 @@ window.clipboardReader = (() => {
       .join("<br>");
   };
 
+  // Reports the fills that are neither those of the first row and column, nor stripes. A cell that only held a
+  // colour gets a mark: without one, its row or its column could be left out.
+  const noteCellColors = (rows, changes) => {
+    const body = rows.slice(1).filter((row) => new Set(row).size > 1);
+    const isStriped = body.every((row, top) => row.at(-1).fill === body[top % 2].at(-1).fill);
+    for (const row of body) {
+      const cells = row.filter((cell) => cell !== row[0] && !rows[0].includes(cell));
+      const compared = cells.some((cell) => cell.text) ? cells : row;
+      const isUniform = new Set(compared.map((cell) => cell.fill)).size === 1;
+      if (isUniform && isStriped) continue;
+      for (const cell of cells.filter(({ fill, text }) => fill && text !== COLORED_CELL)) {
+        note(changes, "cellColor", cell.text);
+        if (!cell.text && !isUniform) Object.assign(cell, { text: COLORED_CELL, innerHTML: COLORED_CELL });
+      }
+    }
+  };
+
   // Leaves out empty rows and columns. In plain text a merged cell is not repeated: it may be a total dose.
   const readTable = (table, tableFormat, source) => {
     const rows = [...table.rows].map(() => []);
@@ -367,8 +387,10 @@ window.clipboardReader = (() => {
     [...table.rows].forEach((row, top) => {
       let left = 0;
       for (const cell of row.cells) {
-        const blocks = readBlocks(cell, [row.parentElement, row, cell].reduce(inherit, tableFormat), source);
-        const content = { text: toLine(blocks), innerHTML: toHtml(blocks) };
+        const format = [row.parentElement, row, cell].reduce(inherit, tableFormat);
+        const blocks = readBlocks(cell, format, source);
+        const fill = format.removal || isWhite(format.background) ? undefined : format.background;
+        const content = { text: toLine(blocks), innerHTML: toHtml(blocks), fill };
         if (blocks.flatMap(toLines).length > 1) note(source.changes, "cellLines", content.text);
         while (rows[top][left]) left += 1;
         for (const covered of rows.slice(top, top + (cell.rowSpan || rows.length))) {
@@ -377,6 +399,7 @@ window.clipboardReader = (() => {
         if (content.text && (cell.colSpan > 1 || cell.rowSpan !== 1)) note(source.changes, "mergedCell", content.text);
       }
     });
+    noteCellColors(rows, source.changes);
     const columns = [...Array(Math.max(...rows.map((row) => row.length))).keys()];
     const filled = columns.filter((column) => rows.some((row) => row[column]?.text));
     const matrix = rows

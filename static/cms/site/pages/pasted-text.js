@@ -12,6 +12,7 @@ window.pastedText = (() => {
     ambiguousUnderline: "Le soulignement a été retiré. Vérifiez s’il faut lire ≤, ≥ ou ± dans",
     guessedSign: "La police de ces symboles est inconnue. Comparez-les avec le document d’origine",
     mergedCell: "Des cellules fusionnées ont été séparées. Remplacez la mention «\u00a0cellule fusionnée\u00a0» à côté de",
+    cellColor: "La couleur des cellules a été retirée. Si elle a un sens, écrivez-le dans le tableau",
     struck: "Le texte barré n’a pas été collé",
     deleted: "Le texte supprimé dans le suivi des modifications n’a pas été collé",
     hidden: "Le texte masqué n’a pas été collé",
@@ -38,8 +39,6 @@ window.pastedText = (() => {
   const EDITOR_COPY = "data-draftjs-conductor-fragment";
   const HEADING_TYPES = ["header-two", "header-three", "header-four", "header-five"];
   const PLAIN_FIELDS = "textarea, input[type=text], input:not([type])";
-  // The editor would turn a paragraph that starts like this into a list item, and number it from 1.
-  const LIST_LIKE_START = /^(\d+\.|[a-z]+\.|o|§) /;
 
   // The notice
 
@@ -179,7 +178,6 @@ window.pastedText = (() => {
         block.text += run.text;
         offset += length;
       });
-      if (type === "unstyled") block.text = block.text.replace(LIST_LIKE_START, "$1\u00a0");
       return block;
     });
     return { blocks, entityMap };
