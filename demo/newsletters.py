@@ -17,7 +17,7 @@ from demo.newsletter_texts import CONTACTS, NETWORK, NEXT, TRAININGS
 from demo.writing import apply_typography
 from knowledge.models import GuidelinePage
 from newsletter.audiences.models import Contact, Segment, SubscriptionPreference
-from newsletter.audiences.services.recipients import get_recipients
+from newsletter.audiences.services.recipients import get_mailing_lists, get_recipients
 from newsletter.issues.email import render_issue_email
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.issues.services import save_as_template
@@ -139,9 +139,11 @@ def _body(issue, pages):
 def _create_sent_campaign(issue, segments, author):
     """Create the campaign of a past issue, with its deliveries, bounces and unsubscriptions."""
     moment, rng = issue.first_published_at, seeded_random(f"lettre {issue.slug}")
-    content, everybody = render_issue_email(issue), get_recipients(issue.newsletter, *segments)
+    content = render_issue_email(issue)
+    lists = get_mailing_lists(issue.newsletter)
+    everybody = get_recipients(issue.newsletter, *segments, lists=lists)
     campaign = Campaign(
-        issue=issue, state=Campaign.State.SENT, subject=content.subject,
+        issue=issue, lists=lists, state=Campaign.State.SENT, subject=content.subject,
         preheader=content.preheader, html=content.html, text=content.text, candidate_count=len(everybody),
         released_at=moment, prepared_at=moment, approved_by=author,
         approved_at=moment, remaining_start_at=moment, failures_reviewed_at=moment, created_at=moment,

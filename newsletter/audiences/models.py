@@ -121,6 +121,14 @@ class Contact(models.Model):
         return reverse("contact:inspect", args=[self.pk])
 
 
+class MailingList(models.TextChoices):
+    """An audience that needs no segment. The values are stored in campaigns."""
+
+    SUBSCRIBERS = "subscribers", "Abonnés"
+    CONSENTING = "consenting", "Personnes qui acceptent les newsletters du réseau"
+    NETWORK = "network", "Contacts du réseau"
+
+
 class Segment(models.Model):
     """A set of conditions on people, plus kinds of contacts. Its members are computed at each use."""
 

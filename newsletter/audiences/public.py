@@ -12,7 +12,9 @@ from cms.links.tokens import PersonalLink
 from cms.links.views import PersonalLinkMixin
 from cms.site.pages.public_forms.visitor_forms import EmailAddressForm, VisitorFormView
 from newsletter.audiences.models import SubscriptionPreference
+from newsletter.audiences.rules import mask_email
 from newsletter.audiences.services import links, subscribing
+from newsletter.audiences.services.addresses import get_subscriber_email
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.subscription_preferences import SubscriptionPreferencesMixin
 from newsletter.issues.models import Newsletter
@@ -28,6 +30,9 @@ class SubscriptionPreferencesView(PersonalLinkMixin, SubscriptionPreferencesMixi
     def load_link(self, token):
         self.subscriber, newsletter = links.load_recipient_token(token) or (None, None)
         return newsletter and PersonalLink(newsletter)
+
+    def get_context_data(self, **kwargs):
+        return super().get_context_data(**kwargs) | {"masked_email": mask_email(self.address)}
 
     def get_success_response(self):
         return redirect(self.request.path)
@@ -51,7 +56,12 @@ class UnsubscribeView(PersonalLinkMixin, TemplateView):
         return newsletter and PersonalLink(newsletter)
 
     def get_context_data(self, **kwargs):
-        context = {"newsletter": self.newsletter, "stopped": self.stopped, "token": self.kwargs["token"]}
+        context = {
+            "newsletter": self.newsletter,
+            "stopped": self.stopped,
+            "token": self.kwargs["token"],
+            "masked_email": mask_email(get_subscriber_email(self.subscriber)),
+        }
         return super().get_context_data(**kwargs) | context
 
     def post(self, request, token):

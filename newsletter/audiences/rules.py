@@ -12,6 +12,7 @@ as lines, read from the top:
 « ou » starts an alternative group of conditions. « sauf » excludes people from all the groups.
 """
 
+import re
 from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime
 from typing import TypeVar
@@ -109,3 +110,15 @@ def resolve_preference(
     if for_newsletter and not (all_refused_at is not None and all_refused_at >= for_newsletter[0]):
         return for_newsletter[1]
     return None if all_refused_at is None else False
+
+
+def mask_email(address: str) -> str:
+    """Reduce an address to initials that its owner recognises, as in « c•••.d•••@c•••.fr ».
+
+    The domain is masked too, because it may name an employer. An empty address stays empty.
+    """
+    if not address:
+        return ""
+    mailbox, _, domain = address.rpartition("@")
+    initials = re.sub(r"([^._-])[^._-]*", r"\1•••", mailbox)
+    return f"{initials}@{domain[:1]}•••.{domain.rpartition('.')[2]}"

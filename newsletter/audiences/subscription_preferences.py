@@ -7,7 +7,7 @@ from django.http import HttpResponse
 
 from cms.core.errors import BusinessRuleError
 from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
-from newsletter.audiences.services.addresses import get_emails_by_person
+from newsletter.audiences.services.addresses import get_subscriber_email
 from newsletter.audiences.services.preferences import get_subscriber_preferences, record_preference
 from newsletter.audiences.services.subscribing import request_subscription
 from newsletter.audiences.services.suppression_list import get_suppression_reason, unsuppress
@@ -64,9 +64,7 @@ class SubscriptionPreferencesMixin:
     @property
     def address(self) -> str:
         """The e-mail address that receives the newsletters, or an empty string."""
-        if isinstance(self.subscriber, Contact):
-            return self.subscriber.address
-        return get_emails_by_person([self.subscriber.pk]).get(self.subscriber.pk, "")
+        return get_subscriber_email(self.subscriber)
 
     def get_context_data(self, **kwargs):
         suppression_reason, choices = (

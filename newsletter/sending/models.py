@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from cms.mail.bounce_reports import BounceKind
 from cms.mail.models import QueuedEmail
-from newsletter.audiences.models import Segment
+from newsletter.audiences.models import MailingList, Segment
 from newsletter.issues.models import IssuePage
 from newsletter.sending.rules import CampaignState, DeliveryState
 
@@ -34,7 +34,8 @@ class Campaign(models.Model):
     State = CampaignState
 
     issue = models.ForeignKey(IssuePage, models.PROTECT, related_name="campaigns", verbose_name="numéro")
-    #: Without segments, the campaign goes to the subscribers of the newsletter.
+    #: Values of MailingList. The campaign goes to these lists and to its segments, and to nobody else.
+    lists = models.JSONField("listes de diffusion", default=list, editable=False)
     segments = models.ManyToManyField(Segment, blank=True, related_name="+", verbose_name="segments")
     state = models.CharField("statut", max_length=10, choices=State, default=State.PREPARED, editable=False)
     subject = models.CharField("objet", max_length=200)
@@ -80,8 +81,9 @@ class Campaign(models.Model):
 
     @property
     def audience(self) -> str:
-        """The names of the segments, for display: « Oncologues du Gard, Presse »."""
-        return ", ".join(segment.name for segment in self.segments.all()) or "Abonnés de la newsletter"
+        """The names of the mailing lists and segments, for display: « Abonnés, Presse »."""
+        lists = [label for value, label in MailingList.choices if value in self.lists]
+        return ", ".join([*lists, *map(str, self.segments.all())])
 
     @property
     def began_at(self) -> datetime | None:

@@ -21,7 +21,9 @@ from newsletter.sending.services.results import get_campaign_results
 from tests import factories
 from tests.cms.backoffice.forms import shown
 from tests.factories import UserFactory
+from tests.newsletter.audiences import choosing
 from tests.newsletter.conftest import approved, journalists
+from tests.newsletter.footer_tokens import make_recipient_token
 from tests.public_site import publish
 
 pytestmark = pytest.mark.django_db
@@ -194,3 +196,12 @@ def test_excluded_people_are_counted_once_and_listed_by_reason(manager, issue, p
     page = shown(manager.get(campaign.get_backoffice_url()))
     assert page.count("2 exclus : pas d’adresse e-mail</h3>") == 1
     assert "Anne Noël" in page and "Luc Petit" in page
+
+
+@pytest.mark.parametrize("make", [choosing.person, choosing.contact])
+def test_footer_pages_show_the_masked_address(client, site, newsletter, make):
+    token = make_recipient_token(make("claire.durand"), newsletter)
+    for url in (f"/lettre/choix/{token}/", f"/lettre/stop/{token}/"):
+        for response in (client.get(url), client.post(url, follow=True)):
+            assert "c•••.d•••@c•••.invalid" in response.text
+            assert "durand" not in response.text

@@ -47,7 +47,7 @@ def publish_news(drill: Drill) -> None:
 def send_issue(drill: Drill) -> None:
     """Publish a piece of news, and send an issue that features what is new on the site."""
     issue = write_issue(drill)
-    path = url("issue_send", issue, segments=Segment.objects.earliest("pk"))
+    path = url("issue_send", issue, recipients=["subscribers", Segment.objects.earliest("pk").pk])
     drill.as_role(Role.NEWSLETTER_MANAGER).submit(path)
     drill.wait(timedelta(minutes=15))
 

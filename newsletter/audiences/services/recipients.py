@@ -5,7 +5,7 @@ The same code serves the live count of the segment editor and the actual sending
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
@@ -25,7 +25,14 @@ from newsletter.audiences.criteria import (
     get_criteria_labels,
     get_criteria_values,
 )
-from newsletter.audiences.models import Contact, Segment, SubscriptionPreference, Suppression, address_hash
+from newsletter.audiences.models import (
+    Contact,
+    MailingList,
+    Segment,
+    SubscriptionPreference,
+    Suppression,
+    address_hash,
+)
 from newsletter.audiences.rules import get_matching_conditions, matches_tree
 from newsletter.audiences.services.addresses import get_emails_by_person
 from newsletter.audiences.services.preferences import (
@@ -47,6 +54,11 @@ NO_ADDRESS = "pas d’adresse e-mail"
 SUPPRESSION_KEY_MISSING = "adresse peut-être bloquée (vérification impossible : clé manquante)"
 INVALID_EMAIL = "adresse e-mail non valide"
 DUPLICATE_EMAIL = "même adresse qu’un autre destinataire"
+SUPPRESSED_EMAIL_REASONS = {
+    reason.value: f"adresse bloquée ({reason.label.lower()})" for reason in Suppression.Reason
+}
+#: The exclusions that concern only the address, which another address lifts.
+EMAIL_EXCLUSIONS = (NO_ADDRESS, INVALID_EMAIL, DUPLICATE_EMAIL, *SUPPRESSED_EMAIL_REASONS.values())
 #: The database accepts only a limited number of IDs in one query.
 MAX_IDS_PER_QUERY = 10_000
 PEOPLE = "people"
@@ -89,46 +101,74 @@ def describe_kinds(counts: Mapping[str, int]) -> str:
     return f"Destinataires : {', '.join(kinds) or 'aucun'}."
 
 
-def get_recipients(newsletter: Newsletter | None, *segments: Segment) -> list[Recipient]:
-    """Return the candidates for a newsletter and any of the segments, excluded ones included.
+def get_mailing_lists(newsletter: Newsletter) -> list[MailingList]:
+    """Return the mailing lists to which a newsletter may be sent."""
+    if newsletter.is_for_crises:
+        return [MailingList.SUBSCRIBERS, MailingList.NETWORK]
+    if _requires_consent(newsletter):
+        return [MailingList.SUBSCRIBERS, MailingList.CONSENTING]
+    return [MailingList.SUBSCRIBERS]
 
-    Without a segment, the candidates are the subscribers. A consent-based newsletter adds the people who
-    consent to newsletters in general. The crisis newsletter goes to everybody who has not opted out of it or
-    of all newsletters. It takes about a dozen queries, whatever the number of recipients.
+
+def get_default_lists(newsletter: Newsletter | None, segments: Collection[Segment]) -> list[MailingList]:
+    """Return all the mailing lists of a newsletter, or none if segments are targeted."""
+    return get_mailing_lists(newsletter) if newsletter and not segments else []
+
+
+def get_recipients(
+    newsletter: Newsletter | None, *segments: Segment, lists: Collection[str] | None = None
+) -> list[Recipient]:
+    """Return the candidates who are in any of the segments or mailing lists, excluded ones included.
+
+    It takes about a dozen queries, whatever the number of recipients.
 
     Args:
         newsletter: None selects everybody in the segments, whatever their preferences.
+        lists: Values of MailingList. None stands for get_default_lists().
     """
-    return add_recipient_details(get_candidates(newsletter, *segments), *segments)
+    return add_recipient_details(get_candidates(newsletter, *segments, lists=lists), *segments)
 
 
-def get_candidates(newsletter: Newsletter | None, *segments: Segment) -> list[Recipient]:
+def get_candidates(
+    newsletter: Newsletter | None, *segments: Segment, lists: Collection[str] | None = None
+) -> list[Recipient]:
     """Return the same list as get_recipients(), for counting: people lack their name and segment reason."""
     if get_refusal(check_segments, segments):
         return []
+    if lists is None:
+        lists = get_default_lists(newsletter, segments)
     preferences = (
         get_newsletter_preferences(newsletter)
         if newsletter
         else NewsletterPreferences({}, {}, owner_ids=Contact.objects.get_owner_ids())
     )
-    contacts = list(_get_contact_candidates(newsletter, segments, preferences))
+    contacts = list(_get_contact_candidates(newsletter, segments, lists, preferences))
     owner_ids = {
         preferences.owner_ids[row.contact] for row in contacts if row.contact in preferences.owner_ids
     }
+    people = _get_person_candidates(newsletter, segments, lists, preferences, owner_ids)
+    other_contacts = [row for row in contacts if row.contact not in preferences.owner_ids]
+    return exclude_unusable_emails([*people, *other_contacts])
+
+
+def exclude_unusable_emails(recipients: Iterable[Recipient], taken: Iterable[str] = ()) -> list[Recipient]:
+    """Mark as excluded the recipients whose address is missing, invalid, suppressed or already used.
+
+    Args:
+        taken: The addresses of the other recipients of the same campaign.
+    """
     suppressed = dict(Suppression.objects.values_list("address_hash", "reason"))
     is_key_missing = bool(suppressed) and Suppression.objects.with_obsolete_key().exists()
-    candidates, seen = [], set()
-    for recipient in (
-        *_get_person_candidates(newsletter, segments, preferences, owner_ids),
-        *(row for row in contacts if row.contact not in preferences.owner_ids),
-    ):
+    candidates = []
+    seen = set(taken)
+    for recipient in recipients:
         exclusion = recipient.exclusion_reason
         if not exclusion and not recipient.address:
             exclusion = NO_ADDRESS
         elif not exclusion and to_envelope_address(recipient.address) is None:
             exclusion = INVALID_EMAIL
         elif not exclusion and suppressed and (reason := suppressed.get(address_hash(recipient.address))):
-            exclusion = f"adresse bloquée ({Suppression.Reason(reason).label.lower()})"
+            exclusion = SUPPRESSED_EMAIL_REASONS[reason]
         elif not exclusion and is_key_missing:
             exclusion = SUPPRESSION_KEY_MISSING
         elif not exclusion and recipient.address in seen:
@@ -178,18 +218,19 @@ def _get_people_to_load(person_ids: Collection[int]) -> QuerySet[Person]:
 def _get_person_candidates(
     newsletter: Newsletter | None,
     segments: Sequence[Segment],
+    lists: Collection[str],
     preferences: NewsletterPreferences,
     owner_ids: set[int],
 ) -> Iterator[Recipient]:
-    """Yield the people whom the newsletter or the segments select, then those selected as contacts."""
+    """Yield the people whom the mailing lists or the segments select, then those selected as contacts."""
     chosen: Q | Combinable = build_segment_filter({"any": [segment.tree for segment in segments]})
-    if not segments and _is_crisis_newsletter(newsletter):
+    if MailingList.NETWORK in lists:
         chosen = build_segment_filter({"all": []})
     # Patients and relatives gave their address for one event: they are not contacts of the network.
     chosen &= ~Q(pk__in=Person.objects.general_public().values("pk"))
-    if newsletter:
+    if newsletter and MailingList.SUBSCRIBERS in lists:
         chosen |= Exists(_get_subscriptions(newsletter).filter(person=OuterRef("pk")))
-    if not segments and _requires_consent(newsletter):
+    if MailingList.CONSENTING in lists:
         chosen |= Exists(
             Consent.objects.filter(person=OuterRef("pk"), purpose=NEWSLETTER_CONSENT_PURPOSE, given=True)
         )
@@ -332,15 +373,18 @@ def format_conditions(
 
 
 def _get_contact_candidates(
-    newsletter: Newsletter | None, segments: Sequence[Segment], preferences: NewsletterPreferences
+    newsletter: Newsletter | None,
+    segments: Sequence[Segment],
+    lists: Collection[str],
+    preferences: NewsletterPreferences,
 ) -> Iterator[Recipient]:
     kinds = {kind for segment in segments for kind in segment.contacts}
     chosen: Q | Combinable = Q(kind__in=kinds)
-    if newsletter:
+    if newsletter and MailingList.SUBSCRIBERS in lists:
         chosen |= Exists(_get_subscriptions(newsletter).filter(contact=OuterRef("pk")))
-    if not segments and _is_crisis_newsletter(newsletter):
+    if MailingList.NETWORK in lists:
         # A website subscriber who has no subscription left is no longer a contact of the network.
-        chosen = ~Q(kind=Contact.Kind.READER) | Exists(
+        chosen |= ~Q(kind=Contact.Kind.READER) | Exists(
             SubscriptionPreference.objects.active_subscriptions().filter(contact=OuterRef("pk"))
         )
     for contact in Contact.objects.filter(chosen):

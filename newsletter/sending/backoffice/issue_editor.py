@@ -4,6 +4,8 @@ The buttons of the « Test et envoi » panel submit the editor's own form, so 
 """
 
 from collections import Counter
+from functools import cached_property
+from typing import Any
 from urllib.parse import urlencode
 
 from django import forms
@@ -25,8 +27,8 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import format_large_count, format_thousands, french_date
 from cms.mail.transports import is_sending_disabled
 from newsletter.audiences.criteria import check_segments
-from newsletter.audiences.models import Segment
-from newsletter.audiences.services.recipients import describe_kinds, get_candidates
+from newsletter.audiences.models import MailingList, Segment
+from newsletter.audiences.services.recipients import describe_kinds, get_candidates, get_mailing_lists
 from newsletter.issues.backoffice import IssueActionView, get_issue_edit_url
 from newsletter.issues.editor_actions import SEND_PERMISSION
 from newsletter.issues.models import SCHEDULED_ISSUE_MESSAGE, IssuePage, Newsletter
@@ -46,11 +48,14 @@ NO_MAIL_SERVER_MESSAGE = "Aucun serveur d’e-mail n’est configuré : personn
 class SendingForm(forms.Form):
     """Form for the audience and the time of a campaign."""
 
-    segments = forms.ModelMultipleChoiceField(
+    recipients = forms.MultipleChoiceField(
         label="Destinataires",
-        queryset=Segment.objects.all(),
-        required=False,
         widget=forms.CheckboxSelectMultiple,
+        help_text="Une personne concernée par plusieurs cases ne reçoit qu’un e-mail.",
+        error_messages={
+            "required": "Cochez au moins une case dans « Destinataires ».",
+            "invalid_choice": "Les destinataires proposés ont changé : vérifiez les cases cochées.",
+        },
     )
     scheduled_at = DateTimeField(
         label="Date d’envoi",
@@ -58,6 +63,21 @@ class SendingForm(forms.Form):
         widget=forms.DateTimeInput({"type": "datetime-local"}, format="%Y-%m-%dT%H:%M"),
         help_text="Laissez vide pour envoyer maintenant.",
     )
+
+    def __init__(self, *args: Any, newsletter: Newsletter, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.lists = get_mailing_lists(newsletter)
+        self.segments = list(Segment.objects.all())
+        self.fields["recipients"].choices = [
+            *((mailing_list.value, mailing_list.label) for mailing_list in self.lists),
+            *((segment.pk, segment.name) for segment in self.segments),
+        ]
+
+    def get_chosen_lists(self) -> list[MailingList]:
+        return [value for value in self.lists if value in self.cleaned_data["recipients"]]
+
+    def get_chosen_segments(self) -> list[Segment]:
+        return [segment for segment in self.segments if str(segment.pk) in self.cleaned_data["recipients"]]
 
     def clean_scheduled_at(self):
         scheduled_at = self.cleaned_data["scheduled_at"]
@@ -112,7 +132,10 @@ def handle_sending_buttons(request: HttpRequest, page: Page) -> HttpResponse | N
     if not (button and isinstance(page, IssuePage) and request.user.has_perm(SEND_PERMISSION)):
         return None
     list(get_messages(request))  # This discards Wagtail's message about the draft.
-    form = TestRecipientsForm(request.POST) if button == "test" else SendingForm(request.POST)
+    if button == "test":
+        form = TestRecipientsForm(request.POST)
+    else:
+        form = SendingForm(request.POST, newsletter=page.newsletter)
     query = _encode_choices(request.POST)
     if not form.is_valid():
         messages.error(request, " ".join(error for errors in form.errors.values() for error in errors))
@@ -132,7 +155,7 @@ def handle_sending_buttons(request: HttpRequest, page: Page) -> HttpResponse | N
 def _encode_choices(data: QueryDict) -> str:
     """Return the audience and the time as a query string, which carries them from one screen to the next."""
     return urlencode(
-        {"segments": data.getlist("segments"), "scheduled_at": data.get("scheduled_at", "")}, doseq=True
+        {"recipients": data.getlist("recipients"), "scheduled_at": data.get("scheduled_at", "")}, doseq=True
     )
 
 
@@ -153,8 +176,12 @@ class SendIssueView(IssueActionView):
     def success_message(self):
         return "l’envoi est programmé." if self.form.cleaned_data["scheduled_at"] else "l’envoi est lancé."
 
+    @cached_property
+    def draft(self) -> IssuePage:
+        return self.issue.get_latest_revision_as_object()
+
     def get_form_kwargs(self):
-        return {"data": self.request.GET}
+        return {"data": self.request.GET, "newsletter": self.draft.newsletter}
 
     def get_back_url(self):
         return f"{super().get_back_url()}?{_encode_choices(self.request.GET)}#envoi"
@@ -166,11 +193,15 @@ class SendIssueView(IssueActionView):
         form = self.get_form()
         if not form.is_valid():
             return [error for errors in form.errors.values() for error in errors]
-        draft = self.issue.get_latest_revision_as_object()
-        segments, scheduled_at = list(form.cleaned_data["segments"]), form.cleaned_data["scheduled_at"]
+        draft = self.draft
+        segments = form.get_chosen_segments()
+        lists = form.get_chosen_lists()
+        scheduled_at = form.cleaned_data["scheduled_at"]
+        names = [*(mailing_list.label for mailing_list in lists), *map(str, segments)]
         try:
             check_segments(segments)
-            candidates = exclude_previous_recipients(draft, get_candidates(draft.newsletter, *segments))
+            selected = get_candidates(draft.newsletter, *segments, lists=lists)
+            candidates = exclude_previous_recipients(draft, selected)
         except BusinessRuleError as error:
             return [str(error)]
         kinds = Counter(recipient.kind for recipient in candidates if not recipient.exclusion_reason)
@@ -179,10 +210,11 @@ class SendIssueView(IssueActionView):
         sentences = [
             f"{format_large_count(kinds.total(), 'personne recevra', 'personnes recevront')} "
             f"« {draft.subject or draft.title} » {when}.",
+            f"Cible : {', '.join(names)}.",
             describe_kinds(kinds),
             *(f"Exclus, {reason} : {format_thousands(count)}." for reason, count in exclusions.most_common()),
         ]
-        if previous := count_previous_recipients(draft, segments):
+        if previous := count_previous_recipients(draft, segments, lists):
             people = format_large_count(previous, "personne", "personnes")
             sentences.append(f"Le numéro précédent a été envoyé à {people}.")
         if kinds.total() >= MIN_SIZE_FOR_FIRST_BATCH:
@@ -213,7 +245,13 @@ class SendIssueView(IssueActionView):
         ]
 
     def perform(self, data):
-        send_issue(issue=self.issue, **data, user=self.request.user)
+        send_issue(
+            issue=self.issue,
+            segments=self.form.get_chosen_segments(),
+            lists=self.form.get_chosen_lists(),
+            scheduled_at=data["scheduled_at"],
+            user=self.request.user,
+        )
         return self.issue
 
 

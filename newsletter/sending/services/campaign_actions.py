@@ -17,6 +17,7 @@ from cms.core.errors import BusinessRuleError
 from newsletter.issues.models import IssuePage
 from newsletter.sending.models import Campaign, Delivery
 from newsletter.sending.rules import CAMPAIGN_TRANSITIONS, CampaignAction, is_action_allowed
+from newsletter.sending.services.address_changes import follow_address_changes
 from newsletter.sending.services.preparing import prepare_campaign, render_checked_email
 from newsletter.sending.services.safeguards import pause_automatically
 from newsletter.sending.tracked_links import store_links
@@ -35,6 +36,7 @@ def send_issue(
     *,
     issue: IssuePage,
     segments: Collection[Segment] = (),
+    lists: Collection[str] | None = None,
     scheduled_at: datetime | None = None,
     user: User | None = None,
 ) -> Campaign:
@@ -48,7 +50,8 @@ def send_issue(
         raise BusinessRuleError("Ce numéro est verrouillé par une autre personne : déverrouillez-le d’abord.")
     for earlier in issue.campaigns.select_for_update(of=("self",)).filter(state=Campaign.State.SCHEDULED):
         apply_campaign_action(campaign=earlier, action=CampaignAction.CANCEL, user=user)
-    campaign = prepare_campaign(issue=issue.get_latest_revision_as_object(), segments=segments, user=user)
+    draft = issue.get_latest_revision_as_object()
+    campaign = prepare_campaign(issue=draft, segments=segments, lists=lists, user=user)
     action = CampaignAction.SCHEDULE if scheduled_at else CampaignAction.APPROVE
     return apply_campaign_action(campaign=campaign, action=action, scheduled_at=scheduled_at, user=user)
 
@@ -119,8 +122,11 @@ def apply_campaign_action(
             campaign.remaining_start_at = campaign.approved_at
     if action in (CampaignAction.APPROVE, CampaignAction.SCHEDULE, CampaignAction.RESUME):
         campaign.failures_reviewed_at, campaign.pause_reason = timezone.now(), ""
+    has_waited = campaign.state in (Campaign.State.SCHEDULED, Campaign.State.PAUSED)
     campaign.state = CAMPAIGN_TRANSITIONS[action][1]
     if campaign.state == Campaign.State.SENDING:
+        if has_waited:
+            follow_address_changes(campaign=campaign)
         release_campaign(campaign)
     if action == CampaignAction.CANCEL:
         campaign.ended_at = timezone.now()
@@ -165,6 +171,7 @@ def start_due_campaigns(now: datetime | None = None) -> int:
         campaign.state = Campaign.State.SENDING
         campaign.save(update_fields=["state"])
         try:
+            follow_address_changes(campaign=campaign)
             release_campaign(campaign)
         except BusinessRuleError as error:
             pause_automatically(campaign, Truncator(str(error)).chars(300))

@@ -64,9 +64,9 @@ def count_issue_recipients(issue: IssuePage | int) -> int:
     return deliveries.order_by().values("address_hash").distinct().count()
 
 
-def count_previous_recipients(issue: IssuePage, segments: Iterable[Segment]) -> int:
+def count_previous_recipients(issue: IssuePage, segments: Iterable[Segment], lists: Iterable[str]) -> int:
     """Count the recipients of the previous issue sent to the same audience, or return 0 if there is none."""
     for previous in get_latest_campaign_per_audience(issue.newsletter, issue):
-        if set(previous.segments.all()) == set(segments):
+        if set(previous.segments.all()) == set(segments) and set(previous.lists) == set(lists):
             return count_issue_recipients(previous.issue_id)
     return 0

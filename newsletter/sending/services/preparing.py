@@ -17,7 +17,7 @@ from cms.mail.bounce_reports import BounceKind
 from cms.privacy.erasure_lock import wait_for_erasures
 from newsletter.audiences.criteria import check_segments
 from newsletter.audiences.models import Segment, address_hash
-from newsletter.audiences.services.recipients import KIND_LABELS, Recipient, get_recipients
+from newsletter.audiences.services.recipients import KIND_LABELS, Recipient, get_default_lists, get_recipients
 from newsletter.audiences.services.suppression_list import check_suppression_key
 from newsletter.issues.email import EmailContent, render_issue_email
 from newsletter.issues.preflight import run_preflight_checks
@@ -47,6 +47,7 @@ def prepare_campaign(
     *,
     issue: IssuePage,
     segments: Collection[Segment] = (),
+    lists: Collection[str] | None = None,
     kinds: Collection[str] = tuple(KIND_LABELS),
     user: User | None = None,
 ) -> Campaign:
@@ -55,7 +56,7 @@ def prepare_campaign(
     Everything is written in one transaction.
 
     Args:
-        segments: The target segments. Without any, the campaign goes to the newsletter's subscribers.
+        lists: Values of MailingList. None stands for get_default_lists().
         kinds: The kinds of recipients to keep (keys of KIND_LABELS).
 
     Raises:
@@ -69,11 +70,12 @@ def prepare_campaign(
     content = render_checked_email(issue, now)
     check_suppression_key()
     check_segments(segments)
-    selected = [
-        recipient for recipient in get_recipients(issue.newsletter, *segments) if recipient.kind in kinds
-    ]
+    if lists is None:
+        lists = get_default_lists(issue.newsletter, segments)
+    recipients = get_recipients(issue.newsletter, *segments, lists=lists)
+    selected = [recipient for recipient in recipients if recipient.kind in kinds]
     candidates = exclude_previous_recipients(issue, selected)
-    campaign = _create_campaign(issue, content, candidates, now)
+    campaign = _create_campaign(issue, content, lists, candidates, now)
     campaign.segments.set(segments)
     rows = [build_delivery(campaign, item) for item in candidates]
     queued = [row for row in rows if row.state == State.QUEUED]
@@ -104,16 +106,27 @@ def exclude_previous_recipients(issue: IssuePage, candidates: list[Recipient]) -
     Raises:
         BusinessRuleError: Some e-mails of an earlier campaign are still being sent, or nobody is left.
     """
-    earlier = Delivery.objects.filter(campaign__issue=issue)
-    if earlier.filter(state=State.SENDING).exists():
+    if Delivery.objects.filter(campaign__issue=issue, state=State.SENDING).exists():
         raise BusinessRuleError(
             "Des e-mails de l’envoi annulé sont encore en cours d’envoi : réessayez dans une minute."
         )
+    candidates = mark_previous_recipients(issue, candidates)
+    if all(item.exclusion_reason for item in candidates):
+        already_received = any(
+            item.exclusion_reason in ALREADY_RECEIVED_REASONS.values() for item in candidates
+        )
+        raise BusinessRuleError(ALL_RECEIVED_MESSAGE if already_received else NO_RECIPIENTS_MESSAGE)
+    return candidates
+
+
+def mark_previous_recipients(issue: IssuePage, candidates: list[Recipient]) -> list[Recipient]:
+    """Return the candidates, with a reason for exclusion for those who received the issue or may have."""
+    earlier = Delivery.objects.filter(campaign__issue=issue)
     reasons: dict[str | tuple[int | None, int | None], str] = {}
     received = earlier.filter(state__in=ALREADY_RECEIVED_REASONS).exclude(bounces__kind__in=NOT_RECEIVED)
     for address, person, contact, state in received.values_list("address_hash", "person", "contact", "state"):
         reasons |= dict.fromkeys((address, (person, contact)), ALREADY_RECEIVED_REASONS[state])
-    candidates = [
+    return [
         replace(
             recipient,
             exclusion_reason=recipient.exclusion_reason
@@ -124,16 +137,14 @@ def exclude_previous_recipients(issue: IssuePage, candidates: list[Recipient]) -
         else recipient
         for recipient in candidates
     ]
-    if all(item.exclusion_reason for item in candidates):
-        already_received = any(
-            item.exclusion_reason in ALREADY_RECEIVED_REASONS.values() for item in candidates
-        )
-        raise BusinessRuleError(ALL_RECEIVED_MESSAGE if already_received else NO_RECIPIENTS_MESSAGE)
-    return candidates
 
 
 def _create_campaign(
-    issue: IssuePage, content: EmailContent, candidates: list[Recipient], now: datetime
+    issue: IssuePage,
+    content: EmailContent,
+    lists: Collection[str],
+    candidates: list[Recipient],
+    now: datetime,
 ) -> Campaign:
     """Create the campaign row. A constraint allows one unfinished campaign per issue, even under concurrency.
 
@@ -144,6 +155,7 @@ def _create_campaign(
         with transaction.atomic():
             return Campaign.objects.create(
                 issue=issue,
+                lists=list(lists),
                 subject=content.subject,
                 preheader=content.preheader,
                 html=content.html,

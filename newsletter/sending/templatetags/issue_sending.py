@@ -8,8 +8,8 @@ from django.utils.html import format_html
 
 from cms.backoffice.views.inspection import TableSection, get_transition_buttons
 from cms.core.french import format_thousands
-from cms.core.primary_keys import parse_pk
-from newsletter.issues.models import IssuePage, Newsletter
+from newsletter.audiences.services.recipients import get_mailing_lists
+from newsletter.issues.models import IssuePage
 from newsletter.issues.preflight import run_preflight_checks
 from newsletter.sending.backoffice.campaigns import ProgressSection, campaigns, get_campaign_notices
 from newsletter.sending.backoffice.issue_editor import SendingForm, TestRecipientsForm
@@ -75,18 +75,18 @@ def issue_sending(issue: IssuePage, request: HttpRequest) -> dict:
     newsletter, current = draft.newsletter, _get_unfinished_campaign(issue)
     choices = request.POST or request.GET
     if "scheduled_at" in choices:
-        segments, scheduled_at = list(map(parse_pk, choices.getlist("segments"))), choices["scheduled_at"]
+        recipients = choices.getlist("recipients")
+        scheduled_at = choices["scheduled_at"]
     else:
         usual = current or next(iter(get_latest_campaign_per_audience(newsletter)), None)
-        segments, scheduled_at = usual.segments.all() if usual else [], current and current.scheduled_at
-    form = SendingForm(initial={"segments": segments, "scheduled_at": scheduled_at})
-    if newsletter.is_for_crises:
-        default_audience = "tous les contacts du réseau"
-    elif newsletter.legal_basis == Newsletter.LegalBasis.CONSENT:
-        default_audience = newsletter.get_legal_basis_display().lower()
-    else:
-        default_audience = "les abonnés uniquement"
-    form.fields["segments"].help_text = f"Si aucune case n’est cochée : {default_audience}."
+        if usual:
+            recipients = [*usual.lists, *(segment.pk for segment in usual.segments.all())]
+        else:
+            recipients = get_mailing_lists(newsletter)
+        scheduled_at = current and current.scheduled_at
+    form = SendingForm(
+        initial={"recipients": recipients, "scheduled_at": scheduled_at}, newsletter=newsletter
+    )
     return {
         "problems": run_preflight_checks(draft),
         "test_form": TestRecipientsForm(

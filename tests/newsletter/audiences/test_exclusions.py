@@ -27,9 +27,9 @@ pytestmark = pytest.mark.django_db
 EVERYBODY = Segment(lines=[{"join": "except", "is": "profession", "of": []}], contacts=["press"])
 
 
-def get_exclusions(newsletter, *segments):
+def get_exclusions(newsletter, *segments, lists=None):
     """Return {name: reason for exclusion, or ""} for the candidates, each of whom has their own address."""
-    rows = get_recipients(newsletter, *segments)
+    rows = get_recipients(newsletter, *segments, lists=lists)
     exclusions = {row.address.partition("@")[0]: row.exclusion_reason for row in rows}
     assert len(exclusions) == len(rows)
     return exclusions
@@ -73,11 +73,21 @@ def test_without_a_segment_only_subscribers_of_this_newsletter_are_candidates(ne
     assert get_exclusions(newsletter) == {"subscriber": ""}
 
 
-def test_segment_adds_only_its_kinds_of_contacts(newsletter, press):
+def test_each_segment_and_mailing_list_adds_only_its_own_members(newsletter, press):
     contact("journalist")
-    contact("partner", kind="partner")
+    choose(contact("partner", kind="partner"), newsletter, True)
     choose(person("subscriber"), newsletter, True)
-    assert get_exclusions(newsletter, press) == {"subscriber": "", "journalist": ""}
+    consent(person("consents"), True)
+    for segments, lists, names in [
+        ([], [], set()),
+        ([press], [], {"journalist"}),
+        ([press], None, {"journalist"}),
+        ([], ["subscribers"], {"partner", "subscriber"}),
+        ([press], ["subscribers"], {"journalist", "partner", "subscriber"}),
+        ([press], ["consenting"], {"journalist", "consents"}),
+        ([press], ["network"], {"journalist", "partner", "subscriber", "consents"}),
+    ]:
+        assert get_exclusions(newsletter, *segments, lists=lists) == dict.fromkeys(names, ""), lists
     assert get_exclusions(None, press) == {"journalist": ""}
 
 
@@ -95,7 +105,7 @@ def test_consent_based_newsletter_needs_a_subscription_or_a_consent_in_force(new
     choose(unsubscribed, None, False, at=1)
     expected = {"subscriber": "", "consents": "", "withdrew": OPTED_OUT, "unsubscribed": OPTED_OUT}
     assert get_exclusions(newsletter) == expected
-    assert get_exclusions(newsletter, press) == {"subscriber": "", "journalist": NOT_SUBSCRIBED}
+    assert get_exclusions(newsletter, press) == {"journalist": NOT_SUBSCRIBED}
     assert get_exclusions(newsletter, EVERYBODY) == expected | {
         "surveys": NOT_SUBSCRIBED,
         "journalist": NOT_SUBSCRIBED,
@@ -124,7 +134,8 @@ def test_participant_of_a_public_event_is_a_candidate_only_if_subscribed(newslet
     person("patient", source=Person.GENERAL_PUBLIC)
     choose(person("subscriber", source=Person.GENERAL_PUBLIC), newsletter, True)
     segments = [] if is_for_crises else [EVERYBODY]
-    assert get_exclusions(newsletter, *segments) == {"professional": "", "subscriber": ""}
+    lists = recipients.get_mailing_lists(newsletter)
+    assert get_exclusions(newsletter, *segments, lists=lists) == {"professional": "", "subscriber": ""}
 
 
 def test_closed_newsletter_reaches_an_unconfirmed_person_only_if_staff_chose_them(newsletter):
@@ -137,7 +148,7 @@ def test_closed_newsletter_reaches_an_unconfirmed_person_only_if_staff_chose_the
     choose(chosen, newsletter, True, source="staff")
     person("listed", to_confirm="work")
     choose(contact("listed"), newsletter, True, source="staff")
-    assert get_exclusions(newsletter, naming("organisation", hospital)) == {
+    assert get_exclusions(newsletter, naming("organisation", hospital), lists=["subscribers"]) == {
         "claimant": UNCONFIRMED_IDENTITY_REASON,
         **dict.fromkeys(("confirmed", "chosen", "listed"), ""),
     }

@@ -115,7 +115,9 @@ def test_opted_out_address_is_excluded_under_any_name(newsletter, segment, docto
     Contact.objects.create(address="anne@exemple.invalid", kind="press", source="Congrès")
     colleague = somebody(doctor, last_name="Zola")
     segment.contacts = ["press"]
-    assert all(recipient.exclusion_reason for recipient in get_recipients(newsletter, segment))
+    assert all(
+        recipient.exclusion_reason for recipient in get_recipients(newsletter, segment, lists=["subscribers"])
+    )
     record_preference(
         subscriber=colleague,
         newsletter=newsletter,
@@ -144,7 +146,9 @@ def test_latest_preference_of_address_wins_across_people(newsletter, segment, do
         is_subscribed=False,
         source=SubscriptionPreference.Source.ONE_CLICK,
     )
-    assert all(recipient.exclusion_reason for recipient in get_recipients(newsletter, segment))
+    assert all(
+        recipient.exclusion_reason for recipient in get_recipients(newsletter, segment, lists=["subscribers"])
+    )
     record_preference(
         subscriber=contact,
         newsletter=newsletter,
@@ -153,7 +157,7 @@ def test_latest_preference_of_address_wins_across_people(newsletter, segment, do
     )
     assert [
         recipient.contact
-        for recipient in get_recipients(newsletter, segment)
+        for recipient in get_recipients(newsletter, segment, lists=["subscribers"])
         if not recipient.exclusion_reason
     ] == [contact.pk]
 

@@ -86,7 +86,7 @@ def test_issue_sent_to_several_groups_reaches_nobody_twice(issue, press, partner
     with pytest.raises(BusinessRuleError, match="ont déjà reçu ce numéro"):
         prepare_campaign(issue=issue, segments=[press])
     journalists("nouvelle@presse.invalid")
-    url = reverse("issue_send", args=[issue.pk], query={"segments": [press.pk, partners.pk]})
+    url = reverse("issue_send", args=[issue.pk], query={"recipients": [press.pk, partners.pk]})
     assert "Exclus, numéro déjà reçu" in manager.get(url).text
     response = manager.post(url, follow=True)
     campaign = issue.campaigns.first()
@@ -98,7 +98,9 @@ def test_issue_sent_to_several_groups_reaches_nobody_twice(issue, press, partner
 def test_previous_recipient_count_comes_from_same_audience(site, newsletter, issue, press, partners, sink):
     sent(issue, press)
     sent(issue_about(site, newsletter, "Partenaires"), partners)
-    assert count_previous_recipients(issue_about(site, newsletter, "Avril"), [press]) == 5
+    april = issue_about(site, newsletter, "Avril")
+    assert count_previous_recipients(april, [press], []) == 5
+    assert count_previous_recipients(april, [press], ["subscribers"]) == 0
 
 
 def test_duplicated_issue_flags_content_already_sent(manager, issue):

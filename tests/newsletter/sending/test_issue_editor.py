@@ -4,8 +4,10 @@ import email
 import re
 from datetime import timedelta
 from email import policy
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -17,10 +19,12 @@ from cms.mail.models import Message
 from cms.mail.sender import drain
 from cms.site.traffic.figures import get_monthly_totals, get_year_period
 from cms.site.traffic.tasks import load_traffic_counts
+from newsletter.audiences.models import Contact
 from newsletter.issues.editor_actions import EDITOR_ACTIONS
 from newsletter.issues.email import render_issue_email
 from newsletter.issues.models import IssuePage, Newsletter
 from newsletter.issues.services import add_content, duplicate_issue
+from newsletter.sending.backoffice.issue_editor import SendingForm
 from newsletter.sending.mail_queue import newsletter_queue
 from newsletter.sending.models import Campaign
 from newsletter.sending.rules import CampaignAction
@@ -29,9 +33,11 @@ from newsletter.sending.services.campaign_actions import (
     send_issue,
     start_due_campaigns,
 )
+from newsletter.sending.templatetags.issue_sending import issue_sending
 from newsletter.sending.tracked_links import get_links_with_clicks
 from tests.cms.backoffice.forms import shown
 from tests.cms.site.traffic.conftest import FIREFOX
+from tests.newsletter.audiences.choosing import choose, contact
 from tests.newsletter.conftest import journalists
 from tests.public_site import picture
 
@@ -126,7 +132,7 @@ def test_editor_who_may_not_send_can_neither_send_nor_change_a_scheduled_issue(
 def test_communication_officer_tests_sends_and_cancels_without_seeing_addresses(staff_client, draft, press):
     officer = staff_client(Role.COMMUNICATION_OFFICER)
     assert "Un test a été préparé" in press_button(officer, draft, "test", test_to="a@exemple.invalid").text
-    officer.post(f"/admin/lettres/{draft.pk}/envoi/?segments={press.pk}")
+    officer.post(f"/admin/lettres/{draft.pk}/envoi/?recipients={press.pk}")
     campaign = Campaign.objects.get(state="sending")
     for path in ("", f"inspect/{campaign.pk}/", f"destinataires/{campaign.pk}/"):
         assert officer.get(f"/admin/campaign/{path}").status_code != 200
@@ -159,23 +165,67 @@ def test_test_email_shows_unsaved_changes_and_keeps_the_audience(manager, draft,
         "test",
         test_to="a@exemple.invalid; b@exemple.invalid",
         subject="Neuf",
-        segments=press.pk,
+        recipients=press.pk,
     ).text
     assert [message.subject for message in Message.objects.filter(kind="sending.trial")] == [
         "[Test] Neuf"
     ] * 2
-    assert re.search(rf'name="segments" value="{press.pk}"[^>]* checked', page)
+    assert re.search(rf'name="recipients" value="{press.pk}"[^>]* checked', page)
+    assert not re.search(r'value="subscribers"[^>]* checked', page)
 
 
 def test_sending_is_confirmed_once_after_the_checks(manager, draft, press):
-    assert "ne peut pas encore partir" in press_button(manager, draft, "send", preheader="").text
+    choose(contact("subscriber", kind="reader"), draft.newsletter, True)
+    unfinished = press_button(manager, draft, "send", preheader="", recipients=press.pk)
+    assert "ne peut pas encore partir" in unfinished.text
     assert "à venir" in press_button(manager, draft, "send", scheduled_at="2020-01-01T09:00").text
-    confirmation = press_button(manager, draft, "send", segments=press.pk)
+    assert "Cochez au moins une case" in shown(manager.post(reverse("issue_send", args=[draft.pk])))
+    confirmation = press_button(manager, draft, "send", recipients=press.pk)
     assert "2 personnes recevront" in shown(confirmation)
     assert not Campaign.objects.exists()
     for _ in range(2):
         manager.post(confirmation.redirect_chain[-1][0])
     assert Campaign.objects.get().state == "sending"
+    assert Campaign.objects.get().audience == press.name
+    assert Campaign.objects.get().deliveries.count() == 2
+
+
+def test_boxes_start_from_the_schedule_and_offer_only_the_lists_of_the_newsletter(draft, press, rf, staff):
+    request = rf.get("/")
+    request.user = staff(Role.NEWSLETTER_MANAGER)
+    assert issue_sending(draft, request)["form"].initial["recipients"] == ["subscribers"]
+    tomorrow = timezone.now() + timedelta(days=1)
+    for lists in ([], ["subscribers"]):
+        send_issue(issue=draft, segments=[press], lists=lists, scheduled_at=tomorrow)
+        assert issue_sending(draft, request)["form"].initial["recipients"] == [*lists, press.pk]
+    assert SendingForm({"recipients": ["subscribers"]}, newsletter=draft.newsletter).is_valid()
+    assert not SendingForm({"recipients": ["network"]}, newsletter=draft.newsletter).is_valid()
+
+
+def test_upgrade_names_the_lists_that_each_campaign_reached(issue, press):
+    migration = import_module("newsletter.sending.migrations.0002_campaign_lists")
+    Campaign.objects.create(issue=issue, state="sent").segments.add(press)
+    Campaign.objects.create(issue=issue, state="scheduled")
+    for settings, lists in [
+        ({"legal_basis": "mission"}, ["subscribers"]),
+        ({"legal_basis": "consent"}, ["subscribers", "consenting"]),
+        ({"is_for_crises": True}, ["subscribers", "network"]),
+    ]:
+        Newsletter.objects.update(**settings)
+        migration.name_implied_lists(apps, None)
+        stored = dict(Campaign.objects.values_list("state", "lists"))
+        assert stored == {"sent": ["subscribers"], "scheduled": lists}
+
+
+def test_addresses_are_read_again_at_the_scheduled_time_and_after_a_pause(scheduled, sink):
+    Contact.objects.filter(address="lea@presse.invalid").update(address="lea@radio.invalid")
+    start_due_campaigns(scheduled.scheduled_at)
+    assert scheduled.deliveries.filter(address="lea@radio.invalid").exists()
+    apply_campaign_action(campaign=scheduled, action=CampaignAction.PAUSE)
+    Contact.objects.filter(address="luc@presse.invalid").update(address="luc@radio.invalid")
+    apply_campaign_action(campaign=scheduled, action=CampaignAction.RESUME)
+    drain(newsletter_queue)
+    assert sorted(read(raw)["To"] for raw in sink.taken) == ["lea@radio.invalid", "luc@radio.invalid"]
 
 
 def test_clicks_are_counted_by_link_and_identify_nobody(draft, press, news, sink, settings, tmp_path):

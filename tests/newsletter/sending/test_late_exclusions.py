@@ -6,11 +6,14 @@ import pytest
 
 from association.people.models import Person, PersonEmail
 from cms.core.errors import BusinessRuleError
+from newsletter.audiences.models import address_hash
+from newsletter.audiences.services import recipients
 from newsletter.audiences.services.recipients import OPTED_OUT, Recipient
 from newsletter.audiences.services.suppression_list import suppress
 from newsletter.issues.models import IssuePage, Newsletter
 from newsletter.sending.mail_queue import newsletter_queue
 from newsletter.sending.models import Bounce, Campaign
+from newsletter.sending.services.address_changes import follow_address_changes
 from newsletter.sending.services.preparing import build_delivery, exclude_previous_recipients
 from tests.newsletter.audiences.choosing import choose, consent, contact, moment, other_newsletter, person
 from tests.public_site import add
@@ -147,3 +150,44 @@ def test_campaign_has_started_once_approved_unless_it_is_scheduled_or_was_cancel
     ):
         Campaign.objects.update(state=state, approved_at=approved_at, scheduled_at=hour, ended_at=ended_at)
         assert Campaign.objects.started().exists() == expected, state
+
+
+def test_new_address_is_followed_and_checked_like_the_first(campaign, newsletter):
+    blocked = recipients.SUPPRESSED_EMAIL_REASONS["gone"]
+    suppress(address="dead@chu.invalid", reason="gone")
+    choose(person("refuses"), newsletter, False)
+    served = add_delivery(campaign, person("served"), "accepted")
+    served.person.emails.update(address="too-late@chu.invalid")
+    expected = {served.pk: ("served@chu.invalid", "accepted", "")}
+    for name, exclusion, new_address, new_exclusion in [
+        ("stays", "", "stays@chu.invalid", ""),
+        ("left", "", "right@chu.invalid", ""),
+        ("right", "", "left@chu.invalid", ""),
+        ("shared", "", "own@clinique.invalid", ""),
+        ("shared", recipients.DUPLICATE_EMAIL, "shared@chu.invalid", ""),
+        ("bounced", blocked, "corrected@chu.invalid", ""),
+        ("a", "", "stays@chu.invalid", recipients.DUPLICATE_EMAIL),
+        ("b", "", "dead@chu.invalid", blocked),
+        ("c", "", "refuses@chu.invalid", recipients.SHARED_EMAIL_OPTED_OUT),
+        ("d", "", "served@chu.invalid", "numéro déjà reçu"),
+        ("e", "", "", recipients.NO_ADDRESS),
+    ]:
+        delivery = build_delivery(campaign, as_recipient(person(name), exclusion_reason=exclusion))
+        delivery.save()
+        if new_address:
+            delivery.person.emails.update(address=new_address)
+        else:
+            delivery.person.emails.all().delete()
+        expected[delivery.pk] = (new_address, "excluded" if new_exclusion else "queued", new_exclusion)
+    follow_address_changes(campaign=campaign)
+    assert {row.pk: (row.address, row.state, row.reason) for row in campaign.deliveries.all()} == expected
+    moved = campaign.deliveries.get(domain="clinique.invalid")
+    assert moved.address_hash == address_hash("own@clinique.invalid")
+
+
+def test_new_address_does_not_lift_the_exclusion_of_a_person(campaign):
+    reader = person("reader")
+    build_delivery(campaign, as_recipient(reader, exclusion_reason=recipients.NOT_SUBSCRIBED)).save()
+    reader.emails.update(address="new@chu.invalid")
+    follow_address_changes(campaign=campaign)
+    assert campaign.deliveries.get().state == "excluded"

@@ -61,7 +61,7 @@ def interrupt_issue(drill: Drill) -> None:
 
 
 def _send(drill: Drill, issue: IssuePage, **query: str) -> Campaign:
-    path = url("issue_send", issue, segments=Segment.objects.earliest("pk"), **query)
+    path = url("issue_send", issue, recipients=["subscribers", Segment.objects.earliest("pk").pk], **query)
     drill.as_role(Role.NEWSLETTER_MANAGER).submit(path)
     return Campaign.objects.filter(issue=issue).latest("pk")
 
