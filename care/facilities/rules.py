@@ -72,7 +72,9 @@ SEPARATELY_LICENSED_ORGANS: dict[str | None, tuple[Organ, ...]] = {
     Organ.GYNAECOLOGY: (Organ.OVARY,),
 }
 LICENCES_BY_TREATMENT = {
-    Treatment.SURGERY: {"2007-chirurgie", "MO008", "ME031", "ME037"}.union(*LICENCES_BY_ORGAN.values()),
+    Treatment.SURGERY: {"2007-chirurgie", "2007-hors-seuil", "MO008", "ME031", "ME037"}.union(
+        *LICENCES_BY_ORGAN.values()
+    ),
     Treatment.RADIOTHERAPY: {"2007-radiotherapie", "MO009", "ME038", "ME040"},
     Treatment.BRACHYTHERAPY: {"2007-curietherapie", "ME039", "ME041"},
     Treatment.DRUGS: {"2007-chimiotherapie", "MO010", "ME042", "ME043", "ME044"},

@@ -142,6 +142,14 @@ def test_list_names_whom_to_ask_for_what_it_lacks(client):
     assert not is_far("commune=Mende")
 
 
+def test_distant_fertility_centre_is_to_be_called_now_and_shows_its_waiting_time(client):
+    making.service("Loin", kind="fertilite", waiting_time="48 heures")
+    for query in ("pour=fertilite", "type=fertilite"):
+        page = client.get(f"/aide/?{query}&commune=Mende").text
+        assert "dès maintenant" in page
+        assert "Délai d’un rendez-vous urgent&nbsp;: <strong>48 heures" in page
+
+
 def test_misspelt_town_offers_suggestions(client):
     making.service()
     for typed, offered in [

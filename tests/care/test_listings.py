@@ -71,10 +71,12 @@ class TestBoards:
             ({"type": "recours"}, {remote}),
             ({"departement": "48"}, {ordinary, remote}),
             ({"situation": "personne-agee"}, {elderly}),
-            ({"situation": "personne-agee", "localisation": "digestif"}, {elderly}),
+            ({"situation": "personne-agee", "localisation": "digestif"}, {ordinary, elderly}),
             ({"situation": "jeune-adulte"}, {young}),
             ({"situation": "cancer-rare"}, {rare}),
-            ({"situation": "cancer-rare", "localisation": "digestif"}, set()),
+            ({"situation": "cancer-rare", "localisation": "digestif"}, {ordinary}),
+            ({"situation": "jeune-adulte", "localisation": "digestif"}, {ordinary, young}),
+            ({"situation": "enfant", "localisation": "digestif"}, set()),
         ]:
             assert set(BoardSearch(query).boards()) == boards, query
         assert set(BoardSearch({"departement": "48"}).boards(anywhere=True)) == everything
@@ -82,6 +84,19 @@ class TestBoards:
         for name in ("type", "localisation", "situation", "departement", "visio"):
             with pytest.raises(UnknownChoiceError, match="n’existe pas"):
                 BoardSearch({name: "x"})
+
+    def test_elderly_patient_gets_the_nearest_board_of_the_organ_and_the_geriatric_one(self):
+        hospital = facility(**MENDE)
+        far = entry(sites=["digestif"])
+        near = entry(organisation=hospital, sites=["digestif"])
+        entry(organisation=hospital, sites=["digestif"], kind="pediatrique")
+        code = making.BoardCode.objects.get(code="220")
+        geriatric = entry(sites=["digestif"], code=code)
+        unlisted_entries(sites=["digestif"], code=code)
+        for place, boards in [({"commune": "Mende"}, [near, far]), ({"departement": "48"}, [near])]:
+            search = BoardSearch({"situation": "personne-agee", "localisation": "digestif"} | place)
+            assert [offer.board for offer in search.get_offers()] == boards
+            assert [offer.board for offer in search.get_additional_offers()] == [geriatric]
 
     def test_board_of_a_situation_that_names_organs_is_offered_only_for_them(self):
         general, brain = entry(sites=["pediatrie"]), entry(sites=["pediatrie", "neurologie"])

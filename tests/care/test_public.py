@@ -124,6 +124,18 @@ def test_list_and_map_apply_the_filters_and_finder_says_when_no_board_is_dedicat
     assert "Aucune RCP dédiée" in client.get("/rcp/trouver/?situation=cancer-rare").text
 
 
+def test_finder_shows_the_dedicated_board_after_the_first_board_of_the_organ(client):
+    def get_titles():
+        page = client.get("/rcp/trouver/?localisation=digestif&situation=personne-agee").text
+        return re.findall(r"<h3><a [^>]+>([^<]+)", page)
+
+    making.entry(title="Gériatrie", sites=["polyvalente"], code=making.BoardCode.objects.get(code="220"))
+    assert get_titles() == ["Gériatrie"]
+    making.entry(title="Côlon", sites=["digestif"])
+    making.entry(title="Foie", sites=["digestif"])
+    assert get_titles() == ["Côlon", "Gériatrie", "Foie"]
+
+
 def test_no_link_leads_a_child_to_the_boards_for_adults(client):
     making.entry(title="Adultes", sites=["urologie"])
     closed = making.entry(sites=["urologie"], kind="pediatrique", closed_on=making.day(0))

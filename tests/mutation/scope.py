@@ -50,6 +50,7 @@ SCOPE = {
         "care/boards/models.py::*.public_coordinator",
         "care/boards/public/calendars.py::_get_calendar_scope",
         "care/boards/public/search.py::BoardSearch.boards",
+        "care/boards/public/search.py::BoardSearch.get_dedicated_boards",
         "care/boards/querysets.py::get_managed_organisation_ids",
         "care/cancer_sites.py::get_care_offer",
         "care/care_services/search.py::get_*_condition",
@@ -209,8 +210,10 @@ SCOPE = {
         "newsletter/audiences/services/recipients.py",
         "newsletter/audiences/services/suppression_list.py",
         "newsletter/sending/mail_queue.py::*.mark_sending",
+        "newsletter/sending/services/address_changes.py",
         "newsletter/sending/services/preparing.py::build_delivery",
         "newsletter/sending/services/preparing.py::exclude_previous_recipients",
+        "newsletter/sending/services/preparing.py::mark_previous_recipients",
     ),
     "money": (
         "association/finance/bank/returns.py",

@@ -41,7 +41,7 @@ CANCER_ACTIVITY_CODE, FORMER_CANCER_ACTIVITY_CODE = "QA018", "18"
 FORMER_MODALITIES = {
     "67": "2007-chimiotherapie",
     "68": "2007-radiotherapie",
-    "69": "2007-chirurgie",
+    "69": "2007-hors-seuil",
     "70": "2007-curietherapie",
     "71": "",
     "89": "2007-radiotherapie",

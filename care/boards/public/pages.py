@@ -16,7 +16,7 @@ from association.membership.directory import maps
 from association.membership.directory.map_routes import MapRoutesMixin
 from care.boards.details import get_board_details
 from care.boards.models import TumorBoard
-from care.boards.public.search import SITUATIONS, BoardSearch, get_board_availabilities
+from care.boards.public.search import SITUATIONS, BoardSearch
 from care.entries.models.changes import Change
 from care.entries.professionals import is_professional
 from cms.site.pages.layout.pagination import paginate
@@ -59,13 +59,12 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         """Serve the finder, which lists the boards that can take a case soonest, or nearest."""
         search = BoardSearch(request.GET)
         is_asked = bool(search.site or search.situation)
-        results = get_board_availabilities(search.boards(), search.town) if is_asked else []
+        results = search.get_offers() if is_asked else []
         elsewhere = bool(is_asked and search.department and not any(offer.session for offer in results))
         context = {
             "search": search,
-            "offers": get_board_availabilities(search.boards(anywhere=True), search.town)
-            if elsewhere
-            else results,
+            "offers": search.get_offers(anywhere=True) if elsewhere else results,
+            "additional_offers": search.get_additional_offers(),
             "elsewhere": elsewhere,
             "is_asked": is_asked,
             "breadcrumbs": self.get_breadcrumbs_to(request, "Quelle RCP pour ce dossier ?"),

@@ -39,25 +39,38 @@ class Situation:
 
     Attributes:
         condition: Selects these boards by their official code (ANS table TRE_R211), kind or tumour site.
+        heading: Introduces these boards beside the organ's own.
+        is_exclusive: Whether they replace the organ's own boards, which are for adults.
     """
 
     code: str
     label: str
     condition: Q
+    heading: str = ""
+    is_exclusive: bool = False
 
 
+#: Matches the boards that discuss only children. Others may list paediatrics among their tumour sites.
+FOR_CHILDREN = Q(code__code="429") | Q(kind=TumorBoard.Kind.PAEDIATRIC)
 SITUATIONS = (
-    Situation("personne-agee", "Personne âgée", Q(code__code="220")),
-    Situation("jeune-adulte", "Adolescent ou jeune adulte", Q(sites__code="aja")),
+    Situation("personne-agee", "Personne âgée", Q(code__code="220"), heading="Avis oncogériatrique"),
+    Situation(
+        "jeune-adulte",
+        "Adolescent ou jeune adulte",
+        Q(sites__code="aja"),
+        heading="Avis pour un adolescent ou un jeune adulte",
+    ),
     Situation(
         "enfant",
         "Enfant",
-        Q(code__code="429") | Q(kind=TumorBoard.Kind.PAEDIATRIC) | Q(sites__code="pediatrie"),
+        FOR_CHILDREN | Q(sites__code="pediatrie"),
+        is_exclusive=True,
     ),
     Situation(
         "cancer-rare",
         "Cancer rare",
         Q(code__code="216") | Q(kind=TumorBoard.Kind.RARE) | Q(sites__code="cancers-rares"),
+        heading="Avis pour un cancer rare",
     ),
 )
 
@@ -102,17 +115,32 @@ class BoardSearch(DirectorySearch):
         self.kind = get_chosen("Type", query.get("type"), self.kinds)
         self.video = bool(get_chosen("Visioconférence", query.get("visio"), ["oui"]))
 
+    @property
+    def has_additional_boards(self) -> bool:
+        """Whether the boards of the situation come in addition to those of the tumour site."""
+        return bool(self.site and self.situation and not self.situation.is_exclusive)
+
+    def get_dedicated_boards(self) -> BoardQuerySet:
+        """Return the region's public boards for the situation that discuss the tumour site, if any."""
+        dedicated = TumorBoard.objects.filter(self.situation.condition)
+        if self.site:
+            dedicated = dedicated.filter(
+                Q(sites__code__in=(self.site.code, "polyvalente"))
+                | ~Q(sites__in=TumourSite.objects.exclude(code__in=SITUATION_SITES))
+            )
+        return (
+            TumorBoard.objects.public().select_related("organisation").filter(pk__in=dedicated.values("pk"))
+        )
+
     def boards(self, *, anywhere: bool = False) -> BoardQuerySet:
         """Return the public boards that match the filters. `anywhere` ignores the department filter."""
         boards = TumorBoard.objects.public().select_related("organisation")
-        if self.situation:
-            dedicated = TumorBoard.objects.filter(self.situation.condition)
-            if self.site:
-                dedicated = dedicated.filter(
-                    Q(sites__code__in=(self.site.code, "polyvalente"))
-                    | ~Q(sites__in=TumourSite.objects.exclude(code__in=SITUATION_SITES))
-                )
-            boards = boards.filter(pk__in=dedicated.values("pk"))
+        if self.has_additional_boards:
+            dedicated = self.get_dedicated_boards()
+            ordinary = TumorBoard.objects.filter(sites=self.site).exclude(FOR_CHILDREN)
+            boards = boards.filter(Q(pk__in=ordinary.values("pk")) | Q(pk__in=dedicated.values("pk")))
+        elif self.situation:
+            boards = self.get_dedicated_boards()
         elif self.site:
             boards = boards.filter(sites=self.site)
         if self.kind:
@@ -134,6 +162,19 @@ class BoardSearch(DirectorySearch):
                 Q(organisation__department=self.department) | Q(pk__in=shared.values("tumorboard"))
             )
         return boards
+
+    def get_offers(self, *, anywhere: bool = False) -> list[BoardAvailability]:
+        """Return the finder's main results, which leave out the additional boards."""
+        boards = self.boards(anywhere=anywhere)
+        if self.has_additional_boards:
+            boards = boards.exclude(pk__in=self.get_dedicated_boards().values("pk"))
+        return get_board_availabilities(boards, self.town)
+
+    def get_additional_offers(self) -> list[BoardAvailability]:
+        """Return the boards that give an opinion on the situation. Being few, they serve the whole region."""
+        if not self.has_additional_boards:
+            return []
+        return get_board_availabilities(self.get_dedicated_boards(), self.town)
 
     @property
     def summary(self) -> str:

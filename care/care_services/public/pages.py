@@ -210,6 +210,7 @@ def _build_result_rows(results, professional, in_crisis=()):
             "result": result,
             "chemotherapy": describe_home_chemotherapy(result.service, professional=professional),
             "crisis_access": result.service.crisis_access if result.service.kind in in_crisis else "",
+            "waiting_time_label": result.service.kind_definition.fields.get("waiting_time") or "délai",
             "professional": professional,
         }
         for result in results

@@ -8,6 +8,7 @@ from django.conf import settings
 from django.core.management import call_command
 
 from association.organisations import vocabularies
+from association.organisations.imports.finess_activities import FORMER_MODALITIES
 from association.organisations.models import (
     Authority,
     CancerActivity,
@@ -76,12 +77,23 @@ def test_every_category_of_facilities_file_has_default_type():
 
 
 def test_both_cancer_activity_regimes_are_loaded_with_parents():
-    assert CancerActivity.objects.filter(regime="2007", parent__code="2007-chirurgie").count() == 6
+    assert CancerActivity.objects.filter(regime="2007", parent__code="2007-chirurgie").count() == 7
     pancreas = CancerActivity.objects.get(code="PTS05")
     assert [pancreas.parent.code, pancreas.parent.parent.code] == ["ME032", "MO008"]
     mentions = CancerActivity.objects.filter(regime="2022", level=CancerActivity.Level.MENTION)
     assert mentions.count() == 20
     assert not mentions.filter(parent=None).exists()
+
+
+def test_licence_labels_keep_what_the_official_ones_include_or_exclude():
+    labels = dict(CancerActivity.objects.values_list("code", "label"))
+    for codes, words in [
+        (("ME040", "ME041"), "de l’adulte, de l’enfant"),
+        (("ME043", "ME044"), "y compris"),
+        (("PTS01", "PTS07", FORMER_MODALITIES["69"]), "hors"),
+    ]:
+        for code in codes:
+            assert words in labels[code].lower()
 
 
 def test_other_vocabularies_are_loaded():

@@ -56,11 +56,13 @@ def test_course_page_shows_trainers_and_funders(offer, client):
     for expected_text in (
         "Aucun lien d’intérêts déclaré",
         "Aucun financement industriel",
+        "relu, puis signé",
         "Référente handicap",
         "Albi",
     ):
         assert expected_text in text
     assert '"@type": "Course"' in text
+    assert "relus et signés" not in client.get("/formations/").text
 
 
 @pytest.mark.search_index
