@@ -106,7 +106,7 @@ def register_all_tasks_page():
 def back_office_css():
     components = (
         "base", "status", "tabs", "notices", "detail", "tables", "actions", "forms", "timeline",
-        "image-crops", "home", "help",
+        "image-crops", "home", "help", "print",
     )  # fmt: skip
     paths = ["cms/site/tokens.css", *(f"cms/backoffice/{name}.css" for name in components)]
     links = ((static(path),) for path in paths)
@@ -115,7 +115,7 @@ def back_office_css():
 
 @hooks.register("insert_global_admin_js")
 def back_office_js():
-    names = ("backoffice/added-rows", "backoffice/date-picker", "site/every-page")
+    names = ("backoffice/added-rows", "backoffice/date-picker", "backoffice/print", "site/every-page")
     scripts = ((static(f"cms/{name}.js"),) for name in names)
     return format_html_join("\n", '<script src="{}"></script>', scripts)
 

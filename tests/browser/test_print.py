@@ -1,10 +1,16 @@
 """Print styles expand collapsed content and hide screen-only controls."""
 
-import pytest
-from playwright.sync_api import expect
+from io import BytesIO
 
+import pytest
+from django.urls import reverse
+from playwright.sync_api import expect
+from pypdf import PdfReader
+
+from cms.backoffice.roles import Role
 from cms.site.pages.models import FaqPage, PersonalDataPage
 from tests.cms.site.pages.test_listing_pages import questions
+from tests.factories import OrganisationFactory
 from tests.knowledge import making, sheets
 from tests.public_site import picture, publish
 
@@ -46,3 +52,30 @@ def test_printed_drug_sheet_names_version_for_other_audience(page, site):
     page.emulate_media(media="print")
     expect(page.get_by_role("link", name="Lire la fiche professionnels")).to_be_visible()
     expect(page.get_by_role("link", name="Télécharger la fiche")).to_be_hidden()
+
+
+def print_sheets(page):
+    """Print the page, and return the text of each sheet without its spaces."""
+    pages = PdfReader(BytesIO(page.pdf(format="A4"))).pages
+    return ["".join(sheet.extract_text().split()) for sheet in pages]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_back_office_prints_whole_with_its_title_and_without_its_buttons(enter):
+    name = "Centre hospitalier intercommunal des vallées et des coteaux du Midi"
+    organisations = [OrganisationFactory(display_name=f"{name} R{rank:02}") for rank in range(40)]
+    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
+    page.goto(reverse("organisation:index"))
+    printed = print_sheets(page)
+    text = "".join(printed)
+    assert len(printed) > 1
+    assert "Organisations" in printed[0]
+    assert [rank for rank in range(40) if f"R{rank:02}" not in text] == []
+    assert "Exporter" not in text
+
+    page.goto(reverse("organisation:edit", args=[organisations[0].pk]))
+    page.get_by_label("Nom affiché").fill(f"{name.upper()} {name.upper()} Z99")
+    text = "".join(print_sheets(page))
+    assert "Z99" in text
+    assert "Enregistrer" not in text
+    expect(page.locator(".bo-printed-value")).to_have_count(0)

@@ -66,6 +66,7 @@ SHARED_FOLDERS = {
 }  # fmt: skip
 #: The classes that Wagtail and Leaflet write.
 FOREIGN_CLASS_PREFIXES = (
+    "bulk-action-checkbox", "form-side", "no-children", "skiplink",
     "c-sf-", "struct-block",
     "w-", "leaflet-", "sidebar", "menuitem-", "has-messages", "content-wrapper", "actions--",
 )  # fmt: skip
