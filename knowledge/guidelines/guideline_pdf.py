@@ -16,7 +16,7 @@ from cms.documents import pdf
 from cms.documents.html_parts import html_to_parts
 from cms.documents.stored_pdfs import read_file
 from cms.mail.identity import SenderIdentity, get_current_identity
-from cms.site.pages.images.image_serving import is_public_image
+from cms.site.pages.images.image_serving import is_unrestricted_image
 
 if TYPE_CHECKING:
     from wagtail.images.models import Rendition
@@ -50,7 +50,7 @@ def build_pdf(displayed: DisplayedText, request: HttpRequest, *, brief: bool) ->
     text, version = displayed.text, displayed.version
     pictures = [block.value["image"] for block in displayed.blocks if block.block_type in ("picture", "tree")]
     # Anyone can download the PDF, so restricted images are left out.
-    images = {image.pk: image for image in pictures if not brief and image and is_public_image(image)}
+    images = {image.pk: image for image in pictures if not brief and image and is_unrestricted_image(image)}
     callouts = get_callouts(text) if brief else ()
     context = {"displayed": displayed, "page": text, "callouts": callouts, "printed_images": images}
     name = "summary" if brief else "full_text"

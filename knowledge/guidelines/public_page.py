@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from django.utils import timezone
 
 from association.groups import public_pages
-from cms.site.pages.restrictions.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
 from knowledge.guidelines import authors_and_reviewers
 from knowledge.guidelines.blocks import CaseClass
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
@@ -181,7 +181,7 @@ def get_public_attachments(text: GuidelinePage) -> list[Attachment]:
     """Return the attachments whose document is public, in order, in one query."""
     values = [block["value"] for block in text.attachments.raw_data]
     document_ids = {value["document"] for value in values if value["document"]}
-    documents = get_public_documents().in_bulk(document_ids) if document_ids else {}
+    documents = get_unrestricted_documents().in_bulk(document_ids) if document_ids else {}
     return [
         Attachment(documents[value["document"]], value["note"] or "")
         for value in values

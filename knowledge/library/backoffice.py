@@ -25,7 +25,7 @@ from cms.backoffice.private_files import stored_file_response
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
-from cms.site.pages.restrictions.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
 from knowledge.library.resource_form import ResourceForm, get_unlisted_warning
 from knowledge.library.services import restore_version
 from knowledge.models import DocumentVersion, Resource
@@ -171,7 +171,7 @@ def document_edit_link(resource: Resource) -> str:
 class ResourceInspectView(RecordInspectView):
     def get_notices(self):
         document = self.object.document
-        if document and not get_public_documents().filter(pk=document.pk).exists():
+        if document and not get_unrestricted_documents().filter(pk=document.pk).exists():
             return [
                 Notice(
                     "Ce document est dans une collection réservée : il n’apparaît pas dans la bibliothèque."

@@ -25,7 +25,7 @@ from cms.site.pages import agenda
 from cms.site.pages.agenda.event_entries import event_to_agenda_entry
 from cms.site.pages.layout.navigation import get_public_page_ids
 from cms.site.pages.models import EventPage
-from cms.site.pages.restrictions.public_documents import get_document_if_public
+from cms.site.pages.restrictions.public_documents import get_document_if_unrestricted
 from newsletter.issues.blocks import MAX_ITEMS_PER_BLOCK
 from training.catalogue import offer
 from training.catalogue.agenda_source import get_catalogue_url
@@ -229,7 +229,7 @@ def _build_documents_section(value, now):
 
 
 def _build_document_item(document):
-    if get_document_if_public(document) is None:
+    if get_document_if_unrestricted(document) is None:
         return SectionItem(
             document.title if document else "",
             error="Ce document est réservé, ou a été supprimé.",

@@ -16,7 +16,7 @@ from association.governance.models import Seat
 from association.organisations.models import Organisation
 from cms.core.dated import today
 from cms.core.french import format_count, french_date
-from cms.site.pages.images.image_serving import is_public_image
+from cms.site.pages.images.image_serving import is_unrestricted_image
 from cms.site.pages.tables import MERGED_CELL, table_to_text
 from observatory.indicators import rules
 from observatory.indicators.curves import get_curve
@@ -143,7 +143,7 @@ def serialize_illustration(block: StreamValue.StreamChild) -> dict | None:
         return serialize_table(
             value["caption"], headings, rows or [[""] * len(headings)], "chapter_table", source
         )
-    if not ((image := value["image"]) and is_public_image(image)):
+    if not ((image := value["image"]) and is_unrestricted_image(image)):
         return None
     note = " – ".join(filter(None, [value["caption"], str(getattr(image, "credit", ""))]))
     with image.get_rendition(PICTURE_SPEC).open_file() as file:

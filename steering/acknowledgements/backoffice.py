@@ -15,7 +15,7 @@ from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSect
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import format_count, french_date
-from cms.site.pages.restrictions.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
 from knowledge.models import GuidelinePage, GuidelineVersion
 from steering.acknowledgements import services
 from steering.models import Acknowledgement, AcknowledgementRound
@@ -31,7 +31,7 @@ def get_text_choices() -> dict[str, tuple[GuidelineVersion | FoundingText, str]]
     )
     adopted = FoundingText.objects.filter(adopted_on__lte=today())
     later = adopted.filter(kind=OuterRef("kind"), adopted_on__gt=OuterRef("adopted_on"))
-    founding = adopted.filter(~Exists(later), document__in=get_public_documents())
+    founding = adopted.filter(~Exists(later), document__in=get_unrestricted_documents())
     return {f"v{text.pk}": (text, f"{text.page.title}, version {text.number}") for text in versions} | {
         f"t{text.pk}": (text, str(text)) for text in founding
     }

@@ -22,7 +22,7 @@ from association.membership.models import FoundingText
 from cms.core.dated import today
 from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import BasePage
-from cms.site.pages.restrictions.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
 from cms.site.pages.sections.site_sections import get_section_page
 
 
@@ -53,7 +53,7 @@ class GovernancePage(RoutablePageMixin, BasePage):
     @path("textes-fondateurs/", name="founding_texts")
     def founding_texts(self, request):
         """List every adopted version of the founding texts, the one in force first."""
-        readable = Exists(get_public_documents().filter(pk=OuterRef("document")))
+        readable = Exists(get_unrestricted_documents().filter(pk=OuterRef("document")))
         rows = (
             FoundingText.objects.filter(adopted_on__lte=today())
             .select_related("document")

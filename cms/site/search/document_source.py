@@ -20,7 +20,7 @@ from wagtail.models import Collection, CollectionViewRestriction
 from cms.site.pages.audiences import Audience
 from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.pages.models import Theme
-from cms.site.pages.restrictions.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
 from cms.site.search import registry
 from cms.site.search.document_texts import delete_obsolete_texts
 from cms.site.search.index_updates import refresh_on_commit
@@ -61,7 +61,9 @@ def refresh_document_entries(ids: Iterable[int]) -> None:
 def get_document_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
     """Yield an entry for each of these documents that is public, and delete their obsolete texts."""
     delete_obsolete_texts(ids)
-    documents = get_public_documents().filter(pk__in=ids).select_related("file_text").defer("file_text__text")
+    documents = (
+        get_unrestricted_documents().filter(pk__in=ids).select_related("file_text").defer("file_text__text")
+    )
     metadata_by_id = ChainMap(*(provider(list(ids)) for provider in _metadata_providers))
     for document in documents.prefetch_related("tags"):
         name = PurePath(document.filename).stem.replace("-", " ").replace("_", " ")

@@ -13,7 +13,7 @@ from wagtail.documents.models import AbstractDocument
 
 from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import MEGABYTE, ReaderBusyError, ResourceLimits, read_with_limits
-from cms.site.pages.restrictions.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
 from cms.site.search.file_reading import read_file
 from cms.site.search.models import DocumentText
 
@@ -29,7 +29,9 @@ UNREADABLE_MESSAGE = (
 
 def get_current_texts() -> QuerySet[DocumentText]:
     """Return the texts that the public may read: those of the present file of a public document."""
-    texts = DocumentText.objects.filter(document__in=get_public_documents(), file_name=F("document__file"))
+    texts = DocumentText.objects.filter(
+        document__in=get_unrestricted_documents(), file_name=F("document__file")
+    )
     return texts.defer("text")
 
 
@@ -42,7 +44,7 @@ def delete_obsolete_texts(document_ids: Collection[int]) -> None:
 def read_new_documents() -> None:
     """Store the text of the public documents that lack one, newest first, for about SECONDS_PER_RUN."""
     deadline = monotonic() + SECONDS_PER_RUN
-    documents = get_public_documents().filter(file__iregex=r"\.(pdf|docx)$").order_by("-pk")
+    documents = get_unrestricted_documents().filter(file__iregex=r"\.(pdf|docx)$").order_by("-pk")
     unread = documents.exclude(pk__in=get_current_texts().values("pk"))
     while monotonic() < deadline and (document := unread.first()):
         try:

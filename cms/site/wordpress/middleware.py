@@ -10,8 +10,8 @@ from wagtail.images.models import AbstractImage
 from wagtail.models import Page
 
 from cms.security.middleware import follow_redirect, lacks_final_slash
-from cms.site.pages.images.image_serving import is_public_image
-from cms.site.pages.restrictions.public_documents import get_document_if_public
+from cms.site.pages.images.image_serving import is_unrestricted_image
+from cms.site.pages.restrictions.public_documents import get_document_if_unrestricted
 from cms.site.wordpress.models import ImportedItem
 from cms.site.wordpress.plan import ID_PARAMETERS, get_upload_paths
 
@@ -64,7 +64,7 @@ def _redirect_to(request: HttpRequest, items: Iterable[ImportedItem]) -> HttpRes
     if isinstance(record, Page):
         url = record.live and record.url
     elif isinstance(record, AbstractImage):
-        url = is_public_image(record) and record.get_rendition(IMAGE_SPEC).url
+        url = is_unrestricted_image(record) and record.get_rendition(IMAGE_SPEC).url
     else:
-        url = get_document_if_public(record) and record.url
+        url = get_document_if_unrestricted(record) and record.url
     return HttpResponsePermanentRedirect(url) if url else None

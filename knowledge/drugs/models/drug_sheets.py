@@ -23,7 +23,7 @@ from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_reque
 from cms.site.pages.fields import BodyField, optional_foreign_key
 from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import ThemedPage
-from cms.site.pages.restrictions.public_documents import get_public_documents, in_restricted_collection
+from cms.site.pages.restrictions.public_documents import get_unrestricted_documents, in_restricted_collection
 from knowledge import api_fields, search_kinds
 from knowledge.blocks import CONTACT_BLOCKS, DRUG_SHEET_BLOCK_COUNTS, DRUG_SHEET_BLOCKS, GUIDELINE_BLOCKS
 from knowledge.drugs.forms import PUBLICATION_CHECK_FIELDS, DrugSheetForm, get_publication_errors
@@ -163,7 +163,7 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
     def prefetch_for_api(cls, pages):
         """Load the public PDFs of all the pages in one query."""
         super().prefetch_for_api(pages)
-        files = get_public_documents().in_bulk({page.pdf_id for page in pages if page.pdf_id})
+        files = get_unrestricted_documents().in_bulk({page.pdf_id for page in pages if page.pdf_id})
         for page in pages:
             page.pdf_reserved = page.pdf_id not in files
             if not page.pdf_reserved:
@@ -248,7 +248,7 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
     def public_pdf(self) -> Document | None:
         """The PDF, or None if there is none or its access is restricted."""
         if not hasattr(self, "pdf_reserved"):  # A preview has no such annotation.
-            return get_public_documents().filter(pk=self.pdf_id).first() if self.pdf_id else None
+            return get_unrestricted_documents().filter(pk=self.pdf_id).first() if self.pdf_id else None
         return None if self.pdf_reserved else self.pdf
 
     @property

@@ -32,7 +32,7 @@ from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_reque
 from cms.site.pages.fields import BodyField, optional_foreign_key
 from cms.site.pages.indexing.search_text import DEFAULT_SEARCHED_FIELDS, Passage
 from cms.site.pages.models import Theme, ThemedPage
-from cms.site.pages.restrictions.public_documents import get_document_if_public
+from cms.site.pages.restrictions.public_documents import get_document_if_unrestricted
 from cms.site.search.document_texts import get_current_texts
 from knowledge import api_fields, search_kinds
 from knowledge.drugs.owner_notices import SCHEDULED_PUBLISH_ACTION
@@ -307,7 +307,7 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         if not (lifecycle and lifecycle.is_published) or (brief and not self.has_brief):
             raise Http404
         if lifecycle.current_version.pdf_id and not brief:
-            document = get_document_if_public(lifecycle.current_version.pdf)
+            document = get_document_if_unrestricted(lifecycle.current_version.pdf)
             return redirect(
                 document.url if document and not lifecycle.withdrawn_on else self.get_url(request)
             )

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from django.db import transaction
 
 from cms.core.errors import BusinessRuleError
-from cms.site.pages.restrictions.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
 from cms.site.pages.sections.site_section_creation import get_or_create_section
 from cms.site.search.document_source import refresh_document_entries
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 def check_pdf(document: Document, corrected: GuidelineVersion | None = None) -> None:
     """Raise BusinessRuleError unless the document is a public PDF that no version but `corrected` has."""
-    if not get_public_documents().filter(pk=document.pk, file__iendswith=".pdf").exists():
+    if not get_unrestricted_documents().filter(pk=document.pk, file__iendswith=".pdf").exists():
         raise BusinessRuleError("Ce document n’est pas un PDF, ou il est dans une collection réservée.")
     if (version := GuidelineVersion.objects.filter(pdf=document).first()) and version != corrected:
         raise BusinessRuleError(f"Ce PDF est déjà la version {version.number} de « {version.page} ».")

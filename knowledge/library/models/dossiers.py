@@ -8,7 +8,7 @@ from wagtail.search import index
 
 from cms.site.pages.fields import BodyField
 from cms.site.pages.models import ThemedPage
-from cms.site.pages.restrictions.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
 from knowledge import search_kinds
 from knowledge.blocks import CONTACT_BLOCKS, DOSSIER_BLOCKS
 from knowledge.guidelines.linked_pages import get_public_linked_pages
@@ -48,7 +48,7 @@ class DossierPage(ThemedPage):
         sections = [block["value"] for block in self.sections.raw_data]
         pages, documents = (_get_chosen_ids(sections, name) for name in ("pages", "documents"))
         visible_pages = get_public_linked_pages(pages)
-        visible_documents = get_public_documents().in_bulk(documents) if documents else {}
+        visible_documents = get_unrestricted_documents().in_bulk(documents) if documents else {}
         parts = [
             {
                 "title": section["title"],

@@ -9,12 +9,12 @@ from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
-from cms.site.pages.restrictions.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
 
 
 class FoundingTextInspectView(RecordInspectView):
     def get_notices(self):
-        if get_public_documents().filter(pk=self.object.document_id).exists():
+        if get_unrestricted_documents().filter(pk=self.object.document_id).exists():
             return []
         return [
             Notice(

@@ -6,7 +6,7 @@ from cms.site.pages.blocks.documents import OpenDocumentChooserBlock
 from cms.site.pages.blocks.groups import MEDIA_BLOCK_GROUP
 from cms.site.pages.blocks.links import make_block_error
 from cms.site.pages.blocks.pictures import SiteImageBlock
-from cms.site.pages.restrictions.public_documents import get_document_if_public
+from cms.site.pages.restrictions.public_documents import get_document_if_unrestricted
 
 VIDEO_MIME_TYPES = {"mp4": "video/mp4", "webm": "video/webm"}
 
@@ -88,6 +88,6 @@ class VideoBlock(blocks.StructBlock):
         return value
 
     def get_context(self, value, parent_context=None):
-        film = get_document_if_public(value.get("film"))
+        film = get_document_if_unrestricted(value.get("film"))
         mime_type = VIDEO_MIME_TYPES.get(film.file_extension, "") if film else ""
         return super().get_context(value, parent_context) | {"film": film, "kind": mime_type}

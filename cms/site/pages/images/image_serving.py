@@ -88,7 +88,7 @@ def _get_restrictions_and_image(name: str) -> tuple[list[CollectionViewRestricti
     ], rendition.image
 
 
-def is_public_image(image: AbstractImage) -> bool:
+def is_unrestricted_image(image: AbstractImage) -> bool:
     """Return whether neither the image's collection nor any of its ancestors has a view restriction."""
     return not image.collection.get_view_restrictions().exists()
 

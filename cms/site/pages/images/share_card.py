@@ -14,7 +14,7 @@ from django.views.decorators.http import require_safe
 
 from cms.core.absolute_urls import absolute_url
 from cms.core.shared_cache import cached
-from cms.site.pages.images.image_serving import is_public_image
+from cms.site.pages.images.image_serving import is_unrestricted_image
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.rules import get_colour_tokens
 
@@ -43,7 +43,7 @@ def get_logo_png(network: NetworkSettings) -> bytes:
     from PIL import Image
 
     output = BytesIO()
-    if network.logo and is_public_image(network.logo):
+    if network.logo and is_unrestricted_image(network.logo):
         with suppress(OSError), network.logo.open_file() as file:  # The file may be missing.
             logo = Image.open(file).convert("RGBA")
             logo.thumbnail((640, 280))

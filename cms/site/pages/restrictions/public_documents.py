@@ -1,4 +1,4 @@
-"""Helpers to find which documents are public, that is, in a collection without a view restriction."""
+"""Helpers to find the documents that a page may offer: those of a collection without a view restriction."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def in_restricted_collection(path: str = "collection__path") -> Exists:
     return Exists(restrictions.filter(held__startswith=F("collection__path")))
 
 
-def get_public_documents() -> QuerySet[AbstractDocument]:
+def get_unrestricted_documents() -> QuerySet[AbstractDocument]:
     return get_document_model().objects.filter(~in_restricted_collection())
 
 
@@ -34,13 +34,13 @@ def mark_restricted_documents(documents: Collection[AbstractDocument]) -> None:
     if not documents:
         return
     document_ids = {document.pk for document in documents}
-    public_ids = set(get_public_documents().filter(pk__in=document_ids).values_list("pk", flat=True))
+    public_ids = set(get_unrestricted_documents().filter(pk__in=document_ids).values_list("pk", flat=True))
     for document in documents:
         document.is_restricted = document.pk not in public_ids
 
 
-def get_document_if_public(document: AbstractDocument | None) -> AbstractDocument | None:
-    """Return the document if it is public, or None. No query is run if it is already marked."""
+def get_document_if_unrestricted(document: AbstractDocument | None) -> AbstractDocument | None:
+    """Return the document if it is unrestricted, or None. No query is run if it is already marked."""
     if document is None:
         return None
     if not hasattr(document, "is_restricted"):  # In a preview, a newly chosen document is not marked.

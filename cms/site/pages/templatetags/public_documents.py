@@ -2,7 +2,7 @@
 
 from django import template
 
-from cms.site.pages.restrictions.public_documents import get_document_if_public
+from cms.site.pages.restrictions.public_documents import get_document_if_unrestricted
 
 register = template.Library()
-register.filter("readable", get_document_if_public)
+register.filter("readable", get_document_if_unrestricted)

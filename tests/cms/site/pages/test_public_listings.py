@@ -17,7 +17,7 @@ from cms.site.pages.blocks.documents import OpenDocumentChooserBlock
 from cms.site.pages.blocks.forms import FormBlock
 from cms.site.pages.blocks.related import RelatedPagesBlock
 from cms.site.pages.blocks.sections import FeaturedBlock, PublicLinkBlock, filter_visible_links
-from cms.site.pages.images.image_serving import is_public_image, serve_rendition
+from cms.site.pages.images.image_serving import is_unrestricted_image, serve_rendition
 from cms.site.pages.indexing.sitemaps import get_site_map_tree
 from cms.site.pages.layout.languages import get_other_versions
 from cms.site.pages.layout.menu_and_footer import SiteFrame
@@ -35,7 +35,10 @@ from cms.site.pages.models import (
     StandardPage,
     Theme,
 )
-from cms.site.pages.restrictions.public_documents import get_document_if_public, get_public_documents
+from cms.site.pages.restrictions.public_documents import (
+    get_document_if_unrestricted,
+    get_unrestricted_documents,
+)
 from cms.site.pages.sections.site_sections import get_section_page, require_section_access
 from cms.site.pages.serving.page_lookup import get_public_page_or_404
 from cms.site.pages.syndication import feed_items
@@ -295,12 +298,12 @@ class TestFiles:
         for row, collection in zip(documents, [*collections, restricted], strict=True):
             Document.objects.filter(pk=row.pk).update(collection=collection)
         ids = [row.pk for row in documents]
-        assert list(get_public_documents()) == documents[:1]
+        assert list(get_unrestricted_documents()) == documents[:1]
         document("Non demandé")
         assert titles(get_document_entries(ids)) == ["Public"]
         saved = OpenDocumentChooserBlock().bulk_to_python([*ids, 0])
         for chosen in (saved, [*documents, None]):
-            assert [get_document_if_public(row) for row in chosen] == [documents[0], None, None, None]
+            assert [get_document_if_unrestricted(row) for row in chosen] == [documents[0], None, None, None]
 
     def test_restricted_image_is_served_to_those_who_pass_every_restriction_or_may_choose_it(self, db, staff):
         def serve(user):
@@ -312,11 +315,11 @@ class TestFiles:
         picture("Autre").get_rendition("width-10")
         name = image.get_rendition("width-10").file.name.removeprefix("images/")
         users = _, visitor, officer = None, factories.UserFactory(), staff(Role.COMMUNICATION_OFFICER)
-        assert is_public_image(image)
+        assert is_unrestricted_image(image)
         assert serve(None)["Cache-Control"] == "public, max-age=86400"
         image.collection = outer.add_child(name="Photos")
         image.save()
-        assert not is_public_image(image)
+        assert not is_unrestricted_image(image)
         assert filter_found(serve, users) == {visitor, officer}
         assert serve(visitor)["Cache-Control"] == "private, no-store"
         CollectionViewRestriction.objects.create(collection=image.collection, restriction_type="groups")

@@ -14,12 +14,12 @@ from wagtail.models import Page
 
 from cms.backoffice.imports.redirect_import import _convert_to_csv
 from cms.core.errors import BusinessRuleError
-from cms.site.pages.images.image_serving import is_public_image
+from cms.site.pages.images.image_serving import is_unrestricted_image
 from cms.site.pages.layout.navigation import get_aria_current
 from cms.site.pages.legal.legal_pages import create_legal_pages
 from cms.site.pages.models import EventPage, NetworkSettings, NewsCategory, NewsPage, StandardPage
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
-from cms.site.pages.restrictions.public_documents import get_public_documents
+from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
 from cms.site.wordpress import services
 from cms.site.wordpress.importer import Importer
 from cms.site.wordpress.models import ImportedItem
@@ -97,7 +97,10 @@ def test_import_creates_pages_and_files_and_reports_the_rest(run):
     for page in NewsPage.objects.all():
         page.body.stream_block.clean(page.body)  # An editor can save it again.
     assert {page.slug for page in Page.objects.not_live()} == {"projet", "bureau", "protege"}
-    assert {document.title for document in get_public_documents()} == {"Référentiel sein", "le programme"}
+    assert {document.title for document in get_unrestricted_documents()} == {
+        "Référentiel sein",
+        "le programme",
+    }
     for reported in (
         "latest-posts",
         "contact-form-7",
@@ -188,9 +191,9 @@ def test_picture_of_a_draft_is_private_until_the_page_is_published(run):
     draft = make_item(1, "Projet", "/?p=1", f'<img src="{UPLOADS}/a.png">', status="draft")
     items = [draft, make_attachment(2, "a.png"), make_attachment(3, "b.png")]
     run(export=make_export(items), archive=make_archive({"a.png": png(), "b.png": png()}))
-    assert [is_public_image(image) for image in Image.objects.order_by("pk")] == [False, False]
+    assert [is_unrestricted_image(image) for image in Image.objects.order_by("pk")] == [False, False]
     Page.objects.get(slug="projet").latest_revision.publish()
-    assert [is_public_image(image) for image in Image.objects.order_by("pk")] == [True, False]
+    assert [is_unrestricted_image(image) for image in Image.objects.order_by("pk")] == [True, False]
 
 
 def test_page_restricted_since_its_import_is_reported(run):
