@@ -9,12 +9,13 @@ from collections.abc import Iterable
 
 from django.db.models.signals import m2m_changed, post_delete, post_save
 from django.dispatch import receiver
+from wagtail.signals import page_unpublished
 
 from cms.site.search import document_source, registry
 from cms.site.search.index_updates import refresh_on_commit
 from cms.site.search.models import DocumentText
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
-from knowledge.models import Drug, DrugSheetPage, Resource
+from knowledge.models import Drug, DrugSheetPage, LibraryPage, Resource
 
 
 def get_document_metadata(documents: Iterable[int]) -> dict[int, document_source.DocumentMetadata]:
@@ -69,3 +70,11 @@ def _resource_changed(instance, raw=False, **kwargs):
 
 
 document_source.register_notice_provider(get_document_metadata)
+
+
+@receiver([post_save, post_delete, page_unpublished], sender=LibraryPage)
+def refresh_library_documents(**kwargs: object) -> None:
+    """Reindex the documents of the library, which are public only while its page is."""
+    document_source.refresh_document_entries(
+        Resource.objects.exclude(document=None).values_list("document", flat=True)
+    )

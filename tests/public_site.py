@@ -13,6 +13,7 @@ from wagtail.models import Collection, CollectionViewRestriction, Page, PageView
 
 from association.membership.directory.models import MembersPage
 from association.organisations.models import Department, OrganisationType, TerritorySettings
+from cms.site.pages.files.access import get_listed_files, has_public_use
 from cms.site.pages.models import EventPage, HomePage, NetworkSettings, NewsIndexPage, NewsPage, StandardPage
 from tests import factories
 from tests.images import png
@@ -84,6 +85,40 @@ def document(title="Fiche", name="fiche.pdf", content=b"%PDF-1.4 essai", reserve
     new_document._set_document_file_metadata()
     new_document.save()
     return new_document
+
+
+def link_to(file):
+    """Return a block that links to a document or shows an image."""
+    if isinstance(file, Image):
+        return "picture", {"image": file}
+    return "paragraph", f'<p><a linktype="document" id="{file.pk}">Lire</a></p>'
+
+
+def show_on_site(*files):
+    """Make documents and images public with a live page that uses them, and return that page."""
+    page = StandardPage(title="Annexes", slug=f"annexes-{Page.objects.count()}", body=[*map(link_to, files)])
+    return add(Site.objects.get().root_page, page)
+
+
+def public_document(*args, **kwargs):
+    """Create a document that a live page links to."""
+    file = document(*args, **kwargs)
+    show_on_site(file)
+    return file
+
+
+def public_picture(*args):
+    """Create an image that a live page shows."""
+    image = picture(*args)
+    show_on_site(image)
+    return image
+
+
+def get_exposure(file):
+    """Return "listed" for a file of the API and the search, "unlisted" if it is only served, or "private"."""
+    if get_listed_files(type(file)).filter(pk=file.pk).exists():
+        return "listed"
+    return "unlisted" if has_public_use(file) else "private"
 
 
 def restricted_collection(name="Interne"):

@@ -32,6 +32,7 @@ SLOW_JOBS = {
     "merging.scan",
     "observatory.curves",
     "purge",
+    "rebuild_file_uses",
     "rebuild_search",
     "report_health",
 }

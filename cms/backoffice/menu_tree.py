@@ -52,7 +52,10 @@ SITE = Section(
         Screen("Images", "wagtailimages:index", "wagtailimages.add_image", "photo médiathèque"),
         Screen("Images sans description", "editorial_images", "wagtailimages.add_image", "accessibilité"),
     ),
-    Screen("Documents", "wagtaildocs:index", "wagtaildocs.add_document", "PDF fichier médiathèque"),
+    Subject(
+        Screen("Documents", "wagtaildocs:index", "wagtaildocs.add_document", "PDF fichier médiathèque"),
+        Screen("Liens publics", "public_links:index", "pages.view_publiclink", "partager non cités"),
+    ),
     Screen("Formulaires", "wagtailforms:index", EDIT_SITE, "contact réponses enquête sondage"),
     Subject(
         make_settings_screen(

@@ -1,8 +1,11 @@
 """Public pages for guidelines."""
 
+from datetime import timedelta
+
 from django import forms
 from django.http import Http404
 from django.shortcuts import redirect
+from django.utils.functional import cached_property
 from django.utils.safestring import SafeString
 from django.views.generic import TemplateView
 from wagtail.admin.compare import diff_text
@@ -11,6 +14,8 @@ from cms.core.cleaners import normalize_line, normalize_multiline
 from cms.core.errors import BusinessRuleError
 from cms.links.views import PersonalLinkMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
+from cms.site.pages.files.references import find_files
+from cms.site.pages.files.signed_urls import sign_file_urls
 from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.public_forms.form_fields import HoneypotForm
 from cms.site.pages.public_forms.visitor_forms import VisitorFormView
@@ -77,6 +82,8 @@ class FeedbackSentView(FeedbackView):
 # A reviewer opens a personal link to read a draft guideline and answer.
 
 MAX_COMMENT_LENGTH = 5000
+#: How long the files of a draft stay readable after its page was loaded.
+DRAFT_FILES_LIFETIME = timedelta(hours=24)
 Answer = GuidelineReview.Answer
 REVIEW_ANSWER_CHOICES = [
     (Answer.FAVOURABLE, "Oui, tel quel (favorable)"),
@@ -136,9 +143,19 @@ class ReviewGuidelineView(PersonalLinkMixin, TemplateView):
     target_name = "review"
     invalid_link_template = "knowledge/guidelines/review_link_expired.html"
 
+    @cached_property
+    def draft(self) -> GuidelinePage:
+        return self.review.page.lifecycle.submitted_revision.as_object()
+
+    def render_to_response(self, context, **kwargs):
+        response = super().render_to_response(context, **kwargs).render()
+        response.content = sign_file_urls(
+            response.content.decode(), DRAFT_FILES_LIFETIME, only=find_files(self.draft)
+        )
+        return response
+
     def get_context_data(self, **kwargs):
-        text = self.review.page.lifecycle.submitted_revision.as_object()
-        guideline_context = public_page.page_context(text, preview=True)
+        guideline_context = public_page.page_context(self.draft, preview=True)
         form = None if self.review.answered_on else ReviewerForm()
         return {
             **super().get_context_data(**kwargs),
@@ -146,7 +163,7 @@ class ReviewGuidelineView(PersonalLinkMixin, TemplateView):
             "review": self.review,
             "form": form,
             "published": (published := self.review.page.lifecycle.current_version),
-            "changes": published and get_changes(published.as_page(), text),
+            "changes": published and get_changes(published.as_page(), self.draft),
             **kwargs,
         }
 

@@ -31,7 +31,7 @@ class DocumentForm(ValidatedFileFormMixin, BaseDocumentForm):
                 self.fields["file"].help_text = format_html("<strong>{}</strong>", text.problem)
         if "collection" in self.fields:
             self.fields["collection"].help_text = (
-                "« Public » : toute personne qui a l’adresse du document peut le télécharger. "
+                "« Public » : le document devient public quand un contenu publié l’utilise. "
                 "« Réservé à l’équipe » : il faut être connecté et avoir un rôle dans l’administration."
             )
         if not self.instance.pk or "file" not in self.fields:

@@ -33,10 +33,10 @@ REPLACEMENT_HELP = (
 
 
 def get_unlisted_warning(document: AbstractDocument) -> str:
-    """Return the HTML that says that leaving the library does not make a document private, and what does."""
+    """Return the HTML that says that a document may stay public outside the library, and where to check."""
     return format_html(
-        "Hors de la bibliothèque, un document public reste téléchargeable et la recherche du site le trouve. "
-        'Pour en fermer l’accès, <a href="{}">placez-le dans la collection « Réservé à l’équipe »</a>.',
+        "Hors de la bibliothèque, un document reste public si un autre contenu publié l’utilise ou s’il a un "
+        'lien public. <a href="{}">Voir qui peut l’ouvrir</a>.',
         reverse("wagtaildocs:edit", args=[document.pk]),
     )
 

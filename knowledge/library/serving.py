@@ -19,6 +19,7 @@ from wagtail.documents.wagtail_hooks import check_view_restrictions
 from cms.security import security_log
 from cms.security.models import SecurityEvent
 from cms.site.page_cache.accel_redirect import expose_to_nginx
+from cms.site.pages.files.access import has_public_use, is_hidden_from
 from knowledge.library.byte_ranges import RangeNotSatisfiableError, matches_if_range, parse_range_header
 from knowledge.models import DocumentVersion
 
@@ -43,7 +44,7 @@ def serve_document(request: HttpRequest, document_id: str, document_filename: st
     except Http404:
         matching_versions = DocumentVersion.objects.filter(document=document_id, filename=document_filename)
         document = get_document_model().objects.filter(pk=document_id, versions__in=matching_versions).first()
-        if document is None or document.filename == document_filename:
+        if document is None or document.filename == document_filename or is_hidden_from(request, document):
             raise
         denial = check_view_restrictions(document, request)
         return denial if isinstance(denial, HttpResponse) else redirect(document.url)
@@ -70,7 +71,7 @@ def _finalize_file_response(
     document = get_document_model().objects.select_related("collection").get(pk=document_id)
     if document.collection.get_view_restrictions():
         _log_staff_download(request, document)
-    elif internal_url := _get_accel_redirect_url(request, document):
+    elif has_public_use(document) and (internal_url := _get_accel_redirect_url(request, document)):
         response["X-Accel-Redirect"] = internal_url
         response.streaming_content = ()
         del response["Content-Length"]

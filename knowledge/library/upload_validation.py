@@ -26,8 +26,8 @@ def get_upload_help_text() -> str:
     max_video_megabytes = settings.WAGTAILDOCS_MAX_UPLOAD_SIZE // MEGABYTE
     return (
         f"{MAX_DOCUMENT_BYTES // MEGABYTE} Mo au plus ; une vidéo MP4 ou WebM, {max_video_megabytes} Mo, "
-        "soit une vingtaine de minutes à 2 Mbit/s. Le fichier est public dès qu’il est envoyé, même si "
-        "la page qui l’affiche est un brouillon, sauf dans la collection « Réservé à l’équipe »."
+        "soit une vingtaine de minutes à 2 Mbit/s. "
+        "Le fichier ne devient public que lorsqu’un contenu publié l’utilise."
     )
 
 

@@ -6,8 +6,8 @@ Merge tags in [[double brackets]] are left in place until sending, so the result
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
-from datetime import datetime
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
 from html import escape
 from typing import TYPE_CHECKING
 
@@ -18,6 +18,7 @@ from django.template.loader import render_to_string
 from cms.core.absolute_urls import absolute_url
 from cms.mail import identity
 from cms.mail.plain_text import html_to_plain_text
+from cms.site.pages.files.signed_urls import sign_file_urls
 from cms.site.pages.models import NetworkSettings
 from newsletter.issues.issue_content import build_issue_sections
 from newsletter.issues.merge_tags import fill_merge_tags
@@ -28,6 +29,8 @@ if TYPE_CHECKING:
 
 #: `fonts` is empty so that the e-mail loads no font from a third party.
 RENDER_OPTIONS = mrml.RenderOptions(disable_comments=False, fonts={})
+#: How long a test e-mail shows the files that are not public yet.
+SAMPLE_FILES_LIFETIME = timedelta(days=30)
 
 
 @dataclass(frozen=True)
@@ -81,7 +84,15 @@ def personalize_email(content: EmailContent, values: Mapping[str, str]) -> Email
 def personalize_with_sample(
     content: EmailContent, overrides: Mapping[str, str] | tuple[()] = ()
 ) -> EmailContent:
-    """Return the e-mail as a fictitious recipient would receive it. `overrides` replaces sample values."""
+    """Return the e-mail as a fictitious recipient would receive it. `overrides` replaces sample values.
+
+    The URLs of its files are signed: neither a mail client nor a sandboxed preview sends a session cookie.
+    """
+    content = replace(
+        content,
+        html=sign_file_urls(content.html, SAMPLE_FILES_LIFETIME),
+        text=sign_file_urls(content.text, SAMPLE_FILES_LIFETIME),
+    )
     sample_values = {
         "salutation": "Bonjour Dr Camille Exemple,",
         "nom": "Dr Camille Exemple",

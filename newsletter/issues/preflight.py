@@ -13,11 +13,11 @@ from typing import TYPE_CHECKING
 from django.utils import timezone
 from wagtail.models import Page
 
-from cms.site.editorial.links.extraction import ExtractedLink, extract_rich_text_links
 from cms.site.editorial.links.internal_links import InternalLinkChecker
 from cms.site.editorial.models import ExternalURL
 from cms.site.editorial.services import hash_url
 from cms.site.pages.editing.placeholders import get_placeholder_errors
+from cms.site.pages.link_extraction import ExtractedLink, extract_rich_text_links
 from newsletter.issues.email import EmailContent, render_issue_email
 from newsletter.issues.issue_content import IssueSection, build_issue_sections, get_featured_ids
 from newsletter.issues.merge_tags import find_repeated_link_tags, find_tags_in_urls, find_unknown_tags

@@ -12,7 +12,7 @@ from cms.site.traffic import buffer
 from cms.site.traffic.models import HistoricalFigure
 from cms.site.traffic.tasks import load_traffic_counts
 from tests.browser.conftest import NARROW
-from tests.public_site import make_site
+from tests.public_site import make_site, show_on_site
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
@@ -23,6 +23,7 @@ def site(settings, tmp_path):
     site = make_site()
     leaflet = Document(title="Livret d’accueil", file=ContentFile(b"livret", name="livret.txt"))
     leaflet.save()
+    show_on_site(leaflet)
     site.missions.body = [
         ("paragraph", f'<p><a linktype="document" id="{leaflet.pk}">Le livret d’accueil</a></p>')
     ]

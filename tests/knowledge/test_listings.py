@@ -44,7 +44,7 @@ def guideline(
             validated_on=day(-9),
             review_due=review_due or day(0),
             published_at=factories.now(),
-            content={},
+            content={"pk": page.pk},
         )
     GuidelineLifecycle.objects.filter(page=page).update(state="published", **lifecycle)
     Page.objects.filter(pk=page.pk).update(live=True)

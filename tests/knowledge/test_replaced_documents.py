@@ -18,14 +18,14 @@ from knowledge.library.services import replace_file, restore_version
 from knowledge.models import DocumentVersion
 from tests import factories
 from tests.knowledge.sheets import read
-from tests.public_site import document, restricted_collection
+from tests.public_site import public_document, restricted_collection
 
 OLD, NEW = b"%PDF-1.4 ancien", b"%PDF-1.4 nouveau"
 
 
 @pytest.fixture
 def guide(db):
-    return document("Guide", "guide.pdf", OLD)
+    return public_document("Guide", "guide.pdf", OLD)
 
 
 def replace(guide, content=NEW, filename="autre nom.pdf", **options):

@@ -13,7 +13,7 @@ from knowledge.models import DossierPage, Resource
 from tests.cms.site.editorial.crises import crisis_page
 from tests.knowledge.making import published
 from tests.knowledge.sheets import document, drug, drug_index, sheet
-from tests.public_site import add_event, add_news, picture, publish
+from tests.public_site import add_event, add_news, picture, public_document, public_picture, publish
 
 OURS = "Source : Réseau d’essai"
 GUIDELINE_FACTS = "version,validated_on,validating_body,state,overdue,localisation,derivation"
@@ -131,7 +131,7 @@ def test_api_returns_news_image_with_author_and_licence(site, read):
 
 def notice(title, **fields):
     """Create a document with a catalogue record, and return the document."""
-    new_document = document(title)
+    new_document = public_document(title)
     Resource.objects.create(document=new_document, **fields)
     return new_document
 
@@ -140,7 +140,7 @@ def test_api_credits_document_from_its_catalogue_record(site, read, settings):
     leaflet = notice("Dépliant", publisher="INCa", co_publishers="Ligue", licence="CC BY 4.0")
     theirs = notice("Guide d’ailleurs", publisher="Un institut")
     ours = notice("Notre guide", publisher="Réseau d’essai")
-    without_record = document("Sans notice")
+    without_record = public_document("Sans notice")
     expected = {
         leaflet.pk: ("Source : INCa, Ligue", "CC BY 4.0"),
         theirs.pk: ("Source : Un institut", None),
@@ -155,7 +155,7 @@ def test_api_credits_document_from_its_catalogue_record(site, read, settings):
 
 
 def test_api_returns_and_filters_by_tags_of_documents_and_images(site, read):
-    for asset, path in ((document("Guide"), "documents"), (picture(), "images")):
+    for asset, path in ((public_document("Guide"), "documents"), (public_picture(), "images")):
         asset.tags.add("Sein", "Annuaire")
         assert read(f"{path}/")["items"][0]["meta"]["tags"] == ["Annuaire", "Sein"]
         assert read(f"{path}/{asset.pk}/")["meta"]["tags"] == ["Annuaire", "Sein"]
@@ -163,7 +163,7 @@ def test_api_returns_and_filters_by_tags_of_documents_and_images(site, read):
 
 
 def test_api_never_marks_image_as_reusable(site, read):
-    image = picture()
+    image = public_picture()
     assert read("images/")["items"][0]["meta"]["licence"] is None
     assert read(f"images/{image.pk}/")["meta"]["licence"] is None
     assert Image.objects.get().title == "Un fil"

@@ -24,6 +24,7 @@ from knowledge.models import GuidelineReview
 from tests import factories
 from tests.knowledge import making
 from tests.knowledge.sheets import document
+from tests.public_site import link_to, picture
 
 REQUESTS = {"kind": "knowledge.review_request"}
 
@@ -69,6 +70,16 @@ class TestReading:
         assert email.address == "relectrice@exemple.invalid"
         assert "Cancer du côlon" in email.subject
         assert len(set(re.findall(r"/avis/relecture/[^\s\"<]+", email.text + email.html))) == 1
+
+    def test_only_the_reviewer_gets_the_files_of_the_draft(self, site, client):
+        asked(submitted(site, body=[link_to(picture()), link_to(document())]))
+        urls = re.findall(r'/(?:media|documents)/[^\s"]+', client.get(link()).text)
+        assert {url.split("/")[1] for url in urls} == {"media", "documents"}
+        for url in urls:
+            response = client.get(url)
+            assert response.status_code == 200
+            assert response.getvalue()
+            assert client.get(url.partition("?")[0]).status_code == 404
 
     def test_reviewer_sees_full_text(self, site, client):
         leaflet = [("document", {"document": document("Carnet de suivi"), "note": ""})]

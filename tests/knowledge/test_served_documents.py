@@ -6,7 +6,7 @@ from django.test import Client
 from cms.backoffice.file_types import OFFICE_CONTENT_TYPES
 from knowledge.library import serving
 from tests import files
-from tests.public_site import document
+from tests.public_site import public_document
 
 
 def ask(document):
@@ -33,7 +33,7 @@ def ask(document):
 )  # fmt: skip
 def test_served_document_cannot_run_scripts(db, name, content, content_type, shown):
     """This holds even for an HTML file that bypassed the upload forms."""
-    response = ask(document(name=name, content=content))
+    response = ask(public_document(name=name, content=content))
     assert response.status_code == 200
     assert response.body == content
     assert response["Content-Type"].partition(";")[0] == content_type
@@ -44,7 +44,7 @@ def test_served_document_cannot_run_scripts(db, name, content, content_type, sho
 
 
 def test_file_missing_from_object_store_returns_404(db, monkeypatch):
-    pdf = document(content=files.PDF)
+    pdf = public_document(content=files.PDF)
 
     def lost(*asked):
         raise FileNotFoundError

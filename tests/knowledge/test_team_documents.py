@@ -7,6 +7,7 @@ from wagtail.models import Collection
 from cms.site.pages.restrictions.team_collections import prepare_collections
 from knowledge.models import Resource
 from tests.knowledge.sheets import document
+from tests.public_site import public_document
 
 
 def test_officer_keeps_a_document_to_the_team(officer, media):
@@ -14,7 +15,7 @@ def test_officer_keeps_a_document_to_the_team(officer, media):
     prepare_collections()
     public, team = Collection.objects.all()
     assert (public.name, team.name) == ("Public", "Réservé à l’équipe")
-    note, visitor = document("Note"), Client()
+    note, visitor = public_document("Note"), Client()
     first = visitor.get(note.url)
     assert first.getvalue()
     assert first["Cache-Control"] == "private, no-cache"
@@ -25,8 +26,8 @@ def test_officer_keeps_a_document_to_the_team(officer, media):
     assert (response.status_code, response["Cache-Control"]) == (200, "private, no-store")
 
 
-def test_resource_out_of_the_library_is_said_to_remain_downloadable(officer, media):
+def test_resource_out_of_the_library_links_to_who_may_read_it(officer, media):
     resource = Resource.objects.create(document=document("Note"), in_library=False)
-    link = f'<a href="{reverse("wagtaildocs:edit", args=[resource.document_id])}">placez-le'
+    link = f'<a href="{reverse("wagtaildocs:edit", args=[resource.document_id])}">Voir qui peut'
     for name in ("resources:edit", "resources:inspect"):
         assert link in officer.get(reverse(name, args=[resource.pk])).text

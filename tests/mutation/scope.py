@@ -79,6 +79,8 @@ SCOPE = {
         "association/people/services/staff.py::_get_administrator_periods",
         "association/people/services/staff.py::get_rank_if_active",
         "cms/site/pages/blocks/sections.py::filter_visible_links",
+        "cms/site/pages/files/access.py",
+        "cms/site/pages/files/signed_urls.py",
         "cms/site/pages/images/image_serving.py::*_image",
         "cms/site/pages/layout/menu_and_footer.py::SiteFrame._*",
         "cms/site/pages/layout/menu_and_footer.py::_fetch_public_pages",

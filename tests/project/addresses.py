@@ -161,6 +161,8 @@ VALUES = (
         ("/admin/settings/", "pk"): lambda: settings_pk(),
         ("/admin/documents/", "uploaded_file_id"): lambda: uploaded(Document),
         ("/admin/images/", "uploaded_file_id"): lambda: uploaded(Image),
+        ("/admin/public_links/document/", "pk"): lambda: pk(Document),
+        ("/admin/public_links/image/", "pk"): lambda: pk(Image),
         ("/admin/aide/", "slug"): lambda: "premiers-pas",
         ("/admin/imports/", "pk"): lambda: pk(ImportBatch),
         ("/admin/imports/", "line"): lambda: get_first_row(ImportRow).line,

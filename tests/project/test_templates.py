@@ -60,7 +60,7 @@ def test_record_ids_and_years_have_no_thousands_separator():
 SHARED_FOLDERS = {
     "templates": {
         "components", "icons", "account", "allauth", "mfa", "socialaccount", "usersessions", "wagtailadmin",
-        "wagtailcore", "wagtailforms",
+        "wagtailcore", "wagtaildocs", "wagtailforms", "wagtailimages",
     },
     "static": {"fonts", "help", "img"},
 }  # fmt: skip

@@ -49,7 +49,7 @@ from cms.mail.models import Message, State
 from cms.mail.services import AttachmentFile, queue_raw_email
 from cms.site.editorial.models import Crisis, CrisisPage, ExternalURL, PageLink
 from cms.site.pages import models as pages
-from cms.site.pages.models import HomePage, NewsIndexPage, NewsPage, StandardPage
+from cms.site.pages.models import HomePage, NewsIndexPage, NewsPage, PublicLink, StandardPage
 from cms.site.search.models import SearchSettings
 from cms.site.traffic.models import HistoricalFigure
 from cms.site.wordpress.models import WordPressImport
@@ -70,6 +70,7 @@ from tests.project import (
     steering_world,
     training_world,
 )
+from tests.public_site import show_on_site
 from tests.shared_data import built_once
 
 #: This marker goes in all non-public data and must never appear in an unauthorised response.
@@ -191,8 +192,14 @@ def uploads():
     CollectionViewRestriction.objects.create(
         collection=collection, restriction_type=CollectionViewRestriction.PASSWORD, password="essai"
     )
-    Image.objects.create(title="Image", file=ImageFile(ContentFile(png()), name="essai.png"), file_size=1000)
-    Document.objects.create(title="Document", file=ContentFile(b"%PDF-1.4", name="essai.pdf"), file_size=8)
+    image = Image.objects.create(
+        title="Image", file=ImageFile(ContentFile(png()), name="essai.png"), file_size=1000
+    )
+    document = Document.objects.create(
+        title="Document", file=ContentFile(b"%PDF-1.4", name="essai.pdf"), file_size=8
+    )
+    show_on_site(image, document)
+    PublicLink.objects.create(document=document, source=PublicLink.Origin.UPGRADE)
     for model in (Image, Document):
         UploadedFile.objects.create(
             for_content_type=apps.get_model("contenttypes.ContentType").objects.get_for_model(model),

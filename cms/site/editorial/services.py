@@ -25,10 +25,10 @@ from cms.reminders import get_reminder_number
 from cms.site.editorial import crisis_kit
 from cms.site.editorial.crisis_kit import Announcement
 from cms.site.editorial.links import external_links
-from cms.site.editorial.links.extraction import extract_page_links
 from cms.site.editorial.links.internal_links import InternalLinkChecker
 from cms.site.editorial.models import Crisis, ExternalURL, PageLink, PublishingRules
 from cms.site.editorial.rules import describe_http_failure, plan_next_check
+from cms.site.pages.link_extraction import extract_links
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -211,7 +211,9 @@ def collect_page_links() -> tuple[int, int]:
     external: set[tuple[int, str]] = set()
     broken: set[tuple[int, str, str, str]] = set()
     for page in _iter_live_pages():
-        for link in extract_page_links(page):
+        for link in extract_links(page):
+            if link.kind == "image":
+                continue
             if link.kind == "url" and not checker.is_internal(url := str(link.target)):
                 if _is_checkable_url(url):
                     external.add((page.pk, url))

@@ -1,5 +1,5 @@
 from django.apps import AppConfig
-from django.db.models.signals import pre_save
+from django.db.models.signals import post_migrate, pre_save
 
 
 class PagesConfig(AppConfig):
@@ -14,6 +14,7 @@ class PagesConfig(AppConfig):
         from cms.patches.access import page_copied
         from cms.site.pages import agenda
         from cms.site.pages.editing.copying import copy_restrictions
+        from cms.site.pages.files.services import index_files_after_migrate
         from cms.site.pages.images import renditions
         from cms.site.pages.images.image_crops import keep_top_of_portrait
         from cms.site.pages.layout import banners
@@ -27,6 +28,7 @@ class PagesConfig(AppConfig):
             excluded_data.redact_columns(table, where="password <> ''", password="''")  # noqa: S106
         page_copied.connect(copy_restrictions)
         page_published.connect(publish_section_of)
+        post_migrate.connect(index_files_after_migrate, sender=self)
         pre_save.connect(keep_top_of_portrait, sender="wagtailimages.Image")
         renditions.connect_signals()
         scheduled_changes.register(banners.get_next_change)

@@ -6,6 +6,8 @@ from cms.core import audit
 WRITING_PERMISSIONS = (
     "pages.view_newscategory",
     "pages.view_theme",
+    "pages.view_publiclink",
+    "pages.change_publiclink",
     "wagtailcore.add_page",
     "wagtailcore.change_page",
     "wagtailimages.add_image",

@@ -178,6 +178,8 @@ declare_no_personal_data(
     "pages",
     FormField="a question of a form; its answers are wagtailforms.FormSubmission",
     Appearance="a proxy of NetworkSettings",
+    FileUse="which record uses which file, without a word about anybody",
+    PublicLink="a proxy of FileUse",
     ImageCredit="part of its image, which is found by its credit too",
     NetworkSettings="the network's own address",
 )

@@ -2,8 +2,10 @@
 
 from functools import lru_cache
 
+from django.http import Http404, HttpRequest
 from django.urls import path
 from wagtail import hooks
+from wagtail.documents.models import Document
 from wagtail.images.image_operations import FillOperation, FormatOperation, WidthHeightOperation
 
 from cms.site.pages import backoffice as backoffice
@@ -12,6 +14,8 @@ from cms.site.pages.editing import bulk_publishing as bulk_publishing
 from cms.site.pages.editing import copying as copying  # Importing these registers their hooks.
 from cms.site.pages.editing import page_editor as page_editor
 from cms.site.pages.editing.listings import PageTreeView, event_listing, news_listing
+from cms.site.pages.files.access import is_hidden_from
+from cms.site.pages.files.backoffice import public_links
 from cms.site.pages.restrictions import inherited_restrictions as inherited_restrictions
 
 
@@ -22,7 +26,14 @@ def register_urls():
 
 @hooks.register("register_admin_viewset")
 def register_viewsets():
-    return [news_listing, event_listing, site_sections_viewset, themes, news_categories]
+    return [news_listing, event_listing, site_sections_viewset, themes, news_categories, public_links]
+
+
+@hooks.register("before_serve_document")
+def hide_unpublished_document(document: Document, request: HttpRequest) -> None:
+    """Answer as if a document did not exist, unless the request may read it."""
+    if is_hidden_from(request, document):
+        raise Http404
 
 
 #: Wagtail parses a filter spec again for each picture shown, by introspection. An operation never changes.

@@ -14,13 +14,15 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import PurePath
 
+from django.dispatch import receiver
 from wagtail.documents import get_document_model
 from wagtail.models import Collection, CollectionViewRestriction
 
 from cms.site.pages.audiences import Audience
+from cms.site.pages.files.access import get_listed_files
+from cms.site.pages.files.uses import document_uses_changed
 from cms.site.pages.indexing.search_kinds import SearchKind
-from cms.site.pages.models import Theme
-from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
+from cms.site.pages.models import FileUse, Theme
 from cms.site.search import registry
 from cms.site.search.document_texts import delete_obsolete_texts
 from cms.site.search.index_updates import refresh_on_commit
@@ -58,11 +60,19 @@ def refresh_document_entries(ids: Iterable[int]) -> None:
     refresh_on_commit(registry.get_source("documents"), ids)
 
 
+@receiver(document_uses_changed)
+def _refresh_used_documents(document_ids: Iterable[int], **kwargs: object) -> None:
+    refresh_document_entries(document_ids)
+
+
 def get_document_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
-    """Yield an entry for each of these documents that is public, and delete their obsolete texts."""
+    """Yield an entry for each of these documents that the site shows, and delete their obsolete texts."""
     delete_obsolete_texts(ids)
     documents = (
-        get_unrestricted_documents().filter(pk__in=ids).select_related("file_text").defer("file_text__text")
+        get_listed_files(get_document_model())
+        .filter(pk__in=ids)
+        .select_related("file_text")
+        .defer("file_text__text")
     )
     metadata_by_id = ChainMap(*(provider(list(ids)) for provider in _metadata_providers))
     for document in documents.prefetch_related("tags"):
@@ -93,6 +103,7 @@ registry.register(
         entries=get_document_entries,
         dependencies=(
             (DocumentText, lambda text: [text.pk]),
+            (FileUse, lambda use: [use.document_id] if use.document_id else []),
             (CollectionViewRestriction, lambda row: None),
             (Collection, lambda row: None),
             (Theme, lambda row: None),

@@ -1,4 +1,4 @@
-"""The stored text of the public PDF and Word documents, which a periodic job reads from their files.
+"""The stored text of the unrestricted PDF and Word documents, which a periodic job reads from their files.
 
 The job looks for the documents that lack a text. It thus covers uploads, replaced files, imports, restores
 and upgraded sites alike, and no request ever waits for a file to be read.
@@ -28,7 +28,7 @@ UNREADABLE_MESSAGE = (
 
 
 def get_current_texts() -> QuerySet[DocumentText]:
-    """Return the texts that the public may read: those of the present file of a public document."""
+    """Return the text of the present file of each unrestricted document, even if it is not public yet."""
     texts = DocumentText.objects.filter(
         document__in=get_unrestricted_documents(), file_name=F("document__file")
     )
@@ -42,7 +42,7 @@ def delete_obsolete_texts(document_ids: Collection[int]) -> None:
 
 
 def read_new_documents() -> None:
-    """Store the text of the public documents that lack one, newest first, for about SECONDS_PER_RUN."""
+    """Store the text of unrestricted documents that lack one, newest first, for about SECONDS_PER_RUN."""
     deadline = monotonic() + SECONDS_PER_RUN
     documents = get_unrestricted_documents().filter(file__iregex=r"\.(pdf|docx)$").order_by("-pk")
     unread = documents.exclude(pk__in=get_current_texts().values("pk"))

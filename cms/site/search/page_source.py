@@ -12,10 +12,12 @@ from django.utils import timezone
 from wagtail.models import Page, PageViewRestriction, Site, get_page_models
 from wagtail.signals import page_slug_changed, post_page_move
 
+from cms.site.pages.files.access import shown_by_q
 from cms.site.pages.layout.navigation import filter_public_pages
-from cms.site.pages.models import BasePage, Theme
+from cms.site.pages.models import BasePage, FileUse, Theme
 from cms.site.pages.restrictions.page_restrictions import get_subtree_and_alias_ids
 from cms.site.search import registry
+from cms.site.search.document_source import refresh_document_entries
 from cms.site.search.index_updates import refresh_on_commit
 
 if TYPE_CHECKING:
@@ -80,8 +82,11 @@ def _on_restriction_changed(sender, instance, raw=False, **kwargs):
 
 @receiver([post_page_move, page_slug_changed])
 def _refresh_branch(instance: Page, **kwargs: object) -> None:
-    """Reindex a page, its descendants, their aliases, and every source that is served under a page."""
-    refresh_on_commit(PAGE_SEARCH_SOURCE, get_subtree_and_alias_ids(instance))
+    """Reindex a page, its descendants, their aliases and documents, and the sources served under a page."""
+    page_ids = get_subtree_and_alias_ids(instance)
+    refresh_on_commit(PAGE_SEARCH_SOURCE, page_ids)
+    uses = FileUse.objects.filter(shown_by_q(Page.objects.filter(pk__in=page_ids)))
+    refresh_document_entries(uses.exclude(document=None).values_list("document", flat=True))
     for source in registry.get_sources():
         if source.page_type:
             refresh_on_commit(source, None)

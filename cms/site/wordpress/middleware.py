@@ -10,12 +10,13 @@ from wagtail.images.models import AbstractImage
 from wagtail.models import Page
 
 from cms.security.middleware import follow_redirect, lacks_final_slash
+from cms.site.pages.files.access import can_read_file
 from cms.site.pages.images.image_serving import is_unrestricted_image
+from cms.site.pages.models.file_uses import LINKED_IMAGE_SPEC
 from cms.site.pages.restrictions.public_documents import get_document_if_unrestricted
 from cms.site.wordpress.models import ImportedItem
 from cms.site.wordpress.plan import ID_PARAMETERS, get_upload_paths
 
-IMAGE_SPEC = "max-1920x1920"
 #: What WordPress adds to a path for the next pages of a list, for a feed and for a mobile version.
 SUFFIX_PATTERN = re.compile(r"(/.+)/(?:page/\d+|feed|amp)/?")
 
@@ -64,7 +65,11 @@ def _redirect_to(request: HttpRequest, items: Iterable[ImportedItem]) -> HttpRes
     if isinstance(record, Page):
         url = record.live and record.url
     elif isinstance(record, AbstractImage):
-        url = is_unrestricted_image(record) and record.get_rendition(IMAGE_SPEC).url
+        url = (
+            is_unrestricted_image(record)
+            and can_read_file(request, record)
+            and record.get_rendition(LINKED_IMAGE_SPEC).url
+        )
     else:
-        url = get_document_if_unrestricted(record) and record.url
+        url = get_document_if_unrestricted(record) and can_read_file(request, record) and record.url
     return HttpResponsePermanentRedirect(url) if url else None

@@ -31,6 +31,7 @@ from cms.site.pages.api.fields import (
     prefetch_theme_names,
 )
 from cms.site.pages.api.rights import prefetch_rights
+from cms.site.pages.files.access import get_listed_files
 from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.serving.cacheable import mark_cacheable
 
@@ -149,6 +150,10 @@ class PublicPagesViewSet(PublicAPIViewSet, PagesAPIViewSet):
 class PublicFilesViewSet(PublicAPIViewSet):
     """The base of the document and image endpoints, which prefetches tags in one query."""
 
+    def get_queryset(self):
+        # The search backend accepts a filter by primary key, but not the conditions behind it.
+        return self.model.objects.filter(pk__in=get_listed_files(self.model).values("pk")).order_by("id")
+
     def paginate_queryset(self, queryset):
         files = list(super().paginate_queryset(queryset))
         prefetch_related_objects(files, "tags")
@@ -156,14 +161,14 @@ class PublicFilesViewSet(PublicAPIViewSet):
 
 
 class PublicDocumentsViewSet(PublicFilesViewSet, DocumentsAPIViewSet):
-    """The endpoint for the documents of unrestricted collections."""
+    """The endpoint for the documents that the public site shows."""
 
     meta_fields = [*DocumentsAPIViewSet.meta_fields, *FILE_FIELDS]
     listing_default_fields = [*DocumentsAPIViewSet.listing_default_fields, "credit", "licence"]
 
 
 class PublicImagesViewSet(PublicFilesViewSet, ImagesAPIViewSet):
-    """The endpoint for the images of unrestricted collections. Only the detail view has the download URL."""
+    """The endpoint for the images that the site shows. Only the detail view has the download URL."""
 
     meta_fields = [*ImagesAPIViewSet.meta_fields, *FILE_FIELDS, APIField("download_url", RenditionField())]
     listing_default_fields = [*ImagesAPIViewSet.listing_default_fields, "credit", "licence"]

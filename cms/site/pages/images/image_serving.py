@@ -15,6 +15,8 @@ from wagtail.images import get_image_model
 from wagtail.models import CollectionViewRestriction
 from wagtail.permissions import policy_registry
 
+from cms.site.pages.files.access import can_read_file, has_public_use
+
 if TYPE_CHECKING:
     from wagtail.images.models import AbstractImage
 
@@ -36,7 +38,7 @@ PRIVATE_CACHE_CONTROL = "private, no-store"
 
 
 def serve_rendition(request: HttpRequest, path: str) -> HttpResponseBase:
-    """Serve a rendition file, enforcing the view restrictions of its image's collection.
+    """Serve a rendition file to those who may read its image.
 
     Unauthorized visitors get a 404. A reverse proxy must never serve these files directly.
     """
@@ -45,7 +47,8 @@ def serve_rendition(request: HttpRequest, path: str) -> HttpResponseBase:
         raise Http404
     name = f"{RENDITIONS_FOLDER}/{path}"
     restrictions, image = _get_restrictions_and_image(name)
-    if restrictions and not _can_view_image(request, image, restrictions):
+    is_public = not restrictions and has_public_use(image)
+    if not is_public and not _can_view_image(request, image, restrictions):
         raise Http404
     # Existence is checked first, because each storage backend raises its own error for a missing file.
     if not default_storage.exists(name):
@@ -64,7 +67,7 @@ def serve_rendition(request: HttpRequest, path: str) -> HttpResponseBase:
     except (OSError, ValueError):  # The file was just deleted, or its name is invalid.
         raise Http404 from None
     response["Last-Modified"] = http_date(modified_at)
-    response["Cache-Control"] = PRIVATE_CACHE_CONTROL if restrictions else PUBLIC_CACHE_CONTROL
+    response["Cache-Control"] = PUBLIC_CACHE_CONTROL if is_public else PRIVATE_CACHE_CONTROL
     return response
 
 
@@ -96,7 +99,12 @@ def is_unrestricted_image(image: AbstractImage) -> bool:
 def _can_view_image(
     request: HttpRequest, image: AbstractImage, restrictions: list[CollectionViewRestriction]
 ) -> bool:
-    """Return whether the request passes every restriction, or the user may change or choose the image."""
+    """Return whether the request passes every restriction, or the user may change or choose the image.
+
+    Without a restriction, the uses of the image decide.
+    """
+    if not restrictions:
+        return can_read_file(request, image)
     if all(restriction.accept_request(request) for restriction in restrictions):
         return True
     policy = policy_registry.get_by_type(get_image_model())

@@ -8,6 +8,7 @@ from cms.site.pages.models.alert import AlertBanner
 from cms.site.pages.models.appearance import Appearance
 from cms.site.pages.models.base import BasePage, IntroducedPage
 from cms.site.pages.models.events import EventIndexPage, EventPage
+from cms.site.pages.models.file_uses import FileUse, PublicLink
 from cms.site.pages.models.form import FormField, FormPage
 from cms.site.pages.models.generated_pages import PersonalDataPage, SiteMapPage
 from cms.site.pages.models.home import HomePage, LandingPage
@@ -27,6 +28,7 @@ __all__ = [
     "EventIndexPage",
     "EventPage",
     "FaqPage",
+    "FileUse",
     "FormField",
     "FormPage",
     "HomePage",
@@ -40,6 +42,7 @@ __all__ = [
     "NewsPage",
     "PersonalDataPage",
     "PressPage",
+    "PublicLink",
     "MenuAndFooterSettings",
     "SiteMapPage",
     "StandardPage",

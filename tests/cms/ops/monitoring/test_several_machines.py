@@ -26,6 +26,7 @@ from tests.cms.site.page_cache import servers
 from tests.factories import UserFactory
 from tests.project.test_serving import PASSWORD, eventually
 from tests.project.test_settings import GOOD
+from tests.public_site import show_on_site
 from tests.s3_server import ACCESS_KEY, SECRET_KEY
 from tests.s3_server import s3 as s3
 
@@ -146,6 +147,7 @@ def sign_in_across_nodes(first_port, second_port):
 def test_site_survives_loss_of_worker_cache_and_one_node(site, cluster, inbox):
     # The nodes share files, and each sees a change at once.
     document = get_document_model().objects.create(title="Note", file=ContentFile(b"bonjour", "note.txt"))
+    show_on_site(document)
     assert [request(port, document.url).text for port in cluster.ports] == ["bonjour"] * 2
     rename(site.home, "Premier titre", cluster)
     rename(site.home, "Deuxième titre", cluster)

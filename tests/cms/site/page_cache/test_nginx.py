@@ -19,7 +19,7 @@ from cms.site.page_cache import database_writes, versions
 from cms.site.pages.models import NetworkSettings, NewsPage
 from tests.cms.site.page_cache import servers
 from tests.cms.site.page_cache.servers import get
-from tests.public_site import add_member, document, publish, reserve
+from tests.public_site import add_member, document, public_document, publish, reserve, show_on_site
 
 pytestmark = [
     pytest.mark.slow,
@@ -273,7 +273,7 @@ def test_nginx_serves_public_documents(visit, site, endpoints, settings):
     """If Django served them, nginx would buffer a copy of a video on disk for each slow client."""
     settings.MEDIA_ROOT = endpoints[0] / "media"
     content = bytes(range(100)) * 1000
-    film, internal = document(name="film.mp4", content=content), document(reserved=True)
+    film, internal = public_document(name="film.mp4", content=content), public_document(reserved=True)
     response, text = visit(film.url)
     assert (response.status, text) == (200, content.decode())
     assert is_served_by_nginx(response)
@@ -285,6 +285,14 @@ def test_nginx_serves_public_documents(visit, site, endpoints, settings):
     assert visit(film.url, If_None_Match=etag)[0].status == 304
     range_response, text = visit(film.url, Range="bytes=100-101", If_Range=etag)
     assert (range_response.status, text) == (206, content[:2].decode())
+
+    withdrawn = document()
+    page = show_on_site(withdrawn)
+    assert visit(withdrawn.url)[0].status == 200
+    assert withdrawn.url in visit("/api/v2/documents/")[1]
+    page.unpublish()
+    assert visit(withdrawn.url)[0].status == 404
+    assert withdrawn.url not in visit("/api/v2/documents/")[1]
 
     assert visit(internal.url)[0].status == 302
     film.collection = internal.collection

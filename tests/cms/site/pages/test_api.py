@@ -6,7 +6,16 @@ import pytest
 from wagtail.images.models import Rendition
 
 from cms.site.pages.models import NewsPage, StandardPage, Theme
-from tests.public_site import add, add_news, document, picture, publish, reserve, restricted_collection
+from tests.public_site import (
+    add,
+    add_news,
+    picture,
+    public_document,
+    public_picture,
+    publish,
+    reserve,
+    restricted_collection,
+)
 
 pytestmark = pytest.mark.search_index
 
@@ -69,7 +78,7 @@ def test_list_with_all_fields_makes_few_queries(site, client, django_assert_max_
     for number in range(20):
         image = picture(f"Un fil {number}")
         image.tags.add("fil", "maille")
-        document(f"Plaquette {number}").tags.add("plaquette", "à jour")
+        public_document(f"Plaquette {number}").tags.add("plaquette", "à jour")
         add_news(site, 1, image=image)
     client.get("/api/v2/pages/")
     params = {"limit": 50, "fields": "*"}
@@ -129,7 +138,7 @@ def test_page_author_is_not_exposed(site, read, admin_user):
 
 
 def test_private_collection_documents_are_excluded(site, read):
-    shown, hidden = document("Plaquette"), document("Compte rendu", reserved=True)
+    shown, hidden = public_document("Plaquette"), public_document("Compte rendu", reserved=True)
     items = read("documents/")["items"]
     assert [item["title"] for item in items] == ["Plaquette"]
     assert items[0]["meta"]["credit"] == CREDIT
@@ -142,8 +151,8 @@ def test_private_collection_documents_are_excluded(site, read):
 
 
 def test_only_public_images_are_exposed_as_webp_renditions(site, read, client):
-    image = picture()
-    hidden = picture("Autre")
+    image = public_picture()
+    hidden = public_picture("Autre")
     hidden.collection = restricted_collection()
     hidden.save()
     assert [item["title"] for item in read("images/")["items"]] == ["Un fil"]

@@ -1,12 +1,13 @@
 """Tests of access control when serving images from public and restricted collections."""
 
+import pytest
 from django.core.files.storage import default_storage
 from wagtail.models import Collection, CollectionViewRestriction
 
 from cms.backoffice.roles import Role
 from cms.site.page_cache.nginx import render_nginx_config
 from tests.factories import UserFactory
-from tests.public_site import add_news, picture
+from tests.public_site import add_news, picture, public_picture
 
 
 def restrict_image(image, kind=CollectionViewRestriction.LOGIN, **fields):
@@ -29,7 +30,7 @@ def fetch(client, path, **headers):
 
 
 def test_public_image_is_served_to_everyone(client, site):
-    response = fetch(client, get_rendition_url(picture(), "width-100|format-webp"))
+    response = fetch(client, get_rendition_url(public_picture(), "width-100|format-webp"))
     assert response.body.startswith(b"RIFF")
     assert response["Content-Type"] == "image/webp"
     assert response["Cache-Control"] == "public, max-age=86400"
@@ -37,7 +38,7 @@ def test_public_image_is_served_to_everyone(client, site):
 
 
 def test_leftover_file_of_deleted_image_is_not_served(client, site):
-    image = picture()
+    image = public_picture()
     path, name = get_rendition_url(image), image.renditions.get().file.name
     image.delete()
     assert default_storage.exists(name)
@@ -45,14 +46,14 @@ def test_leftover_file_of_deleted_image_is_not_served(client, site):
 
 
 def test_conditional_image_request_returns_304(client, site):
-    path = get_rendition_url(picture())
+    path = get_rendition_url(public_picture())
     last_modified = fetch(client, path)["Last-Modified"]
     assert fetch(client, path, **{"If-Modified-Since": last_modified}).status_code == 304
     assert fetch(client, path, **{"If-Modified-Since": "jamais"}).status_code == 200
 
 
 def test_restricted_collection_image_is_denied(client, site):
-    shown, hidden = picture("Affiche"), picture("Patiente")
+    shown, hidden = public_picture("Affiche"), public_picture("Patiente")
     paths = [get_rendition_url(hidden), get_rendition_url(hidden, "fill-50x50|format-webp")]
     assert fetch(client, paths[0]).status_code == 200
     restrict_image(hidden)
@@ -64,7 +65,7 @@ def test_restricted_collection_image_is_denied(client, site):
 
 
 def test_alternate_url_spellings_do_not_bypass_restriction(client, site):
-    hidden = picture("Patiente")
+    hidden = public_picture("Patiente")
     name = get_rendition_url(hidden).rpartition("/")[2]
     restrict_image(hidden)
     for way in ["./{}", "a/../{}", "/{}", "%2e/{}", "a%2f..%2f{}", ".%5c{}", "{}%00", "{}/"]:
@@ -72,7 +73,7 @@ def test_alternate_url_spellings_do_not_bypass_restriction(client, site):
 
 
 def test_shared_password_grants_image_access(client, site):
-    hidden = picture("Patiente")
+    hidden = public_picture("Patiente")
     collection = restrict_image(hidden, CollectionViewRestriction.PASSWORD, password="sésame")
     path = get_rendition_url(hidden)
     assert fetch(client, path).status_code == 404
@@ -94,19 +95,22 @@ def test_object_store_exception_is_not_a_server_error(client, site, monkeypatch)
 
 
 def test_original_image_is_not_served(client, site):
-    image = picture()
+    image = public_picture()
     assert client.get(image.file.url).status_code == 404
     assert client.get(f"/media/images/../{image.file.name}").status_code in (400, 404)
 
 
+@pytest.mark.django_db(transaction=True)  # Uncommitted uses of files are never cached.
 def test_image_takes_one_query_without_restrictions(
     client, site, django_assert_num_queries, django_assert_max_num_queries
 ):
-    image, hidden = picture(), picture("Patiente")
+    image, hidden = public_picture(), public_picture("Patiente")
     path = get_rendition_url(image)
+    fetch(client, get_rendition_url(hidden))  # One query loads the IDs of all the public images.
     with django_assert_num_queries(1):
         fetch(client, path)
     restrict_image(hidden)
+    fetch(client, path)
     with django_assert_max_num_queries(2):
         fetch(client, path)
 

@@ -16,6 +16,7 @@ from cms.site.pages.models import ImageCredit
 from tests import files
 from tests.cms.backoffice.forms import edit_data
 from tests.images import photograph, photograph_with_malformed_exif, png
+from tests.public_site import show_on_site
 
 #: Maps each case to its file name, its content and part of the expected error message.
 REFUSED = {
@@ -188,6 +189,7 @@ def test_html_polyglot_is_served_as_image_only(officer, client, media):
     """The file is a valid image, so it is accepted; renditions are re-encoded without the trailing HTML."""
     assert add(officer, "photo.png", png(40, 40) + files.HTML).status_code == 302
     image = Image.objects.get()
+    show_on_site(image)
     client.logout()
     response = client.get(image.get_rendition("width-20").url)
     assert response["Content-Type"] == "image/png"

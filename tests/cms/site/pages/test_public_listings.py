@@ -49,7 +49,14 @@ from cms.site.search.page_source import get_page_entries
 from cms.site.search.registry import get_person_kind_slugs
 from cms.site.search.sitemap import PagesSitemap, RecordsSitemap
 from tests import factories
-from tests.public_site import add, document, picture, reserve, restricted_collection
+from tests.public_site import (
+    add,
+    picture,
+    public_document,
+    public_picture,
+    reserve,
+    restricted_collection,
+)
 from tests.routes import add_hidden_pages, filter_found, make_request
 from tests.steering import making as steering
 
@@ -294,12 +301,12 @@ class TestFiles:
             Collection.get_first_root_node().add_child(name="Rayon"),
             restricted.add_child(name="Tiroir"),
         ]
-        documents = [document("Public"), document("Dessous"), document("Dedans")]
+        documents = [public_document("Public"), public_document("Dessous"), public_document("Dedans")]
         for row, collection in zip(documents, [*collections, restricted], strict=True):
             Document.objects.filter(pk=row.pk).update(collection=collection)
         ids = [row.pk for row in documents]
         assert list(get_unrestricted_documents()) == documents[:1]
-        document("Non demandé")
+        public_document("Non demandé")
         assert titles(get_document_entries(ids)) == ["Public"]
         saved = OpenDocumentChooserBlock().bulk_to_python([*ids, 0])
         for chosen in (saved, [*documents, None]):
@@ -311,7 +318,7 @@ class TestFiles:
             response.file_to_stream.close()
             return response
 
-        outer, image = restricted_collection(), picture()
+        outer, image = restricted_collection(), public_picture()
         picture("Autre").get_rendition("width-10")
         name = image.get_rendition("width-10").file.name.removeprefix("images/")
         users = _, visitor, officer = None, factories.UserFactory(), staff(Role.COMMUNICATION_OFFICER)

@@ -10,7 +10,8 @@ from knowledge.models import Resource
 from tests.cms.site.search.making import entry, search_titles
 from tests.cms.site.search.test_page import choices
 from tests.knowledge.making import published
-from tests.knowledge.sheets import document, drug, drug_index, sheet
+from tests.knowledge.sheets import drug, drug_index, sheet
+from tests.public_site import public_document
 
 pytestmark = pytest.mark.both_databases
 
@@ -29,7 +30,7 @@ def sheets(site):
 def leaflet(db, digestive):
     """Return a library resource for patients, with the digestive theme and a publisher."""
     resource = Resource.objects.create(
-        document=document("Traitement à domicile", "notice.pdf"),
+        document=public_document("Traitement à domicile", "notice.pdf"),
         kind="leaflet",
         audience="patients",
         publisher="Institut zirconium",
@@ -127,7 +128,7 @@ def test_drug_sheets_follow_drug_indications(sheets, now):
 
 def test_library_record_does_not_expose_private_document(digestive, index):
     secret = Resource.objects.create(
-        document=document("Document canari", "secret.pdf", reserved=True), description="kryptonite"
+        document=public_document("Document canari", "secret.pdf", reserved=True), description="kryptonite"
     )
     secret.themes.add(digestive)
     index()
@@ -137,7 +138,7 @@ def test_library_record_does_not_expose_private_document(digestive, index):
 
 def test_library_records_query_count_is_constant(django_assert_max_num_queries, digestive, index):
     for number in range(20):
-        resource = Resource.objects.create(document=document(f"Document {number}", f"{number}.pdf"))
+        resource = Resource.objects.create(document=public_document(f"Document {number}", f"{number}.pdf"))
         resource.themes.add(digestive)
     documents = Resource.objects.values_list("document", flat=True)
     with django_assert_max_num_queries(8):

@@ -16,7 +16,7 @@ from tests import factories
 from tests.cms.site.search.files import make_docx, make_pdf
 from tests.cms.site.search.making import search_items, search_titles
 from tests.knowledge.making import published
-from tests.public_site import document
+from tests.public_site import document, public_document
 
 pytestmark = pytest.mark.both_databases
 
@@ -39,7 +39,7 @@ def read(db, now):
 @pytest.fixture
 def guide(now, read):
     with now():
-        guide = document("Guide des urgences", content=make_pdf(*PAGES))
+        guide = public_document("Guide des urgences", content=make_pdf(*PAGES))
     assert search_titles(q="neutropénie") == []  # No file is read in the request that uploads it.
     read()
     return guide
@@ -55,7 +55,9 @@ def test_result_gives_the_page_with_every_term(guide):
 
 
 def test_document_about_a_term_outranks_one_that_mentions_it(guide, read):
-    document("Programme", content=make_pdf("Un patient fébrile, un autre non. " + "Une table ronde. " * 9))
+    public_document(
+        "Programme", content=make_pdf("Un patient fébrile, un autre non. " + "Une table ronde. " * 9)
+    )
     read()
     assert search_titles(q="fébrile") == ["Guide des urgences", "Programme"]
 
@@ -96,8 +98,8 @@ def test_document_is_searched_again_when_it_leaves_the_trash(client, guide, now,
 
 
 def test_scanned_and_damaged_files_are_reported_to_the_editor(client, read):
-    scan = document("Courrier", content=make_pdf("#rect(width: 5cm)"))
-    damaged = document("Abîmé")
+    scan = public_document("Courrier", content=make_pdf("#rect(width: 5cm)"))
+    damaged = public_document("Abîmé")
     read()
     client.force_login(factories.UserFactory(is_superuser=True))
     assert SCANNED_MESSAGE in client.get(reverse("wagtaildocs:edit", args=[scan.pk])).text

@@ -17,7 +17,7 @@ from cms.site.search import indexing, vocabulary
 from cms.site.search.models import SearchEntry, SearchWord
 from tests.cms.site.search.making import search_titles
 from tests.examples import few_examples
-from tests.public_site import add_news, document
+from tests.public_site import add_news, public_document
 from tests.queries import CapturedQueries
 
 pytestmark = pytest.mark.both_databases
@@ -163,7 +163,7 @@ def test_rolled_back_changes_are_discarded(site, django_capture_on_commit_callba
 
 
 def test_overlong_document_url_does_not_stop_indexing(site, index):
-    document(title="Bilan", name=f"{'漢' * 70}.pdf")
+    public_document(title="Bilan", name=f"{'漢' * 70}.pdf")
     index()
     assert len(SearchEntry.objects.get(title="Bilan").url) <= SearchEntry._meta.get_field("url").max_length
 

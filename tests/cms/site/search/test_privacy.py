@@ -17,7 +17,7 @@ from cms.site.search.models import SearchEntry, SearchWord
 from cms.site.search.views import get_suggestions
 from tests import factories
 from tests.cms.site.search.making import search_titles
-from tests.public_site import add, add_member, document, publish, reserve, restricted_collection
+from tests.public_site import add, add_member, public_document, publish, reserve, restricted_collection
 
 pytestmark = pytest.mark.both_databases
 
@@ -169,7 +169,7 @@ def test_document_is_indexed_only_while_its_collection_is_public(site, now):
     root = Collection.get_first_root_node()
     outer = root.add_child(name="Rayon")
     inner = outer.add_child(name="Tiroir")
-    notice = document("Document canari")
+    notice = public_document("Document canari")
     with now():
         notice.collection = inner
         notice.save()
@@ -195,7 +195,7 @@ def test_document_is_indexed_only_while_its_collection_is_public(site, now):
 def test_collection_moved_under_restriction_hides_documents(site, now, index):
     restricted = restricted_collection()
     public = Collection.get_first_root_node().add_child(name="Rayon")
-    notice = document("Document canari")
+    notice = public_document("Document canari")
     with now():
         notice.collection = public
         notice.save()
@@ -209,7 +209,7 @@ def test_collection_moved_under_restriction_hides_documents(site, now, index):
 def test_documents_bulk_moved_to_private_collection_are_removed(client, site, now):
     restricted = restricted_collection()
     with now():
-        notice = document("Document canari")
+        notice = public_document("Document canari")
     assert titles() == {"Document canari"}
     client.force_login(factories.UserFactory(is_superuser=True))
     url = reverse(

@@ -11,14 +11,14 @@ from cms.site.traffic.downloads import DownloadKind, count_download, register_ki
 from cms.site.traffic.models import Downloads
 from cms.site.traffic.tasks import load_traffic_counts
 from tests.cms.site.traffic.conftest import FIREFOX
-from tests.public_site import document, restricted_collection
+from tests.public_site import public_document, restricted_collection
 
 pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
 def leaflet(site):
-    return document("Livret d’accueil", "livret.pdf", b"%PDF-1.4 livret")
+    return public_document("Livret d’accueil", "livret.pdf", b"%PDF-1.4 livret")
 
 
 def fetch(document, by=None, **headers):

@@ -1,30 +1,33 @@
-"""Extraction of the links stored in a page's fields, blocks and child objects.
+"""Extraction of the links and images stored in a record's fields, blocks and child objects.
 
 It reads the stored values rather than the rendered HTML, because a link to a deleted page renders nothing and
-is exactly what the checker looks for.
+is exactly what the link checker looks for.
 """
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from html.parser import HTMLParser
-from typing import TYPE_CHECKING
 
 from django.db import models
 from modelcluster.models import get_all_child_relations
 from wagtail import blocks
 from wagtail.documents.blocks import DocumentChooserBlock
+from wagtail.documents.models import Document
 from wagtail.fields import RichTextField, StreamField
+from wagtail.images.blocks import ImageChooserBlock
+from wagtail.images.models import Image
+from wagtail.models import Comment
 
+from cms.site.pages.blocks.figures import GridBlock
 from cms.site.pages.blocks.forms import FormChooserBlock
 
-if TYPE_CHECKING:
-    from wagtail.models import Page
+FILE_KINDS = {Document: "document", Image: "image"}
 
 
 @dataclass(frozen=True)
 class ExtractedLink:
-    """A link in a page. The target is a URL for kind "url", and an id for "page", "form" and "document"."""
+    """A link. The target is a URL for kind "url", and an id for "page", "form", "document" and "image"."""
 
     kind: str
     target: str | int
@@ -49,15 +52,18 @@ class _RichTextLinkParser(HTMLParser):
 
 def extract_rich_text_links(html: str | None) -> list[ExtractedLink]:
     parser = _RichTextLinkParser()
-    parser.feed(html or "")
+    if html and "<a" in html:  # Each save of a page comes here, and most texts have no link.
+        parser.feed(html)
     return parser.links
 
 
-def extract_page_links(page: Page) -> list[ExtractedLink]:
-    """Return the links of a page and its child objects, without duplicates."""
-    links = _extract_from_fields(page)
-    for relation in get_all_child_relations(type(page)):
-        for child in getattr(page, relation.get_accessor_name()).all():
+def extract_links(record: models.Model) -> list[ExtractedLink]:
+    """Return the links of a record, such as a page, and of its child objects, without duplicates."""
+    links = _extract_from_fields(record)
+    for relation in get_all_child_relations(type(record)):
+        if relation.related_model is Comment:
+            continue
+        for child in getattr(record, relation.get_accessor_name()).all():
             links += _extract_from_fields(child)
     return list(dict.fromkeys(links))
 
@@ -67,11 +73,13 @@ def _extract_from_fields(record: models.Model) -> list[ExtractedLink]:
     for field in record._meta.concrete_fields:
         value = getattr(record, field.attname)
         if isinstance(field, StreamField):
-            links += _extract_from_block(field.stream_block, list(value.raw_data)) if value else []
+            links += _extract_from_block(field.stream_block, value.get_prep_value()) if value else []
         elif isinstance(field, RichTextField):
             links += extract_rich_text_links(value)
         elif isinstance(field, models.URLField) and value:
             links.append(ExtractedLink("url", value))
+        elif field.related_model in FILE_KINDS and value:
+            links.append(ExtractedLink(FILE_KINDS[field.related_model], value))
     return links
 
 
@@ -111,5 +119,7 @@ BLOCK_EXTRACTORS = (
     (FormChooserBlock, lambda block, raw: [ExtractedLink("form", raw)]),
     (blocks.PageChooserBlock, lambda block, raw: [ExtractedLink("page", raw)]),
     (DocumentChooserBlock, lambda block, raw: [ExtractedLink("document", raw)]),
+    (ImageChooserBlock, lambda block, raw: [ExtractedLink("image", raw)]),
+    (GridBlock, lambda block, raw: extract_rich_text_links(raw)),
     (blocks.URLBlock, lambda block, raw: [ExtractedLink("url", raw)]),
 )
