@@ -1,9 +1,7 @@
 """Shared fixtures, and the markers that split the tests between `make test` and `make test-slow`."""
 
 import gc
-import os
 import shutil
-import time
 from contextlib import nullcontext
 from pathlib import Path
 from unittest.mock import patch
@@ -22,6 +20,7 @@ from hypothesis import settings as hypothesis_settings
 
 from cms.core import modules, shared_cache
 from cms.patches.frame_stack import reserve_frame_stack
+from tests.clock import ForwardClockGuard, fixed_clock
 from tests.scheduling import FolderScheduling
 from tests.search_index import indexing_disabled
 from tests.shared_data import get_primary_keys, read_rows, write_rows
@@ -32,6 +31,8 @@ CHROMIUM = next(filter(None, map(shutil.which, BROWSERS)), None)
 PRIVATE_STORAGE = storages["private"]
 #: A test that uses one of these fixtures is slow: it makes HTTP requests, commits, or starts processes.
 SLOW_FIXTURES = {"client", "transactional_db", "live_server", "scratch_database", "house", "backed_up"}
+#: These fixtures start processes, which keep the time of the machine.
+REAL_CLOCK_FIXTURES = {"scratch_database", "house", "backed_up"}
 #: The slow tests of these folders lock many rows: they run on PostgreSQL, which is stricter than SQLite.
 LOCKING_FOLDERS = {"governance", "merging"}
 #: Search indexing stays enabled in these folders, whose tests use search or scan every table for a secret.
@@ -76,6 +77,20 @@ def pytest_collection_modifyitems(items):
             item.add_marker(pytest.mark.skip(reason="needs Chromium: apt-get install chromium"))
         if "postgresql" in markers and connection.vendor != "postgresql":
             item.add_marker(pytest.mark.skip(reason="needs PostgreSQL: make test-system"))
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_protocol(item):
+    """Run a test and its fixtures on the fixed clock, unless other processes share its data."""
+    is_real = item.get_closest_marker("real_clock") or REAL_CLOCK_FIXTURES & set(item.fixturenames)
+    with nullcontext() if is_real else fixed_clock():
+        return (yield)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call():
+    with connection.execute_wrapper(ForwardClockGuard()):
+        return (yield)
 
 
 @pytest.hookimpl(optionalhook=True)
@@ -124,16 +139,6 @@ def switch_off(db, monkeypatch):
 
     monkeypatch.setattr(modules, "cached", shared_cache.cached)
     return lambda *disabled: set_enabled_modules(enabled=set(modules.Module) - set(disabled))
-
-
-@pytest.fixture(autouse=True)
-def _keep_the_moved_clock_in_its_minute():
-    """Rewind the fake clock of `make test-dates`, so that a run set at 23:59 never reaches midnight."""
-    if "MOVED_CLOCK" in os.environ:
-        from sitecustomize import START, clock
-
-        if time.time() > START + 30:
-            clock.move_to(START)
 
 
 @pytest.fixture(autouse=True)

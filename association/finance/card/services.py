@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable
-from datetime import date
+from datetime import date, datetime
 from decimal import Decimal
 from typing import Any
 
@@ -102,6 +102,12 @@ def _find_payment(checkout: Checkout, intent: dict[str, Any]) -> dict[str, Any] 
     return None
 
 
+def _get_local_day(text: str) -> date:
+    """Return the network's day of an ISO 8601 instant, whatever the offset in which it is written."""
+    instant = datetime.fromisoformat(text)
+    return timezone.localdate(instant) if timezone.is_aware(instant) else instant.date()
+
+
 @transaction.atomic
 def _record(checkout: Checkout, paid: dict[str, Any]) -> None:
     """Record a checkout's payment, unless it exists. What no invoice needs is a credit, to be refunded."""
@@ -111,7 +117,7 @@ def _record(checkout: Checkout, paid: dict[str, Any]) -> None:
     invoice = INVOICE_GETTERS[checkout.target_model](checkout.target_id)
     values: dict[str, Any] = {
         "amount": checkout.amount,
-        "received_on": min(date.fromisoformat(paid["date"][:10]), today()),
+        "received_on": min(_get_local_day(paid["date"]), today()),
         "means": Payment.Means.HELLOASSO,
         "reference": f"HelloAsso n° {paid['id']}",
     }

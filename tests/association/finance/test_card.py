@@ -38,6 +38,7 @@ from tests.association.finance.factories import (
     set_finance_settings,
 )
 from tests.association.finance.fake_helloasso import serve_helloasso
+from tests.clock import advance_clock
 from tests.cms.mail.reading import link_in, mailed
 from tests.racing import run_race, without_locks
 
@@ -53,8 +54,8 @@ def start(invoice):
 
 
 def start_again_later(invoice):
-    with time_machine.travel(timezone.now() + timedelta(minutes=6)):
-        start(invoice)
+    advance_clock(timedelta(minutes=6))
+    start(invoice)
 
 
 def pay_by_card(helloasso, price):

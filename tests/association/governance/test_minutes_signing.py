@@ -47,6 +47,7 @@ from tests.association.governance.test_president import (
     read_pdf,
 )
 from tests.association.governance.voting import hands
+from tests.clock import advance_clock
 from tests.cms.backoffice.forms import shown
 from tests.cms.documents.reading import read
 
@@ -156,8 +157,8 @@ def test_correction_is_a_new_version_and_the_signed_file_is_kept(
 
 
 def hold_next(meeting, *args, **kwargs):
-    with time_machine.travel(timezone.now() + timedelta(days=1)):
-        hold(create_draft_meeting(meeting.body), *args, **kwargs)
+    advance_clock(timedelta(days=1))
+    hold(create_draft_meeting(meeting.body), *args, **kwargs)
     return reload_meeting(meeting)
 
 

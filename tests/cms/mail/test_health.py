@@ -12,7 +12,7 @@ from cms.mail.personal_data import ERASED_ADDRESS, erase_message_contents
 from cms.ops.jobs.health import run_health_checks
 from cms.privacy import retention
 
-LONG_AGO = timezone.now() - timedelta(minutes=16)
+LONG_DELAY = timedelta(minutes=16)
 
 
 @pytest.mark.django_db
@@ -24,13 +24,13 @@ class TestHealth:
 
     def test_unhealthy_when_queued_message_is_overdue(self, make_message):
         message = make_message()
-        Message.objects.filter(pk=message.pk).update(created_at=LONG_AGO)
+        Message.objects.filter(pk=message.pk).update(created_at=timezone.now() - LONG_DELAY)
         assert check_mail_queue() == {"ok": False, "waiting": 1, "late": 1, "blocked": 0, "uncertain": 0}
 
     def test_healthy_when_retry_is_not_yet_due(self, make_message):
         message = make_message()
         Message.objects.filter(pk=message.pk).update(
-            created_at=LONG_AGO, not_before=timezone.now() + timedelta(hours=4)
+            created_at=timezone.now() - LONG_DELAY, not_before=timezone.now() + timedelta(hours=4)
         )
         assert check_mail_queue()["ok"]
 
@@ -38,7 +38,7 @@ class TestHealth:
     def test_unhealthy_when_dead_sender_messages_are_not_recovered(self, make_message, state):
         message = make_message()
         Message.objects.filter(pk=message.pk).update(
-            state=state, lease_owner=message.uuid, lease_until=LONG_AGO
+            state=state, lease_owner=message.uuid, lease_until=timezone.now() - LONG_DELAY
         )
         assert check_mail_queue() == {"ok": False, "waiting": 0, "late": 1, "blocked": 0, "uncertain": 0}
 
@@ -90,5 +90,5 @@ class TestErasureAndRetention:
         (rule,) = [rule for rule in retention.get_retention_rules() if rule.code == "outbox.messages"]
         old = make_message()
         make_message()
-        Message.objects.filter(pk=old.pk).update(state=State.ACCEPTED, settled_at=LONG_AGO)
+        Message.objects.filter(pk=old.pk).update(state=State.ACCEPTED, settled_at=timezone.now() - LONG_DELAY)
         assert list(rule.find_expired(timezone.now())) == [old]

@@ -4,7 +4,6 @@ from datetime import time, timedelta
 from decimal import Decimal
 
 import pytest
-import time_machine
 from django.urls import reverse
 
 from association.finance.documents import render_invoice
@@ -14,6 +13,7 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from tests import factories
+from tests.clock import advance_clock
 from tests.cms.documents.reading import read
 from tests.training.billing.selling import employer, register_employees
 from training.billing.documents import render_billing_pdf
@@ -44,22 +44,22 @@ def two_days(session):
 
 
 def note(registration, slot, present):
-    with time_machine.travel(registration.session.ends_at + timedelta(hours=1)):
-        user = factories.UserFactory()
-        attendance.record_attendance(
-            registration=registration, slot=slot, present=present, method="paper", reason="Erreur", user=user
-        )
+    advance_clock(registration.session.ends_at + timedelta(hours=1))
+    user = factories.UserFactory()
+    attendance.record_attendance(
+        registration=registration, slot=slot, present=present, method="paper", reason="Erreur", user=user
+    )
 
 
 def hold(session, *patterns):
     """Run a session with one person per pattern: "1100" attends the first two half-days out of four."""
     registrations = register_employees(employer()[0], session, len(patterns))
-    with time_machine.travel(session.ends_at + timedelta(hours=1)):
-        for index, slot in enumerate(session.slots.all()):
-            for registration, pattern in zip(registrations, patterns, strict=True):
-                note(registration, slot, pattern[index] == "1")
-            attendance.sign(slot=slot, signatory="Dr Anne Martin")
-        attendance.close(session=session)
+    advance_clock(session.ends_at + timedelta(hours=1))
+    for index, slot in enumerate(session.slots.all()):
+        for registration, pattern in zip(registrations, patterns, strict=True):
+            note(registration, slot, pattern[index] == "1")
+        attendance.sign(slot=slot, signatory="Dr Anne Martin")
+    attendance.close(session=session)
     return registrations
 
 

@@ -1,6 +1,7 @@
 """Tests of paying by card at the sign-up of an event, and of the seats that wait for it."""
 
-from datetime import timedelta
+from datetime import UTC, datetime, time, timedelta
+from zoneinfo import ZoneInfo
 
 import pytest
 import time_machine
@@ -13,6 +14,7 @@ from association.finance.services.invoices import issue_credit_note
 from association.finance.tasks import read_open_checkouts
 from cms.core.errors import BusinessRuleError
 from tests.association.finance.factories import IBAN, set_finance_settings
+from tests.clock import advance_clock
 from tests.cms.documents.reading import read
 from tests.cms.mail.reading import link_in, mailed
 from tests.training.billing.selling import SIRET, employer
@@ -55,10 +57,10 @@ def start(fee):
 
 
 def after(minutes, *jobs):
-    """Run some jobs later, and return the states of the registrations."""
-    with time_machine.travel(timezone.now() + timedelta(minutes=minutes)):
-        for job in jobs or (read_open_checkouts, card.release_unpaid_seats):
-            job()
+    """Run some jobs this long after the first sign-up, and return the states of the registrations."""
+    advance_clock(Registration.objects.earliest("pk").created_at + timedelta(minutes=minutes))
+    for job in jobs or (read_open_checkouts, card.release_unpaid_seats):
+        job()
     return list(Registration.objects.order_by("pk").values_list("state", flat=True))
 
 
@@ -243,6 +245,26 @@ def test_order_pays_for_its_seats_then_for_the_one_that_was_waiting(helloasso, e
     read_open_checkouts()
     assert [(row.total, row.paid) for row in Invoice.objects.with_balance()] == [(180, 180), (360, 360)]
     assert not get_refunds()
+
+
+@pytest.mark.parametrize("zone", [UTC, ZoneInfo("Europe/Paris")], ids=str)
+def test_payments_on_both_sides_of_midnight_settle_their_own_invoices(helloasso, event, zone):
+    eve = timezone.localdate() + timedelta(days=1)
+    advance_clock(timezone.make_aware(datetime.combine(eve, time(23, 58))))
+    CourseSession.objects.update(capacity=2)
+    order = place(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
+
+    def pay():
+        start(how_to_pay(order=order)["link"].target)
+        helloasso.pay(date=timezone.now().astimezone(zone).isoformat())
+        advance_clock(timedelta(minutes=4))
+        read_open_checkouts()
+
+    pay()
+    registering.place(registration=order.registrations.latest("pk"), one_more=True)
+    pay()
+    assert [(row.total, row.paid) for row in Invoice.objects.with_balance()] == [(180, 180), (360, 360)]
+    assert [row.received_on for row in Payment.objects.order_by("pk")] == [eve, eve + timedelta(days=1)]
 
 
 def test_transferred_seat_is_not_paid_again_and_hides_the_first_invoice(helloasso, event):

@@ -18,6 +18,7 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
+from tests.clock import advance_clock
 from tests.cms.documents.reading import read
 from tests.cms.mail.reading import link_in, mailed
 from tests.training import making
@@ -256,8 +257,8 @@ def test_certificate_carries_signatory_stamp_and_employer(client, staff, session
 
 
 def test_certificate_is_stored_once_it_has_a_signatory_and_then_stays_as_it_is(session):
-    with after(session):
-        complete_session(session, True, False)
+    advance_clock(session.ends_at + timedelta(hours=1))
+    complete_session(session, True, False)
     store_certificates()
     assert not Certificate.objects.get().file
     TrainingProvider.objects.update(signatory="Léa Roux, présidente")
@@ -270,8 +271,8 @@ def test_certificate_is_stored_once_it_has_a_signatory_and_then_stays_as_it_is(s
 
 def test_certificate_is_stored_even_if_its_holder_was_erased_in_the_meantime(session):
     TrainingProvider.objects.update(signatory="Léa Roux, présidente")
-    with after(session):
-        complete_session(session, True, False)
+    advance_clock(session.ends_at + timedelta(hours=1))
+    complete_session(session, True, False)
     session.registrations.update(person=None)
     store_certificates()
     assert Certificate.objects.get().file
@@ -281,8 +282,8 @@ def test_certificate_is_stored_anew_once_its_declared_name_is_verified(session):
     person = attendance.get_expected_registrations(session)[0].person
     Person.objects.filter(pk=person.pk).update(to_confirm="identity")
     TrainingProvider.objects.update(signatory="Léa Roux, présidente")
-    with after(session):
-        complete_session(session, True, False)
+    advance_clock(session.ends_at + timedelta(hours=1))
+    complete_session(session, True, False)
     store_certificates()
     assert "déclarés" in read(certificate_pdf(Certificate.objects.get())).words
     confirm_identity(person=person)

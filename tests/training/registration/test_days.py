@@ -8,6 +8,7 @@ from django.urls import reverse
 from icalendar import Calendar
 
 from tests import factories
+from tests.clock import advance_clock
 from tests.cms.backoffice.forms import shown
 from tests.cms.mail.reading import mailed
 from tests.training import making
@@ -38,8 +39,8 @@ def appointments(message):
 def test_each_email_lists_days_and_venues(session):
     [registration] = signed_up(session, professional())
     first, second = session.sittings
-    with time_machine.travel(session.starts_at - timedelta(days=1)):
-        notifications.send_session_reminders()
+    advance_clock(session.starts_at - timedelta(days=1))
+    notifications.send_session_reminders()
     for message in mailed("pro1@exemple.invalid"):
         text = " ".join(message.text.split())
         assert "de 9 h à 17 h : Salle Garonne, Albi" in text

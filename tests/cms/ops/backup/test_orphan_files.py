@@ -32,6 +32,7 @@ def in_two_days():
     return time_machine.travel(timezone.now() + timedelta(days=2))
 
 
+@pytest.mark.real_clock
 def test_only_orphan_files_are_deleted_after_one_day(site):
     needed = [picture().file.name for _ in range(2)] + [written("autre/logo.png")]
     orphan = written("quality/trainers/cv.pdf", storages["private"])

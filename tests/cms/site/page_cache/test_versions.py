@@ -235,6 +235,7 @@ def test_lost_or_damaged_versions_are_replaced(tmp_path):
     assert store.link.readlink().name == seen[-1]
 
 
+@pytest.mark.real_clock
 def test_link_for_nginx_follows_a_replaced_file_and_expires(settings, rf, tmp_path, pages_dir, monkeypatch):
     settings.PAGE_FILES = True
     request, path = rf.get("/", headers={"X-Sends-Files": "yes"}), tmp_path / "rapport.pdf"
