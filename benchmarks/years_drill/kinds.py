@@ -64,7 +64,8 @@ def _is_action(route: Route) -> bool:
 def read_allowed_roles() -> dict[str, tuple[str, ...]]:
     """Return the roles that may post to each URL pattern."""
     lines = (settings.BASE_DIR / "tests/project/permissions.tsv").read_text().splitlines()
-    headings, *rows = ([cell.strip() for cell in row] for row in csv.reader(lines[1:], delimiter="\t"))
+    lines = [line for line in lines if not line.startswith("#")]
+    headings, *rows = ([cell.strip() for cell in row] for row in csv.reader(lines, delimiter="\t"))
     return {
         row[0]: tuple(role for role, cell in zip(headings[2:], row[2:], strict=True) if cell == "+")
         for row in rows

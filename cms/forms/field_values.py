@@ -1,7 +1,7 @@
 """The stored and the submitted value of a form field, in a shape in which they can be compared."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import date
 from hashlib import sha256
 from html import unescape
@@ -62,7 +62,7 @@ class FieldValues:
                 return str(localize(day))
         except ValidationError:
             return text
-        choices = flatten_choices(getattr(self.widget, "choices", ()))
+        choices: Iterable[tuple[Any, Any]] = flatten_choices(getattr(self.widget, "choices", ()))
         return next((str(label) for key, label in choices if str(key) == text), text)
 
     def submit(self, value: Any) -> None:

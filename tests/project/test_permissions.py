@@ -158,9 +158,9 @@ def test_only_expected_url_patterns_are_duplicated():
         "/documents/authenticate_with_password/<int:restriction_id>/",
     ]
     admin = ["/admin/account/", "/admin/collections/<int:pk>/", "/admin/redirects/import/"]
-    admin += ["/admin/settings/<slug:app_name>/<slug:model_name>/<int:pk>/"]
     admin += ["/admin/reports/site-history/", "/admin/reports/site-history/results/"]
     admin += ["/admin/reports/workflow_tasks/", "/admin/reports/workflow_tasks/results/"]
+    admin += ["/admin/settings/<slug:app_name>/<slug:model_name>/<int:pk>/"]
     served = ["/documents/<a>/<b>", *wrapped, "/<a>"]  # Our view of pages wraps Wagtail's.
     assert duplicated == ["/admin/login/", "/_util/login/", *shared, *admin, *served]
 

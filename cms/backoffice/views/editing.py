@@ -103,7 +103,7 @@ class RecordEditView(RecordFormMixin, ConcurrentEditsMixin, generic.EditView):  
         return [button for button in super().header_more_buttons if button.url != self.get_inspect_url()]
 
 
-class SettingEditView(ConcurrentEditsMixin, settings_views.EditView):  # type: ignore[misc]
+class SettingEditView(ConcurrentEditsMixin, settings_views.EditView):
     """Wagtail's view of a setting, which keeps what somebody else saved since the form was displayed."""
 
     edits_record = True
