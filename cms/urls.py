@@ -19,7 +19,7 @@ from association.people.public_profile import PublicProfileView
 from cms.backoffice.collection_logging import CollectionEditView
 from cms.backoffice.imports.redirect_import import start_import
 from cms.backoffice.site_history import SiteHistoryView
-from cms.backoffice.views.editing import SettingEditView
+from cms.backoffice.views.wagtail_editing import DocumentEditView, ImageEditView, SettingEditView
 from cms.ops.jobs.views import health
 from cms.site import views
 from cms.site.pages.api.urls import router as api
@@ -34,6 +34,8 @@ from knowledge.library.serving import serve_document
 admin_overrides = [
     path("account/", never_cache(require_admin_access(AccountView.as_view()))),
     path("collections/<int:pk>/", never_cache(require_admin_access(CollectionEditView.as_view()))),
+    path("documents/edit/<int:document_id>/", never_cache(require_admin_access(DocumentEditView.as_view()))),
+    path("images/<int:image_id>/", never_cache(require_admin_access(ImageEditView.as_view()))),
     path("redirects/import/", never_cache(require_admin_access(start_import))),
     path("reports/site-history/", never_cache(require_admin_access(SiteHistoryView.as_view()))),
     path(

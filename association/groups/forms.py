@@ -6,9 +6,10 @@ of naming a person: staff search the directory, whereas a lead must know an exac
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from django import forms
+from django.http import QueryDict
 
 from association.groups.models import Decision, GroupMeeting, Invitee
 from association.groups.services import recipients
@@ -17,6 +18,7 @@ from association.meetings.forms import MeetingScheduleForm
 from cms.backoffice.fields import NativeLastDayField
 from cms.core.cleaners import max_lines_validator
 from cms.core.dated import today
+from cms.forms.field_values import RowsValues
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -77,10 +79,8 @@ class AttendanceForm(HeldMeetingForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         invitees = self.meeting.invitees.select_related("person", "organisation")
-        self.rows = {f"i{invitee.pk}": invitee for invitee in invitees}
-        self.rows |= {
-            f"p{invitee.person_id}": invitee for invitee in recipients.get_unlisted_members(self.meeting)
-        }
+        listed = [*invitees, *recipients.get_unlisted_members(self.meeting)]
+        self.rows = {f"p{invitee.person_id}": invitee for invitee in listed}
         for name, invitee in self.rows.items():
             self.fields[name] = forms.ChoiceField(
                 label=invitee.person.formal_name,
@@ -109,10 +109,14 @@ class AttendanceForm(HeldMeetingForm):
         }
 
 
+def describe_decisions(decisions: list[Decision]) -> list[str]:
+    return [f"{decision.text} ({decision.get_method_display().lower()})" for decision in decisions]
+
+
 class NotesForm(HeldMeetingForm):
     """The summary of a meeting, and one row per decision. Emptying a text deletes that decision.
 
-    A bound form has the rows that were submitted, and those of decisions saved since it was displayed.
+    A bound form has as many rows as were submitted, until the merge replaces them.
     """
 
     summary = forms.CharField(
@@ -128,10 +132,37 @@ class NotesForm(HeldMeetingForm):
         super().__init__(*args, **kwargs)
         self.initial = {"summary": self.meeting.summary}
         saved = list(self.meeting.decisions.all())
-        self.row_count = len(saved) + BLANK_DECISION_ROWS
+        row_count = len(saved) + BLANK_DECISION_ROWS
         if self.is_bound:
-            submitted_count = sum(name.startswith("text_") for name in self.data)
-            self.row_count = max(submitted_count, len(saved))
+            row_count = sum(name.startswith("text_") for name in self.data)
+        self._add_rows(row_count, saved)
+        self.merged_fields = ["summary"]
+        self.merged_rows = RowsValues(
+            "Décisions",
+            stored=saved,
+            submitted=self._get_submitted_decisions(),
+            describe_rows=describe_decisions,
+            on_replace=self._replace_decisions,
+        )
+
+    def _get_submitted_decisions(self) -> list[Decision]:
+        decisions = []
+        for number in range(self.row_count):
+            text = self.data.get(f"text_{number}", "").replace("\r\n", "\n").strip()
+            if text:
+                decisions.append(Decision(text=text, method=self.data.get(f"method_{number}", "")))
+        return decisions
+
+    def _replace_decisions(self, decisions: list[Decision]) -> None:
+        self._add_rows(max(self.row_count, len(decisions)), decisions)
+        data = cast(QueryDict, self.data).copy()
+        for text, method in self.rows:
+            data[text.name] = text.initial
+            data[method.name] = method.initial
+        self.data = data
+
+    def _add_rows(self, row_count: int, saved: list[Decision]) -> None:
+        self.row_count = row_count
         for number in range(self.row_count):
             decision = saved[number] if number < len(saved) else Decision()
             self.fields[f"text_{number}"] = forms.CharField(

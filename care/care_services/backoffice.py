@@ -88,7 +88,6 @@ class CrisisDirectoryView(ActionView):
         "Une fiche cochée non publiée est mise en ligne immédiatement, avec une mention. Elle est "
         "soumise à l’autorité de tutelle dans le prochain lot et retirée en cas de refus.",
     ]
-    edits_record = True
 
     def dispatch(self, request, *args, **kwargs):
         self.kind = SERVICE_KINDS_BY_CODE.get(request.GET.get("nature"))

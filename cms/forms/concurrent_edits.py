@@ -4,18 +4,21 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
-from django import forms
 from django.db.models import Model
 from django.utils import timezone
 from wagtail.log_actions import registry as log_registry
 
-from cms.forms.field_values import FieldValues
+from cms.forms.field_values import FieldValues, Values
 from cms.forms.rules import Outcome, merge_value
 from cms.forms.snapshots import Snapshot, iter_fields, load_snapshot
 
 CONFLICT_MESSAGE = (
     "Cette fiche a été modifiée entre-temps. Rien n’est encore enregistré : choisissez ci-dessous la version "
     "à garder."
+)
+UNDELETED_ROW_MESSAGE = (
+    "Une ligne que vous avez retirée a été modifiée entre-temps. Rien n’est encore enregistré : relisez-la, "
+    "et retirez-la de nouveau si nécessaire."
 )
 
 
@@ -27,7 +30,7 @@ class Conflict:
     """
 
     key: str
-    values: FieldValues
+    values: Values
     stored_digest: str
     author: str = ""
 
@@ -43,18 +46,13 @@ class Conflict:
     def submitted_text(self) -> str:
         return self.values.describe(self.values.submitted)
 
-    @property
-    def can_keep_both(self) -> bool:
-        is_long_text = isinstance(self.values.widget, forms.Textarea)
-        return is_long_text and bool(self.stored_text and self.submitted_text)
-
     def resolve(self, answer: str | None) -> bool:
         """Apply the answer to the form, and return whether it was one of those offered."""
         if answer == "stored":
             self.values.submit(self.values.stored)
             return True
-        if answer == "both" and self.can_keep_both:
-            self.values.submit(f"{self.stored_text}\n\n{self.submitted_text}")
+        if answer == "both" and self.values.combined:
+            self.values.submit(self.values.combined)
             return True
         return answer == "submitted"
 
@@ -102,11 +100,13 @@ def merge_edits(form: Any, *, record: Model | None, always_ask: bool = False) ->
     if snapshot is None:
         return None
     edits = form.concurrent_edits = ConcurrentEdits(snapshot)
+    changed = []
     for key, values in iter_fields(form):
         displayed = snapshot.get_digest(key)
         stored = values.get_digest(values.stored)
         if stored == displayed or _follows_the_clock(values, always_ask):
             continue
+        changed.append(values)
         outcome = merge_value(
             displayed=displayed, stored=stored, submitted=values.get_digest(values.submitted)
         )
@@ -116,17 +116,31 @@ def merge_edits(form: Any, *, record: Model | None, always_ask: bool = False) ->
         elif outcome != Outcome.SUBMITTED:
             conflict = Conflict(key, values, stored)
             if not conflict.resolve(form.data.get(conflict.input_name)):
-                conflict.author = _get_author(record, values.bound_field.name, since=snapshot.taken_at)
+                conflict.author = _get_author(record, values.name, since=snapshot.taken_at)
                 edits.conflicts.append(conflict)
                 continue
         snapshot.digests[key] = stored
+    if _undelete_rows(changed):
+        form.add_error(None, UNDELETED_ROW_MESSAGE)
     if edits.conflicts:
         form.add_error(None, CONFLICT_MESSAGE)
     return edits
 
 
-def _follows_the_clock(values: FieldValues, is_proposal: bool) -> bool:
+def _undelete_rows(changed: list[Values]) -> bool:
+    """Cancel the deletion of the inline rows that somebody else changed, and return whether there was any."""
+    rows = {values.bound_field.form for values in changed if isinstance(values, FieldValues)}
+    deletions = [FieldValues(row["DELETE"]) for row in rows if "DELETE" in row.fields]
+    requested = [deletion for deletion in deletions if deletion.field.to_python(deletion.submitted)]
+    for deletion in requested:
+        deletion.submit("")
+    return bool(requested)
+
+
+def _follows_the_clock(values: Values, is_proposal: bool) -> bool:
     """Return whether the initial value is a default such as today's date, which changes by itself."""
+    if not isinstance(values, FieldValues):
+        return False
     bound_field = values.bound_field
     if bound_field.name not in bound_field.form.initial:
         return callable(values.field.initial)

@@ -1,7 +1,8 @@
 """The stored and the submitted value of a form field, in a shape in which they can be compared."""
 
 import re
-from collections.abc import Iterable, Iterator
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterable, Iterator
 from datetime import date
 from hashlib import sha256
 from html import unescape
@@ -20,36 +21,125 @@ from cms.core.rich_text import html_to_text
 BLOCK_KEY_PATTERN = re.compile(r' data-block-key="[^"]*"')
 
 
-class FieldValues:
-    """The two values of a field. This class suits any input that submits texts."""
+class Values(ABC):
+    """The stored and the submitted value of one thing that a form edits."""
 
-    def __init__(self, bound_field: forms.BoundField) -> None:
-        self.bound_field = bound_field
-        self.field: Any = bound_field.field
-        self.widget: Any = bound_field.field.widget
+    name = ""
+    label = ""
 
     @property
+    @abstractmethod
     def stored(self) -> Any:
-        """What the field would submit if its form were opened now and left untouched."""
-        return self.widget.format_value(self.field.prepare_value(self.bound_field.initial))
+        """What the form would submit if it were opened now and left untouched."""
 
     @property
+    @abstractmethod
     def submitted(self) -> Any:
-        return self.bound_field.data
+        """What the form submitted."""
 
+    @property
+    def combined(self) -> Any:
+        """The two values one after the other, or None if they cannot both be kept."""
+        return None
+
+    @abstractmethod
     def get_texts(self, value: Any) -> list[str]:
         """Return the parts of a value that are not blank, without what a browser changes by itself."""
-        parts = value if isinstance(value, list | tuple) else [value]
-        texts = [str(part).replace("\r\n", "\n").strip() for part in parts if part is not None]
-        return sorted(filter(None, texts))
+
+    @abstractmethod
+    def describe(self, value: Any) -> str:
+        """Return a value as people read it: the label of a choice, a French date."""
+
+    @abstractmethod
+    def submit(self, value: Any) -> None:
+        """Make the form read this value in place of the submitted one."""
 
     def get_digest(self, value: Any) -> str:
         """Return a short hash of a value, or "" if it is blank."""
         texts = self.get_texts(value)
         return sha256(repr(texts).encode()).hexdigest()[:12] if texts else ""
 
+
+class RowsValues(Values):
+    """A list of rows that have no lasting ID, and so are merged as one value: a form's `merged_rows`.
+
+    Args:
+        describe_rows: Returns a French line for each row of a list. Equal lines mean equal rows.
+        on_replace: Receives the rows that replace the submitted ones.
+    """
+
+    def __init__(
+        self,
+        label: str,
+        *,
+        stored: list,
+        submitted: list,
+        describe_rows: Callable[[list], list[str]],
+        on_replace: Callable[[list], None] | None = None,
+    ) -> None:
+        self.label = label
+        self.stored_rows = stored
+        self.submitted_rows = submitted
+        self.describe_rows = describe_rows
+        self.on_replace = on_replace
+
+    @property
+    def stored(self) -> list:
+        return self.stored_rows
+
+    @property
+    def submitted(self) -> list:
+        return self.submitted_rows
+
+    @property
+    def combined(self) -> list | None:
+        stored_lines = self.describe_rows(self.stored)
+        described = zip(self.submitted, self.describe_rows(self.submitted), strict=True)
+        added = [row for row, line in described if line not in stored_lines]
+        return [*self.stored, *added] if self.stored and added else None
+
+    def get_texts(self, value: list) -> list[str]:
+        return self.describe_rows(value)
+
+    def describe(self, value: list) -> str:
+        return "\n".join(self.describe_rows(value))
+
+    def submit(self, value: list) -> None:
+        self.submitted_rows = value
+        if self.on_replace:
+            self.on_replace(value)
+
+
+class FieldValues(Values):
+    """The two values of a field. This class suits any input that submits texts."""
+
+    def __init__(self, bound_field: forms.BoundField) -> None:
+        self.bound_field = bound_field
+        self.name = bound_field.name
+        self.label = str(bound_field.label)
+        self.field: Any = bound_field.field
+        self.widget: Any = bound_field.field.widget
+
+    @property
+    def stored(self) -> Any:
+        return self.widget.format_value(self.field.prepare_value(self.bound_field.initial))
+
+    @property
+    def submitted(self) -> Any:
+        return self.bound_field.data
+
+    @property
+    def combined(self) -> str | None:
+        texts = self.get_texts(self.stored) + self.get_texts(self.submitted)
+        is_long_text = isinstance(self.widget, forms.Textarea)
+        return "\n\n".join(texts) if is_long_text and len(texts) == 2 else None
+
+    def get_texts(self, value: Any) -> list[str]:
+        parts = value if isinstance(value, list | tuple) else [value]
+        texts = [str(part).replace("\r\n", "\n").strip() for part in parts if part is not None]
+        return sorted(filter(None, texts))
+
     def describe(self, value: Any) -> str:
-        """Return a value as people read it: the label of a choice, a French date."""
         return ", ".join(self._describe_text(text) for text in self.get_texts(value))
 
     def _describe_text(self, text: str) -> str:
@@ -66,7 +156,6 @@ class FieldValues:
         return next((str(label) for key, label in choices if str(key) == text), text)
 
     def submit(self, value: Any) -> None:
-        """Make the form read this value in place of the submitted one."""
         self._replace_data(self.get_texts(value))
 
     def _replace_data(self, texts: list[str]) -> None:

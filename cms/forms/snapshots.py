@@ -8,7 +8,7 @@ from typing import Any
 from django.core import signing
 from django.forms import BaseForm
 
-from cms.forms.field_values import FieldValues, get_field_values
+from cms.forms.field_values import FieldValues, Values, get_field_values
 from cms.security.keys import load_signed_value
 
 SNAPSHOT_INPUT = "form_snapshot"
@@ -40,11 +40,13 @@ def load_snapshot(data: Mapping[str, Any]) -> Snapshot | None:
     return Snapshot(datetime.fromisoformat(taken_at), digests)
 
 
-def iter_fields(form: BaseForm) -> Iterator[tuple[str, FieldValues]]:
+def iter_fields(form: BaseForm) -> Iterator[tuple[str, Values]]:
     """Yield the key and values of each field of a form, of its `subforms` and of its saved inline rows."""
-    for bound_field in form:
-        if values := get_field_values(bound_field):
-            yield bound_field.html_name, values
+    for name in getattr(form, "merged_fields", form.fields):
+        if values := get_field_values(form[name]):
+            yield form.add_prefix(name), values
+    if rows := getattr(form, "merged_rows", None):
+        yield form.add_prefix("merged_rows"), rows
     for subform in getattr(form, "subforms", ()):
         yield from iter_fields(subform)
     for formset in getattr(form, "formsets", {}).values():

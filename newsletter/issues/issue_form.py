@@ -19,4 +19,9 @@ class IssueForm(PageForm):
                 "preheader",
                 "Il manque le texte d’aperçu, affiché à côté de l’objet dans la boîte de réception.",
             )
+        if "scheduled_at" in self.data:  # Only those who may send have this panel.
+            self.instance.sending_choices = {
+                "recipients": self.data.getlist("recipients"),
+                "scheduled_at": self.data["scheduled_at"],
+            }
         return cleaned

@@ -219,9 +219,11 @@ class IssuePage(BasePage):
         help_text="Par défaut : l’image de la newsletter, si elle en a une.",
     )
     body = BodyField(ISSUE_BLOCKS, verbose_name="contenu", blank=True)
+    #: The boxes and the date of « Test et envoi » as last saved, for the editor. They send nothing.
+    sending_choices = models.JSONField(default=dict, blank=True, editable=False)
 
     base_form_class = IssueForm
-    exclude_fields_in_copy = ["number"]
+    exclude_fields_in_copy = ["number", "sending_choices"]
     may_have_alias = False  # An alias would have the same number.
 
     template = "newsletter/issues/issue_page.html"

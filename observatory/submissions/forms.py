@@ -133,6 +133,7 @@ class SubmissionForm(forms.Form):
                 total = totals.setdefault(definition.denominator, fields["second"])
                 if total is not fields["second"]:
                     self.initial[total.name] = self.initial[total.name] or line.typed[1]
+                    del self.fields[fields["second"].name]
                     fields["second"] = shared[total.name] = total
         return list(shared.values())
 

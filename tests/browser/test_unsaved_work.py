@@ -76,3 +76,14 @@ def test_profile_survives_an_expired_token_and_a_conflict(signed_in, anne, sound
     expect(page.get_by_text("Vos modifications sont enregistrées")).to_be_visible()
     anne.person.refresh_from_db()
     assert anne.person.phone == "05 36 49 00 02"
+
+
+def test_form_that_htmx_replaced_is_still_unsaved(enter):
+    page = enter(Role.NEWSLETTER_MANAGER)
+    page.goto(reverse("segment:add"))
+    page.locator("#id_name").fill("Infirmières")
+    page.locator("select[name$=criterion]").select_option("profession")
+    expect(page.get_by_label("Sage-femme")).to_be_attached()
+    Session.objects.all().delete()
+    page.get_by_role("button", name="Enregistrer").click()
+    expect(page.get_by_role("dialog", name="Votre session a expiré")).to_be_visible()

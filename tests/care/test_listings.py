@@ -98,6 +98,13 @@ class TestBoards:
             assert [offer.board for offer in search.get_offers()] == boards
             assert [offer.board for offer in search.get_additional_offers()] == [geriatric]
 
+    def test_board_of_the_organ_stays_a_main_result_when_it_also_takes_rare_cancers(self):
+        ordinary = entry(sites=["digestif", "cancers-rares"])
+        dedicated = entry(sites=["cancers-rares"])
+        search = BoardSearch({"situation": "cancer-rare", "localisation": "digestif"})
+        assert [offer.board for offer in search.get_offers()] == [ordinary]
+        assert [offer.board for offer in search.get_additional_offers()] == [dedicated]
+
     def test_board_of_a_situation_that_names_organs_is_offered_only_for_them(self):
         general, brain = entry(sites=["pediatrie"]), entry(sites=["pediatrie", "neurologie"])
         both = entry(sites=["pediatrie", "neurologie", "polyvalente"])

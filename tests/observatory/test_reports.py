@@ -252,6 +252,7 @@ def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff,
     conflict = manager.post(chapter.get_backoffice_url(), opened | {"text": typed("Le mien.")})
     assert f"Version enregistrée par {owner}" in conflict.text
     assert manager.post(chapter.get_backoffice_url(), opened).status_code == 302
+    manager.post(f"{chapter.get_backoffice_url()}?reprendre=1", opened | {"text": typed("L’an passé.")})
     chapter.refresh_from_db()
     assert (html_to_text(chapter.text), chapter.owner) == ("Le sien.", owner)
     next_report = open_report(year=2027)

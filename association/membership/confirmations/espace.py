@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django import forms
 from django.contrib import messages
+from django.db.models import Model
 from django.http import QueryDict
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.functional import cached_property
@@ -22,12 +23,25 @@ from association.organisations.contact_details import CONTACT_DETAILS
 from association.organisations.models import Organisation
 from cms.core.errors import BusinessRuleError
 from cms.core.refusals import perform_and_report
+from cms.forms.concurrent_edits import merge_edits, track_edits
+from cms.forms.field_values import RowsValues
+from cms.forms.views import EditLockMixin
 
 
 def _build_char_field(name: str, label: str, **options) -> forms.CharField:
     """Build an optional field as long as the model's, and long enough for a phone number with spaces."""
     max_length = max(Organisation._meta.get_field(name).max_length, 30)
     return forms.CharField(label=label, max_length=max_length, required=False, **options)
+
+
+def describe_contacts(contacts: list[dict]) -> list[str]:
+    lines = []
+    for contact in contacts:
+        visibility = "public" if contact["public"] else "non public"
+        lines.append(
+            ", ".join(filter(None, [contact["label"], contact["phone"], contact["email"], visibility]))
+        )
+    return lines
 
 
 class ProposalForm(forms.Form):
@@ -57,6 +71,28 @@ class ProposalForm(forms.Form):
         super().__init__(*args, **kwargs)
         self.present = present
         self.fields["display_name"].required = True
+        self.initial = present | self.initial
+        self.merged_rows = RowsValues(
+            "Services à contacter",
+            stored=present[CONTACTS_FIELD_NAME],
+            submitted=[],
+            describe_rows=describe_contacts,
+        )
+        track_edits(self)
+
+    def merge(self, contacts: ContactFormSet, record: Model) -> ContactFormSet:
+        """Merge the form with what others changed or proposed, and return the contacts to validate."""
+        if not contacts.is_valid():
+            return contacts
+        self.merged_rows.submit(contacts.values())
+        merge_edits(self, record=record)
+        rows = self.merged_rows.submitted
+        if rows == contacts.values():
+            return contacts
+        data = {"contacts-TOTAL_FORMS": len(rows), "contacts-INITIAL_FORMS": 0}
+        for position, row in enumerate(rows):
+            data |= {f"contacts-{position}-{name}": value for name, value in row.items()}
+        return ProposalContactFormSet(data, prefix="contacts")
 
     def clean(self):
         """Validate only the changed fields, so that a malformed existing value does not block the form."""
@@ -119,7 +155,7 @@ ProposalContactFormSet = forms.formset_factory(
 MAX_CONTACT_FORMS = 30
 
 
-class ProposeChangesView(OrganisationPage, TemplateView):
+class ProposeChangesView(OrganisationPage, EditLockMixin, TemplateView):
     """The proposal form, pre-filled with the current data or with the organisation's one pending proposal."""
 
     template_name = "association/membership/confirmations/espace/propose.html"
@@ -134,13 +170,16 @@ class ProposeChangesView(OrganisationPage, TemplateView):
 
     def get_context_data(self, **kwargs):
         values = self.get_initial_values()
-        initial = values | {"comment": self.waiting.comment if self.waiting else ""}
         forms = {
-            "form": ProposalForm(initial=initial, present=values),
+            "form": self.get_form(None, values),
             "contacts": ProposalContactFormSet(initial=values[CONTACTS_FIELD_NAME], prefix="contacts"),
             "error": "",
         }
         return super().get_context_data(**kwargs) | forms | {"waiting": self.waiting} | kwargs
+
+    def get_form(self, data: QueryDict | None, values: dict) -> ProposalForm:
+        comment = self.waiting.comment if self.waiting else ""
+        return ProposalForm(data, initial={"comment": comment}, present=values)
 
     def get_initial_values(self) -> dict:
         values = get_current_field_values(self.organisation)
@@ -149,10 +188,11 @@ class ProposeChangesView(OrganisationPage, TemplateView):
         return values
 
     def post(self, request, *args, **kwargs):
-        form = ProposalForm(request.POST, present=self.get_initial_values())
+        form = self.get_form(request.POST, self.get_initial_values())
         if "add" in request.POST:
             return self.render_form(form=form, contacts=add_blank_contact_form(request.POST))
         contacts = ProposalContactFormSet(request.POST, prefix="contacts")
+        contacts = form.merge(contacts, self.waiting or self.organisation)
         if not (form.is_valid() & contacts.is_valid()):
             return self.render_form(form=form, contacts=contacts)
         arguments = {

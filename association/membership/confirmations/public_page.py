@@ -23,6 +23,7 @@ from association.membership.confirmations.services.confirmations import Confirma
 from association.membership.confirmations.services.proposals import REPRESENTATIVE_PROPOSAL_PENDING
 from association.membership.models import ChangeProposal, Membership
 from cms.core.errors import BusinessRuleError
+from cms.forms.views import EditLockMixin
 from cms.links.views import PersonalLinkMixin
 
 if TYPE_CHECKING:
@@ -40,7 +41,7 @@ class RemarksForm(forms.Form):
     )
 
 
-class ConfirmationView(PersonalLinkMixin, TemplateView):
+class ConfirmationView(PersonalLinkMixin, EditLockMixin, TemplateView):
     """The page that shows a member its recorded data, to confirm (« Tout est exact ») or to correct."""
 
     template_name = "association/membership/confirmations/confirmation.html"
@@ -77,7 +78,7 @@ class ConfirmationView(PersonalLinkMixin, TemplateView):
                 "desks": self.organisation.contacts.all(),
                 "parts": get_people_parts(self.organisation),
                 "other_parts": get_other_parts(self.organisation),
-                "form": ProposalForm(initial=values, present=values),
+                "form": ProposalForm(present=values),
                 "contacts": ProposalContactFormSet(initial=values[CONTACTS_FIELD_NAME], prefix="contacts"),
                 "remarks": RemarksForm(),
                 "correcting": "corriger" in self.request.GET,
@@ -97,6 +98,7 @@ class ConfirmationView(PersonalLinkMixin, TemplateView):
         if "add" in request.POST:
             return self.render_form(form=form, remarks=remarks, contacts=add_blank_contact_form(request.POST))
         contacts = ProposalContactFormSet(request.POST, prefix="contacts")
+        contacts = form.merge(contacts, self.waiting or self.organisation)
         if not (form.is_valid() & contacts.is_valid() & remarks.is_valid()):
             return self.render_form(form=form, remarks=remarks, contacts=contacts)
         return self.submit_answer(

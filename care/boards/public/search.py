@@ -52,6 +52,8 @@ class Situation:
 
 #: Matches the boards that discuss only children. Others may list paediatrics among their tumour sites.
 FOR_CHILDREN = Q(code__code="429") | Q(kind=TumorBoard.Kind.PAEDIATRIC)
+#: Matches the boards that exist for one situation. An organ's ordinary board may also list it as a site.
+FOR_ONE_SITUATION = FOR_CHILDREN | Q(code__code__in=("216", "220")) | Q(kind=TumorBoard.Kind.RARE)
 SITUATIONS = (
     Situation("personne-agee", "Personne âgée", Q(code__code="220"), heading="Avis oncogériatrique"),
     Situation(
@@ -132,6 +134,11 @@ class BoardSearch(DirectorySearch):
             TumorBoard.objects.public().select_related("organisation").filter(pk__in=dedicated.values("pk"))
         )
 
+    def get_additional_boards(self) -> BoardQuerySet:
+        """Return the boards for the situation, except those that are ordinary boards of the tumour site."""
+        ordinary = TumorBoard.objects.filter(sites=self.site).exclude(FOR_ONE_SITUATION)
+        return self.get_dedicated_boards().exclude(pk__in=ordinary.values("pk"))
+
     def boards(self, *, anywhere: bool = False) -> BoardQuerySet:
         """Return the public boards that match the filters. `anywhere` ignores the department filter."""
         boards = TumorBoard.objects.public().select_related("organisation")
@@ -167,14 +174,14 @@ class BoardSearch(DirectorySearch):
         """Return the finder's main results, which leave out the additional boards."""
         boards = self.boards(anywhere=anywhere)
         if self.has_additional_boards:
-            boards = boards.exclude(pk__in=self.get_dedicated_boards().values("pk"))
+            boards = boards.exclude(pk__in=self.get_additional_boards().values("pk"))
         return get_board_availabilities(boards, self.town)
 
     def get_additional_offers(self) -> list[BoardAvailability]:
         """Return the boards that give an opinion on the situation. Being few, they serve the whole region."""
         if not self.has_additional_boards:
             return []
-        return get_board_availabilities(self.get_dedicated_boards(), self.town)
+        return get_board_availabilities(self.get_additional_boards(), self.town)
 
     @property
     def summary(self) -> str:

@@ -1,4 +1,4 @@
-"""Create, edit and delete views of `RecordViewSet`, and the edit view of settings."""
+"""Create, edit and delete views of `RecordViewSet`."""
 
 # Wagtail has no annotations, so mypy infers that its labels can only be lazy translations.
 # mypy: disable-error-code="assignment"
@@ -16,7 +16,6 @@ from django.urls import reverse
 from wagtail.admin import messages
 from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import Button
-from wagtail.contrib.settings import views as settings_views
 
 from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.trash import snapshot
@@ -101,9 +100,3 @@ class RecordEditView(RecordFormMixin, ConcurrentEditsMixin, generic.EditView):  
     @property
     def header_more_buttons(self) -> list[Button]:  # type: ignore[override]
         return [button for button in super().header_more_buttons if button.url != self.get_inspect_url()]
-
-
-class SettingEditView(ConcurrentEditsMixin, settings_views.EditView):
-    """Wagtail's view of a setting, which keeps what somebody else saved since the form was displayed."""
-
-    edits_record = True

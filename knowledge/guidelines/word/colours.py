@@ -19,7 +19,7 @@ from knowledge.guidelines.word.marks import make_mark, make_run
 
 GREY = "gris"
 #: The name of the hues below each angle, in degrees.
-HUES = {15: "rouge", 42: "orange", 70: "jaune", 170: "vert", 255: "bleu", 300: "violet", 345: "rose"}
+HUES = {15: "rouge", 46: "orange", 70: "jaune", 170: "vert", 255: "bleu", 300: "violet", 345: "rose"}
 #: The colours of Word's highlighter, most of which also have a dark version. The others are greys.
 HIGHLIGHTS = {
     "yellow": "jaune",

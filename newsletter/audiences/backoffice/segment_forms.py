@@ -169,25 +169,8 @@ def get_condition_rows(lines: list[dict]) -> list[list[str]]:
     ]
 
 
-def describe_conditions(lines: list[dict]) -> str:
+def describe_conditions(lines: list[dict]) -> list[str]:
     """Return the conditions of a segment in French, one a line."""
     ordered = [line | {"of": sorted(line["of"])} for line in lines]
     rows = get_condition_rows(ordered)
-    return "\n".join(f"{join} {criterion} : {values}".strip() for join, criterion, values in rows)
-
-
-class ConditionsSummaryForm(forms.Form):
-    """The conditions of a segment as one value, for `merge_edits()`: they only make sense together."""
-
-    conditions = forms.CharField(label="Conditions", required=False)
-
-    def __init__(self, *, stored: list[dict], submitted: list[dict]) -> None:
-        self.submitted_text = describe_conditions(submitted)
-        data = QueryDict(mutable=True)
-        data["conditions"] = self.submitted_text
-        super().__init__(data, initial={"conditions": describe_conditions(stored)})
-
-    @property
-    def keeps_stored(self) -> bool:
-        """Whether the merge replaced the submitted conditions with the stored ones."""
-        return self.data.get("conditions", "") != self.submitted_text
+    return [f"{join} {criterion} : {values}".strip() for join, criterion, values in rows]

@@ -10,12 +10,13 @@ from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemp
 
 from cms.core.primary_keys import parse_pk
 from cms.forms.concurrent_edits import merge_edits, track_edits
+from cms.forms.field_values import RowsValues
 from cms.forms.views import EditLockMixin
 from newsletter.audiences.backoffice.segment_forms import (
     MAX_CONDITIONS,
     ConditionFormSet,
-    ConditionsSummaryForm,
     SegmentForm,
+    describe_conditions,
     get_initial_lines,
     get_submitted_lines,
     make_blank_line,
@@ -66,7 +67,7 @@ class SegmentFormView(PermissionCheckedMixin, EditLockMixin, WagtailAdminTemplat
 
     def get(self, request, pk=None):
         form = SegmentForm(instance=self.segment, initial={"contacts": self.segment.contacts})
-        form.subforms = [ConditionsSummaryForm(stored=self.segment.lines, submitted=[])]
+        form.merged_rows = self.get_merged_rows([])
         lines = ConditionFormSet(initial=get_initial_lines(self.segment), prefix=FORMSET_PREFIX)
         return self.render_form(form, lines, self.segment.lines, self.segment.contacts, None)
 
@@ -76,14 +77,14 @@ class SegmentFormView(PermissionCheckedMixin, EditLockMixin, WagtailAdminTemplat
         has_valid_lines = lines.is_valid()
         conditions = lines.get_cleaned_lines()
         if "save" in request.POST and has_valid_lines:
-            summary = ConditionsSummaryForm(stored=self.segment.lines, submitted=conditions)
-            form.subforms = [summary]
+            form.merged_rows = self.get_merged_rows(conditions)
             if edits := merge_edits(form, record=None):
                 for conflict in edits.conflicts:
                     conflict.author = str(self.segment.changed_by or "")
-            if summary.keeps_stored:
-                conditions = self.segment.lines
-                lines = ConditionFormSet(initial=get_initial_lines(self.segment), prefix=FORMSET_PREFIX)
+            if form.merged_rows.submitted != conditions:
+                conditions = form.merged_rows.submitted
+                initial = get_initial_lines(Segment(lines=conditions))
+                lines = ConditionFormSet(initial=initial, prefix=FORMSET_PREFIX)
         valid = form.is_valid() and has_valid_lines
         contacts = form.cleaned_data.get("contacts", [])
         if "save" not in request.POST:
@@ -97,6 +98,11 @@ class SegmentFormView(PermissionCheckedMixin, EditLockMixin, WagtailAdminTemplat
         elif valid:
             form.add_error(None, "Cochez au moins une valeur : ce segment ne contient personne.")
         return self.render_form(form, lines, conditions, contacts, form.cleaned_data.get("newsletter"))
+
+    def get_merged_rows(self, submitted: list[dict]) -> RowsValues:
+        return RowsValues(
+            "Conditions", stored=self.segment.lines, submitted=submitted, describe_rows=describe_conditions
+        )
 
     def get_edited_lines(self, data: QueryDict) -> list[dict]:
         """Return the submitted conditions, after adding or removing the line that the user asked for."""

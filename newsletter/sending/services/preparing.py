@@ -39,6 +39,11 @@ ALREADY_RECEIVED_REASONS: dict[str, str] = {
     State.UNCERTAIN: "numéro peut-être déjà reçu",
 }
 NO_RECIPIENTS_MESSAGE = "Personne ne recevrait cette newsletter : choisissez d’autres destinataires."
+CONSENT_HINT = (
+    "Elle ne part qu’aux personnes qui ont accepté de la recevoir. Pour écrire à des contacts professionnels "
+    "non abonnés, comme la presse, choisissez « Les professionnels concernés » dans la fiche de la "
+    "newsletter."
+)
 ALL_RECEIVED_MESSAGE = "Ces personnes ont déjà reçu ce numéro : choisissez d’autres destinataires."
 
 
@@ -115,7 +120,11 @@ def exclude_previous_recipients(issue: IssuePage, candidates: list[Recipient]) -
         already_received = any(
             item.exclusion_reason in ALREADY_RECEIVED_REASONS.values() for item in candidates
         )
-        raise BusinessRuleError(ALL_RECEIVED_MESSAGE if already_received else NO_RECIPIENTS_MESSAGE)
+        if already_received:
+            raise BusinessRuleError(ALL_RECEIVED_MESSAGE)
+        if issue.newsletter.legal_basis == issue.newsletter.LegalBasis.CONSENT:
+            raise BusinessRuleError(f"{NO_RECIPIENTS_MESSAGE} {CONSENT_HINT}")
+        raise BusinessRuleError(NO_RECIPIENTS_MESSAGE)
     return candidates
 
 

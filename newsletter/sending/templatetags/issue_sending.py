@@ -69,7 +69,7 @@ def issue_status(issue: IssuePage, request: HttpRequest) -> dict:
 def issue_sending(issue: IssuePage, request: HttpRequest) -> dict:
     """Show the problems of the saved draft, and the fields that test, send or schedule it.
 
-    The fields start from the last choices, or else from the schedule, or else from the usual audience.
+    The fields start from the request, or else from the schedule, the saved choices or the usual audience.
     """
     draft = IssuePage.objects.get(pk=issue.pk).get_latest_revision_as_object()
     newsletter, current = draft.newsletter, _get_unfinished_campaign(issue)
@@ -77,6 +77,9 @@ def issue_sending(issue: IssuePage, request: HttpRequest) -> dict:
     if "scheduled_at" in choices:
         recipients = choices.getlist("recipients")
         scheduled_at = choices["scheduled_at"]
+    elif draft.sending_choices and not current:
+        recipients = draft.sending_choices["recipients"]
+        scheduled_at = draft.sending_choices["scheduled_at"]
     else:
         usual = current or next(iter(get_latest_campaign_per_audience(newsletter)), None)
         if usual:

@@ -21,6 +21,7 @@ from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSect
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_count, french_date, french_time
 from cms.core.rich_text import html_to_text
+from cms.forms.concurrent_edits import track_edits
 from observatory.indicators.backoffice.actions import year_field
 from observatory.models import Chapter, Edition, Report
 from observatory.reports import drafts, rendering, rules
@@ -123,9 +124,7 @@ class EditChapterView(ActionView):
     def get_initial(self):
         chapter = self.chapter
         return {
-            "text": figure_editor.show_figures(
-                self.previous_text if "reprendre" in self.request.GET else chapter.text, self.content.by_code
-            ),
+            "text": figure_editor.show_figures(chapter.text, self.content.by_code),
             "illustrations": chapter.illustrations,
             "owner": chapter.owner,
             "due_on": chapter.due_on,
@@ -135,6 +134,9 @@ class EditChapterView(ActionView):
         form = super().get_form()
         if not self.keeps:
             del form.fields["owner"], form.fields["due_on"]
+        if "reprendre" in self.request.GET and not form.is_bound:
+            track_edits(form)  # Last year's text then counts as this person's change.
+            form["text"].initial = figure_editor.show_figures(self.previous_text, self.content.by_code)
         return form
 
     def perform(self, data):

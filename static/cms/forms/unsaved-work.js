@@ -182,10 +182,12 @@
     showDialog(obstacle, () => form.requestSubmit(submitter));
   });
 
+  const isSignInPage = (xhr) => xhr.responseURL.includes("/compte/login/");
+
   // htmx leaves the page in place, so its requests are checked only once they have failed.
   function holdFailedRequest(event) {
     const { xhr, requestConfig } = event.detail;
-    const isRefused = xhr.status === 403 || xhr.responseURL.includes("/compte/login/");
+    const isRefused = xhr.status === 403 || isSignInPage(xhr);
     if (!isRefused || ![...originals.keys()].some(hasUnsavedWork)) return;
     event.detail.shouldSwap = false;
     event.detail.isError = true;
@@ -202,7 +204,17 @@
 
   // This comes before htmx follows a redirect. An element that only previews a form saves nothing.
   addEventListener("htmx:beforeOnLoad", ({ detail: { xhr, requestConfig } }) => {
-    const isSaved = requestConfig.verb === "post" && xhr.status < 300 && !xhr.responseURL.includes("/compte/login/");
-    if (isSaved && requestConfig.elt.matches("form, textarea, button")) originals.delete(getForm(requestConfig.elt));
+    const source = requestConfig.elt;
+    if (requestConfig.verb !== "post" || !source.matches("form, textarea, button")) return;
+    const isRefused = xhr.status >= 300 || isSignInPage(xhr) || /role="alert"|bo-notice--error/.test(xhr.responseText);
+    if (!isRefused) originals.delete(getForm(source));
+  });
+
+  // A form that htmx replaces hands its unsaved work to the new one.
+  addEventListener("htmx:afterSwap", ({ target, detail }) => {
+    const sent = detail.requestConfig?.verb === "post" && getForm(detail.requestConfig.elt);
+    if (!sent || sent.isConnected || !originals.delete(sent)) return;
+    const form = target.closest("form") ?? target.querySelector("form:has([role=alert])");
+    if (isKept(form)) originals.set(form, null);
   });
 })();

@@ -4,10 +4,12 @@ import re
 
 import pytest
 
+from association.governance.models import Resolution
 from tests.association.governance.coming_in import get_convocation_link
 from tests.association.governance.making import assembly, get_participant
 from tests.association.governance.sitting import HTMX, console_url
 from tests.association.governance.voting import sitting
+from tests.cms.forms.pages import read_form
 
 pytestmark = pytest.mark.django_db
 
@@ -25,4 +27,14 @@ def test_console_keeps_the_text_of_a_resolution(secretary):
     url, typed = console_url(sitting(), "text"), "x" * 4001
     assert f"{typed}</textarea>" in secretary.post(url, {"mots": typed}).content.decode()
     fragment = secretary.post(url, {"mots": typed}, headers=HTMX).content.decode()
-    assert "trop long" in fragment and "innerHTML:#console-desk" not in fragment, "The form is left as it is."
+    assert "trop long" in fragment and f"{typed}</textarea>" in fragment
+
+
+def test_console_shows_both_amendments_of_one_text(secretary):
+    url = console_url(sitting(), "text")
+    secretary.post(url, {"mots": "Le texte initial."})
+    url += f"?texte={Resolution.objects.latest('pk').pk}"
+    opened = read_form(secretary.get(url))
+    secretary.post(url, opened | {"mots": "Le sien."})
+    assert "Le sien." in secretary.post(url, opened | {"mots": "Le mien."}, headers=HTMX).text
+    assert Resolution.objects.latest("pk").text == "Le sien."

@@ -37,8 +37,10 @@ def test_attendance_is_prefilled_from_answers_and_offers_members_who_were_not_in
     invitee = meetings.answer(invitee=meeting.invitees.get(), answer="remote")
     newcomer = factories.group_role(meeting.group).person
     factories.group_role(meeting.group)
-    form = StaffAttendanceForm({f"i{invitee.pk}": "absent", f"p{newcomer.pk}": "on_site"}, meeting=meeting)
-    assert form[f"i{invitee.pk}"].initial == "remote"
+    form = StaffAttendanceForm(
+        {f"p{invitee.person_id}": "absent", f"p{newcomer.pk}": "on_site"}, meeting=meeting
+    )
+    assert form[f"p{invitee.person_id}"].initial == "remote"
     assert form.is_valid()
     assert form.cleaned_data == {"presences": {invitee.pk: "absent"}, "added": [(newcomer, "on_site")]}
 
@@ -90,11 +92,18 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, staff, room, i
     )
     decisions.record_decisions(meeting=meeting, decisions=[("La leur", "majority")])
     conflict = post("groupmeeting:noter", "lead_record", meeting.pk, **notes)
-    for expected in ("entre-temps", "Mon texte", "Une autre", "La leur"):
+    for expected in ("entre-temps", "Mon texte", "Une autre", "La leur (à la majorité)"):
         assert expected in shown(conflict), expected
-    notes = answer_conflicts(conflict, "submitted")
+    notes = answer_conflicts(conflict, "both")
     post("groupmeeting:noter", "lead_record", meeting.pk, **notes)
-    assert [decision.text for decision in meeting.decisions.all()] == ["Ma décision", "Une autre"]
+    saved = list(meeting.decisions.values_list("text", "method"))
+    assert saved == [("La leur", "majority"), ("Ma décision", "noted"), ("Une autre", "noted")]
+
+    opened = open_form("groupmeeting:noter", "derniere", "summary")
+    for change in ({"text_0": ""}, {"summary": "Relu"}):
+        post("groupmeeting:noter", "lead_record", meeting.pk, **opened | change)
+    assert list(meeting.decisions.values_list("text", "method")) == saved[1:]
+    assert GroupMeeting.objects.get().summary == "Relu"
 
     for data in ({}, {}, {"correction": "Une faute"}):
         post("groupmeeting:publier", "lead_minutes", meeting.pk, **data)

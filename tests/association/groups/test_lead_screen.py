@@ -138,7 +138,7 @@ def test_attendance_with_unknown_email_or_no_attendee_is_rejected(lead, room):
 
 def test_lead_records_decisions_then_publishes_and_corrects_minutes(lead, room):
     meeting = moved_back(planned(room.group))
-    rows = {f"i{row.pk}": "on_site" for row in meeting.invitees.all()}
+    rows = {f"p{row.person_id}": "on_site" for row in meeting.invitees.all()}
     post_action(lead, meeting, "presence", **rows)
     data = recorded("Adopter le référentiel", "", "Revoir le circuit", summary="Tout fut dit.")
     assert "sont enregistrés" in shown(post_action(lead, meeting, "decisions", **data))

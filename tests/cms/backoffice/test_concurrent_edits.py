@@ -5,9 +5,12 @@ from threading import Thread
 from unittest import mock
 
 import pytest
+from django.core.files.base import ContentFile
 from django.db import connections
 from django.test import Client
 from django.urls import reverse
+from wagtail.documents.models import Document
+from wagtail.models import Collection
 
 from association.groups.backoffice.meeting_actions import EditMeetingView
 from association.people.models import PersonEmail, Profession
@@ -68,10 +71,30 @@ def test_inline_rows_that_somebody_else_changed_added_or_deleted(staff_client):
     new_row = {"emails-TOTAL_FORMS": 3, "emails-2-address": "d@x.invalid", "emails-2-id": ""}
     assert client.post(url, opened | new_row).status_code == 302
     assert list(addresses.all()) == ["a2@x.invalid", "c@x.invalid", "d@x.invalid"]
+    page = client.post(url, opened | {"emails-0-DELETE": "1"})
+    assert "que vous avez retirée a été modifiée" in page.text
+    assert client.post(url, read_form(page)).status_code == 302
     page = client.post(url, opened | {"emails-1-address": "b2@x.invalid"})
     assert "a été supprimée entre-temps" in page.text
     client.post(url, read_form(page))
     assert list(addresses.all()) == ["a2@x.invalid", "b2@x.invalid", "c@x.invalid", "d@x.invalid"]
+
+
+@pytest.mark.django_db
+def test_renaming_a_document_leaves_it_in_its_new_collection(client, media):
+    client.force_login(factories.UserFactory(is_superuser=True))
+    reserved = Collection.get_first_root_node().add_child(name="Bureau")
+    document = Document.objects.create(title="Note", file=ContentFile(b"Texte", "note.txt"), file_size=5)
+    url = reverse("wagtaildocs:edit", args=[document.pk])
+    opened = read_form(client.get(url))
+    for change in ({"collection": reserved.pk, "tags": "bureau"}, {"title": "Note interne"}):
+        assert client.post(url, opened | change).status_code == 302
+    document.refresh_from_db()
+    assert (document.title, document.collection) == ("Note interne", reserved)
+    assert list(document.tags.names()) == ["bureau"]
+    refused = client.post(url, opened | {"title": "", "file": ContentFile(b"Autre", "autre.txt")}).text
+    assert "Déjà joint" in refused
+    assert "pas été trouvé" not in refused
 
 
 @pytest.mark.django_db

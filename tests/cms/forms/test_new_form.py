@@ -1,5 +1,7 @@
 """A form keeps its files, its unsaved work and other people's changes without asking for it."""
 
+import inspect
+import re
 from datetime import timedelta
 
 import pytest
@@ -65,6 +67,18 @@ def test_every_form_view_merges_concurrent_edits():
     }
     # These two forms edit nothing: they choose a record, and give a reason for reading one.
     assert without_merge == {"MergeWithView", "ReadDeclarationView"}
+
+
+def test_view_that_prefills_its_own_form_merges_it():
+    views = {view for view in iter_view_classes(get_resolver().url_patterns) if "post" in vars(view)}
+    without_merge = set()
+    for view in views:
+        if not issubclass(view, FormMixin) and not view.__module__.startswith(("wagtail.", "allauth.")):
+            source = inspect.getsource(view)
+            if re.search(r"\b(initial|instance)=", source) and not re.search(r"merge(_edits)?\(", source):
+                without_merge.add(view.__name__)
+    # An application and a signature are new records, which only their author writes.
+    assert without_merge == {"SubmitApplicationView", "CorrectApplicationView", "SignFoundingDocumentView"}
 
 
 def test_kept_file_can_be_replaced_or_left_out(client, organisation):

@@ -36,6 +36,7 @@ from newsletter.sending.services.campaign_actions import (
 from newsletter.sending.templatetags.issue_sending import issue_sending
 from newsletter.sending.tracked_links import get_links_with_clicks
 from tests.cms.backoffice.forms import shown
+from tests.cms.forms.pages import read_form
 from tests.cms.site.traffic.conftest import FIREFOX
 from tests.newsletter.audiences.choosing import choose, contact
 from tests.newsletter.conftest import journalists
@@ -85,6 +86,14 @@ def test_scheduled_issue_is_published_and_sent_as_last_corrected(draft, schedule
     assert (
         read(sink.taken[0])["Subject"] == IssuePage.objects.live().get(pk=draft.pk).title == "Avril, corrigé"
     )
+
+
+def test_saving_a_draft_keeps_its_boxes_and_date_and_sends_nothing(staff_client, draft, press):
+    client = staff_client(Role.NEWSLETTER_MANAGER)
+    press_button(client, draft, "", recipients=[press.pk], scheduled_at="2040-03-01T09:00")
+    shown = read_form(client.get(reverse("wagtailadmin_pages:edit", args=[draft.pk])), having="recipients")
+    assert (shown["recipients"], shown["scheduled_at"]) == ([str(press.pk)], ["2040-03-01T09:00"])
+    assert not Campaign.objects.exists()
 
 
 def test_unfinished_correction_pauses_the_campaign_until_it_is_fixed(draft, scheduled, sink):

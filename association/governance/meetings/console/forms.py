@@ -42,6 +42,8 @@ class ConsoleFormView(ConsoleActionView, BaseConsolePageView):
     #: The object named in the URL (a participant, an item), or None if this meeting has no such object.
     subject = True
     not_found_message = ""
+    #: Whether a refusal renders the form again, as it must to show both texts of an edit conflict.
+    shows_errors_in_form = False
 
     def dispatch(self, request, *args, **kwargs):
         if self.user_has_permission(self.permission_required) and self.subject is None:
@@ -62,6 +64,13 @@ class ConsoleFormView(ConsoleActionView, BaseConsolePageView):
             "selected_tab": self.selected_tab,
             "error": self.error,
         }
+
+    def render_fragment(self, message: str, level: str) -> HttpResponse:
+        if level != "error" or not self.shows_errors_in_form:
+            return super().render_fragment(message, level)
+        response = self.respond_with_page(message, level)
+        response.headers["HX-Retarget"] = "#console-desk"
+        return response
 
     def respond_with_page(self, message: str, level: str) -> HttpResponse:
         if level != "error":
@@ -128,6 +137,7 @@ class ItemNotesView(ConsoleFormView):
 
     page_title = "Résumé des débats"
     form_template = "association/governance/meetings/backoffice/console/item_notes.html"
+    shows_errors_in_form = True
     not_found_message = "Choisissez le point dans l’ordre du jour."
 
     @cached_property
@@ -140,14 +150,6 @@ class ItemNotesView(ConsoleFormView):
             "item": self.subject,
             "typed": self.subject.notes if typed is None else typed,
         }
-
-    def render_fragment(self, message: str, level: str) -> HttpResponse:
-        """After an edit conflict, show the form again with the other text, so it can then be saved."""
-        if level != "error":
-            return super().render_fragment(message, level)
-        response = self.respond_with_page(message, level)
-        response.headers["HX-Retarget"] = "#console-desk"
-        return response
 
     def perform(self) -> str:
         data = self.request.POST

@@ -1,5 +1,6 @@
 """Console forms that prepare a vote: its text, conflicts of interest, voting method and voting codes."""
 
+from django import forms
 from django.urls import reverse
 from django.utils.functional import cached_property
 
@@ -18,6 +19,8 @@ from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError, check_length
 from cms.core.french import elide, format_count
 from cms.core.primary_keys import get_submitted_record, parse_pk
+from cms.forms.concurrent_edits import merge_edits, track_edits
+from cms.forms.views import EditLockMixin
 
 
 class CurrentItemFormView(ConsoleFormView):
@@ -33,11 +36,16 @@ class CurrentItemFormView(ConsoleFormView):
         return super().get_context_data(**kwargs) | {"item": self.subject}
 
 
-class ResolutionTextView(CurrentItemFormView):
+class ResolutionTextForm(forms.Form):
+    mots = forms.CharField(label="Texte mis aux voix", required=False, widget=forms.Textarea)
+
+
+class ResolutionTextView(EditLockMixin, CurrentItemFormView):
     """The form that creates a resolution, or edits or withdraws the one whose ID is in `?texte=`."""
 
     page_title = "Texte mis aux voix"
     form_template = "association/governance/votes/backoffice/console/text.html"
+    shows_errors_in_form = True
 
     @cached_property
     def subject(self) -> AgendaItem | None:
@@ -50,18 +58,26 @@ class ResolutionTextView(CurrentItemFormView):
     def resolution(self) -> Resolution | None:
         return self.subject.resolutions.filter(pk=parse_pk(self.request.GET.get("texte"))).first()
 
+    @cached_property
+    def form(self) -> ResolutionTextForm:
+        text = self.resolution.text if self.resolution else get_proposed_text(self.subject)
+        form = ResolutionTextForm(self.request.POST or None, initial={"mots": text})
+        if self.resolution:
+            merge_edits(form, record=self.resolution)
+            track_edits(form)
+        return form
+
     def get_context_data(self, **kwargs):
-        text = self.request.POST.get("mots")
-        if text is None:
-            text = self.resolution.text if self.resolution else get_proposed_text(self.subject)
-        return super().get_context_data(**kwargs) | {"resolution": self.resolution, "text": text}
+        return super().get_context_data(**kwargs) | {"resolution": self.resolution, "form": self.form}
 
     def perform(self) -> str:
         data, user = self.request.POST, self.request.user
         if "retirer" in data and self.resolution:
             resolutions.withdraw(resolution=self.resolution, user=user)
             return "Ce texte est retiré : il ne sera pas voté."
-        text = check_length(normalize_text(data.get("mots", "")).replace("\r\n", "\n"), 4000)
+        if errors := self.form.non_field_errors():
+            raise BusinessRuleError(errors[0])
+        text = check_length(normalize_text(self.form["mots"].data or "").replace("\r\n", "\n"), 4000)
         if self.resolution:
             resolutions.reword(resolution=self.resolution, text=text, user=user)
             return "Le texte est modifié."

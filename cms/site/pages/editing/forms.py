@@ -1,6 +1,7 @@
 """The base form for editing a page in the back office."""
 
 from threading import RLock
+from typing import Any
 
 from django.contrib.auth import get_user_model
 from django.core.exceptions import ValidationError
@@ -13,6 +14,7 @@ from wagtail.blocks.stream_block import StreamBlockValidationError
 from wagtail.models import Page
 
 from cms.core.cleaners import fold_text
+from cms.core.dated import today
 from cms.core.page_addresses import find_free_slug, is_slug_reserved
 from cms.site.pages.editing.placeholders import get_placeholder_errors
 
@@ -91,6 +93,23 @@ class PageForm(WagtailAdminPageForm):
         if self.instance.pk and self.instance.numchild and self.instance.get_descendants().live().exists():
             commit = False
         return super().save(commit=commit)
+
+
+class NewsForm(PageForm):
+    """The form of a news item, whose date must not be taken for an embargo."""
+
+    def clean(self) -> dict[str, Any]:
+        cleaned = super().clean()
+        goes_live_now = not (self.is_deferred_validation or cleaned.get("go_live_at"))
+        is_online = self.instance.pk and self.instance.live
+        day = cleaned.get("published_on")
+        if goes_live_now and not is_online and day and day > today():
+            self.add_error(
+                "published_on",
+                "Cette date ne retarde pas la publication. Pour publier plus tard, ouvrez « Statut », en "
+                "haut à droite, puis « Programmer ». Pour publier maintenant, effacez-la.",
+            )
+        return cleaned
 
 
 def _get_placeholder_errors(value: object) -> list[str] | StreamBlockValidationError | None:

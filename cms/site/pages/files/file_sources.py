@@ -2,6 +2,7 @@
 
 from django.db.models import QuerySet
 from django.utils import timezone
+from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Page
 
 from cms.site.pages.files.uses import FileSource, register
@@ -18,3 +19,4 @@ register(FileSource(Page, page_field="pk"))
 register(FileSource(NetworkSettings, get_public_records=NetworkSettings.objects.all))
 register(FileSource(MenuAndFooterSettings, get_public_records=MenuAndFooterSettings.objects.all))
 register(FileSource(AlertBanner, get_public_records=get_visible_banners, is_listed=False))
+register(FileSource(Redirect, get_public_records=Redirect.objects.all, is_listed=False))

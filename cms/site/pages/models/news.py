@@ -14,6 +14,7 @@ from wagtail.admin.panels import FieldRowPanel, MultiFieldPanel
 from wagtail.models import PageManager
 from wagtail.query import PageQuerySet
 
+from cms.site.pages.editing.forms import NewsForm
 from cms.site.pages.fields import BodyField, optional_foreign_key
 from cms.site.pages.indexing import search_kinds
 from cms.site.pages.layout.navigation import filter_public_pages
@@ -121,6 +122,7 @@ class NewsPage(ThemedPage):
         "body",
     ]
     api_related = ("image",)
+    base_form_class = NewsForm
     exclude_fields_in_copy = ["published_on"]
     parent_page_types = ["pages.NewsIndexPage"]
     subpage_types = []

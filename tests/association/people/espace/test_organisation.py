@@ -12,6 +12,7 @@ from association.membership.representatives.services import representatives
 from association.organisations.models import OrganisationContact
 from tests import factories
 from tests.cms.backoffice.forms import shown
+from tests.cms.forms.pages import read_form
 
 pytestmark = pytest.mark.django_db
 
@@ -77,6 +78,15 @@ def test_several_organisations_are_listed(client, person, mine):
     text = client.get("/espace/organisation/").text
     assert "Clinique des Essais" in text
     assert "Association des Essais" in text
+
+
+def test_two_proposals_from_the_same_page_are_merged(client, person, mine, hospital):
+    url = organisation_url(hospital, "proposer/")
+    opened = read_form(client.get(url))
+    contact = {"contacts-TOTAL_FORMS": 1, "contacts-0-label": "Accueil", "contacts-0-phone": "05 36 49 00 09"}
+    client.post(url, opened | contact | {"short_name": "CDE"})
+    client.post(url, opened | {"street": "2 rue Neuve"})
+    assert set(ChangeProposal.objects.get().values) == {"contacts", "short_name", "street"}
 
 
 def test_other_organisation_is_not_found(client, person, mine):

@@ -19,7 +19,7 @@ from cms.ops.backup.errors import BackupError
 from tests import factories
 from tests.public_site import picture
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("empty_storages")]
+pytestmark = [pytest.mark.django_db, pytest.mark.real_clock, pytest.mark.usefixtures("empty_storages")]
 
 
 def written(name, storage=default_storage):
@@ -32,7 +32,6 @@ def in_two_days():
     return time_machine.travel(timezone.now() + timedelta(days=2))
 
 
-@pytest.mark.real_clock
 def test_only_orphan_files_are_deleted_after_one_day(site):
     needed = [picture().file.name for _ in range(2)] + [written("autre/logo.png")]
     orphan = written("quality/trainers/cv.pdf", storages["private"])

@@ -13,8 +13,10 @@ from django.db import connection
 from django.test import Client, RequestFactory
 from django.urls import reverse
 from django.utils import timezone
+from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Page
 
+from association.groups.models import Deliverable
 from association.membership.models import FoundingText
 from cms.backoffice.models import DeletedRecord
 from cms.backoffice.roles import Role
@@ -30,9 +32,11 @@ from cms.site.pages.files.uses import rebuild_index
 from cms.site.pages.models import AlertBanner, Appearance, FileUse, PublicLink, StandardPage
 from cms.site.search.models import SearchEntry
 from knowledge.models import LibraryPage, Resource
+from tests import factories
 from tests.factories import UserFactory
 from tests.knowledge import making
 from tests.public_site import add, document, get_exposure, link_to, picture, publish, reserve, show_on_site
+from training.charter.models import CharterText
 
 pytestmark = pytest.mark.django_db
 DAY = timedelta(days=1)
@@ -240,3 +244,33 @@ def test_officer_gets_a_public_link_then_withdraws_it(site, officer, make_file):
     assert response.status_code == 200
     assert response.getvalue()
     assert "no-store" in response["Cache-Control"]
+
+
+def test_file_is_public_while_a_redirect_leads_to_it(site):
+    file = document()
+    redirect = Redirect.objects.create(old_path="/plaquette", redirect_link=f"http://testserver{file.url}")
+    assert can_read(file)
+    redirect.delete()
+    assert not can_read(file)
+
+
+def test_file_of_the_charter_is_public_once_it_is_adopted(site):
+    file = document()
+    text = CharterText.objects.create(version=9, body=f'<p><a href="{file.url}">Annexe</a></p>')
+    assert not can_read(file)
+    text.adopted_on = today()
+    text.decision = "Bureau"
+    text.save()
+    assert can_read(file)
+
+
+@pytest.mark.parametrize("is_public", [True, False])
+def test_file_of_a_deliverable_is_as_public_as_it_is(site, is_public):
+    file = document()
+    Deliverable.objects.create(
+        group=factories.working_group(is_published=True),
+        link=f"http://testserver{file.url}",
+        delivered_on=today(),
+        is_public=is_public,
+    )
+    assert can_read(file) is is_public

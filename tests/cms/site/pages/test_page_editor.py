@@ -6,8 +6,9 @@ from django.urls import reverse
 from wagtail.test.utils.form_data import inline_formset, nested_form_data, streamfield
 
 from cms.site.pages.legal.legal_pages import create_legal_pages
-from cms.site.pages.models import NetworkSettings, NewsIndexPage, StandardPage
+from cms.site.pages.models import NetworkSettings, NewsIndexPage, NewsPage, StandardPage
 from tests.cms.backoffice.forms import shown
+from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
 
@@ -53,3 +54,22 @@ def test_legal_notice_editor_explains_automatic_content(editor, site):
     page = shown(editor.get(get_edit_url(StandardPage.objects.get(slug="mentions-legales"))))
     assert "Laissez tels quels [nom du réseau], [forme juridique du réseau]" in page
     assert "Laissez tels quels" not in editor.get(get_edit_url(site.missions)).text
+
+
+@pytest.mark.parametrize(
+    ("day", "go_live_at", "is_refused"),
+    [("01/03/2090", "", True), ("01/03/2090", "01/03/2090 09:00", False), ("01/03/2020", "", False)],
+)
+def test_future_date_of_a_news_item_needs_a_schedule(site, day, go_live_at, is_refused):
+    data = {
+        "title": "Annonce",
+        "slug": "annonce",
+        "body-count": 0,
+        "published_on": day,
+        "go_live_at": go_live_at,
+    }
+    form_class = NewsPage.get_edit_handler().get_form_class()
+    form = form_class(
+        data, instance=NewsPage(), parent_page=site.home, for_user=UserFactory(is_superuser=True)
+    )
+    assert ("published_on" in form.errors) is is_refused
