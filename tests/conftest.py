@@ -32,7 +32,7 @@ PRIVATE_STORAGE = storages["private"]
 #: A test that uses one of these fixtures is slow: it makes HTTP requests, commits, or starts processes.
 SLOW_FIXTURES = {"client", "transactional_db", "live_server", "scratch_database", "house", "backed_up"}
 #: These fixtures start processes, which keep the time of the machine.
-REAL_CLOCK_FIXTURES = {"scratch_database", "house", "backed_up"}
+REAL_CLOCK_FIXTURES = {"scratch_database", "house", "backed_up", "s3"}
 #: The slow tests of these folders lock many rows: they run on PostgreSQL, which is stricter than SQLite.
 LOCKING_FOLDERS = {"governance", "merging"}
 #: Search indexing stays enabled in these folders, whose tests use search or scan every table for a secret.
@@ -77,6 +77,13 @@ def pytest_collection_modifyitems(items):
             item.add_marker(pytest.mark.skip(reason="needs Chromium: apt-get install chromium"))
         if "postgresql" in markers and connection.vendor != "postgresql":
             item.add_marker(pytest.mark.skip(reason="needs PostgreSQL: make test-system"))
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection():
+    """Import the tests on the fixed clock, because some compute their constants from today's date."""
+    with fixed_clock():
+        return (yield)
 
 
 @pytest.hookimpl(wrapper=True)

@@ -152,7 +152,7 @@ def _get_author(record: Model | None, field_name: str, *, since: datetime) -> st
     if record is None or record.pk is None:
         return ""
     log = log_registry.get_logs_for_instance(record).filter(timestamp__gte=since)
-    entries = list(log.select_related("user").order_by("-timestamp"))
+    entries = list(log.select_related("user").order_by("-pk"))
     for entry in entries:
         if field_name in entry.data.get("fields", ()):
             return str(entry.user or "")

@@ -53,8 +53,10 @@ class UploadOrigin:
 class KeptUploadsMiddleware(MiddlewareMixin):
     """Middleware that puts the kept files of a form back in `request.FILES`, as if they were sent again."""
 
-    def process_view(self, request: HttpRequest, *view: Any) -> None:
+    def process_view(self, request: HttpRequest, view: object, *arguments: Any) -> None:
         if request.method != "POST" or request.content_type != "multipart/form-data":
+            return
+        if getattr(view, "csrf_exempt", False):  # A webhook is no form, and reads its own body.
             return
         # A personal link names its holder, whoever is signed in.
         account = None if is_token_path(request.path) else request.user.pk

@@ -8,6 +8,7 @@ from django.db import connection, transaction
 from django.db.models import Model
 from django.forms import BaseForm, BaseModelForm
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.views.generic.edit import BaseUpdateView
 
 from cms.forms.concurrent_edits import merge_edits, track_edits
 from cms.forms.inline_rows import align_inline_rows
@@ -75,6 +76,8 @@ class ConcurrentEditsMixin(EditLockMixin):
         return getattr(self, "object", None) or getattr(form, "instance", None)
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if isinstance(self, BaseUpdateView) and not hasattr(self, "object"):
+            self.object: Any = self.get_object()
         form = self.get_merged_form()
         return self.form_valid(form) if self.is_valid(form) else self.form_invalid(form)
 

@@ -27,6 +27,7 @@ from tests import factories
 from tests.care import making
 from tests.care.making import at, fresh
 from tests.cms.backoffice.forms import edit_data, shown
+from tests.cms.forms.pages import read_form
 from tests.queries import count_page_queries
 
 pytestmark = pytest.mark.django_db
@@ -94,10 +95,10 @@ def test_unchanged_form_creates_no_change_request(maryse, board, staff_client):
 
 def test_stale_form_does_not_revert_colleague_request(maryse, board):
     url = reverse("espace_board_change", args=[board.pk])
-    stale = edit_data(maryse, url, cost="Gratuit")
+    stale = read_form(maryse.get(url)) | {"cost": "Gratuit"}
     changes.propose(entry=board, values={"place": "Salle B"}, checked=False)
-    assert "Quelqu’un a modifié" in shown(maryse.post(url, stale))
-    assert board.changes.get().after == "Salle B"
+    maryse.post(url, stale)
+    assert {change.after for change in board.changes.filter(state="proposed")} == {"Salle B", "Gratuit"}
 
 
 def test_phone_of_old_board_without_quorum_can_be_edited(maryse, board):

@@ -3,7 +3,8 @@
 from typing import Any
 
 from django.forms import BaseForm
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse
+from django.urls import resolve
 from wagtail.contrib.settings import views as settings
 from wagtail.documents.views import documents
 from wagtail.images.views import images
@@ -11,13 +12,20 @@ from wagtail.images.views import images
 from cms.forms.views import ConcurrentEditsMixin
 
 
-class SettingEditView(ConcurrentEditsMixin, settings.EditView):
+class WagtailEditMixin(ConcurrentEditsMixin):
     edits_record = True
 
+    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
+        """Answer under the URL name of the replaced view, which tabs and help links look for."""
+        request.resolver_match = resolve(request.path.removeprefix("/admin"), urlconf="wagtail.admin.urls")
+        super().setup(request, *args, **kwargs)
 
-class FileEditMixin(ConcurrentEditsMixin):
-    edits_record = True
 
+class SettingEditView(WagtailEditMixin, settings.EditView):
+    pass
+
+
+class FileEditMixin(WagtailEditMixin):
     def form_invalid(self: Any, form: BaseForm) -> HttpResponse:
         """Show the stored file. Wagtail would report the refused one as missing."""
         self.object = self.get_object()

@@ -202,6 +202,8 @@ class Rows:
                 return WANTED[name]
         if field.is_relation:
             return self.related(field)
+        if str(field) == "knowledge.GuidelineVersion.content":  # It is read as a page when it is saved.
+            return {"pk": None, "text": named_in(field)}
         if self.names_somebody(field):
             return named_in(field)
         if field.null or field.blank or field.has_default() or field.primary_key:

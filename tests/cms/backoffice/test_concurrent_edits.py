@@ -88,7 +88,8 @@ def test_renaming_a_document_leaves_it_in_its_new_collection(client, media):
     url = reverse("wagtaildocs:edit", args=[document.pk])
     opened = read_form(client.get(url))
     for change in ({"collection": reserved.pk, "tags": "bureau"}, {"title": "Note interne"}):
-        assert client.post(url, opened | change).status_code == 302
+        response = client.post(url, opened | change)
+        assert response.status_code == 302, response.context["form"].errors
     document.refresh_from_db()
     assert (document.title, document.collection) == ("Note interne", reserved)
     assert list(document.tags.names()) == ["bureau"]

@@ -51,6 +51,7 @@ def test_unread_versions_depend_on_dismissals_and_installation_date(closed, inst
 def test_dashboard_shows_changelog_until_dismissed(staff_client):
     administrator = staff_client(Role.NETWORK_ADMINISTRATOR)
     title = "Le site a été mis à jour"
+    User.objects.update(date_joined=f"{whats_new.load_versions()[0].day}T12:00Z")
     assert title not in shown(administrator.get("/admin/"))  # A new installation shows no changelog.
     User.objects.update(date_joined="2026-01-01T00:00Z")
     assert title in shown(administrator.get("/admin/"))

@@ -58,7 +58,7 @@ def start(fee):
 
 def after(minutes, *jobs):
     """Run some jobs this long after the first sign-up, and return the states of the registrations."""
-    advance_clock(Registration.objects.earliest("pk").registered_at + timedelta(minutes=minutes))
+    advance_clock(Registration.objects.earliest("pk").asked_at + timedelta(minutes=minutes))
     for job in jobs or (read_open_checkouts, card.release_unpaid_seats):
         job()
     return list(Registration.objects.order_by("pk").values_list("state", flat=True))

@@ -243,8 +243,8 @@ def test_certificate_carries_signatory_stamp_and_employer(client, staff, session
     assert client.get(url).status_code == 200
     employer = factories.OrganisationFactory()
     session.registrations.update(organisation=employer)
-    with after(session):
-        complete_session(CourseSession.objects.get(pk=session.pk), True, False)
+    advance_clock(session.ends_at + timedelta(hours=1))
+    complete_session(CourseSession.objects.get(pk=session.pk), True, False)
     document = certificate_pdf(Certificate.objects.get())
     words = read(document).words
     assert all(
@@ -252,6 +252,8 @@ def test_certificate_carries_signatory_stamp_and_employer(client, staff, session
     )
     assert b"/Subtype/Image" in document
     assert "duplicata" not in words
+    client.logout()
+    client.force_login(factories.UserFactory(is_superuser=True))  # The first sign-in has expired by now.
     client.post(url, data | {"signatory": "Paul Blanc, président"})
     assert "duplicata" in read(certificate_pdf(Certificate.objects.get())).words
 
@@ -307,8 +309,8 @@ def test_event_is_closed_without_signatures_once_each_half_day_is_marked(session
 
 
 def test_a_certificate_verifies_and_a_forged_code_does_not(client, session):
-    with after(session):
-        complete_session(session, True, False)
+    advance_clock(session.ends_at + timedelta(hours=1))
+    complete_session(session, True, False)
     certificate = Certificate.objects.get()
     code = certificate.code.lower()
     page = client.get(reverse("certificates"), {"code": f"{code[:4]} {code[4:8]}-{code[8:]}"}, follow=True)
@@ -320,8 +322,8 @@ def test_a_certificate_verifies_and_a_forged_code_does_not(client, session):
 
 
 def test_certificate_is_reissued_after_name_correction(client, session):
-    with after(session):
-        complete_session(session, True, False)
+    advance_clock(session.ends_at + timedelta(hours=1))
+    complete_session(session, True, False)
     former = Certificate.objects.get()
     registration = former.registration
     reissue_url = reverse("registration:certify_again", args=[registration.pk])
@@ -342,8 +344,8 @@ def test_certificate_flags_unverified_name(client, session):
     person = attendance.get_expected_registrations(session)[0].person
     type(person).objects.filter(pk=person.pk).update(to_confirm="identity")
     edit_own_profile(person=person, user=person.user, title="pr", last_name="Célèbre")
-    with after(session):
-        complete_session(session, True, False)
+    advance_clock(session.ends_at + timedelta(hours=1))
+    complete_session(session, True, False)
     certificate = Certificate.objects.get()
     url = reverse("certificate_check", args=[certificate.code])
     assert certificate.content["person"].startswith("Pr ")

@@ -85,6 +85,7 @@ def run_command(*arguments):
 
 
 @pytest.mark.parametrize("remote", ["s3_folder", "sftp_folder"])
+@pytest.mark.real_clock
 def test_latest_archives_are_kept_off_site_and_can_be_downloaded(remote, request, archives, settings):
     request.getfixturevalue(remote)
     settings.BACKUP_KEEP = 2

@@ -28,6 +28,7 @@ def replace_snapshots(tmp_path, settings):
 
 @pytest.mark.django_db
 @pytest.mark.slow
+@pytest.mark.real_clock
 def test_new_database_has_all_migrations_recorded_as_applied_today(tmp_path):
     with scratch.new_sqlite(tmp_path):
         new_connection = connections[scratch.ALIAS]

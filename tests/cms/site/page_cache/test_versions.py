@@ -190,6 +190,7 @@ def test_writes_from_another_process_bump_version(moved, tmp_path):
     assert NetworkSettings.objects.get().name == "Nom 19"
 
 
+@pytest.mark.real_clock
 def test_process_killed_after_commit_leaves_no_stale_page(moved, tmp_path, monkeypatch):
     NetworkSettings.objects.create()
     before = versions.get_snapshot()[NETWORK]
@@ -204,6 +205,7 @@ def test_process_killed_after_commit_leaves_no_stale_page(moved, tmp_path, monke
     assert versions.get_snapshot()[NETWORK] not in (None, before)
 
 
+@pytest.mark.real_clock
 def test_cache_stays_disabled_while_slow_writer_is_alive(moved, tmp_path, monkeypatch):
     env = site_environment(tmp_path, 8000)
     writer = scratch.python("-m", "tests.cms.site.page_cache.drill", "hold", env=env, stdout=subprocess.PIPE)
