@@ -89,3 +89,5 @@ registry.register_relations(
 registry.register_ignored_column(
     "knowledge.guidelinereviewtask", "content_type", "the kind of a workflow's task"
 )
+for model in ("pages.FileUse", "pages.PublicLink"):
+    registry.register_ignored_column(model, "record_id", "No person or organisation is a source of files.")

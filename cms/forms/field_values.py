@@ -209,6 +209,20 @@ class StreamValues(FieldValues):
     def get_texts(self, value: Any) -> list[str]:
         return list(_flatten_blocks(self.field.block.get_prep_value(value)))
 
+    @property
+    def combined(self) -> Any:
+        stored_texts = [list(_flatten_blocks(child.get_prep_value())) for child in self.stored]
+        added = [
+            child
+            for child in self.submitted
+            if list(_flatten_blocks(child.get_prep_value())) not in stored_texts
+        ]
+        if not (stored_texts and added):
+            return None
+        return self.field.block.normalize(
+            [(child.block_type, child.value) for child in (*self.stored, *added)]
+        )
+
     def describe(self, value: Any) -> str:
         lines = []
         for child in value:

@@ -5,6 +5,7 @@ from django.conf import settings
 from django.contrib.sessions.models import Session
 from django.urls import reverse
 from playwright.sync_api import expect
+from wagtail.documents.models import Document
 
 from cms.backoffice.roles import Role
 from tests.association.groups.doing import held
@@ -87,3 +88,26 @@ def test_form_that_htmx_replaced_is_still_unsaved(enter):
     Session.objects.all().delete()
     page.get_by_role("button", name="Enregistrer").click()
     expect(page.get_by_role("dialog", name="Votre session a expiré")).to_be_visible()
+
+
+def test_wagtail_autosave_and_upload_offer_to_sign_in_again(signed_in, staff, site, settings):
+    settings.WAGTAIL_AUTOSAVE_INTERVAL = 500
+    writer = staff(Role.EDITOR_IN_CHIEF)
+    editor = signed_in(writer)
+    editor.goto(reverse("wagtailadmin_pages:edit", args=[site.about.pk]))
+    upload = editor.context.new_page()
+    upload.goto(reverse("wagtaildocs:add_multiple"))
+    upload.locator("#fileupload").set_input_files(
+        {"name": "a.txt", "mimeType": "text/plain", "buffer": b"Texte"}
+    )
+    upload.get_by_label("Titre").fill("Note de service")
+    Session.objects.all().delete()
+    upload.get_by_role("button", name="Mettre à jour").click()
+    sign_in_from_dialog(upload, "Me reconnecter", writer)
+    upload.get_by_role("button", name="Continuer").click()
+    expect(upload.get_by_label("Titre")).to_have_count(0)
+    assert Document.objects.filter(title="Note de service").exists()
+
+    Session.objects.all().delete()
+    editor.locator("#id_title").fill("Notre réseau")
+    expect(editor.get_by_role("dialog", name="Votre session a expiré")).to_be_visible()

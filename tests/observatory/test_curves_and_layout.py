@@ -31,7 +31,7 @@ from steering.models import Project
 from steering.projects.report_tables import get_project_tables
 from tests.care import making as care
 from tests.cms.documents.reading import read as read_pdf
-from tests.cms.forms.pages import read_form
+from tests.cms.forms.pages import answer_conflicts, read_form
 from tests.observatory import making
 from tests.observatory.test_activity import read
 from tests.observatory.test_assessments import plain
@@ -267,6 +267,11 @@ def test_table_is_saved_with_its_chapter_and_not_overwritten_from_an_older_page(
         assert manager.post(chapter.get_backoffice_url(), opened | nested_form_data(data)).status_code == 302
     assert manager.post(chapter.get_backoffice_url(), opened | {"text": typed("Le mien.")}).status_code == 302
     assert get_tables("information")[0]["rows"] == [["Médecins & internes", "104"], ["Hors équipe", ""]]
+    other = nested_form_data({"illustrations": streamfield([("table", TABLE | {"caption": "Un autre"})])})
+    conflict = manager.post(chapter.get_backoffice_url(), opened | other)
+    manager.post(chapter.get_backoffice_url(), answer_conflicts(conflict, "both") | other)
+    chapter.refresh_from_db()
+    assert len(chapter.illustrations) == 2
 
 
 @pytest.mark.parametrize("count", ["x", "", "3"])

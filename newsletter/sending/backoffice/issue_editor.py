@@ -231,6 +231,11 @@ class SendIssueView(IssueActionView):
             )
         if not self.issue.live:
             sentences.append("Le numéro sera publié sur le site au moment de l’envoi.")
+            if draft.newsletter.is_closed and not self.issue.get_view_restrictions().exists():
+                sentences.append(
+                    "Pour que sa page ne soit pas publique, revenez au numéro et changez sa visibilité dans "
+                    "le panneau « Statut »."
+                )
         if draft.go_live_at and draft.go_live_at > (scheduled_at or timezone.now()):
             sentences.append("Il sera publié avant sa date de mise en ligne, qui sera effacée.")
         if earlier := self.issue.campaigns.filter(state=Campaign.State.SCHEDULED).first():

@@ -11,12 +11,15 @@
   /** What each form held before it was touched, or null if that is not known. */
   const originals = new Map();
   let lastSent = null;
-  let heldForm = null;
+  let isWagtailWatching = false;
+  let hasUnwatchedEdit = false;
 
   const isKept = (form) =>
     form?.getAttribute("method")?.toLowerCase() === "post" &&
     form.dataset.keepWork !== "off" &&
     !form.querySelector("[type=password]");
+
+  const isBeingSent = (form) => lastSent?.form === form && performance.now() - lastSent.time < SENDING_MILLISECONDS;
 
   const getForm = (element) => element.form ?? element.closest?.("form");
 
@@ -52,10 +55,24 @@
     }
   }
 
+  // Wagtail's editors ask by themselves, except about what is typed in their first two seconds.
+  function noteEarlyEdit(event) {
+    if (event.isTrusted && !isWagtailWatching) hasUnwatchedEdit = true;
+  }
+
+  for (const type of ["beforeinput", "input", "paste"]) addEventListener(type, noteEarlyEdit, true);
+  addEventListener("w-unsaved:watch-edits", () => {
+    isWagtailWatching = true;
+  });
+  addEventListener("w-autosave:success", () => {
+    hasUnwatchedEdit = false;
+  });
+
   function needsWarning(form) {
-    if (lastSent?.form === form && performance.now() - lastSent.time < SENDING_MILLISECONDS) return false;
-    // Wagtail's editors ask by themselves, until they believe that the form has left.
-    if (form.matches("[data-controller~=w-unsaved]") && form !== heldForm) return false;
+    if (isBeingSent(form)) return false;
+    // Wagtail's drop zone sends its files at once.
+    if (form.querySelector("#fileupload")) return false;
+    if (form.matches("[data-controller~=w-unsaved]") && !hasUnwatchedEdit) return false;
     return hasUnsavedWork(form);
   }
 
@@ -89,7 +106,7 @@
   const READY = { title: "Vous pouvez continuer", text: "Votre saisie est intacte, mais pas encore enregistrée." };
 
   /* The request is synchronous because a submit event can only be cancelled at once. Sending the form later would
-     run Wagtail's handlers twice, and without the button that was pressed, which they disable. */
+     leave out the button that was pressed, which Wagtail has disabled by then. */
   function readSession() {
     const request = new XMLHttpRequest();
     request.open("GET", page.statusUrl, false);
@@ -165,21 +182,37 @@
     dialog.showModal();
   }
 
-  // On the document, this runs after the scripts that send a form themselves, and before every-page.js.
-  document.addEventListener("submit", (event) => {
+  function holdForm(event) {
     const { target: form, submitter } = event;
-    if (event.defaultPrevented || !isKept(form)) return;
+    if (!isKept(form) || form.hasAttribute("hx-post") || isBeingSent(form)) return;
     const obstacle = checkSession();
     // A confirmation page holds what was typed in hidden fields.
-    if (!obstacle || !(hasUnsavedWork(form) || "shownAgain" in page)) {
+    const holdsWork = form.querySelector(EDITABLE) || "shownAgain" in page;
+    if (!obstacle || !holdsWork) {
       lastSent = { form, time: performance.now() };
       return;
     }
     event.preventDefault();
-    heldForm = form;
+    event.stopImmediatePropagation();
     // Wagtail is about to disable the button and to show « Enregistrement… ».
     setTimeout(() => submitter?.setAttribute("data-w-progress-loading-value", "false"), 100);
     showDialog(obstacle, () => form.requestSubmit(submitter));
+  }
+
+  // This runs before the scripts that send a form themselves, such as Wagtail's choosers.
+  addEventListener("submit", holdForm, true);
+
+  // Wagtail reports an expired sign-in as a server error, or not at all.
+  function explainFailure() {
+    const obstacle = checkSession();
+    if (obstacle?.link) showDialog(obstacle, () => {});
+  }
+
+  addEventListener("w-autosave:error", ({ detail }) => {
+    if (detail.type === "server_error") explainFailure();
+  });
+  window.jQuery?.(document).ajaxError((_event, xhr) => {
+    if (xhr.status === 403) explainFailure();
   });
 
   const isSignInPage = (xhr) => xhr.responseURL.includes("/compte/login/");
