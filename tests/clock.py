@@ -75,15 +75,20 @@ class ForwardClockGuard:
     """An execute wrapper that fails a test that writes in the future, comes back, and writes again.
 
     No real site has such rows, and whether their order matters depends on the hour. A test may still travel
-    to the past to prepare its data.
+    to the past to prepare its data, or come back once it has rolled its writes back.
     """
 
     def __init__(self) -> None:
         self.offset = time.time() - time.monotonic()
         self.future_write_at = 0.0
+        self.savepoints: dict[str, float] = {}
 
     def __call__(self, execute, sql, params, many, context):
-        if WRITE.match(sql):
+        if sql.startswith("SAVEPOINT "):
+            self.savepoints[sql.split()[-1]] = self.future_write_at
+        elif sql.startswith("ROLLBACK TO SAVEPOINT "):
+            self.future_write_at = self.savepoints.get(sql.split()[-1], 0.0)
+        elif WRITE.match(sql):
             now = time.time()
             if now < self.future_write_at - TOLERANCE_SECONDS:
                 raise AssertionError("The clock went back after a write: use advance_clock().")

@@ -21,6 +21,7 @@ ACCOUNTS = {
 }
 pytestmark = [
     pytest.mark.browser,
+    pytest.mark.real_clock,  # The provider dates its tokens.
     pytest.mark.skipif(
         not (shutil.which("node") and (FOLDER / "node_modules").exists()),
         reason="needs npm ci --prefix .ci/oidc",

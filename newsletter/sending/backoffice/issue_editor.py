@@ -189,6 +189,25 @@ class SendIssueView(IssueActionView):
     def get_detail_url(self, record):
         return get_issue_edit_url(record)
 
+    def describe_publication(self) -> list[str]:
+        """Return the sentences that say who will be able to read the issue on the site."""
+        is_closed = self.draft.newsletter.is_closed
+        is_restricted = self.issue.get_view_restrictions().exists()
+        sentences = []
+        if not is_closed and is_restricted:
+            sentences.append(
+                "La page de ce numéro est réservée, mais sa newsletter est ouverte à tous : "
+                "n’importe quel abonné pourra le lire."
+            )
+        if not self.issue.live:
+            sentences.append("Le numéro sera publié sur le site au moment de l’envoi.")
+            if is_closed and not is_restricted:
+                sentences.append(
+                    "Pour que sa page ne soit pas publique, revenez au numéro et ouvrez le panneau "
+                    "« Statut », puis « Modifier les règles de confidentialité »."
+                )
+        return sentences
+
     def get_consequences(self):
         form = self.get_form()
         if not form.is_valid():
@@ -224,18 +243,7 @@ class SendIssueView(IssueActionView):
             )
         if draft.newsletter.sending_hours == Newsletter.SendingHours.OFFICE:
             sentences.append("L’envoi n’a lieu que du lundi au vendredi, entre 8 h et 19 h.")
-        if not draft.newsletter.is_closed and self.issue.get_view_restrictions().exists():
-            sentences.append(
-                "La page de ce numéro est réservée, mais sa newsletter est ouverte à tous : "
-                "n’importe quel abonné pourra le lire."
-            )
-        if not self.issue.live:
-            sentences.append("Le numéro sera publié sur le site au moment de l’envoi.")
-            if draft.newsletter.is_closed and not self.issue.get_view_restrictions().exists():
-                sentences.append(
-                    "Pour que sa page ne soit pas publique, revenez au numéro et changez sa visibilité dans "
-                    "le panneau « Statut »."
-                )
+        sentences += self.describe_publication()
         if draft.go_live_at and draft.go_live_at > (scheduled_at or timezone.now()):
             sentences.append("Il sera publié avant sa date de mise en ligne, qui sera effacée.")
         if earlier := self.issue.campaigns.filter(state=Campaign.State.SCHEDULED).first():

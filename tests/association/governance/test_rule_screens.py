@@ -8,6 +8,7 @@ from association.governance.models import Body, RuleSet
 from tests.association.governance.making import bodies, college
 from tests.association.governance.screens import build_post_data
 from tests.cms.backoffice.forms import shown
+from tests.cms.forms.pages import answer_conflicts, read_form
 
 pytestmark = pytest.mark.django_db
 
@@ -97,13 +98,16 @@ def test_invalid_rules_show_errors_and_keep_input(secretary, assembly):
         ):
             assert expected in page, expected
     assert secretary.post(at("modifier", draft), {}).status_code == 200, "a form sent empty is shown again"
-    stale_data = draft_form_data(secretary, draft, notice_days=33)
+    stale_data = read_form(secretary.get(at("modifier", draft))) | {"notice_days": "33"}
     draft.notice_days = 20
     draft.save()
     page = secretary.post(at("modifier", draft), stale_data)
-    assert "Quelqu’un a modifié cette version" in shown(page) and 'value="33"' in shown(page)
+    assert 'value="33"' in shown(page)
     draft.refresh_from_db()
     assert draft.notice_days == 20
+    secretary.post(at("modifier", draft), answer_conflicts(page, "submitted"))
+    draft.refresh_from_db()
+    assert draft.notice_days == 33
 
 
 def test_draft_can_be_discarded(secretary, assembly):
