@@ -28,6 +28,8 @@ TEST_SCHEMA := $(TEST_DATA)/schema
 # Slow tests often wait for another process: one more worker keeps the cores busy.
 SLOW_ENV := PYTEST_XDIST_AUTO_NUM_WORKERS=$$(($$(getconf _NPROCESSORS_ONLN) + 1)) \
 	SCHEMA_SNAPSHOTS_DIR=$(abspath $(TEST_SCHEMA))
+# `make test-release` runs the slow tests that this leaves out.
+STAGE := not release
 # Exit code 5 means that no test was selected, as happens when an app has none for one database.
 UNLESS_EMPTY := || [ $$? = 5 ]
 
@@ -57,11 +59,11 @@ test: $(VENV)/.dev ## Run the quick tests (APP=training: those of one app)
 
 .PHONY: test-screens
 test-screens: $(VENV)/.dev $(TEST_SCHEMA)/sqlite.sql ## Run the slow tests that SQLite is enough for: screens, the permission crawl, commands
-	DATABASE_URL= $(SLOW_ENV) $(PYTEST) -m "slow and not production_database" $(UNLESS_EMPTY)
+	DATABASE_URL= $(SLOW_ENV) $(PYTEST) -m "slow and not production_database and $(STAGE)" $(UNLESS_EMPTY)
 
 .PHONY: test-system
 test-system: $(VENV)/.dev $(OIDC_PROVIDER) $(TEST_SCHEMA)/sqlite.sql $(TEST_SCHEMA)/postgresql.sql ## Run the tests of the browser, the races and the servers; needs PostgreSQL, Chromium, nginx and npm
-	.ci/with-postgres env $(SLOW_ENV) $(PYTEST) -m "production_database or both_databases" $(UNLESS_EMPTY)
+	.ci/with-postgres env $(SLOW_ENV) $(PYTEST) -m "(production_database or both_databases) and $(STAGE)" $(UNLESS_EMPTY)
 
 .PHONY: test-slow
 test-slow: test-screens test-system ## Run both
@@ -117,6 +119,10 @@ demo-reset: demo-remove ## Delete the demonstration's data and load it afresh
 .PHONY: manage
 manage: $(VENV)/.run ## Run manage.py on the data of `make dev` (ARGS=shell)
 	$(MANAGE) $(ARGS)
+
+.PHONY: test-release
+test-release: ## Run the drills and the benchmarks' smoke tests; needs what test-system needs
+	$(MAKE) --no-print-directory test-slow STAGE=release
 
 .PHONY: test-postgres
 test-postgres: $(VENV)/.dev ## Run the quick tests on PostgreSQL

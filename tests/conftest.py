@@ -65,7 +65,7 @@ def pytest_collection_modifyitems(items):
     for item in items:
         markers = {marker.name for marker in item.iter_markers()}
         is_slow = (
-            markers & {"slow", "browser", "demonstration", "postgresql", "production_database"}
+            markers & {"slow", "release", "browser", "demonstration", "postgresql", "production_database"}
             or SLOW_FIXTURES & set(item.fixturenames)
             or commits(item)
         )

@@ -1,4 +1,4 @@
-# The three parts of .ci/run, side by side. The script installs what each one needs.
+# The four parts of .ci/run, side by side. The script installs what each one needs.
 name: CI
 
 on:
@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [quick, screens, system]
+        part: [quick, screens, system, release]
     runs-on: ubuntu-24.04
     container:
       image: debian:12

@@ -35,7 +35,7 @@ from training.registration.models import Option
 from training.registration.services import notifications
 from training.registration.services.changes import notify_all_session_changes
 
-pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.release, pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 NURSE, OFFICE = "anne.martin@cabinet.invalid", "formation@parc.invalid"
 TEAM = ["Aubry", "Blanc", "Costes", "Delmas", "Escande", "Fabre", "Gayraud", "Hugon"]
 #: With the nurse and the office's team, these orders fill the 350 seats.

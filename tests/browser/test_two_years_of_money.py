@@ -21,7 +21,7 @@ from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests.association.finance.factories import IBAN
 
-pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.release, pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 NEW_IBAN = "FR14 2004 1010 0505 0001 3M02 606"
 DAX, AUCH, LAC, PINS, OCEANE = (

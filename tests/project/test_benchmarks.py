@@ -13,7 +13,7 @@ from django.conf import settings
 from benchmarks import serving
 from tests import scratch
 
-pytestmark = pytest.mark.postgresql
+pytestmark = [pytest.mark.release, pytest.mark.postgresql]
 
 #: {benchmark: {path in its last output line: value}}. Benchmarks that request pages also check each status
 #: code, and that the query count is the same at both sizes.

@@ -36,6 +36,7 @@ def violations(db):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_short_seed_finds_no_violation(tmp_path):
     arguments = ("-m", "benchmarks.years_drill", "--months", "1", "--actions", "10")
     with scratch.python(*arguments, env=scratch.environment(tmp_path, ""), stdout=subprocess.PIPE) as process:

@@ -10,7 +10,7 @@ import pytest
 
 from benchmarks.years_drill.__main__ import Site
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.release, pytest.mark.slow]
 
 EXPECTED = {
     "alter_invoice": ["invoice has changed"],

@@ -63,6 +63,7 @@ def wait_for(batch, rows, process):
     raise AssertionError(f"{batch.rows_done} rows only")
 
 
+@pytest.mark.release
 def test_analysis_resumes_after_worker_is_killed(waiting):
     worker = start(waiting)
     wait_for(waiting, 500, worker)

@@ -12,7 +12,7 @@ from django.db import connection
 from tests import scratch
 from tests.cms.mail.drill.harness import CARELESS, Drill
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.release, pytest.mark.slow]
 
 KILLS = int(os.environ.get("DRILL_KILLS", "8"))
 MESSAGES = int(os.environ.get("DRILL_MESSAGES", "200"))

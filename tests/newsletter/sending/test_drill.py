@@ -15,6 +15,7 @@ RECIPIENTS = os.environ.get("DRILL_MESSAGES", "800")
 
 @pytest.mark.slow
 @pytest.mark.production_database
+@pytest.mark.release
 def test_killed_senders_lose_and_duplicate_no_message(tmp_path):
     """The drill uses one sender on SQLite and three on PostgreSQL."""
     url = os.environ.get("DATABASE_URL") or f"sqlite:///{tmp_path}/site.sqlite3"

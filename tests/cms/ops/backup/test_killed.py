@@ -14,7 +14,7 @@ from cms.ops.backup import storages
 from tests import scratch
 from tests.cms.ops.backup.house import FILES, rebuild_archive
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_databases, pytest.mark.slow]
+pytestmark = [pytest.mark.release, pytest.mark.django_db, pytest.mark.both_databases, pytest.mark.slow]
 MANY = 60 * 1024 * 1024
 
 

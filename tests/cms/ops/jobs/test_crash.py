@@ -69,6 +69,7 @@ def worker(drill):
 
 
 @pytest.mark.both_databases
+@pytest.mark.release
 def test_task_of_killed_worker_resumes_with_single_effect(drill, worker):
     task = enqueue("take_steps", "étape")
     killed_worker = worker()
@@ -90,6 +91,7 @@ def test_task_of_killed_worker_resumes_with_single_effect(drill, worker):
 
 @pytest.mark.slow
 @pytest.mark.production_database
+@pytest.mark.release
 def test_task_of_running_worker_is_not_recovered(drill, worker):
     enqueue("take_steps", "étape")
     worker()
@@ -103,6 +105,7 @@ def test_task_of_running_worker_is_not_recovered(drill, worker):
 
 @pytest.mark.slow
 @pytest.mark.production_database
+@pytest.mark.release
 def test_non_resumable_task_of_killed_worker_fails_with_message(drill, worker):
     task = enqueue("send_once", "lettre")
     killed_worker = worker()
@@ -120,6 +123,7 @@ def test_non_resumable_task_of_killed_worker_fails_with_message(drill, worker):
 
 @pytest.mark.slow
 @pytest.mark.production_database
+@pytest.mark.release
 def test_second_stop_signal_exits_at_once_and_task_resumes(drill, worker):
     enqueue("take_steps", "étape")
     process = worker()
@@ -137,6 +141,7 @@ def test_second_stop_signal_exits_at_once_and_task_resumes(drill, worker):
 
 @pytest.mark.slow
 @pytest.mark.postgresql
+@pytest.mark.release
 def test_worker_reconnects_to_database_and_resumes_task(drill, worker):
     task = enqueue("take_steps", "étape")
     process = worker()
@@ -155,6 +160,7 @@ def test_worker_reconnects_to_database_and_resumes_task(drill, worker):
 
 @pytest.mark.slow
 @pytest.mark.postgresql
+@pytest.mark.release
 def test_task_losing_connection_inside_transaction_is_retried(drill):
     task = enqueue("lose_the_database_once", "étape")
     assert drill.manage("run_jobs").wait(timeout=30) == 0

@@ -35,6 +35,7 @@ VALKEY = shutil.which("valkey-server") or shutil.which("redis-server")
 METRICS_TOKEN = "only-for-the-tests-of-metrics"
 
 pytestmark = [
+    pytest.mark.release,
     pytest.mark.postgresql,
     pytest.mark.django_db(transaction=True),
     pytest.mark.skipif(not (HAPROXY and VALKEY), reason="needs apt-get install haproxy redis-server"),

@@ -11,7 +11,7 @@ from tests import scratch
 from tests.public_site import make_site
 from tests.scratch import ALIAS
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.release, pytest.mark.slow]
 
 VISITS = 400
 
