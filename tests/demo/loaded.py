@@ -4,6 +4,7 @@ import atexit
 import shutil
 import sqlite3
 from contextlib import closing, contextmanager
+from datetime import datetime
 from functools import cache
 from pathlib import Path
 from tempfile import mkdtemp
@@ -14,7 +15,10 @@ from django.core.cache import cache as shared_cache
 from django.core.management import call_command
 from django.db import connection
 from django.test import TestCase, override_settings
+from django.utils import timezone
 from PIL import Image
+
+from tests.clock import advance_clock
 
 FASTEST_ENCODING = {"AVIF": {"speed": 10}, "WEBP": {"method": 0}}
 
@@ -23,9 +27,12 @@ FASTEST_ENCODING = {"AVIF": {"speed": 10}, "WEBP": {"method": 0}}
 class DemoTestCase(TestCase):
     """Base class for tests that run on an unmodified copy of the demo data and its media files."""
 
+    loaded_at: datetime
+
     @classmethod
     def setUpClass(cls):
-        name, files = loaded()
+        name, files, cls.loaded_at = loaded()
+        advance_clock(cls.loaded_at)
         cls.enterClassContext(_use_database(name))
         media = Path(mkdtemp())
         cls.addClassCleanup(shutil.rmtree, media)
@@ -34,16 +41,21 @@ class DemoTestCase(TestCase):
         cls.enterClassContext(_encode_images_quickly())
         super().setUpClass()
 
+    @pytest.fixture(autouse=True)
+    def _start_after_loading(self) -> None:
+        """Under `make test-dates`, the loading may have ended on the next day."""
+        advance_clock(self.loaded_at)
+
 
 @cache
 def loaded():
-    """Load the demo once and return `(database name, media directory)`."""
+    """Load the demo once and return `(database name, media directory, time when it was ready)`."""
     files = Path(mkdtemp())
     atexit.register(shutil.rmtree, files)
     name = _copy_database()
     with _use_database(name), override_settings(DEMO=True, MEDIA_ROOT=files), _encode_images_quickly():
         call_command("load_demo", verbosity=0)
-    return name, files
+    return name, files, timezone.now()
 
 
 @contextmanager

@@ -76,7 +76,7 @@ class TestSeats(DemoTestCase):
         assert board["expiring"] >= 3 and board.pop("expiring") + board.pop("filled") == 52
         assert board == {"vacant": 2, "expired": 2, "orphaned": 2}
         executive = count_seats_by_status("executive")
-        assert executive.pop("expiring", 0) + executive.pop("filled") == 19
+        assert executive.pop("expiring", 0) + executive.pop("filled", 0) == 19
         assert executive == {"expired": 1}
 
     def test_seat_holders_represent_a_member_of_the_seats_college(self):

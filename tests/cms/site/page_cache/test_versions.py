@@ -237,8 +237,8 @@ def test_lost_or_damaged_versions_are_replaced(tmp_path):
     assert store.link.readlink().name == seen[-1]
 
 
-@pytest.mark.real_clock
-def test_link_for_nginx_follows_a_replaced_file_and_expires(settings, rf, tmp_path, pages_dir, monkeypatch):
+def test_link_for_nginx_follows_a_replaced_file_and_expires(settings, rf, tmp_path, pages_dir, time_machine):
+    time_machine.move_to(tmp_path.stat().st_ctime)  # The age of a link is read on the disk.
     settings.PAGE_FILES = True
     request, path = rf.get("/", headers={"X-Sends-Files": "yes"}), tmp_path / "rapport.pdf"
     for text in ("first", "second"):
@@ -247,7 +247,7 @@ def test_link_for_nginx_follows_a_replaced_file_and_expires(settings, rf, tmp_pa
         link = pages_dir / expose_to_nginx(request, path).split("/", 2)[2]
         versions.get_store().sweep()
         assert link.read_text() == text
-    monkeypatch.setattr(versions, "WRITE_TIMEOUT_SECONDS", -1)
+    time_machine.move_to(link.stat().st_ctime + versions.WRITE_TIMEOUT_SECONDS + 1)
     versions.get_store().sweep()
     assert not link.exists()
 
