@@ -4,6 +4,7 @@ The changes that no test catches are printed. The last line is JSON, with `mutan
 """
 
 import argparse
+import ast
 import json
 import os
 import random
@@ -13,8 +14,7 @@ import tempfile
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from tests.mutation.mutants import ROOT, Mutant, list_mutants
-from tests.mutation.scope import SCOPE
+from tests.mutation.mutants import AREAS, ROOT, Mutant, list_mutants
 
 PYTEST = (sys.executable, "-m", "pytest", "-q", "-p", "tests.mutation.plugin", "-m", "not slow")
 #: Any test that uses the database.
@@ -27,7 +27,7 @@ def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.mutation", description=__doc__)
     parser.add_argument("--seed", type=int, default=random.randrange(1_000_000), help="default: a new one")
     parser.add_argument("--count", type=int, default=60, help="the size of the sample")
-    parser.add_argument("--area", nargs="+", choices=SCOPE, default=list(SCOPE))
+    parser.add_argument("--area", nargs="+", choices=AREAS, default=list(AREAS))
     parser.add_argument("--code", nargs="+", default=[""], help="change only the paths that start so")
     parser.add_argument("--tests", nargs="+", default=["tests"], help="run only these files or folders")
     parser.add_argument("--processes", type=int, default=min(os.cpu_count() or 1, 8))
@@ -35,11 +35,19 @@ def parse_arguments() -> argparse.Namespace:
 
 
 def draw_sample(mutants: list[Mutant], count: int, seed: int) -> list[Mutant]:
-    """Draw from each area in turn, so that the largest area does not hide the others."""
-    shuffled = random.Random(seed).sample(mutants, len(mutants))
+    """Draw from each area in turn, so that the largest area does not hide the others.
+
+    A mutant's lot depends on its own text, so a seed draws nearly the same sample after the code has changed.
+    """
+
+    def draw_lot(mutant: Mutant) -> float:
+        text = f"{seed} {mutant.path} {ast.unparse(mutant.original)} {ast.unparse(mutant.changed)}"
+        return random.Random(text).random()
+
+    shuffled = sorted(mutants, key=draw_lot)
     ranked = [
         (rank, mutant)
-        for area in SCOPE
+        for area in AREAS
         for rank, mutant in enumerate(mutant for mutant in shuffled if mutant.area == area)
     ]
     return [mutant for _, mutant in sorted(ranked, key=lambda pair: pair[0])[:count]]
@@ -51,7 +59,7 @@ def get_nearest_tests(mutant: Mutant, runs: list[dict]) -> list[str]:
 
     def distance(run: dict) -> tuple:
         path = run["test"].partition("::")[0].removesuffix(".py").replace("/test_", "/")
-        return -len(words & set(path.split("/"))), len(run["mutants"]) // 20, run["seconds"]
+        return -len(words & set(path.split("/"))), run["seconds"]
 
     reaching = sorted((run for run in runs if mutant.name in run["mutants"]), key=distance)
     return [run["test"] for run in reaching[:MAX_TESTS_PER_MUTANT]]
@@ -90,6 +98,7 @@ def main() -> None:
     sample = draw_sample(candidates, options.count, options.seed)
     with tempfile.TemporaryDirectory() as name:
         folder = Path(os.environ.setdefault("MUTATION_DIR", name))
+        (folder / "sample.json").write_text(json.dumps([mutant.name for mutant in sample]))
         print(f"1/2 Finding the quick tests that reach {len(sample)} of {len(candidates)} possible changes.")
         workers = str(options.processes) if options.processes > 1 else "0"
         if subprocess.run([*PYTEST, "-n", workers, *options.tests], cwd=ROOT).returncode:
@@ -103,7 +112,7 @@ def main() -> None:
         print(f"{'Not caught' if mutant.name in plan else 'Not reached'}: {mutant}")
     by_area = {
         area: f"{sum(mutant.area == area and mutant not in missed for mutant in sample)}/{drawn}"
-        for area in SCOPE
+        for area in AREAS
         if (drawn := sum(mutant.area == area for mutant in sample))
     }
     figures = {"mutants": len(sample), "caught": len(sample) - len(missed), "seed": options.seed}

@@ -1,4 +1,4 @@
-"""The one-line changes that can be made to the code of scope.py, and how a module is compiled with them.
+"""The one-line changes that can be made to services, querysets and rules, and how they are compiled.
 
 No file is modified. A mutable expression `x` is compiled as `changed if __mutant__(name) else x`, so that
 one process can switch each change on in turn.
@@ -8,15 +8,14 @@ import ast
 from collections.abc import Iterator
 from copy import copy, deepcopy
 from dataclasses import dataclass
-from fnmatch import fnmatchcase
 from pathlib import Path
 from types import CodeType
-
-from tests.mutation.scope import SCOPE
 
 ROOT = Path(__file__).parents[2]
 #: Django is not set up yet. tests/project/test_configuration.py checks that these are the installed apps.
 PRODUCT_PACKAGES = {path.parent.name for path in ROOT.glob("*/__init__.py")} - {"benchmarks", "demo", "tests"}
+#: The scope is every module or package that has one of these names.
+AREAS = ("querysets", "rules", "services")
 
 OPERATOR_SWAPS = {
     ast.Lt: ast.LtE, ast.LtE: ast.Lt, ast.Gt: ast.GtE, ast.GtE: ast.Gt, ast.Eq: ast.NotEq, ast.NotEq: ast.Eq,
@@ -117,35 +116,21 @@ def walk(node: ast.AST, names: tuple[str, ...] = (), runs: bool = False) -> Iter
             yield from walk(child, (*names, name) if name else names, runs or is_body)
 
 
-def get_scope() -> dict[str, list[tuple[str, str]]]:
-    """Return {path of a module: [(area, pattern of function names)]}.
-
-    Raises:
-        ValueError: An entry of SCOPE matches no file.
-    """
-    paths = [
-        path.relative_to(ROOT).as_posix()
-        for package in sorted(PRODUCT_PACKAGES)
-        for path in sorted((ROOT / package).rglob("*.py"))
-        if "migrations" not in path.parts
-    ]
-    scope: dict[str, list[tuple[str, str]]] = {}
-    for area, entries in SCOPE.items():
-        for entry in entries:
-            glob, _, pattern = entry.partition("::")
-            matches = [path for path in paths if fnmatchcase(path, glob)]
-            if not matches:
-                raise ValueError(f"No module matches {entry}.")
-            for path in matches:
-                scope.setdefault(path, []).append((area, pattern or "*"))
-    return scope
+def get_area(path: str, function: str) -> str | None:
+    """Return the area of a function, from its path and its qualified name, or None if it is out of scope."""
+    parts = path.removesuffix(".py").split("/")
+    if "QuerySet." in function:  # A short queryset lives beside its model.
+        return "querysets"
+    if "personal_data" in parts:  # These modules erase and purge.
+        return "services"
+    return next((part for part in reversed(parts) if part in AREAS), None)
 
 
-def find_mutants(path: str, tree: ast.Module, patterns: list[tuple[str, str]]) -> list[Mutant]:
-    """Return the mutants of the functions of a module that match one of the (area, pattern) pairs."""
+def find_mutants(path: str, tree: ast.Module) -> list[Mutant]:
+    """Return the mutants of the functions of a module that are in scope."""
     mutants: list[Mutant] = []
     for function, node, parent in walk(tree):
-        if area := next((area for area, pattern in patterns if fnmatchcase(function, pattern)), None):
+        if area := get_area(path, function):
             for changed in iter_changes(node, parent):
                 name = f"{path}:{node.lineno}:{len(mutants)}"
                 mutants.append(Mutant(name, area, node, deepcopy(changed)))
@@ -154,19 +139,22 @@ def find_mutants(path: str, tree: ast.Module, patterns: list[tuple[str, str]]) -
 
 def list_mutants() -> list[Mutant]:
     """Return every mutant of the scope, in a stable order."""
-    return [
-        mutant
-        for path, patterns in sorted(get_scope().items())
-        for mutant in find_mutants(path, ast.parse((ROOT / path).read_text()), patterns)
-    ]
+    mutants = []
+    for package in sorted(PRODUCT_PACKAGES):
+        for file in sorted((ROOT / package).rglob("*.py")):
+            if "migrations" not in file.parts:
+                path = file.relative_to(ROOT).as_posix()
+                mutants += find_mutants(path, ast.parse(file.read_text()))
+    return mutants
 
 
-def compile_with_mutants(path: str, source: str, patterns: list[tuple[str, str]]) -> CodeType:
-    """Compile a module so that each mutant takes effect whenever `__mutant__(its name)` is true."""
+def compile_with_mutants(path: str, source: str, names: set[str]) -> CodeType:
+    """Compile a module so that each named mutant takes effect whenever `__mutant__(its name)` is true."""
     tree = ast.parse(source)
     by_node: dict[ast.AST, list[Mutant]] = {}
-    for mutant in find_mutants(path, tree, patterns):
-        by_node.setdefault(mutant.original, []).append(mutant)
+    for mutant in find_mutants(path, tree):
+        if mutant.name in names:
+            by_node.setdefault(mutant.original, []).append(mutant)
 
     class Switcher(ast.NodeTransformer):
         def visit(self, node: ast.AST) -> ast.AST:

@@ -19,11 +19,12 @@ from types import CodeType
 import pytest
 from _pytest.runner import runtestprotocol
 
-from tests.mutation.mutants import ROOT, compile_with_mutants, get_scope
+from tests.mutation.mutants import ROOT, compile_with_mutants
 
 FOLDER = Path(os.environ["MUTATION_DIR"])
 PLAN = json.loads(Path(os.environ["MUTATION_PLAN"]).read_text()) if "MUTATION_PLAN" in os.environ else None
-SCOPE = {str(ROOT / path): (path, patterns) for path, patterns in get_scope().items()}
+SAMPLE = set(json.loads((FOLDER / "sample.json").read_text()))
+MUTATED_FILES = {str(ROOT / name.partition(":")[0]) for name in SAMPLE}
 #: A test that lasts longer is taken for an endless loop, and so has caught its mutant.
 MAX_TEST_SECONDS = 60
 
@@ -37,19 +38,19 @@ def is_active(mutant: str) -> bool:
 
 
 class MutatingLoader(SourceFileLoader):
-    """The loader of the modules in scope. It neither reads nor writes their compiled files."""
+    """The loader of the modules of the sample. It neither reads nor writes their compiled files."""
 
     @classmethod
     def find_spec(cls, name: str, path: list[str] | None = None, target: object = None) -> ModuleSpec | None:
         spec = PathFinder.find_spec(name, path)
-        if spec is None or spec.origin not in SCOPE:
+        if spec is None or spec.origin not in MUTATED_FILES:
             return None
         spec.loader = cls(name, spec.origin)
         return spec
 
     def get_code(self, name: str) -> CodeType:
-        path, patterns = SCOPE[self.path]
-        return compile_with_mutants(path, Path(self.path).read_text(), patterns)
+        file = Path(self.path)
+        return compile_with_mutants(file.relative_to(ROOT).as_posix(), file.read_text(), SAMPLE)
 
 
 builtins.__mutant__ = is_active
