@@ -213,7 +213,7 @@ LIST_DEPRECATIONS := -W default::DeprecationWarning -W default::PendingDeprecati
 $(TEST_SCHEMA)/%.sql: cms/ops/installation/snapshots/%.sql $(VENV)/.dev $(shell find $(APPS) -path '*/migrations/0*.py')
 	rm -rf $@.data && mkdir -p $@.data
 	DATABASE_URL= DEMO=0 DATA_DIR=$@.data $(if $(filter postgresql,$*),.ci/with-postgres) \
-		sh -c '$(MANAGE) migrate --skip-checks --verbosity 0 && $(MANAGE) schema' > $@.data/dump
+		sh -c '$(MANAGE) create_tables && $(MANAGE) schema' > $@.data/dump
 	mv $@.data/dump $@ && rm -r $@.data
 
 define ANNOUNCE

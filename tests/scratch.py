@@ -44,9 +44,9 @@ def new_sqlite(folder, **environ):
     """Migrate a new SQLite database, whatever the test backend, and yield its URL. Its alias is "scratch"."""
     url = f"sqlite:///{folder / 'new.sqlite3'}"
     env = environment(folder, url, **environ)
-    for command in (["migrate", "--skip-checks"], ["createcachetable"]):
-        if manage(*command, "--verbosity", "0", env=env).wait(timeout=300):
-            raise RuntimeError(f"{command[0]} failed")
+    for command in ("create_tables", "createcachetable"):
+        if manage(command, env=env).wait(timeout=300):
+            raise RuntimeError(f"{command} failed")
     config = get_database_config(url, folder)
     connections[ALIAS] = ConnectionHandler({"default": config, ALIAS: config}).create_connection(ALIAS)
     try:

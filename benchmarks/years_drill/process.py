@@ -65,13 +65,11 @@ def live(*, seed: int, months: int, actions: int, verbose: bool) -> None:
     """Live one seed, and leave `result.json` and `steps.txt` in the site's folder."""
     with start_drill(seed=seed, months=months, verbose=verbose) as drill:
         from benchmarks.years_drill import calendar, checks, random_actions, upheavals
-        from cms.patches.frame_stack import reserve_frame_stack
 
         calendar.plan(drill)
         if actions:
             upheavals.plan(drill, random_actions.plan(drill, actions))
         gc.freeze()
-        reserve_frame_stack(type(drill).live)
         try:
             drill.live(checks.CHECKS)
         finally:

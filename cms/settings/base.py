@@ -32,7 +32,7 @@ SITE_URL = env.str("SITE_URL", default=f"http://localhost:{env.int('PORT', defau
 ORIGINAL_HOST = env.str("ORIGINAL_HOST", default="")
 
 INSTALLED_APPS = [
-    "cms.ops.installation",  # It is first, so that its `migrate` command overrides Django's.
+    "cms.ops.installation",  # It precedes staticfiles, whose `collectstatic` command it extends.
     "cms.core",
     "cms.security",
     "cms.forms",

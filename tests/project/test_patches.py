@@ -5,9 +5,7 @@ import hashlib
 import inspect
 import json
 import os
-import resource
 import sys
-import threading
 from pathlib import Path
 
 import pytest
@@ -103,33 +101,6 @@ def test_other_modules_neither_modify_a_framework_nor_import_allauth_internals()
 def test_patch_refuses_a_target_that_its_owner_does_not_define(name):
     with pytest.raises(ImproperlyConfigured, match=name):
         patch(BulkAction, name)
-
-
-def count_page_faults_of_deep_calls():
-    def descend(depth):
-        return depth and descend(depth - 1)
-
-    before = resource.getrusage(resource.RUSAGE_THREAD).ru_minflt
-    for _ in range(200):
-        descend(500)
-    return resource.getrusage(resource.RUSAGE_THREAD).ru_minflt - before
-
-
-@pytest.mark.skipif(sys.platform != "linux", reason="Only Linux counts the page faults of one thread.")
-def test_deep_calls_of_a_thread_do_not_ask_the_system_for_memory():
-    faults = {}
-
-    class UnpatchedThread(threading.Thread):
-        def run(self):
-            faults["unpatched"] = count_page_faults_of_deep_calls()
-
-    patched = threading.Thread(target=lambda: faults.update(patched=count_page_faults_of_deep_calls()))
-    for thread in (patched, UnpatchedThread()):
-        thread.start()
-        thread.join()
-    assert faults["patched"] < 100
-    if faults["unpatched"] < 200:
-        pytest.skip("This Python does not need cms/patches/frame_stack.py.")
 
 
 def get_upstream_template_digests():

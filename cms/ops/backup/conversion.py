@@ -1,6 +1,6 @@
 """The restore of a SQLite archive on PostgreSQL, which moves a trial to production.
 
-The tables are created by `migrate`, then filled with the rows of the archive. This module has the interface
+The tables are created as usual, then filled with the rows of the archive. This module has the interface
 of the `postgresql` engine, for restoring only.
 """
 
@@ -83,7 +83,7 @@ def restore(folder: Path, tables: Mapping[str, list]) -> None:
 def _create_empty_tables(cursor: CursorWrapper) -> None:
     cursor.execute("SET LOCAL lock_timeout = '10s'; SET LOCAL statement_timeout = 0;")
     cursor.execute(postgresql.DROP_ALL_SQL)
-    call_command("migrate", verbosity=0)
+    call_command("create_tables")
     call_command("createcachetable", verbosity=0)
     for table in connection.introspection.table_names(cursor):
         cursor.execute(f'DELETE FROM "{table}"')

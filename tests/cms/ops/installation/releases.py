@@ -8,7 +8,6 @@ import hashlib
 import lzma
 import os
 import re
-import runpy
 import subprocess
 import sys
 import tempfile
@@ -78,7 +77,7 @@ def freeze_database(version: str) -> None:
     from cms.core.modules import Module
     from tests.project import world
 
-    for command in ("migrate", "createcachetable", "sync_roles", "load_reference"):
+    for command in ("create_tables", "createcachetable", "sync_roles", "load_reference"):
         call_command(command, verbosity=0)
     set_enabled_modules(enabled=set(Module))
     with transaction.atomic():
@@ -144,28 +143,22 @@ def check_same_tables_as_new_site() -> None:
     else:
         connection.close()
         connection.settings_dict["NAME"] = f"{connection.settings_dict['NAME']}.new"
-    for command in ("migrate", "createcachetable"):
+    for command in ("create_tables", "createcachetable"):
         call_command(command, verbosity=0)
     new = get_definitions()
     assert len(new) > 1000
     assert new == upgraded, {"only in a new site": new - upgraded, "only after an upgrade": upgraded - new}
 
 
-def refresh_snapshot() -> None:
-    """Apply every migration to the empty database, with a shortcut, and save it as the snapshot."""
-    from cms.ops.installation import snapshot
-
-    runpy.run_path(str(ROOT / ".ci/migrate_quickly.py"))
-    snapshot.get_path().write_text(snapshot.dump())
-
-
 def freeze_snapshot() -> None:
-    """Apply every migration to the empty database, without any shortcut, and save it as the snapshot."""
+    """Apply every migration to the empty database, and save it as the snapshot."""
     from django.core.management import call_command
 
     from cms.ops.installation import snapshot
+    from cms.ops.installation.database import without_site_setup
 
-    call_command("migrate", one_by_one=True, verbosity=0)
+    with without_site_setup():
+        call_command("migrate", verbosity=0)
     snapshot.get_path().write_text(snapshot.dump())
 
 
@@ -179,7 +172,6 @@ def freeze_release() -> None:
     if f"{version}-{vendor}.sql.xz" in frozen:
         return  # An earlier run stopped at the other engine.
     run_on_empty_site("freeze_snapshot")
-    subprocess.run([".ci/same-schema"], cwd=ROOT, check=True)
     run_on_empty_site("freeze_database", version)
     write_checksums()
 
@@ -197,7 +189,7 @@ def write_checksums() -> None:
 
 if __name__ == "__main__":
     if sys.argv[1:] == ["snapshot"]:
-        run_on_empty_site("refresh_snapshot")
+        run_on_empty_site("freeze_snapshot")
         write_checksums()
     else:
         freeze_release()

@@ -90,5 +90,7 @@ def test_database_from_before_the_migrations_were_reset_is_refused_before_any_wr
 ):
     MigrationRecorder(connections["default"]).record_applied("people", "0003_trigram_indexes")
     with django_assert_max_num_queries(5) as queries, pytest.raises(CommandError, match="Maillage 0.4"):
-        call_command("migrate")
+        call_command("prepare")
     assert all(query["sql"].lstrip().startswith("SELECT") for query in queries)
+    with pytest.raises(CommandError, match="Maillage 0.4"):
+        call_command("check", tag=["database"], database=["default"])  # `migrate` starts with these checks.

@@ -11,7 +11,7 @@ from cms.ops.installation.progress import StepReporter
 from cms.ops.installation.quiet import suppress_info_logs
 
 STEP_LABELS = {
-    "migrate": "Tables de la base",
+    "create_tables": "Tables de la base",
     "createcachetable": "Cache partagé",
     "sync_roles": "Rôles du personnel",
     "load_reference": "Listes de valeurs",

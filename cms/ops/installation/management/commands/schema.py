@@ -1,4 +1,4 @@
-"""The command that prints a schema snapshot, for `.ci/same-schema` and the slow tests."""
+"""The command that prints a schema snapshot, for the slow tests."""
 
 from django.core.management.base import BaseCommand
 

@@ -1,0 +1,14 @@
+from django.apps import AppConfig
+from django.core import checks
+from django.db.models.signals import post_migrate
+
+
+class InstallationConfig(AppConfig):
+    name = "cms.ops.installation"
+
+    def ready(self) -> None:
+        from cms.ops.installation.checks import check_database_version
+        from cms.ops.installation.database import set_up_site_after_migrate
+
+        checks.register(check_database_version, checks.Tags.database)
+        post_migrate.connect(set_up_site_after_migrate)

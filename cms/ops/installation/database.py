@@ -1,0 +1,79 @@
+"""Creation of the tables, and of the rows without which a site does not work."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from django.apps import AppConfig, apps
+from django.contrib.auth.management import create_permissions
+from django.core.management import CommandError, call_command
+from django.db import DEFAULT_DB_ALIAS, connection
+from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.recorder import MigrationRecorder
+from django.db.models.signals import post_migrate
+
+from cms.ops.installation import snapshot
+from cms.ops.installation.quiet import suppress_info_logs
+
+#: The migrations that only the databases created before a reset have applied: versions 0.2 to 0.4.
+OBSOLETE_MIGRATIONS = {
+    ("people", name) for name in ("0001_user", "0003_trigram_indexes", "0003_name_indexes")
+}
+OBSOLETE_DATABASE_MESSAGE = (
+    "Cette base de données a été créée par Maillage 0.4 ou une version antérieure, et ne peut pas être mise "
+    "à jour. Elle n’a pas été modifiée.\n"
+    "Démonstration : lancez « make demo-reset ».\n"
+    "Site réel : suivez « Database from before version 1.0 » dans docs/runbook.md."
+)
+
+
+def is_obsolete() -> bool:
+    """Return whether the database was created before the last reset of the migrations."""
+    return not OBSOLETE_MIGRATIONS.isdisjoint(MigrationRecorder(connection).applied_migrations())
+
+
+def has_unapplied_migrations() -> bool:
+    executor = MigrationExecutor(connection)
+    return bool(executor.migration_plan(executor.loader.graph.leaf_nodes()))
+
+
+def create_tables() -> None:
+    """Load the snapshot if the database is empty, then apply the migrations that it lacks.
+
+    Raises:
+        CommandError: The database is too old to be upgraded.
+    """
+    if is_obsolete():
+        raise CommandError(OBSOLETE_DATABASE_MESSAGE)
+    snapshot.load_if_empty()
+    if has_unapplied_migrations():
+        with without_site_setup():
+            call_command("migrate", verbosity=0)
+
+
+def set_up_site_after_migrate(app_config: AppConfig, using: str, **kwargs: object) -> None:
+    """Add the cache table, the roles, the reference data and the first pages at the end of `migrate`.
+
+    They follow the current code and settings, so no migration can create them.
+    """
+    # Django sends the signal for each app that has models, and the roles need the permissions of all.
+    apps_with_models = [config for config in apps.get_app_configs() if config.models_module]
+    if app_config is not apps_with_models[-1] or using != DEFAULT_DB_ALIAS:
+        return
+    # `flush` sends the signal too, without a plan, after deleting Wagtail's root page.
+    if "plan" not in kwargs or has_unapplied_migrations():
+        return
+    create_permissions(app_config, verbosity=0)  # Django's own receiver may come after this one.
+    with suppress_info_logs():
+        for command in ("createcachetable", "sync_roles", "load_reference", "init_site"):
+            call_command(command, verbosity=0)
+
+
+@contextmanager
+def without_site_setup() -> Iterator[None]:
+    """Make `migrate` create only what the migrations hold, for a caller that fills the tables itself."""
+    was_connected = post_migrate.disconnect(set_up_site_after_migrate)
+    try:
+        yield
+    finally:
+        if was_connected:
+            post_migrate.connect(set_up_site_after_migrate)

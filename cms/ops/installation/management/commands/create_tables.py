@@ -1,0 +1,13 @@
+"""The first step of `prepare`, which the tests also run alone."""
+
+from django.core.management.base import BaseCommand
+
+from cms.ops.installation.database import create_tables
+
+
+class Command(BaseCommand):
+    help = "Create the tables from the schema snapshot, or migrate them. Add no role and no page."
+    requires_system_checks = []
+
+    def handle(self, **options: object) -> None:
+        create_tables()
