@@ -17,7 +17,7 @@ RUN apt-get update \
     && python3 -m venv /opt/venv
 COPY requirements.txt /tmp/
 COPY requirements /tmp/requirements
-RUN /opt/venv/bin/pip install --no-cache-dir --disable-pip-version-check --require-hashes --no-deps -r /tmp/requirements.txt
+RUN /opt/venv/bin/pip install --no-cache-dir --disable-pip-version-check --require-hashes -r /tmp/requirements.txt
 
 FROM system
 COPY --from=dependencies /opt/venv /opt/venv

@@ -17,8 +17,7 @@ BIN := $(VENV)/bin
 BIOME := .ci/biome/node_modules/.bin/biome
 OIDC_PROVIDER := .ci/oidc/node_modules/oidc-provider/package.json
 MANAGE := $(BIN)/python manage.py
-# The lock files are complete. Without --no-deps, pip would ask for pillow-heif, which they leave out on purpose.
-PIP_INSTALL := $(BIN)/pip install --quiet --disable-pip-version-check --require-hashes --no-deps -r
+PIP_INSTALL := $(BIN)/pip install --quiet --disable-pip-version-check --require-hashes -r
 
 TEST_DATA := var/tests
 TEST_ENV := DJANGO_SETTINGS_MODULE=cms.settings.test DEMO=0 DATA_DIR=$(TEST_DATA)
@@ -169,11 +168,13 @@ screenshots: $(VENV)/.dev ## Retake the screenshots of the manual and the README
 .PHONY: lock
 lock: $(VENV)/bin/python ## Pin the dependencies of pyproject.toml in requirements/ (UPGRADE=1: to their latest versions)
 	$(BIN)/pip install --quiet --disable-pip-version-check uv
+	$(BIN)/python .ci/pin-for-uv  # Without a file, it drops the former versions, which would forbid any change.
 	$(LOCK) -o requirements/base.txt
 	$(LOCK) -c requirements/base.txt --group dev --extra s3 --extra redis -o requirements/dev.txt
 	$(COMPILE) -c requirements/dev.txt --group docs -o requirements/docs.txt
 	$(LOCK) -c requirements/base.txt --extra redis -o requirements/redis.txt
 	$(LOCK) -c requirements/base.txt --extra s3 -o requirements/s3.txt
+	$(BIN)/python .ci/pin-for-uv requirements/*.txt
 
 .PHONY: snapshots
 snapshots: $(VENV)/.dev ## Add the new migrations to the schema snapshots, which fill an empty database; needs PostgreSQL
@@ -200,9 +201,9 @@ include benchmarks/benchmarks.mk
 
 APPS := association care cms knowledge newsletter observatory steering training
 COVERAGE := $(BIN)/coverage report --format=total --precision=1
-# Wagtail asks for pillow-heif, which bundles an encoder under the GPL, for a format that we refuse (docs/decisions.md).
+# Without the extras in the lock files, the pip of Debian 12 takes `willow[heif]` for a package that is not pinned.
 COMPILE := $(BIN)/uv pip compile --universal --python-version 3.11 --generate-hashes --quiet \
-	--no-header --no-annotate --no-emit-package pillow-heif $(if $(UPGRADE),--upgrade)
+	--no-header --no-annotate --no-strip-extras $(if $(UPGRADE),--upgrade)
 LOCK := $(COMPILE) pyproject.toml
 NEXT := var/next
 IN_NEXT := --no-print-directory VENV=$(NEXT)/venv TEST_DATA=$(NEXT)/tests

@@ -1,8 +1,6 @@
 #!/usr/bin/env python
-"""Django's command line. Settings default to production, which refuses to start half configured."""
+"""Django's command line, which uses the development settings by default."""
 
-import atexit
-import gc
 import os
 import sys
 
@@ -10,12 +8,21 @@ from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management import execute_from_command_line
 
+
+def set_default_settings() -> None:
+    """Choose the development settings, unless the environment is that of a server."""
+    if "DJANGO_SETTINGS_MODULE" in os.environ:
+        return
+    if os.environ.get("SITE_URL", "").startswith("https://"):
+        # The worker and the commands of a server must have the same settings as cms/wsgi.py.
+        os.environ["DJANGO_SETTINGS_MODULE"] = "cms.settings.production"
+    else:
+        os.environ["DJANGO_SETTINGS_MODULE"] = "cms.settings.dev"
+        os.environ.setdefault("DEBUG", "1")
+
+
 if __name__ == "__main__":
-    # Loading the apps creates a million lasting objects. Scanning them again and again, and once more at the
-    # exit, took a third of a short command.
-    gc.set_threshold(20_000)
-    atexit.register(gc.freeze)
-    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings.production")
+    set_default_settings()
     try:
         execute_from_command_line(sys.argv)
     except ImproperlyConfigured as error:

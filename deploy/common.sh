@@ -264,7 +264,7 @@ get_release_name() { basename "$(readlink -f "$1")"; }
 
 # Usage: install_requirements ENVIRONMENT FILE
 install_requirements() {
-    "$1/bin/pip" install --quiet --disable-pip-version-check --no-compile --require-hashes --no-deps --requirement "$2"
+    "$1/bin/pip" install --quiet --disable-pip-version-check --no-compile --require-hashes --requirement "$2"
     # The site cannot write beside its code, so it would compile it again at each start.
     "$1/bin/python" -m compileall -qq -j 0 -x '/tests?/' "$1/lib" || true
 }

@@ -18,13 +18,13 @@ def image_file(name="un-pont.png"):
     return ImageFile(ContentFile(png()), name=name)
 
 
-def photograph(width=4800, height=3200):
-    """Return a JPEG like a portrait phone photo, with EXIF rotation and GPS data."""
+def photograph(width=4800, height=3200, image_format="JPEG"):
+    """Return a file like a portrait phone photo, with EXIF rotation and GPS data."""
     exif = Image.Exif()
     exif[0x0112] = 6  # Orientation: rotate 90° clockwise.
     exif.get_ifd(0x8825)[1] = "N"
     buffer = BytesIO()
-    Image.new("RGB", (width, height), "#0b6e6e").save(buffer, "JPEG", exif=exif)
+    Image.new("RGB", (width, height), "#0b6e6e").save(buffer, image_format, exif=exif.tobytes())
     return buffer.getvalue()
 
 

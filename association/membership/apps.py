@@ -1,4 +1,5 @@
 from django.apps import AppConfig
+from django.core import checks
 
 
 class MembershipConfig(AppConfig):
@@ -7,4 +8,7 @@ class MembershipConfig(AppConfig):
     verbose_name = "Adhérents"
 
     def ready(self):
+        from association.membership.checks import check_installation
         from association.membership.directory import maps as maps  # It registers the agenda's base map.
+
+        checks.register(check_installation, "installation")

@@ -9,6 +9,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from cms.backoffice.file_types import detect_pdf_or_image
+from cms.backoffice.image_encoding import convert_heic_upload
 
 if TYPE_CHECKING:
     from django.core.files.uploadedfile import UploadedFile
@@ -42,3 +43,15 @@ class ScanField(forms.FileField):
     def clean(self, data, initial=None):
         upload = super().clean(data, initial)
         return clean_scan(upload) if upload else None
+
+
+class StaffScanField(ScanField):
+    """A scan field that also takes a HEIC photograph. An anonymous visitor's file is never decoded."""
+
+    def widget_attrs(self, widget: forms.Widget) -> dict[str, str]:
+        return {"accept": f"{widget.attrs['accept']},.heic"}
+
+    def to_python(self, data: UploadedFile | None) -> UploadedFile | None:
+        if data and super().to_python(data):
+            convert_heic_upload(data)
+        return data

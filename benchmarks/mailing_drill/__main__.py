@@ -4,7 +4,6 @@ make drill-newsletter        (python -m benchmarks.mailing_drill --help)
 """
 
 import argparse
-import gc
 import json
 import os
 import sys
@@ -25,7 +24,6 @@ def main() -> None:
     parser.add_argument("--senders", type=int, help="simultaneous senders (3; 1 with SQLite)")
     options = parser.parse_args()
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings.dev")
-    gc.set_threshold(20_000)  # As in manage.py.
     django.setup()
     from benchmarks.mailing_drill.campaign import start_drill_campaign
     from benchmarks.mailing_drill.exercise import CrashDrill

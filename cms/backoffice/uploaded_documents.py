@@ -19,6 +19,7 @@ from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.file_types import OFFICE_CONTENT_TYPES, detect_office_format, detect_pdf_or_image
+from cms.backoffice.image_encoding import convert_heic_upload
 from cms.backoffice.private_files import stored_file_response
 
 if TYPE_CHECKING:
@@ -38,6 +39,7 @@ def clean_uploaded_document(upload: UploadedFile) -> UploadedFile:
     """
     if upload.size > MAX_DOCUMENT_BYTES:
         raise ValidationError("Ce fichier dépasse 20 Mo.")
+    convert_heic_upload(upload)
     extension = detect_pdf_or_image(upload) or detect_office_format(upload)
     if extension is None:
         raise ValidationError(

@@ -110,34 +110,51 @@ INSTALLED_APPS = [
     "django.contrib.humanize",
 ]
 
+# A request goes down this list, and its response comes back up.
 MIDDLEWARE = [
+    # First, so that every log line and error page has the reference of its request.
     "cms.security.middleware.RequestReferenceMiddleware",
+    # Probes are answered before the host check and the redirect to HTTPS. Timings include all the rest.
     "cms.ops.monitoring.middleware.MonitoringMiddleware",
+    # Above everything that streams a file.
     "cms.security.middleware.HeadMiddleware",
+    # Above the page cache, which would store the answer to a malformed request under a sound URL.
     "cms.security.middleware.MalformedRequestMiddleware",
+    # A cached page skips everything below, and is stored with the headers that were added there.
     "cms.site.page_cache.middleware.PageCacheMiddleware",
+    # Security headers come before WhiteNoise, so that static files have them too.
     "csp.middleware.CSPMiddleware",
     "django.middleware.security.SecurityMiddleware",
     "whitenoise.middleware.WhiteNoiseMiddleware",
+    # Below CSPMiddleware, which reads what this one adds to the response.
     "cms.backoffice.csp.BackOfficeCSPMiddleware",
+    # Below WhiteNoise, so that its page has styles, and above the sessions, which need the database.
     "cms.security.middleware.MaintenanceMiddleware",
+    # Above the sessions and the access checks, so that their redirects and refusals get its headers.
     "cms.security.middleware.PersonalPagesMiddleware",
+    # A module that is off answers 404 before anybody is asked to sign in.
     "cms.core.modules.ModuleMiddleware",
+    # These four are in Django's usual order.
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.common.CommonMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
+    # An expired session, or a form left by another browser, is dropped before anything below trusts it.
     "association.people.accounts.middleware.SessionAgeMiddleware",
     "association.people.accounts.middleware.PendingFormMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "allauth.account.middleware.AccountMiddleware",
+    # The access checks need the user, the messages and allauth's context.
     "association.people.accounts.middleware.StaffAccessMiddleware",
     "association.people.accounts.group_restrictions.GroupRestrictionMiddleware",
+    # These two act for a user who has passed the CSRF and access checks.
     "cms.forms.uploads.KeptUploadsMiddleware",
     "cms.backoffice.middleware.ExportLogMiddleware",
+    # These two turn an exception of the view into a page, which gets all the headers above.
     "cms.security.middleware.BusyServerMiddleware",
     "cms.core.query_filters.UnknownChoiceMiddleware",
+    # Last, to see a 404 first. An editor's redirect is tried before that of a former WordPress URL.
     "cms.site.wordpress.middleware.WordPressRedirectMiddleware",
     "cms.security.middleware.RedirectMiddleware",
 ]
@@ -176,6 +193,8 @@ DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 SCHEMA_SNAPSHOTS_DIR = Path(
     env.str("SCHEMA_SNAPSHOTS_DIR", default=str(BASE_DIR / "cms/ops/installation/snapshots"))
 )
+# Whether every command says what the database lacks. Otherwise, only `check --database default` does.
+ALWAYS_CHECK_INSTALLATION = False
 
 # Rate limits must be shared between processes, so the default cache is a database table.
 CACHES = {
@@ -378,12 +397,12 @@ WAGTAILEMBEDS_FINDERS = []  # An embed would contact another host.
 WAGTAILSEARCH_BACKENDS = {
     "default": {"BACKEND": "cms.site.pages.search_backend.build_backend", "SEARCH_CONFIG": "french_unaccent"}
 }
-# The size matches the nginx limit. Photographs are downscaled first (cms/site/pages/images/image_uploads.py),
+# The size matches the nginx limit. Photographs are downscaled first (cms/backoffice/image_encoding.py),
 # so the pixel limit only concerns other images.
 WAGTAILIMAGES_MAX_UPLOAD_SIZE = 24 * 1024 * 1024
 WAGTAILIMAGES_MAX_IMAGE_PIXELS = 25_000_000
 WAGTAILIMAGES_IMAGE_FORM_BASE = "knowledge.validated_files.ValidatedImageForm"
-WAGTAILIMAGES_EXTENSIONS = ["avif", "gif", "jpg", "jpeg", "png", "webp"]
+WAGTAILIMAGES_EXTENSIONS = ["avif", "gif", "heic", "heif", "jpg", "jpeg", "png", "webp"]
 # The limit for videos, which nginx shares. Other documents have a lower one
 # (knowledge/library/upload_validation.py).
 WAGTAILDOCS_MAX_UPLOAD_SIZE = 300 * 1024 * 1024

@@ -1,4 +1,4 @@
-"""Settings for `make run`: the full application on a local machine, without HTTPS."""
+"""Settings for `manage.py` and `make run`: the full application on a local machine, without HTTPS."""
 
 import os
 import secrets
@@ -10,6 +10,9 @@ from cms.settings.base import *
 from cms.settings.base import DATA_DIR, STORAGES, env
 
 DEBUG = env.bool("DEBUG", default=False)
+# A cached page would hide a changed template.
+PAGE_CACHE = env.bool("PAGE_CACHE", default=not DEBUG)
+ALWAYS_CHECK_INSTALLATION = True
 
 
 def _get_local_secret_key() -> str:

@@ -3,13 +3,16 @@
 import io
 import json
 import logging
+import os
 import re
 import subprocess
 import sys
+from unittest.mock import patch
 
 import pytest
 from django.conf import settings
 
+import manage
 from cms.ops.jobs import views as jobs_views
 
 pytestmark = pytest.mark.slow
@@ -66,10 +69,24 @@ def test_production_starts_once_configured(tmp_path):
     assert start(tmp_path, **GOOD).returncode == 0
 
 
-def test_entry_points_default_to_production_settings():
-    for name in ("manage.py", "cms/wsgi.py"):
-        text = (settings.BASE_DIR / name).read_text()
-        assert 'setdefault("DJANGO_SETTINGS_MODULE", "cms.settings.production")' in text
+def test_wsgi_module_defaults_to_production_settings():
+    text = (settings.BASE_DIR / "cms/wsgi.py").read_text()
+    assert 'setdefault("DJANGO_SETTINGS_MODULE", "cms.settings.production")' in text
+
+
+@pytest.mark.parametrize(
+    ("environment", "module"),
+    [
+        ({}, "cms.settings.dev"),
+        ({"SITE_URL": "http://localhost:8001"}, "cms.settings.dev"),
+        (GOOD, "cms.settings.production"),
+        ({"DJANGO_SETTINGS_MODULE": "cms.settings.production"}, "cms.settings.production"),
+    ],
+)
+def test_manage_defaults_to_development_settings_except_on_a_server(environment, module):
+    with patch.dict(os.environ, environment, clear=True):
+        manage.set_default_settings()
+        assert os.environ["DJANGO_SETTINGS_MODULE"] == module
 
 
 def test_django_deployment_checks_pass(tmp_path):

@@ -2,9 +2,11 @@
 
 import base64
 import hashlib
+import re
 import runpy
 import subprocess
 import sys
+import tomllib
 from fnmatch import fnmatch
 
 import pytest
@@ -49,8 +51,12 @@ def test_licence_names_each_library_and_the_digest_of_sheetjs():
     assert f"sha384-{base64.b64encode(digest).decode()}" in licence
 
 
-def test_no_lock_file_installs_the_gpl_encoder():
-    assert [path.name for path in ROOT.glob("requirements/*.txt") if "pillow-heif" in path.read_text()] == []
+def test_uv_sync_is_held_to_the_locked_versions():
+    locked = "".join(path.read_text() for path in ROOT.glob("requirements/*.txt"))
+    pins = re.findall(r"^(\w.+) \\$", re.sub(r"\[.*\]", "", locked), re.MULTILINE)
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text())
+    assert set(project["tool"]["uv"]["constraint-dependencies"]) == set(pins), "Run `make lock`."
+    assert "://" not in locked
 
 
 @pytest.mark.slow

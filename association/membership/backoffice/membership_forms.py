@@ -11,7 +11,7 @@ from django.utils.html import format_html
 from association.membership.dues.services.leaving import UnpaidDuesOutcome
 from association.membership.models import College, Due, FoundingText
 from association.membership.services import life_events
-from association.membership.uploads import ScanField
+from association.membership.uploads import StaffScanField
 from association.organisations.backoffice.organisations import organisation_chooser
 from association.organisations.models import Organisation
 from association.people.backoffice.fields import PersonField, validate_not_impostor
@@ -109,7 +109,7 @@ class ResignationForm(EndMembershipForm):
         label="Signée par", max_length=120, required=False, help_text="Prénom et nom."
     )
     capacity = forms.CharField(label="Qualité", max_length=120, required=False)
-    letter = ScanField("Lettre numérisée")
+    letter = StaffScanField("Lettre numérisée")
 
 
 class MergerForm(EndMembershipForm):
@@ -213,7 +213,7 @@ class SignatureForm(forms.Form):
     nobody_knows = forms.BooleanField(
         label="Signataire inconnu (signature antérieure à ce site)", required=False
     )
-    scan = ScanField("Exemplaire signé")
+    scan = StaffScanField("Exemplaire signé")
 
     def __init__(self, *args, membership, **kwargs):
         super().__init__(*args, **kwargs)

@@ -6,7 +6,7 @@ from collections.abc import Collection
 from typing import TYPE_CHECKING
 
 from django.contrib.auth.models import AbstractUser, BaseUserManager
-from django.db import models
+from django.db import models, transaction
 from django.db.models.functions import Lower
 
 from cms.core.cleaners import canonical_email
@@ -32,8 +32,12 @@ class UserManager(BaseUserManager):
         user.save(using=self._db)
         return user
 
+    @transaction.atomic
     def create_superuser(self, email: str, password: str | None = None, **fields) -> User:
-        return self.create_user(email, password, is_superuser=True, is_staff=True, **fields)
+        """Create a superuser who can sign in at once: whoever runs the site is trusted about the address."""
+        user = self.create_user(email, password, is_superuser=True, is_staff=True, **fields)
+        user.emailaddress_set.create(email=user.email, verified=True, primary=True)
+        return user
 
     @classmethod
     def normalize_email(cls, email):

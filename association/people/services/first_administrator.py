@@ -1,6 +1,5 @@
 """Creation of an installation's first superuser, through a single-use link given to the installer."""
 
-from allauth.account.models import EmailAddress
 from django.conf import settings
 from django.contrib.auth.models import Group
 from django.core import signing
@@ -52,8 +51,6 @@ def create_first_administrator(*, key: str, email: str, password: str) -> User:
         raise BusinessRuleError("Un compte utilise déjà cette adresse.")
     check_staff_password(password, User(email=email))
     user = User.objects.create_superuser(email, password)
-    # The installer is trusted about this address, so it needs no verification e-mail.
-    EmailAddress.objects.create(user=user, email=email, verified=True, primary=True)
     # The first administrator owns the initial pages until somebody else takes them over.
     Page.objects.filter(owner=None, depth__gt=1).update(owner=user)
     return user

@@ -1,4 +1,4 @@
-"""System checks of the database: whether it can be upgraded, and what it lacks to serve a site."""
+"""The system check of whether the database can be upgraded."""
 
 from collections.abc import Sequence
 

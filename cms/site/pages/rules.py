@@ -104,7 +104,7 @@ GENERATED_NAME_PREFIXES = (
 )
 FILE_NAME_PATTERN = re.compile(
     rf"(?=.*\d)(?:{GENERATED_NAME_PREFIXES})?[\W\d_]*(?:(?:at|à|wa)[\W\d_]+)*"
-    r"|.*\.(?:jpe?g|png|gif|webp|avif|pdf|docx?|xlsx?|pptx?|od[tsp]|zip|csv|txt|mp4|webm|vtt)"
+    r"|.*\.(?:jpe?g|png|gif|webp|avif|hei[cf]|pdf|docx?|xlsx?|pptx?|od[tsp]|zip|csv|txt|mp4|webm|vtt)"
     r"|.*_.*"
     r"|.*\(\d{1,2}\)"  # Browsers add "(1)" to a duplicate download.
     r"|.*\b(?:def|vf|vdef)\b.*",

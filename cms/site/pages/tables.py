@@ -7,12 +7,14 @@ first of which is the header.
 from __future__ import annotations
 
 from collections.abc import Callable
+from copy import deepcopy
 from dataclasses import dataclass
 from html import escape
 from typing import TYPE_CHECKING
 
 from wagtail.whitelist import check_url
 
+from cms.core.html_sanitizing import sanitize_element
 from cms.core.rich_text import BLOCK_TAGS, html_to_text
 from cms.site.pages.rules import parse_table
 
@@ -21,6 +23,9 @@ if TYPE_CHECKING:
 
 MAX_ROWS, MAX_COLUMNS = 500, 30
 INLINE_TAGS = {"b": "b", "strong": "b", "i": "i", "em": "i", "sup": "sup", "sub": "sub"}
+CELL_TAGS = frozenset({"a", *INLINE_TAGS.values()})
+#: Line ends in the source are only spaces, and lxml refuses the other control characters.
+SPACES = dict.fromkeys([*range(32), 0xFFFE, 0xFFFF], " ")
 #: What plain text says of a place that a merged cell covers. Repeating its text could double a dose.
 MERGED_CELL = "(cellule fusionnée)"
 
@@ -41,20 +46,22 @@ class Cell:
         return "".join(f' {name}="{span}"' for name, span in spans.items() if span > 1)
 
 
-def read_table(source: str, format_text: Callable[[str], str] = escape) -> tuple[list[list[Cell]], int]:
+def read_table(source: str, format_text: Callable[[str], str] = str) -> tuple[list[list[Cell]], int]:
     """Return the rows of a table, with the short ones padded, and the number of header rows.
 
     The header is the first rows that are in a <thead> or hold only <th>, and those merged with them.
 
     Args:
-        format_text: Escapes each piece of text.
+        format_text: Changes each piece of text, before it is escaped.
     """
     from lxml import html
 
     if not source.lstrip().lower().startswith("<table"):
         lines = parse_table(source)
-        return [[Cell(format_text(text), left) for left, text in enumerate(line)] for line in lines], 1
-    root = html.document_fromstring(source.encode(), parser=html.HTMLParser(encoding="utf-8"))
+        texts = [[escape(format_text(text), quote=False) for text in line] for line in lines]
+        return [[Cell(text, left) for left, text in enumerate(line)] for line in texts], 1
+    parser = html.HTMLParser(encoding="utf-8", remove_comments=True, remove_pis=True)
+    root = html.document_fromstring(source.encode(), parser=parser)
     elements = root.xpath("//tr[count(ancestor::table) = 1]")
     rows: list[list[Cell]] = [[] for _ in elements]
     free_from: dict[int, int] = {}  # For each column, the first row that no cell covers yet.
@@ -85,31 +92,43 @@ def _get_span(cell: HtmlElement, name: str, limit: int) -> int:
 
 
 def _read_cell(cell: HtmlElement, format_text: Callable[[str], str]) -> str:
-    lines = (line.strip() for line in _read_content(cell, format_text).split("\n"))
+    """Return the safe HTML of a cell, with a <br> between its lines."""
+    cell = deepcopy(cell)
+    for element in cell.iter():
+        element.text = format_text((element.text or "").translate(SPACES))
+        element.tail = format_text((element.tail or "").translate(SPACES))
+    for element in reversed(list(cell.iter())):
+        _flatten(element)
+    lines = (line.strip() for line in sanitize_element(cell, CELL_TAGS).split("\n"))
     return "<br>".join(line for line in lines if line)
 
 
-def _read_content(element: HtmlElement, format_text: Callable[[str], str]) -> str:
-    """Rebuild the content of an element from bare tags and escaped text, with newlines between its lines."""
-    spaces = str.maketrans("\t\r\n", "   ")
-    content = format_text(element.text.translate(spaces)) if element.text else ""
-    for child in element:
-        is_text = isinstance(child.tag, str) and child.tag not in ("script", "style")
-        content += _wrap(child, _read_content(child, format_text)) if is_text else ""
-        content += format_text(child.tail.translate(spaces)) if child.tail else ""
-    return content
-
-
-def _wrap(element: HtmlElement, content: str) -> str:
-    if (tag := INLINE_TAGS.get(element.tag)) and content.strip():
-        return f"<{tag}>{content}</{tag}>"
-    if element.tag == "a" and (url := check_url(element.get("href", ""))):
-        return f'<a href="{escape("".join(url.splitlines()))}">{content}</a>'
+def _flatten(element: HtmlElement) -> None:
+    """Make an element inline: a block becomes a line, and a list item starts with its bullet or number."""
     if element.tag == "li":
-        number = int(element.xpath("count(preceding-sibling::li)")) + 1
-        bullet = "◦" if element.xpath("ancestor::li") else "•"
-        return f"\n{f'{number}.' if element.xpath('parent::ol') else bullet} {content.strip()}\n"
-    return f"\n{content}\n" if element.tag in BLOCK_TAGS else content
+        _add_list_marker(element)
+    if element.tag in BLOCK_TAGS:
+        element.text = f"\n{element.text}"
+        element.tail = f"\n{element.tail}"
+    is_link = element.tag == "a" and check_url(element.get("href", ""))
+    if element.tag in INLINE_TAGS and element.text_content().strip():
+        element.tag = INLINE_TAGS[element.tag]
+    elif not is_link and element.tag not in ("script", "style"):  # nh3 drops these two with their content.
+        element.tag = "span"
+
+
+def _add_list_marker(item: HtmlElement) -> None:
+    if item.xpath("parent::ol"):
+        number = int(item.xpath("count(preceding-sibling::li)")) + 1
+        marker = f"{number}."
+    else:
+        marker = "◦" if item.xpath("ancestor::li") else "•"
+    # The first words stay on the line of the marker, even if they are in a paragraph.
+    for text in item.xpath(".//text()"):
+        setattr(text.getparent(), "tail" if text.is_tail else "text", text.lstrip())
+        if text.strip():
+            break
+    item.text = f"{marker} {item.text}"
 
 
 def clean_table(source: str) -> str:
@@ -118,7 +137,7 @@ def clean_table(source: str) -> str:
     It keeps merged cells, header rows, bold, italics, superscripts, subscripts and links. The paragraphs,
     list items and nested cells of a cell become its lines. Pictures and the caption are left out.
     """
-    rows, header_rows = read_table(source, lambda text: escape(text, quote=False))
+    rows, header_rows = read_table(source)
     if not any(cell.html for row in rows for cell in row):
         return ""
     head = f"<thead>{_write_rows(rows[:header_rows], 'th')}</thead>" if header_rows else ""

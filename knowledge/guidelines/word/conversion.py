@@ -11,8 +11,8 @@ from lxml import etree
 from lxml.html import HtmlElement
 from mammoth.documents import Image
 
+from cms.backoffice.image_encoding import PILLOW_ERRORS, reencode_image
 from cms.core.rich_text import html_to_text
-from cms.site.pages.images.image_uploads import PILLOW_ERRORS, reencode_image
 from cms.site.pages.tables import clean_table
 from knowledge.guidelines.word.drawings import quote_drawings
 from knowledge.guidelines.word.marks import make_mark

@@ -18,6 +18,7 @@ from association.people.backoffice.fields import validate_not_impostor
 from association.people.backoffice.new_person import NewPersonForm
 from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
+from cms.backoffice.image_encoding import convert_heic_upload
 from cms.backoffice.search import Number
 from cms.backoffice.uploaded_documents import StoredFileInput
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
@@ -141,6 +142,7 @@ class ProviderForm(WagtailAdminModelForm):
         upload, png = self.cleaned_data["stamp"], BytesIO()
         if not isinstance(upload, UploadedFile):
             return upload
+        convert_heic_upload(upload)
         try:
             image = Image.open(upload, formats=["PNG", "JPEG"])
             if image.width * image.height > MAX_STAMP_PIXELS:

@@ -140,7 +140,9 @@ class TableBlock(blocks.StructBlock):
         }
 
     def get_context(self, value, parent_context=None):
-        rows, header_rows = tables.read_table(value["cells"] or "", typographic)
+        rows, header_rows = tables.read_table(
+            value["cells"] or "", lambda text: typographic(text, autoescape=False)
+        )
         cells = [cell for row in rows[header_rows:] for cell in row if cell.html and cell.colspan == 1]
         text_columns = {cell.column for cell in cells if rules.parse_number(cell.html) is None}
         return super().get_context(value, parent_context) | {

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from typing import IO, TYPE_CHECKING
+from typing import TYPE_CHECKING
 
-from PIL import AvifImagePlugin
-from PIL.Image import SAVE, register_save
 from wagtail.signals import page_published
 
 from cms.site.pages.fields import BodyField
@@ -14,7 +12,6 @@ from cms.site.pages.models import BasePage, TeamPage
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from PIL.Image import Image as PillowImage
     from wagtail.images.models import Image
     from wagtail.models import Page
 
@@ -39,17 +36,6 @@ SECTION_SPECS = {
     "speakers": ("people", "photo", ["fill-288x288|format-webp"]),
     "featured": ("items", "image", [NEWS_ITEM_SPEC]),
 }
-#: Pillow's own encoder. Importing the plugin has registered it.
-encode_avif = SAVE[AvifImagePlugin.AvifImageFile.format]
-
-
-def encode_avif_quickly(image: PillowImage, file: IO[bytes], name: str | bytes) -> None:
-    """Encode at speed 7 instead of 6: less than half the time, for 3 % more bytes. The editor is waiting."""
-    image.encoderinfo.setdefault("speed", 7)
-    encode_avif(image, file, name)
-
-
-register_save("AVIF", encode_avif_quickly)
 
 
 def connect_signals() -> None:

@@ -15,6 +15,14 @@ customElements.define("image-crops", class extends HTMLElement {
     }
 
     this.picture.addEventListener("load", () => this.draw());
+    // Most browsers cannot show a HEIC photograph until the server has converted it.
+    this.picture.addEventListener("error", () => {
+      const waiting = this.querySelector(".image-crops__waiting");
+      waiting.textContent = "Les cadrages s’afficheront une fois l’image enregistrée.";
+      waiting.hidden = false;
+      this.querySelector(".image-crops__picker").hidden = true;
+      this.querySelector(".image-crops__results").hidden = true;
+    });
     form.querySelector("input[type=file]")?.addEventListener("change", ({ target }) => {
       if (!target.files.length) return;
       this.chooser = null;

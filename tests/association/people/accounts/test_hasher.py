@@ -1,8 +1,7 @@
-"""The production password hasher, beside Django's own, which uses another implementation of Argon2."""
+"""The production password hasher, and the hashes that earlier versions stored."""
 
 import pytest
 from django.contrib.auth.hashers import Argon2PasswordHasher, check_password, make_password
-from nacl.pwhash import argon2id
 
 from association.people.accounts.hasher import HASHING_LOCK, SerialArgon2PasswordHasher
 
@@ -29,6 +28,12 @@ def test_hash_of_version_1_0_is_verified_and_kept():
     assert not replaced
 
 
+def test_hash_written_by_libsodium_is_verified_and_kept():
+    salt_and_hash = "r10GLP3842WO48R8FvFyiw$JRNQyU5G8MtvKoqbfticpK2qoWwpHLiRAYdEuebYGVw"
+    encoded = f"argon2$argon2id$v=19$m=102400,t=2,p=1${salt_and_hash}"
+    assert check_password(PASSWORD, encoded, setter=pytest.fail)
+
+
 @pytest.mark.parametrize("cost", [{"memory_cost": 64}, {"time_cost": 1}], ids=["memory", "time"])
 def test_cheaper_hash_is_replaced_at_sign_in(cost):
     cheaper = Argon2PasswordHasher()
@@ -39,7 +44,7 @@ def test_cheaper_hash_is_replaced_at_sign_in(cost):
 
 
 def test_lock_is_held_while_hashing_and_verifying(monkeypatch):
-    monkeypatch.setattr(argon2id, "verify", lambda *given: HASHING_LOCK.locked())
-    monkeypatch.setattr(argon2id, "str", lambda *given: b"$held" if HASHING_LOCK.locked() else b"")
+    monkeypatch.setattr(Argon2PasswordHasher, "verify", lambda *given: HASHING_LOCK.locked())
+    monkeypatch.setattr(Argon2PasswordHasher, "encode", lambda *given: HASHING_LOCK.locked())
     assert SerialArgon2PasswordHasher().verify("typed", "kept")
-    assert SerialArgon2PasswordHasher().encode("typed", "salt") == "argon2$held"
+    assert SerialArgon2PasswordHasher().encode("typed", "salt")

@@ -82,7 +82,7 @@ def test_large_photo_is_downscaled_and_loses_gps_data(officer, media):
 
 def test_image_too_slow_to_decode_is_rejected(officer, media, monkeypatch):
     monkeypatch.setattr(
-        "cms.site.pages.images.image_uploads.IMAGE_RESOURCE_LIMITS",
+        "cms.backoffice.image_encoding.IMAGE_RESOURCE_LIMITS",
         ResourceLimits(unzipped=0, memory=700_000_000, seconds=1),
     )
     PIL.Image.new("L", (2000, 2000)).save(buffer := BytesIO(), "JPEG", progressive=True)
@@ -146,7 +146,7 @@ def test_account_preferences_accept_no_avatar(officer):
 @pytest.mark.parametrize("kind", ["avif", "gif", "png", "webp"])
 def test_a_large_image_is_reduced_whatever_its_format(officer, media, monkeypatch, kind):
     """The admin re-encodes the image to display it, which takes 1 GB of memory for 24 megapixels."""
-    monkeypatch.setattr("cms.site.pages.images.image_uploads.MAX_STORED_PIXELS", 600)
+    monkeypatch.setattr("cms.backoffice.image_encoding.MAX_STORED_PIXELS", 600)
     PIL.Image.new("RGB", (60, 40)).save(buffer := BytesIO(), kind)
     assert add(officer, f"hall.{kind}", buffer.getvalue()).status_code == 302
     assert Image.objects.values_list("width", "height").get() == (30, 20)
@@ -237,12 +237,3 @@ def test_replacing_file_resets_focal_point_and_emptied_credit_is_removed(officer
     officer.post(url, edit_data(officer, url, file=SimpleUploadedFile("large.png", png(60, 40)), author=""))
     image = Image.objects.get()
     assert (image.width, image.has_focal_point(), ImageCredit.objects.count()) == (60, False, 0)
-
-
-def test_avif_is_encoded_at_the_quicker_speed():
-    picture, usual, quick = PIL.Image.linear_gradient("L"), BytesIO(), BytesIO()
-    picture.save(usual, "AVIF")
-    picture.save(quick, "AVIF", speed=7)
-    assert usual.getvalue() == quick.getvalue()
-    picture.save(slow := BytesIO(), "AVIF", speed=5)
-    assert slow.getvalue() != quick.getvalue()

@@ -23,6 +23,10 @@ class Command(BaseCommand):
         "Met la base à jour : tables, rôles, listes de valeurs, premières pages (DEMO=1 : la démonstration)."
     )
 
+    def get_check_kwargs(self, options: dict) -> dict:
+        """Check no database, so as not to warn of what this command is about to create."""
+        return {"databases": []}
+
     def handle(self, **options):
         """Write the progress to stderr, so that stdout has only what is worth saving: the demo accounts."""
         started = time.monotonic()
