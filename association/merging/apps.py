@@ -7,6 +7,7 @@ class MergingConfig(AppConfig):
     verbose_name = "Doublons"
 
     def ready(self):
+        from association.merging import checks as checks  # The import registers the system check.
         from association.merging import other_references as other_references  # Importing it registers it.
         from association.merging.services.lookups import (
             get_absorbed_pks,

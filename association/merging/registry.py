@@ -5,8 +5,8 @@ Each app registers its own in its merging.py:
     registry.register(MergeableModel("people.Person", ...))
     registry.register_relations("people.Person", Relation("people.Consent", "person"))
 
-An unregistered table that refers to a mergeable record fails the tests
-(tests/association/merging/test_registry.py) and aborts the merge, so that no data is lost.
+An unregistered table that refers to a mergeable record fails a system check (checks.py) and aborts the merge,
+so that no data is lost.
 """
 
 from __future__ import annotations

@@ -14,6 +14,7 @@ class BackofficeConfig(AppConfig):
         from wagtail.admin.widgets import AdminDateTimeInput
 
         from cms.backoffice import alphabetical_order, collection_logging, fields, notifications
+        from cms.backoffice import checks as checks  # The import registers the system checks.
         from cms.core import discovery
 
         # This comes first, because it applies only to the forms that are defined afterwards.

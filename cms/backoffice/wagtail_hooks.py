@@ -90,7 +90,8 @@ def register_saved_views():
     return [path("vues/", SaveViewView.as_view(), name="save_list_view")]
 
 
-@hooks.register("construct_homepage_panels")
+# With `order=-1`, the panels of added apps come afterwards, and are kept.
+@hooks.register("construct_homepage_panels", order=-1)
 def add_dashboard_panels(request, panels):
     today = TodayPanel(request)
     panels[:] = [panel for panel in panels if panel.name in today.wagtail_panel_names]
@@ -129,9 +130,9 @@ def register_help_pages():
     ]
 
 
-@hooks.register("construct_main_menu")
+@hooks.register("construct_main_menu", order=-1)
 def replace_main_menu(request, menu_items):
-    """Show the menu of menu_tree.py instead of the items that Wagtail registers."""
+    """Show the menu of menu_tree.py instead of Wagtail's, before the hooks of added apps change it."""
     menu_items[:] = build_sidebar(request)
 
 

@@ -1,7 +1,8 @@
 """Autodiscovery of the modules through which one app extends another.
 
-When Django starts, every module with one of the names below is imported, at any depth in the project's apps.
-Importing it registers what it adds. For example, `git ls-files '*/search.py'` lists the search sources.
+When Django starts, every module with one of the names below is imported, at any depth in the project's apps
+and in those of LOCAL_DIR. Importing it registers what it adds. For example, `git ls-files '*/search.py'`
+lists the search sources.
 """
 
 import os
@@ -11,6 +12,7 @@ from pathlib import Path
 
 from django.apps import AppConfig, apps
 from django.conf import settings
+from django.utils.module_loading import module_has_submodule
 
 #: Each module name, with what such a module registers and the package that uses it.
 DISCOVERED_MODULES = {
@@ -39,26 +41,55 @@ DISCOVERED_MODULES = {
     "search": "what the search of the site finds (cms.site.search)",
     "tasks": "periodic jobs and tasks that are taken up again (cms.ops.jobs)",
 }
+#: What is imported from an app that is installed from elsewhere. Its `tasks` or `search` were not written for
+#: Maillage, and may need a package that is absent.
+ADD_ON_MODULES = ("merging", "permissions", "personal_data")
 
 
 def get_project_apps() -> Iterator[AppConfig]:
     """Yield the project's own apps, in the order of INSTALLED_APPS."""
     for app in apps.get_app_configs():
         folder = Path(app.path)
-        if folder.is_relative_to(settings.BASE_DIR) and "site-packages" not in folder.parts:
+        if (
+            _is_shipped(app)
+            and folder.is_relative_to(settings.BASE_DIR)
+            and "site-packages" not in folder.parts
+        ):
             yield app
 
 
+def get_added_apps() -> list[AppConfig]:
+    """Return the apps that the network added to INSTALLED_APPS: its own, and third-party add-ons."""
+    return [app for app in apps.get_app_configs() if not _is_shipped(app)]
+
+
+def get_local_apps() -> list[AppConfig]:
+    """Return the added apps whose code is in LOCAL_DIR."""
+    if not settings.LOCAL_DIR:
+        return []
+    return [app for app in get_added_apps() if Path(app.path).is_relative_to(settings.LOCAL_DIR / "apps")]
+
+
+def _is_shipped(app: AppConfig) -> bool:
+    config_path = f"{type(app).__module__}.{type(app).__name__}"
+    return app.name in settings.SHIPPED_APPS or config_path in settings.SHIPPED_APPS
+
+
 def autodiscover() -> None:
-    """Import every module named in DISCOVERED_MODULES, in the order of INSTALLED_APPS, then by path."""
-    for app in get_project_apps():
+    """Import the discovered modules of the project's apps, then those of the added apps."""
+    for app in [*get_project_apps(), *get_local_apps()]:
         for path in sorted(_find_modules(app.path)):
-            import_module(".".join(path.relative_to(settings.BASE_DIR).with_suffix("").parts))
+            parts = path.relative_to(app.path).with_suffix("").parts
+            import_module(".".join([app.name, *parts]))
+    for app in get_added_apps():
+        for name in ADD_ON_MODULES:
+            if module_has_submodule(app.module, name):
+                import_module(f"{app.name}.{name}")
 
 
 def _find_modules(folder: str) -> Iterator[Path]:
     for parent, folders, files in os.walk(folder):
-        folders[:] = set(folders) - {"__pycache__", "migrations"}
+        folders[:] = set(folders) - {"__pycache__", "migrations", "tests"}
         yield from (
             Path(parent, name) for name in files if name.endswith(".py") and name[:-3] in DISCOVERED_MODULES
         )

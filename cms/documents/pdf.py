@@ -1,4 +1,4 @@
-"""Rendering of tagged PDF files from Typst templates. No file outside the repository is read."""
+"""Rendering of tagged PDF files from Typst templates. No file outside the template folders is read."""
 
 import json
 import re
@@ -6,7 +6,7 @@ import shutil
 import time
 import unicodedata
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from datetime import date, datetime
 from decimal import Decimal
 from pathlib import Path
@@ -22,6 +22,8 @@ from cms.documents.typesetter import Typesetter, TypesettingError
 from cms.mail import identity
 
 TEMPLATE_FOLDER = Path(settings.BASE_DIR) / "templates"
+#: What Typst can read of a network's own template folders.
+LOCAL_SUFFIXES = {".typ", ".png", ".jpg", ".jpeg", ".svg"}
 TYPESETTER = Typesetter(fonts=Path(settings.BASE_DIR) / "static" / "fonts")
 TEMPLATE_NAME_PATTERN = re.compile(r"([a-z_]+/)+[a-z_]+\.typ")
 #: Typst's error for a character that none of our fonts has. PDF/UA-1 forbids the missing-glyph box.
@@ -38,7 +40,7 @@ NON_LATIN_CHARACTER_PATTERN = re.compile(r"[^\n -~\u00a0-\u024f\u2010-\u202f\u20
 
 
 def compile(
-    template_name: str, data: dict, *, folder: Path = TEMPLATE_FOLDER, standards: Iterable[str] = ("ua-1",)
+    template_name: str, data: dict, *, folder: Path | None = None, standards: Iterable[str] = ("ua-1",)
 ) -> bytes:
     """Render a Typst template, given by its path in templates/, as a French PDF/UA-1 file with page numbers.
 
@@ -56,6 +58,9 @@ def compile(
         ValueError: There is no such template.
         TypesettingError: The template is invalid, or the document exceeds the memory or time limit.
     """
+    if folder is None:
+        with _open_template_folder() as default_folder:
+            return compile(template_name, data, folder=default_folder, standards=standards)
     path = folder / template_name
     if not TEMPLATE_NAME_PATTERN.fullmatch(template_name) or not path.is_file():
         raise ValueError(f"not the name of a document: {template_name!r}")
@@ -77,21 +82,39 @@ def compile(
 def compile_png(template_name: str, data: dict) -> bytes:
     """Render a template of one page as a PNG image, sharp enough to be printed."""
     json_data = json.dumps(to_template_value(data | _get_common_data()))
-    path = TEMPLATE_FOLDER / template_name
-    return TYPESETTER.typeset(
-        input=path, root=TEMPLATE_FOLDER, sys_inputs={"data": json_data}, format="png", ppi=200
-    )
+    with _open_template_folder() as folder:
+        return TYPESETTER.typeset(
+            input=folder / template_name, root=folder, sys_inputs={"data": json_data}, format="png", ppi=200
+        )
 
 
 @contextmanager
 def temporary_template_folder() -> Iterator[Path]:
     """Yield a temporary copy of the Typst templates, at whose root the caller can add files to embed."""
+    shipped = {path.relative_to(TEMPLATE_FOLDER): path for path in TEMPLATE_FOLDER.rglob("*.typ")}
     with TemporaryDirectory() as folder:
-        for source in TEMPLATE_FOLDER.rglob("*.typ"):
-            copy = Path(folder, source.relative_to(TEMPLATE_FOLDER))
+        for name, source in (shipped | _find_local_files()).items():
+            copy = Path(folder, name)
             copy.parent.mkdir(parents=True, exist_ok=True)
-            shutil.copy(source, copy)
+            shutil.copyfile(source, copy)
         yield Path(folder)
+
+
+def _open_template_folder() -> AbstractContextManager[Path]:
+    """Return our templates, or a copy with the network's own laid over them: Typst reads a single folder."""
+    return temporary_template_folder() if _find_local_files() else nullcontext(TEMPLATE_FOLDER)
+
+
+def _find_local_files() -> dict[Path, Path]:
+    """Return {name: file} for the network's Typst templates and images. The first folder wins."""
+    files: dict[Path, Path] = {}
+    for folder in map(Path, settings.TEMPLATES[0]["DIRS"]):
+        if folder == TEMPLATE_FOLDER:
+            break
+        for path in folder.rglob("*"):
+            if path.suffix in LOCAL_SUFFIXES:
+                files.setdefault(path.relative_to(folder), path)
+    return files
 
 
 def compile_source(

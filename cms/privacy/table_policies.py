@@ -2,7 +2,7 @@
 
 Each app declares its tables in its `personal_data.py` modules. These declarations drive the export of a
 person's data, the preview of an erasure, the erasure itself and the site's privacy page. An undeclared table
-that could hold personal data fails tests/project/test_privacy.py.
+that could hold personal data fails a system check (association/privacy/checks.py).
 
     declare_table(
         "knowledge.GuidelineRevision",
@@ -203,12 +203,17 @@ def declare_no_personal_data(app_label: str, **reasons: str) -> None:
         _exempt_models[f"{app_label}.{name}".lower()] = reason
 
 
+def is_declared(model: str) -> bool:
+    """Return whether the model with this label has a policy, or is declared to hold no personal data."""
+    return model.lower() in _policies or model.lower() in _exempt_models
+
+
 def _check_not_declared(model: str) -> None:
-    if model.lower() in _policies or model.lower() in _exempt_models:
+    if is_declared(model):
         raise ImproperlyConfigured(f"What {model} holds of people is declared twice.")
 
 
 def get_table_policies() -> list[TablePolicy]:
     """Return every policy, in the order of Django's model registry."""
     order = {model._meta.label_lower: rank for rank, model in enumerate(apps.get_models())}
-    return sorted(_policies.values(), key=lambda policy: order[policy.model.lower()])
+    return sorted(_policies.values(), key=lambda policy: order.get(policy.model.lower(), 0))

@@ -2,6 +2,7 @@
 
 from email.utils import parseaddr
 from pathlib import Path
+from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
 import environ
@@ -10,6 +11,7 @@ from cms.settings.accounts import *
 from cms.settings.csp import CONTENT_SECURITY_POLICY
 from cms.settings.databases import get_database_config, get_shared_cache_config
 from cms.settings.identity import add_work_provider, get_psc_providers, get_sign_in_hosts
+from cms.settings.local_folder import find_overrides, load_local_settings
 from cms.settings.logs import get_logging_config
 from cms.settings.rate_limits import *
 
@@ -148,7 +150,7 @@ ROOT_URLCONF = "cms.urls"
 FORCE_SCRIPT_NAME = ""
 WSGI_APPLICATION = "cms.wsgi.application"
 
-TEMPLATES = [
+TEMPLATES: list[dict[str, Any]] = [
     {
         "BACKEND": "django.template.backends.django.DjangoTemplates",
         "DIRS": [BASE_DIR / "templates"],
@@ -268,7 +270,7 @@ LANGUAGE_CODE = "fr"
 LANGUAGES = [("fr", "Français")]
 #: Our corrections to the French translations of third-party libraries.
 LOCALE_PATHS = [BASE_DIR / "locale"]
-TIME_ZONE = "Europe/Paris"
+TIME_ZONE = env.str("TIME_ZONE", default="") or "Europe/Paris"
 USE_TZ = True
 USE_THOUSAND_SEPARATOR = True
 FORM_RENDERER = "cms.forms.renderer.FormRenderer"
@@ -363,7 +365,7 @@ WAGTAILADMIN_RICH_TEXT_EDITORS = {
     "default": {"WIDGET": "cms.site.pages.editing.rich_text_editor.RichTextEditor"}
 }
 WAGTAILADMIN_PERMITTED_LANGUAGES = LANGUAGES
-WAGTAIL_USER_TIME_ZONES = ["Europe/Paris"]
+WAGTAIL_USER_TIME_ZONES: list[str] = []  # Everybody reads and types the time of TIME_ZONE.
 WAGTAIL_DATE_FORMAT = "%d/%m/%Y"
 WAGTAIL_DATETIME_FORMAT = "%d/%m/%Y %H:%M"
 WAGTAIL_ALLOW_UNICODE_SLUGS = False
@@ -440,3 +442,15 @@ LOGGING = get_logging_config(
     has_admin_emails=bool(ADMIN_EMAILS),
     sentry_dsn=SENTRY_DSN,
 )
+
+# Any other installed app was added by the network (cms/core/discovery.py).
+SHIPPED_APPS = [*INSTALLED_APPS, "debug_toolbar"]
+SILENCED_SYSTEM_CHECKS: list[str] = []
+
+# The network's own folder is read last, so that its settings.py can import and change any setting above.
+LOCAL_DIR: Path | None = None
+if _local_dir := env.str("LOCAL_DIR", default=""):
+    LOCAL_DIR = Path(_local_dir).expanduser().resolve()
+    globals().update(load_local_settings(LOCAL_DIR))
+    TEMPLATES[0]["DIRS"] = [*find_overrides(LOCAL_DIR, "templates", INSTALLED_APPS), *TEMPLATES[0]["DIRS"]]
+    STATICFILES_DIRS = [*find_overrides(LOCAL_DIR, "static", INSTALLED_APPS), *STATICFILES_DIRS]

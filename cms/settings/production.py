@@ -6,7 +6,14 @@ from urllib.parse import urlsplit
 from django.core.exceptions import ImproperlyConfigured
 
 from cms.settings.base import *
-from cms.settings.base import DEMO, METRICS_TOKEN, NEWSLETTER_WEBHOOK_SECRET, STORAGES, env
+from cms.settings.base import (
+    DEMO,
+    METRICS_TOKEN,
+    NEWSLETTER_WEBHOOK_SECRET,
+    SILENCED_SYSTEM_CHECKS,
+    STORAGES,
+    env,
+)
 
 
 def _get_required(name: str, reason: str) -> str:
@@ -62,7 +69,7 @@ if env.bool("BEHIND_PROXY", default=True):
     ALLAUTH_TRUSTED_PROXY_COUNT = env.int("TRUSTED_PROXY_COUNT", default=1)
 # X_FRAME_OPTIONS stays SAMEORIGIN: the back office previews pages in a frame of its own origin.
 # W005 and W021 ask for the two optional HSTS settings above.
-SILENCED_SYSTEM_CHECKS = ["security.W005", "security.W019", "security.W021"]
+SILENCED_SYSTEM_CHECKS = [*SILENCED_SYSTEM_CHECKS, "security.W005", "security.W019", "security.W021"]
 SESSION_COOKIE_SECURE = True
 CSRF_COOKIE_SECURE = True
 SESSION_COOKIE_NAME = "__Host-sessionid"

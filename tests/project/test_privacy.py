@@ -4,47 +4,15 @@ import pytest
 from django.apps import apps
 from django.core.exceptions import ImproperlyConfigured
 from django.db import models
-from wagtail.models import Page
 
 from association.people.models import Person, User
+from association.privacy.checks import check_personal_data
 from cms.privacy import table_policies
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
 
-NAMES = {"first_name", "last_name", "author_name", "signatory", "phone", "label", "object_str", "user_agent"}
-OPEN = (
-    models.TextField,
-    models.JSONField,
-    models.EmailField,
-    models.FileField,
-    models.BinaryField,
-    models.GenericIPAddressField,
-)
-
-
-def get_possible_personal_columns(model):
-    """Return the columns that could hold personal data. Page text is declared with wagtailcore.Page."""
-    columns, is_page = [], issubclass(model, Page) and model is not Page
-    for field in [*model._meta.local_fields, *model._meta.local_many_to_many]:
-        if field.name == "shipped":
-            continue  # This column holds the defaults shipped with the software.
-        points_at_people = field.is_relation and field.related_model in (Person, User)
-        is_text = isinstance(field, OPEN) or field.name in NAMES
-        if points_at_people or (is_text and not is_page):
-            columns.append(field.name)
-    return columns
-
-
-def unclassified(models_):
-    declared = table_policies._policies.keys() | table_policies._exempt_models.keys()
-    return {
-        model._meta.label: get_possible_personal_columns(model)
-        for model in models_
-        if get_possible_personal_columns(model) and model._meta.label_lower not in declared
-    }
-
 
 def test_every_table_with_possible_personal_data_is_declared():
-    assert unclassified(apps.get_models()) == {}
+    assert check_personal_data(None) == []
 
 
 def test_undeclared_table_is_detected():
@@ -64,7 +32,9 @@ def test_undeclared_table_is_detected():
         body = {"__module__": __name__, "Meta": Meta, "column": column}
         model = type(f"Unseen{type(column).__name__}", (models.Model,), body)
         try:
-            assert unclassified([model]) == {model._meta.label: ["column"]}
+            [error] = check_personal_data(None)
+            assert error.obj is model
+            assert "(column)" in error.msg
         finally:
             forget(model)
 

@@ -17,7 +17,7 @@ from django.utils.text import capfirst
 from wagtail.contrib.settings.models import BaseSiteSetting
 from wagtail.models import Page, Task
 
-from cms.core.discovery import get_project_apps
+from cms.core.discovery import get_added_apps, get_project_apps
 from cms.ops.backup.excluded_data import excluded_tables
 from cms.privacy.table_policies import get_table_policies
 from cms.security.token_urls import redact_tokens
@@ -55,10 +55,10 @@ def get_exported_models() -> list[type[models.Model]]:
     }
     project_models = [
         model
-        for app in get_project_apps()
+        for app in [*get_project_apps(), *get_added_apps()]
         if app.label not in INTERNAL_APP_LABELS
         for model in app.get_models()
-        if not model._meta.proxy
+        if model._meta.managed and not model._meta.proxy
     ]
     return [
         model

@@ -6,6 +6,8 @@
 //
 // `data` holds values only: texts are shown as they are, never read as Typst code.
 
+#import "/cms/documents/brand.typ": brand
+
 #let data = json(bytes(sys.inputs.data))
 
 #let ink = rgb("#12303B")
@@ -83,7 +85,7 @@ show link: it => text(fill: teal, underline(it))
 if cover != none { cover } else {
 grid(
 columns: (1fr, auto),
-text(fill: teal, weight: "bold", size: 12pt, data.network.name),
+brand(data.network, teal),
 text(fill: soft, size: 9pt, reference),
 )
 v(4pt)

@@ -6,22 +6,11 @@ from django.contrib.contenttypes.models import ContentType
 from django.db import models
 
 from association.merging import registry
-from association.merging.services.merging import get_reverse_relations, merge
+from association.merging.checks import check_merge_rules
+from association.merging.services.merging import merge
 from association.people.models import Consent, ConsentText, Person
 from tests import factories
 from tests.packages import is_ours
-
-
-def find_unregistered_relations(kind):
-    """Return the columns that reference a mergeable model but are not in the registry."""
-    declared = {
-        (registered.model.lower(), registered.field) for registered in registry.get_relations(kind.model)
-    }
-    return sorted(
-        f"{relation.related_model._meta.label}.{relation.field.name}"
-        for relation in get_reverse_relations(kind.model)
-        if (relation.related_model._meta.label_lower, relation.field.name) not in declared
-    )
 
 
 def find_unregistered_key_columns():
@@ -46,9 +35,8 @@ def looks_like_a_key(field):
     return not field.remote_field and field.name.endswith("_id") and field.name != "message_id"
 
 
-@pytest.mark.parametrize("kind", registry.get_mergeables(), ids=lambda kind: kind.label)
-def test_every_referencing_table_has_a_merge_rule(kind):
-    assert find_unregistered_relations(kind) == []
+def test_every_referencing_table_has_a_merge_rule():
+    assert check_merge_rules(None) == []
 
 
 def test_every_key_column_has_a_merge_rule():
@@ -71,7 +59,14 @@ def without_consents(monkeypatch):
 
 
 def test_unregistered_table_is_detected(without_consents):
-    assert find_unregistered_relations(registry.get_mergeable("people.Person")) == ["people.Consent.person"]
+    [error] = check_merge_rules(None)
+    assert 'MergeRelation("people.Consent", "person")' in error.hint
+
+
+def test_rule_of_unknown_column_is_detected(monkeypatch):
+    relations = [*registry._relations["people.person"], registry.MergeRelation("people.Consent", "owner")]
+    monkeypatch.setitem(registry._relations, "people.person", relations)
+    assert [error.obj for error in check_merge_rules(None)] == ["people.consent.owner"]
 
 
 @pytest.mark.django_db

@@ -10,7 +10,7 @@ import tempfile
 from pathlib import Path
 
 from django.conf import settings
-from django.contrib.staticfiles.finders import BaseFinder
+from django.contrib.staticfiles.finders import BaseFinder, FileSystemFinder
 from django.core.files.storage import FileSystemStorage
 from django.http import Http404, HttpRequest, HttpResponse
 from django.views.decorators.cache import cache_control
@@ -21,14 +21,15 @@ BUNDLE_PATH = "cms/site/site.css"
 CSS_LAYERS = (
     "tokens", "base", "layout", "header", "menu", "suggestions", "icons", "buttons", "tags", "share", "cards",
     "alerts", "empty-state", "drawings", "tables", "navigation", "forms", "public-forms", "prose", "blocks",
-    "charts", "footer", "themes",
+    "charts", "footer", "themes", "local",
 )  # fmt: skip
 
 
 def build_css_bundle() -> str:
     """Return the CSS layers concatenated in cascade order, so that later ones override earlier ones."""
-    folder = Path(settings.BASE_DIR, "static", "cms", "site")
-    return "\n".join((folder / f"{layer}.css").read_text() for layer in CSS_LAYERS)
+    finder = FileSystemFinder()  # It finds the network's own version of a layer before ours.
+    paths = [Path(str(finder.find(f"cms/site/{layer}.css"))) for layer in CSS_LAYERS]
+    return "\n".join(path.read_text() for path in paths)
 
 
 class LayersFinder(BaseFinder):
