@@ -40,6 +40,7 @@ nav:
       - docs/backups.md
       - docs/monitoring.md
       - docs/settings.md
+      - docs/customisation.md
       - docs/work-accounts.md
       - docs/card-payments.md
       - docs/hosting.md

@@ -17,6 +17,8 @@ SETTINGS=/etc/maillage.env
 SECRETS=/root/maillage-secrets.txt
 NGINX_SITE=/etc/nginx/conf.d/maillage.conf
 OWN_CERTIFICATES=/etc/ssl/maillage
+# In a release, the settings that replace those of $SETTINGS.
+RELEASE_SETTINGS=deploy/release.env
 
 export PATH=$PATH:/usr/sbin:/sbin LC_ALL=C.UTF-8
 umask 022
@@ -119,7 +121,7 @@ set_default() { grep -q "^$1=" "$SETTINGS" || set_setting "$1" "$2"; }
 list_unknown_settings() {
     local name
     for name in $(read_settings "$1" | cut -d= -f1); do
-        [[ $name == *_PROXY ]] || grep -qE "\`${name}[\`=]" "$2" || echo "$name"
+        [[ $name == *_PROXY || $name == NETWORK_* ]] || grep -qE "\`${name}[\`=]" "$2" || echo "$name"
     done
 }
 
@@ -133,7 +135,8 @@ manage_release() (
     mapfile -t inherited < <(compgen -e | grep -vxE 'PATH|TERM|LC_ALL')
     export -n "${inherited[@]}"
     mapfile -t settings < <(read_settings "$SETTINGS")
-    export "${settings[@]}" HOME=/var/lib/maillage
+    export "${settings[@]}" HOME=/var/lib/maillage LOCAL_DIR=""
+    if [ -d local ]; then LOCAL_DIR=$PWD/local; fi
     while [[ ${1:-} == [A-Z]*=* ]]; do
         export "${1?}"
         shift
@@ -258,6 +261,81 @@ follow_clone() {
     git -C "$REPOSITORY" config maillage.branch "$branch"
 }
 
+# The network's own folder (docs/customisation.md). Each release runs on its own copy of it, so that a change goes
+# through the checks of an upgrade, and a rollback undoes it.
+
+# Usage: find_local FOLDER EXPRESSION…
+find_local() (
+    cd "$1" || exit
+    shift
+    find . \( -name '.?*' -o -name __pycache__ -o -name node_modules \) -prune -o "$@"
+)
+
+# Root installs the folder's packages and the site runs its code, so nobody else may be able to change it.
+check_local_folder() {
+    local folder path unsafe=(\( ! -user root -o -perm /go=w \))
+    [[ $1 == /* && -d $1 ]] || fail "LOCAL_DIR doit être le chemin complet d’un dossier : $1 n’en est pas un."
+    folder=$(readlink -f "$1")
+    path=$(find_local "$folder" -type l -print -quit)
+    [ -z "$path" ] || fail "$folder${path#.} est un lien symbolique : remplacez-le par une copie."
+    path=$(find_local "$folder" "${unsafe[@]}" -print -quit)
+    [ -z "$path" ] || fail "Seul root doit pouvoir modifier $folder${path#.}. Relisez ce dossier, puis :" \
+        "chown -R root:root $folder && chmod -R go-w $folder"
+    for path in "$1" "$folder"; do
+        until [ "$path" = / ]; do
+            path=$(dirname "$path")
+            [ -z "$(find -H "$path" -maxdepth 0 "${unsafe[@]}")" ] ||
+                fail "D’autres que root peuvent modifier $path : déplacez $1, par exemple dans /srv/maillage-local."
+        done
+    done
+}
+
+# Prints the end of the name of a release that contains this folder, or nothing if the argument is empty.
+get_local_suffix() {
+    [ -n "$1" ] || return 0
+    printf +local-
+    (cd "$1" && find_local . -type f -print0 | sort -z | xargs -0r sha256sum | sha256sum | cut -c -8)
+}
+
+# Usage: read_local_folder FOLDER
+# Checks the folder, if any, sets $local_folder, and adds its digest to $release_name.
+read_local_folder() {
+    local_folder=$1
+    [ -z "$1" ] || check_local_folder "$1"
+    release_name=${release_name%+local-*}$(get_local_suffix "$1")
+}
+
+copy_local_folder() {
+    set_release_local_dir ""
+    [ -n "$local_folder" ] || return 0
+    mkdir "$release/local"
+    find_local "$local_folder" -type f -print0 | tar --create --directory "$local_folder" --null --files-from - |
+        tar --extract --no-same-owner --directory "$release/local"
+    set_release_local_dir "$release/local"
+}
+
+set_release_local_dir() { echo "LOCAL_DIR=$1" >"$release/$RELEASE_SETTINGS"; }
+
+# Prints the lines of a release's extra requirements, without the comments.
+list_local_requirements() { grep -svE '^\s*(#|$)' "$1/local/requirements.txt" || true; }
+
+# Usage: install_local_requirements ENVIRONMENT RELEASE
+# pip refuses a package that needs another version of one of ours.
+install_local_requirements() {
+    [ -n "$(list_local_requirements "$2")" ] || return 0
+    grep -hoE '^[[:alnum:]._-]+==[^\\]+' "$2"/requirements/{base,redis,s3}.txt >"$scratch/constraints.txt"
+    env --chdir="$2/local" "$1/bin/pip" install --quiet --disable-pip-version-check \
+        --constraint "$scratch/constraints.txt" --requirement requirements.txt ||
+        fail "Les paquets de $local_folder/requirements.txt n’ont pas pu être installés, pour la raison écrite" \
+            "ci-dessus. Corrigez ce fichier, puis relancez la même commande."
+}
+
+check_local_apps() {
+    [ -d "$release/local" ] || return 0
+    manage_release "$release" check --deploy --tag local --tag models >/dev/null ||
+        fail "Corrigez le dossier local comme indiqué ci-dessus, puis relancez la même commande."
+}
+
 # Releases
 
 get_release_name() { basename "$(readlink -f "$1")"; }
@@ -279,11 +357,13 @@ install_optional_requirements() {
 
 link_environment() {
     local environment
-    environment=$ENVIRONMENTS/$(cat "$1"/requirements/{base,redis,s3}.txt <(/usr/bin/python3 -V) | sha256sum | cut -c -12)
+    environment=$ENVIRONMENTS/$(cat "$1"/requirements/{base,redis,s3}.txt <(/usr/bin/python3 -V) \
+        <(list_local_requirements "$1") | sha256sum | cut -c -12)
     if [ ! -e "$environment/COMPLETE" ]; then
         require_space "$ROOT" "$RELEASE_MEGABYTES"
         /usr/bin/python3 -m venv --clear "$environment"
         install_requirements "$environment" "$1/requirements/base.txt"
+        install_local_requirements "$environment" "$1"
         touch "$environment/COMPLETE"
     fi
     ln -s "$environment" "$1/.venv"
@@ -299,12 +379,14 @@ build_release() {
     mkdir -p "$release"
     list_files "$source" | tar --create --directory "$source" --verbatim-files-from --files-from - |
         tar --extract --no-same-owner --directory "$release"
+    copy_local_folder
     # Some programs that unpack a ZIP lose the modes.
     chmod -R u=rwX,go=rX "$release"
     chmod +x "$release"/deploy/{install,maillage} "$release/.ci/audit"
     link_environment "$release"
     install_optional_requirements "$release"
     "$release/.venv/bin/python" -m compileall -qq -j 0 "$release" || true
+    check_local_apps
     install -d -o maillage "$release/staticfiles"
     manage_release "$release" collectstatic --noinput --verbosity 0
     chown -R root:root "$release/staticfiles"

@@ -94,6 +94,8 @@ _granted = {role: {"wagtailadmin.access_admin"} for role in Role}
 _subtree_grants = {role: set() for role in Role}
 #: (condition, role, permissions) tuples. The role has the permissions while `condition()` is true.
 _conditional_grants = []
+#: The permissions of add-ons that are assigned per collection, as those of COLLECTION_PREFIXES are.
+_collection_permissions: set[str] = set()
 
 
 def grant(role: Role, *permissions: str) -> None:
@@ -106,6 +108,12 @@ def grant(role: Role, *permissions: str) -> None:
         if permission.startswith(SUPERUSER_ONLY_PREFIXES):
             raise ImproperlyConfigured(f"{permission} belongs to superusers alone.")
     _granted[role].update(permissions)
+
+
+def grant_on_collections(role: Role, *permissions: str) -> None:
+    """Give a role permissions on every collection, for an add-on whose records are filed in collections."""
+    grant(role, *permissions)
+    _collection_permissions.update(permissions)
 
 
 def grant_on_subtree(role: Role, page_type: type[Page], *permissions: str) -> None:
@@ -190,7 +198,11 @@ def sync_roles() -> None:
             raise LookupError(f"{role.label} is granted unknown permissions: {', '.join(unknown)}")
         group, _ = Group.objects.get_or_create(name=role.label)
         page_permissions = {known[name] for name in wanted if name in PAGE_PERMISSIONS}
-        collection_permissions = {known[name] for name in wanted if name.startswith(COLLECTION_PREFIXES)}
+        collection_permissions = {
+            known[name]
+            for name in wanted
+            if name.startswith(COLLECTION_PREFIXES) or name in _collection_permissions
+        }
         group.permissions.set({known[name] for name in wanted} - page_permissions - collection_permissions)
         root, root_collection = Page.get_first_root_node(), Collection.get_first_root_node()
         subtree_grants = {

@@ -1,5 +1,11 @@
 """Test settings, with a fast password hasher and static files served from the sources."""
 
+import os
+
+# The tests are those of Maillage as it is shipped, whatever the shell has set for a network.
+os.environ.pop("LOCAL_DIR", None)
+os.environ.pop("TIME_ZONE", None)
+
 from cms.settings.base import *
 from cms.settings.base import DATA_DIR, DATABASES, LOGGING, MIDDLEWARE, STORAGES, TEMPLATES, env
 from tests.guards import UndefinedVariable

@@ -4,6 +4,7 @@ Its members are:
 
 - the database: database.sqlite3, or database.dump and database.rows.sql;
 - files/<storage>/<path>: every file of the storages that are on this machine;
+- local/<path>: the files of LOCAL_DIR, which a restore never installs (local_folder.py);
 - manifest.json: the description against which the rest is verified.
 """
 
@@ -31,6 +32,7 @@ ARCHIVE_SUFFIX = ".tar"
 PARTIAL_SUFFIX = ".partial"
 MANIFEST_NAME = "manifest.json"
 FILES_FOLDER = "files"
+LOCAL_PREFIX = "local/"
 MAX_MANIFEST_BYTES = 512 * 1024 * 1024
 
 
@@ -53,6 +55,7 @@ class Manifest:
         commit: The Git commit of the code, or an empty string if it is unknown.
         hash_key_fingerprint: The identifier of the oldest data key, which the restored site needs.
         is_demonstration: The data is the demonstration's, which only a demonstration may restore.
+        time_zone: The site's TIME_ZONE.
     """
 
     version: str
@@ -67,6 +70,7 @@ class Manifest:
     commit: str = ""
     hash_key_fingerprint: str = ""
     is_demonstration: bool = False
+    time_zone: str = "Europe/Paris"
 
     def to_json(self) -> bytes:
         members = {name: [content.size, content.sha256] for name, content in self.members.items()}
@@ -237,7 +241,7 @@ class ArchiveReader:
         expected = self.manifest.members
         for member in self.members:
             if not member.isreg() or not (
-                member.name in database_members or self._is_storage_file(member.name)
+                member.name in database_members or self._is_allowed_file(member.name)
             ):
                 raise BackupError(
                     f"L’archive contient un élément interdit ({member.name!r}) : aucune donnée n’a été "
@@ -249,25 +253,26 @@ class ArchiveReader:
         if sorted(names) != sorted(expected) or not expected.keys() >= set(database_members):
             raise BackupError(DAMAGED_MESSAGE)
 
-    def _is_storage_file(self, name: str) -> bool:
-        """Return whether a name is files/<archived storage>/<path>, without any path traversal."""
+    def _is_allowed_file(self, name: str) -> bool:
+        """Return whether a name is files/<archived storage>/<path> or local/<path>, with no path traversal."""
         parts = name.split("/")
-        unsafe_parts = {"", ".", ".."}
-        is_archived = self.manifest.storages.get(parts[1]) == "archive" if len(parts) > 2 else False
+        if {"", ".", ".."}.intersection(parts) or "\0" in name:
+            return False
+        if name.startswith(LOCAL_PREFIX):
+            return True
         return (
-            is_archived
-            and parts[0] == FILES_FOLDER
-            and not unsafe_parts.intersection(parts)
-            and "\0" not in name
+            len(parts) > 2 and parts[0] == FILES_FOLDER and self.manifest.storages.get(parts[1]) == "archive"
         )
 
     def extract(self, get_target: Callable[[str], Path]) -> None:
-        """Extract each member to `get_target(name)` and verify it. The caller deletes the extracted files.
+        """Extract and verify the data, each member at `get_target(name)`. The caller deletes the files.
 
         Raises:
             BackupError: The size or the hash of a member differs from the manifest.
         """
         for member in self.members:
+            if member.name.startswith(LOCAL_PREFIX):
+                continue
             target = get_target(member.name)
             target.parent.mkdir(parents=True, exist_ok=True)
             digest = hashlib.sha256()

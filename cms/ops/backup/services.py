@@ -23,7 +23,7 @@ from django.utils import timezone
 
 from cms.core.demonstration import is_demonstration_data
 from cms.core.french import format_count
-from cms.ops.backup import bucket, conversion, encryption, postgresql, sqlite, storages
+from cms.ops.backup import bucket, conversion, encryption, local_folder, postgresql, sqlite, storages
 from cms.ops.backup.archive import (
     ARCHIVE_PREFIX,
     ARCHIVE_SUFFIX,
@@ -60,6 +60,7 @@ class BackupSummary:
         has_data_key: Whether this installation has the data key of the one that made the archive.
         is_trial: The archive is a trial's: it holds a SQLite database, and this installation does not.
         migrations: {app label: name of the last migration applied to the archive's database}.
+        warnings: How this installation differs from the one that made the archive, in French.
     """
 
     path: Path
@@ -73,6 +74,7 @@ class BackupSummary:
     is_trial: bool
     is_demonstration: bool
     migrations: Mapping[str, str]
+    warnings: tuple[str, ...] = ()
 
     def __str__(self) -> str:
         """Return the counts in one or two lines of French, for the terminal."""
@@ -125,6 +127,7 @@ def back_up(*, to: Path | str) -> BackupSummary:
         hash_key_fingerprint=get_key_fingerprint(get_hash_key()),
         # Whatever a server holds, it must be able to restore its own backups.
         is_demonstration=not settings.IS_PRODUCTION and is_demonstration_data(),
+        time_zone=settings.TIME_ZONE,
     )
     # The name gives the oldest version that can restore it, since the manifest may be encrypted.
     stem = f"{ARCHIVE_PREFIX}{now:%Y-%m-%d-%H%M%S}-v{manifest.version}-{manifest.commit[:10]}".rstrip("-")
@@ -143,6 +146,8 @@ def back_up(*, to: Path | str) -> BackupSummary:
             for path in storages.list_files(location):
                 if (storage, path.parts[0]) not in excluded_folders:
                     writer.add(f"{FILES_FOLDER}/{storage}/{path.as_posix()}", location / path)
+        for name, path in local_folder.list_members().items():
+            writer.add(name, path)
         writer.close()
         if encrypted:
             encryption.encrypt(folder / "archive.tar", staging / "archive.tar")
@@ -223,11 +228,14 @@ def _check_compatibility(manifest: Manifest) -> None:
         raise BackupError(f"Cette archive contient une base {theirs}, l’installation est sur {ours}.")
     known = MigrationLoader(None, ignore_no_migrations=True).disk_migrations
     if unknown := [".".join(key) for key in manifest.migrations.items() if key not in known]:
-        raise BackupError(
+        message = (
             f"Cette archive vient de la version {manifest.version} (commit {manifest.commit or 'inconnu'}), "
             f"dont celle-ci ne connaît pas toutes les tables ({', '.join(unknown[:3])}). Installez cette "
             "version ou une plus récente, puis restaurez l’archive."
         )
+        if local_folder.has_other_folder(manifest):
+            message += f" Il faut aussi le dossier local qu’elle contient. {local_folder.RECOVERY_ADVICE}"
+        raise BackupError(message)
     # The rows of a trial are copied into this version's tables, so they must already have that shape.
     if manifest.vendor != connection.vendor and manifest.migrations != get_code_migrations():
         raise BackupError(
@@ -303,7 +311,21 @@ def _build_summary(path: Path, manifest: Manifest) -> BackupSummary:
         is_trial=manifest.vendor != connection.vendor,
         is_demonstration=manifest.is_demonstration,
         migrations=manifest.migrations,
+        warnings=tuple(_describe_differences(manifest)),
     )
+
+
+def _describe_differences(manifest: Manifest) -> Iterator[str]:
+    if local_folder.has_other_folder(manifest):
+        yield (
+            "Le dossier local de l’archive n’est pas celui de ce site, et n’a pas été installé. "
+            f"{local_folder.RECOVERY_ADVICE}"
+        )
+    if manifest.time_zone != settings.TIME_ZONE:
+        yield (
+            f"Ce site a le fuseau {settings.TIME_ZONE}, qui n’est pas celui de l’archive. Pour retrouver les "
+            f"heures saisies, réglez TIME_ZONE={manifest.time_zone}."
+        )
 
 
 def list_archives(folder: Path | str) -> list[Path]:

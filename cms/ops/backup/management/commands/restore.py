@@ -56,6 +56,8 @@ class Command(BaseCommand):
                 "secret_key). Ajoutez-la à la fin de DATA_KEY_FALLBACKS avant de relancer le site : sans "
                 "elle, les seconds facteurs et les adresses bloquées ne sont pas reconnus."
             )
+        for warning in outcome.warnings:
+            self.stderr.write(warning)
         if outcome.is_trial:
             self.stdout.write("L’essai est repris, avec ses comptes : n’y saisissez plus rien.")
             return
