@@ -53,7 +53,7 @@ dev: $(VENV)/.dev prepare ## The same for a developer: reload, DEBUG and the deb
 
 .PHONY: test
 test: $(VENV)/.dev ## Run the quick tests (APP=training: those of one app)
-	$(PYTEST) -m "$(or $(MARKERS),not slow)"
+	$(PYTEST) -m "$(or $(MARKERS),quick)"
 	@echo "These were the quick tests. The others: make test-slow $(if $(APP),APP=$(APP))"
 
 .PHONY: test-screens
@@ -74,8 +74,8 @@ coverage: $(VENV)/.dev ## Print the line coverage of the quick tests, by app (SU
 	@for app in $(APPS); do printf '%-12s %5s %%\n' $$app $$($(COVERAGE) --include="$$app/*"); done
 	@printf '%-12s %5s %%\n' total $$($(COVERAGE))
 
-.PHONY: check check-style check-scripts check-imports check-types check-django
-check: check-style check-scripts check-imports check-types check-django ## Check style, types, import directions, missing migrations and deployment settings; needs npm
+.PHONY: check check-style check-scripts check-imports check-types check-django check-sources
+check: check-style check-scripts check-imports check-types check-django check-sources ## Check style, types, import directions, missing migrations and deployment settings; needs npm
 
 check-style: $(VENV)/.dev
 	$(BIN)/ruff check .
@@ -94,6 +94,9 @@ check-types: $(VENV)/.dev
 check-django: $(VENV)/.dev
 	$(TEST_ENV) $(MANAGE) makemigrations --check --dry-run
 	.ci/check-deploy
+
+check-sources: $(VENV)/.dev
+	$(TEST_ENV) $(BIN)/pytest -q -m lint tests/project
 
 .PHONY: format
 format: $(VENV)/.dev ## Format Python and templates
@@ -125,7 +128,7 @@ test-release: ## Run the drills and the benchmarks' smoke tests; needs what test
 
 .PHONY: test-postgres
 test-postgres: $(VENV)/.dev ## Run the quick tests on PostgreSQL
-	.ci/with-postgres env $(PYTEST) -m "not slow"
+	.ci/with-postgres env $(PYTEST) -m "quick"
 
 .PHONY: test-dates
 test-dates: $(VENV)/.dev ## Run the demonstration and the quick tests on awkward dates (DATES="2027-01-04T09:00")

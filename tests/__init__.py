@@ -1,8 +1,6 @@
 """The tests. pytest and the processes of the drills import this package before the apps."""
 
-import atexit
 import gc
 
-# As in manage.py: by default, the garbage collector takes a third of the time to start and to exit.
-gc.set_threshold(20_000)
-atexit.register(gc.freeze)
+# Collect garbage less often, as Django's own runtests.py does: most objects of a test run last until its end.
+gc.set_threshold(100_000)

@@ -65,6 +65,11 @@ def fixed_clock() -> Iterator[None]:
             _travellers.pop()
 
 
+def restart_clock(instant: datetime) -> None:
+    """Set the instant at which a test starts, before it has written anything."""
+    _travellers[-1].shift(instant - timezone.now())
+
+
 def advance_clock(later: datetime | timedelta) -> None:
     """Move the clock to an instant, or by a duration, for the rest of the test. It never goes back."""
     duration = later if isinstance(later, timedelta) else later - timezone.now()

@@ -1,6 +1,5 @@
 """Shared fixtures, and the markers that split the tests between `make test` and `make test-slow`."""
 
-import gc
 import shutil
 from contextlib import nullcontext
 from pathlib import Path
@@ -25,7 +24,14 @@ from cms.ops.installation.database import without_site_setup
 from tests.clock import ForwardClockGuard, fixed_clock
 from tests.scheduling import FolderScheduling
 from tests.search_index import indexing_disabled
-from tests.shared_data import get_primary_keys, read_rows, write_rows
+from tests.shared_fixtures import (
+    SHARED_VALUES,
+    SharedFixture,
+    SharedRecords,
+    list_shared_fixtures,
+    shared_fixture,
+)
+from tests.table_rows import get_primary_keys, read_rows, write_rows
 
 #: The headless shell is the same engine without a user interface, and is about an eighth faster.
 BROWSERS = ("chromium-headless-shell", "chromium", "chromium-browser")
@@ -39,6 +45,8 @@ REAL_CLOCK_FIXTURES = {"scratch_database", "house", "backed_up", "s3"}
 LOCKING_FOLDERS = {"governance", "merging"}
 #: Search indexing stays enabled in these folders, whose tests use search or scan every table for a secret.
 INDEXED_FOLDERS = {"browser", "demo", "privacy", "project", "search"}
+SHARED_FIXTURES = pytest.StashKey[list[SharedFixture]]()
+NEXT_SHARED_FIXTURES = pytest.StashKey[list[SharedFixture]]()
 
 # The default profile always generates the same examples; `make test-deep` generates new ones.
 for profile, examples in {"fast": 30, "deep": 1000}.items():
@@ -54,14 +62,24 @@ hypothesis_settings.load_profile("fast")
 hypothesis_settings.register_profile("mutation", phases=[Phase.explicit, Phase.generate])
 
 
-def pytest_configure():
+def pytest_configure(config):
     # The environment overrides pyproject.toml, and the tests delete the files in their storages.
     if settings.SETTINGS_MODULE != "cms.settings.test":
         raise pytest.UsageError("The tests only run with the test settings: unset DJANGO_SETTINGS_MODULE.")
+    # Bare `pytest` runs the quick tests. Whoever names a path, a keyword or a marker gets all that it names.
+    if not (config.option.file_or_dir or config.option.keyword or config.option.markexpr):
+        config.option.markexpr = "quick"
 
 
-@pytest.hookimpl(tryfirst=True)
+@pytest.hookimpl(wrapper=True)
 def pytest_collection_modifyitems(items):
+    """Mark the tests, select them, and put side by side those of a folder that share fixtures."""
+    mark_items(items)
+    yield
+    items.sort(key=lambda item: (item.path.parent, [*map(str, item.stash.get(SHARED_FIXTURES, []))]))
+
+
+def mark_items(items):
     """Add the markers that follow from what a test uses, and skip it where a program is missing."""
     for item in items:
         markers = {marker.name for marker in item.iter_markers()}
@@ -70,14 +88,18 @@ def pytest_collection_modifyitems(items):
             or SLOW_FIXTURES & set(item.fixturenames)
             or commits(item)
         )
-        if is_slow:
+        if is_slow and "quick" not in markers:
             item.add_marker(pytest.mark.slow)
+        elif "lint" not in markers:
+            item.add_marker(pytest.mark.quick)
         if markers & {"browser", "postgresql"} or (is_slow and item.path.parent.name in LOCKING_FOLDERS):
             item.add_marker(pytest.mark.production_database)
         if "browser" in markers and not CHROMIUM:
             item.add_marker(pytest.mark.skip(reason="needs Chromium: apt-get install chromium"))
         if "postgresql" in markers and connection.vendor != "postgresql":
             item.add_marker(pytest.mark.skip(reason="needs PostgreSQL: make test-system"))
+        if not commits(item) and not uses_real_clock(item):
+            item.stash[SHARED_FIXTURES] = list_shared_fixtures(item, is_indexed=is_indexed(item))
 
 
 @pytest.hookimpl(wrapper=True)
@@ -90,8 +112,7 @@ def pytest_collection():
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item):
     """Run a test and its fixtures on the fixed clock, unless other processes share its data."""
-    is_real = item.get_closest_marker("real_clock") or REAL_CLOCK_FIXTURES & set(item.fixturenames)
-    with nullcontext() if is_real else fixed_clock():
+    with nullcontext() if uses_real_clock(item) else fixed_clock():
         return (yield)
 
 
@@ -101,15 +122,32 @@ def pytest_runtest_call():
         return (yield)
 
 
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_teardown(item, nextitem):
+    """Tell `_shared_values` which fixtures the next test keeps."""
+    item.stash[NEXT_SHARED_FIXTURES] = nextitem.stash.get(SHARED_FIXTURES, []) if nextitem else []
+    return (yield)
+
+
 @pytest.hookimpl(optionalhook=True)
 def pytest_xdist_make_scheduler(config, log):
     return FolderScheduling(config, log)
+
+
+def uses_real_clock(item: pytest.Function) -> bool:
+    return bool(item.get_closest_marker("real_clock") or REAL_CLOCK_FIXTURES & set(item.fixturenames))
+
+
+def is_indexed(item: pytest.Function) -> bool:
+    return bool(item.get_closest_marker("search_index")) or item.path.parent.name in INDEXED_FOLDERS
 
 
 def commits(item):
     """Return whether a test writes to the database outside a transaction that is rolled back."""
     if item.cls and issubclass(item.cls, TransactionTestCase):
         return not issubclass(item.cls, TestCase)
+    if {"live_server", "transactional_db"} & set(item.fixturenames):
+        return True
     return any(marker.kwargs.get("transaction") for marker in item.iter_markers("django_db"))
 
 
@@ -119,12 +157,6 @@ def _folders():
     shutil.rmtree(settings.DATA_DIR, ignore_errors=True)
     for folder in (settings.DATA_DIR, settings.STATIC_ROOT):
         Path(folder).mkdir(parents=True, exist_ok=True)
-
-
-@pytest.fixture(scope="session", autouse=True)
-def _modules_are_no_garbage(django_test_environment):
-    """Freeze the objects created at import time so that the garbage collector stops scanning them."""
-    gc.freeze()
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -151,10 +183,7 @@ def switch_off(db, monkeypatch):
 
 @pytest.fixture(autouse=True)
 def _index_only_where_marked(request):
-    is_indexed = (
-        request.node.get_closest_marker("search_index") or request.path.parent.name in INDEXED_FOLDERS
-    )
-    with nullcontext() if is_indexed else indexing_disabled():
+    with nullcontext() if is_indexed(request.node) else indexing_disabled():
         yield
 
 
@@ -192,18 +221,49 @@ def django_db_setup(_tables_from_snapshot, django_db_setup, django_db_blocker):
     TransactionTestCase._fixture_teardown = restore
 
 
+@pytest.fixture(scope="session")
+def _shared_records(django_db_setup, django_db_blocker):
+    records = SharedRecords()
+    yield records
+    with django_db_blocker.unblock():
+        records.keep_only([])
+
+
+@pytest.fixture
+def _shared_values(request, _shared_records, django_db_blocker):
+    stash = request.node.stash
+    with django_db_blocker.unblock():
+        stash[SHARED_VALUES] = _shared_records.load(stash.get(SHARED_FIXTURES, []))
+        yield
+        del stash[SHARED_VALUES]
+        _shared_records.keep_only(stash.get(NEXT_SHARED_FIXTURES, []))
+
+
+@pytest.fixture
+def _django_db_helper(_shared_values, _django_db_helper):
+    """Load the shared fixtures before pytest-django opens the test's own transaction."""
+
+
 def load_content_types():
     """Fill Django's cache of content types, so that a count of queries does not depend on earlier tests."""
     ContentType.objects.clear_cache()
     ContentType.objects.get_for_models(*apps.get_models(), for_concrete_models=False)
 
 
-@pytest.fixture
-def site(db):
+@shared_fixture
+def site():
     """The small public site of tests/public_site.py."""
     from tests.public_site import make_site
 
     return make_site()
+
+
+@shared_fixture
+def site_with_every_page():
+    """The large public site of tests/every_page.py."""
+    from tests.every_page import whole_site
+
+    return whole_site()
 
 
 @pytest.fixture

@@ -40,7 +40,6 @@ from tests.public_site import (
     soon,
 )
 from tests.section_blocks import campaign_sections, congress_sections
-from tests.shared_data import built_once
 from tests.steering import making as steering
 from tests.training import making as teaching
 from training.catalogue.models import CataloguePage, Course
@@ -59,7 +58,6 @@ OTHER_FIELDS = [
 ]
 
 
-@built_once
 def whole_site():
     """Build the sample site and return it, with the URLs to visit in `paths`."""
     site = make_site()

@@ -17,7 +17,6 @@ from cms.site.pages.files.access import get_listed_files, has_public_use
 from cms.site.pages.models import EventPage, HomePage, NetworkSettings, NewsIndexPage, NewsPage, StandardPage
 from tests import factories
 from tests.images import png
-from tests.shared_data import built_once
 
 PARIS = ZoneInfo("Europe/Paris")
 
@@ -32,7 +31,6 @@ PLAIN_BLOCKS = [
 ]
 
 
-@built_once
 def make_site():
     """Publish the home page and one page of each basic type; the lists are empty."""
     home = HomePage(title="Accueil", slug="site")

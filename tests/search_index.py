@@ -6,8 +6,6 @@ from unittest import mock
 
 import pytest
 
-is_enabled = True
-
 
 @contextmanager
 def indexing_disabled():
@@ -18,7 +16,6 @@ def indexing_disabled():
 
     ignored_task = SimpleNamespace(enqueue=lambda *args: None)
     with (
-        mock.patch(f"{__name__}.is_enabled", False),
         mock.patch("modelsearch.signal_handlers.insert_or_update_object_task", ignored_task),
         mock.patch("cms.site.search.index_updates._refresh_waiting", dict.clear),
         mock.patch("modelsearch.backends.base.BaseSearchBackend._search", fail),

@@ -18,7 +18,7 @@ from association.finance.card import helloasso
 from association.finance.card.models import Checkout
 from association.finance.card.services import read_checkouts, start_checkout
 from association.finance.links import InvoiceLink, InvoiceReturnLink
-from association.finance.models import Allocation, FinanceSettings, Invoice, Payment
+from association.finance.models import FinanceSettings, Invoice, Payment
 from association.finance.receipts import get_receipt_response
 from association.finance.services.files import get_invoice_pdf
 from cms.backoffice.private_files import generated_file_response
@@ -105,9 +105,7 @@ class InvoicePage(InvoiceReturnPage):
     link_class = InvoiceLink
 
     def get_payments(self) -> QuerySet[Payment]:
-        """Return the payments of this invoice alone: the receipt of another would reveal other invoices."""
-        others = Allocation.objects.exclude(invoice=self.target).values("payment")
-        return Payment.objects.received().filter(allocations__invoice=self.target).exclude(pk__in=others)
+        return Payment.objects.received().allocated_only_to(self.target)
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if "pdf" in request.GET and not self.target.is_imported:

@@ -157,6 +157,12 @@ class PaymentQuerySet(CustomerRecordQuerySet):
         """Return the money received: neither refunds nor cancelled entries."""
         return self.filter(refunded_payment=None, cancelled_on=None)
 
+    def allocated_only_to(self, invoice: models.Model) -> Self:
+        """Return the payments of this invoice alone: the receipt of another would reveal other invoices."""
+        allocations = self.model._meta.get_field("allocations").related_model.objects
+        others = allocations.exclude(invoice=invoice).values("payment")
+        return self.filter(allocations__invoice=invoice).exclude(pk__in=others)
+
     def banked(self) -> Self:
         """Leave out what went through HelloAsso, which statements only show as payouts."""
         return self.exclude(means=self.model.Means.HELLOASSO)

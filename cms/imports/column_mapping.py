@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from difflib import SequenceMatcher
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from cms.imports.columns import ColumnMappingError, index_columns_by_heading, normalise_label
@@ -168,15 +169,19 @@ def _get_answers_for_all_formats(headings: list[str]) -> list[tuple[str, str]]:
     ]
 
 
+@lru_cache(maxsize=1000)  # Each heading of a file is compared with every heading of its format.
+def _get_stems(heading: str) -> frozenset[str]:
+    return frozenset(word for word in stem_french_words(heading).split() if len(word) > 1)
+
+
 def _get_similarity(heading: str, other: str) -> float:
     """Return a score from 0 to 1, where 1 means the same words.
 
     It reaches MIN_HEADING_SIMILARITY if one heading has all the words of the other, or nearly the same
     spelling.
     """
-    words, others = (
-        {word for word in stem_french_words(text).split() if len(word) > 1} for text in (heading, other)
-    )
+    words = _get_stems(heading)
+    others = _get_stems(other)
     expanded = {_expand_abbreviation(word, others) for word in words}
     if words and others and (expanded <= others or others <= expanded):
         abbreviated = 0.001 * (expanded != words)  # In « Mail pro. », prefer « mail » to « profession ».

@@ -8,18 +8,12 @@ from tests.browser.conftest import NARROW
 from tests.knowledge import making
 from tests.knowledge.sheets import document, drug, drug_index, many_drugs, sheet
 from tests.public_site import make_site
-from tests.shared_data import built_once
 
 pytestmark = pytest.mark.browser
 
 
 @pytest.fixture
 def site(live_server, transactional_db):
-    return make_site_with_drug_sheets()
-
-
-@built_once
-def make_site_with_drug_sheets():
     """Create a site with several drug sheets, one of which is overdue."""
     site = make_site()
     index = drug_index(site)

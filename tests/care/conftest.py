@@ -3,6 +3,7 @@ import time_machine
 
 from tests.care import making
 from tests.public_site import make_site, make_territory
+from tests.shared_fixtures import shared_fixture
 
 
 @pytest.fixture
@@ -12,8 +13,8 @@ def clock():
         yield traveller
 
 
-@pytest.fixture
-def site(db):
+@shared_fixture
+def site():
     new_site = make_site()
     make_territory()
     making.pages(new_site.home)

@@ -1,7 +1,5 @@
 """Tests of the page of each cancer site, and of the links to the directories."""
 
-import pytest
-
 from cms.core.modules import Module
 from cms.site.pages.models import StandardPage, Theme
 from knowledge.models import CancerIndexPage, CancerPage
@@ -9,6 +7,7 @@ from tests.care import making as caring
 from tests.knowledge import making, sheets
 from tests.public_site import add
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
+from tests.shared_fixtures import shared_fixture
 from tests.training import making as teaching
 from training.catalogue.models import CataloguePage
 
@@ -20,14 +19,14 @@ TEXTS_BY_MODULE = {
 }
 
 
-@pytest.fixture
+@shared_fixture
 def index(site):
     page = site.home.add_child(instance=CancerIndexPage(title="Par cancer", slug="cancers", live=False))
     page.save_revision().publish()
     return CancerIndexPage.objects.get()
 
 
-@pytest.fixture
+@shared_fixture
 def guideline(site, index):
     """Fill every part of the site for two cancers, and return the digestive guideline."""
     caring.pages(site.home)

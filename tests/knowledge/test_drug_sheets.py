@@ -22,9 +22,10 @@ from knowledge.search import get_document_metadata
 from tests.cms.documents import reading
 from tests.knowledge.sheets import contact, document, drug, drug_index, read, sheet
 from tests.public_site import publish
+from tests.shared_fixtures import shared_fixture
 
 
-@pytest.fixture
+@shared_fixture
 def index(site):
     return drug_index(site)
 

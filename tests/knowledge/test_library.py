@@ -11,10 +11,11 @@ from observatory.indicators.sources.network_output import get_publication_tables
 from observatory.indicators.sources.year import ReportingYear
 from tests.knowledge.sheets import document
 from tests.public_site import make_site, publish
+from tests.shared_fixtures import shared_fixture
 
 
-@pytest.fixture
-def library(db):
+@shared_fixture
+def library():
     site = make_site()
     return publish(site.home, LibraryPage(title="Bibliothèque", slug="bibliotheque"))
 

@@ -13,14 +13,19 @@ from knowledge.guidelines.services import publication, reviews
 from knowledge.models import GuidelinePage
 from tests import factories
 from tests.knowledge import making
+from tests.shared_fixtures import shared_fixture
 
 
 def live(lifecycle):
     return GuidelinePage.objects.get(pk=lifecycle.page_id).live
 
 
-def test_guideline_goes_from_draft_to_published(site, client):
-    status = making.draft(site)
+@shared_fixture
+def status(site):
+    return making.draft(site)
+
+
+def test_guideline_goes_from_draft_to_published(status, client):
     assert status.state == "drafting"
     assert client.get(status.page.url).status_code == 404
     reviews.submit(lifecycle=status)
@@ -44,16 +49,14 @@ def test_guideline_goes_from_draft_to_published(site, client):
     assert {"knowledge.submit", "knowledge.validate", "knowledge.publish"} <= set(actions)
 
 
-def test_closing_review_requires_an_answer(site):
-    status = making.draft(site)
+def test_closing_review_requires_an_answer(status):
     reviews.submit(lifecycle=status)
     reviews.request_review(lifecycle=status, stage="internal", person=factories.person())
     with pytest.raises(BusinessRuleError, match="Aucun relecteur n’a répondu"):
         reviews.close_review(lifecycle=status)
 
 
-def test_revision_saved_after_review_cannot_be_validated(site):
-    status = making.draft(site)
+def test_revision_saved_after_review_cannot_be_validated(status):
     stale_page = status.page.get_latest_revision_as_object()
     status = making.reviewed(status)
     stale_page.introduction = "Texte que personne n’a relu"
@@ -64,8 +67,7 @@ def test_revision_saved_after_review_cannot_be_validated(site):
     publication.publish(lifecycle=making.validated(making.get_guideline_status(status.page)))
 
 
-def test_review_cannot_close_on_revision_not_sent_to_reviewers(site):
-    status = making.draft(site)
+def test_review_cannot_close_on_revision_not_sent_to_reviewers(status):
     stale_page = status.page.get_latest_revision_as_object()
     reviews.submit(lifecycle=status)
     review = reviews.request_review(lifecycle=status, stage="internal", person=factories.person())
@@ -82,8 +84,7 @@ def test_author_cannot_be_external_reviewer(site):
         reviews.request_review(lifecycle=status, stage="external", person=person)
 
 
-def test_validation_is_refused_in_draft_and_during_internal_review(site):
-    status = making.draft(site)
+def test_validation_is_refused_in_draft_and_during_internal_review(status):
     with pytest.raises(BusinessRuleError, match="statut « en rédaction »"):
         publication.validate(lifecycle=status, body="CS")
     reviews.submit(lifecycle=status)

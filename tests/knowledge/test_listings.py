@@ -29,6 +29,7 @@ from tests.knowledge import making
 from tests.knowledge.sheets import drug, drug_index
 from tests.public_site import add, document, reserve
 from tests.routes import add_hidden_pages, filter_found, make_request
+from tests.shared_fixtures import shared_fixture
 
 
 def guideline(
@@ -64,13 +65,13 @@ def sheet(index, drug_record, variant="patients", **fields):
     return add(index, DrugSheetPage(title=slug, slug=slug, drug=drug_record, variant=variant, **fields))
 
 
-@pytest.fixture
+@shared_fixture
 def index(site):
     return drug_index(site)
 
 
-@pytest.fixture
-def documents(db):
+@shared_fixture
+def documents():
     """A public document and a restricted one."""
     return document("Public"), document("Réservé", reserved=True)
 

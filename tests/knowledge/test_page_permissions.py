@@ -17,9 +17,10 @@ from knowledge.models import GuidelinePage
 from tests import factories
 from tests.knowledge import making
 from tests.public_site import publish
+from tests.shared_fixtures import shared_fixture
 
 
-@pytest.fixture
+@shared_fixture
 def draft(site):
     return making.draft(site)
 

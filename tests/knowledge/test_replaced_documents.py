@@ -19,12 +19,13 @@ from knowledge.models import DocumentVersion
 from tests import factories
 from tests.knowledge.sheets import read
 from tests.public_site import public_document, restricted_collection
+from tests.shared_fixtures import shared_fixture
 
 OLD, NEW = b"%PDF-1.4 ancien", b"%PDF-1.4 nouveau"
 
 
-@pytest.fixture
-def guide(db):
+@shared_fixture
+def guide():
     return public_document("Guide", "guide.pdf", OLD)
 
 

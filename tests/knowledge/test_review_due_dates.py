@@ -2,13 +2,13 @@
 
 from datetime import timedelta
 
-import pytest
 from dateutil.relativedelta import relativedelta
 from django.urls import reverse
 
 from cms.core.dated import today
 from knowledge.models import GuidelineVersion
 from tests.knowledge import making
+from tests.shared_fixtures import shared_fixture
 
 LIST = reverse("guideline:index")
 
@@ -21,7 +21,7 @@ def due(site, title, day):
     return status
 
 
-@pytest.fixture
+@shared_fixture
 def four(site):
     due(site, "Dépassé hier", today() - timedelta(days=1))
     due(site, "Le dernier jour", today())

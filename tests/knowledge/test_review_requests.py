@@ -25,6 +25,7 @@ from tests import factories
 from tests.knowledge import making
 from tests.knowledge.sheets import document
 from tests.public_site import link_to, picture
+from tests.shared_fixtures import shared_fixture
 
 REQUESTS = {"kind": "knowledge.review_request"}
 
@@ -59,7 +60,7 @@ def again(review):
     return GuidelineReview.objects.get(pk=review.pk)
 
 
-@pytest.fixture
+@shared_fixture
 def review(site):
     return asked(submitted(site))
 

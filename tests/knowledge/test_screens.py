@@ -10,6 +10,7 @@ from knowledge.models import GuidelineFeedback
 from tests import factories
 from tests.knowledge import making
 from tests.queries import count_page_queries
+from tests.shared_fixtures import shared_fixture
 
 
 def detail_page(lifecycle):
@@ -109,14 +110,17 @@ def test_reviewer_is_created_on_the_spot_by_those_who_may_add_people(admin_clien
     assert "Relectrice" in admin_client.post(url, {"new-last_name": "Relectrice"}).json()["result"]["title"]
 
 
-def test_dispatch_page_reports_when_there_is_no_recipient(site, editor):
-    status = making.published(site)
+@shared_fixture
+def status(site):
+    return making.published(site)
+
+
+def test_dispatch_page_reports_when_there_is_no_recipient(status, editor):
     page = editor.get(action_url(status, "diffuser")).text
     assert "Il ne reste aucun destinataire" in page
 
 
-def test_withdrawal_requires_reason_and_revision_shows_its_reason(site, editor):
-    status = making.published(site)
+def test_withdrawal_requires_reason_and_revision_shows_its_reason(status, editor):
     editor.post(action_url(status, "retirer"), {"reason": ""})
     assert making.get_guideline_status(status.page).state == "published"
     editor.post(action_url(status, "reviser"), {"trigger": "due", "reason": "Échéance"})
@@ -124,8 +128,7 @@ def test_withdrawal_requires_reason_and_revision_shows_its_reason(site, editor):
     assert "Échéance" in editor.get(detail_page(status)).text
 
 
-def test_feedback_is_read_and_handled_once(site, officer):
-    status = making.published(site)
+def test_feedback_is_read_and_handled_once(status, officer):
     feedback = GuidelineFeedback.objects.create(
         page=status.page, version=1, reader_type="patient", usefulness="no", message="Trop long"
     )

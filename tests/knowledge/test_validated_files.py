@@ -17,12 +17,13 @@ from tests import factories
 from tests.images import png
 from tests.knowledge import making, sheets
 from tests.public_site import document, make_site, picture
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def site(db):
+@shared_fixture
+def site():
     return make_site()
 
 

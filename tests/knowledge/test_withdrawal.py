@@ -1,6 +1,5 @@
 """Tests that a withdrawn guideline is not shown as in force outside its own page."""
 
-import pytest
 from wagtail.models import Page
 
 from cms.site.pages.models import StandardPage
@@ -12,11 +11,12 @@ from tests.cms.documents.reading import read
 from tests.factories import today
 from tests.knowledge import making
 from tests.public_site import document, publish
+from tests.shared_fixtures import shared_fixture
 
 TITLE = "Cancer du côlon (texte retiré)"
 
 
-@pytest.fixture
+@shared_fixture
 def withdrawn(site):
     return publication.withdraw(lifecycle=making.published(site, seo_title="Côlon"), reason="Dépassé")
 

@@ -1,12 +1,14 @@
 """The import of a Word document. The samples have the shapes that Word, Zotero and EndNote write."""
 
 import zipfile
+from functools import cache
 from io import BytesIO
 
 import docx
 import pytest
 from django.core.files.base import ContentFile
 from django.urls import reverse
+from docx.enum.style import WD_STYLE_TYPE
 from docx.opc.constants import CONTENT_TYPE, RELATIONSHIP_TYPE
 from docx.opc.packuri import PackURI
 from docx.opc.part import Part
@@ -75,9 +77,20 @@ def picture(image_format="PNG"):
     return file
 
 
+@cache
+def get_blank_file() -> bytes:
+    """Return python-docx's empty document without its hundred table styles, which are most of its XML."""
+    document = docx.Document()
+    for style in list(document.styles):
+        if style.type == WD_STYLE_TYPE.TABLE:
+            style.delete()
+    document.save(file := BytesIO())
+    return file.getvalue()
+
+
 def word_file(*parts, note=""):
     """Return a .docx file made of pieces of XML and of pictures."""
-    document = docx.Document()
+    document = docx.Document(BytesIO(get_blank_file()))
     document.part.numbering_part.element[:] = parse_xml(f"<w:numbering {XMLNS}>{NUMBERING}</w:numbering>")
     document.styles.element.extend(parse_xml(f"<w:styles {XMLNS}>{STYLES}</w:styles>"))
     notes = f'<w:footnotes {XMLNS}><w:footnote w:id="7">{note}</w:footnote></w:footnotes>'.encode()

@@ -16,7 +16,7 @@ from pathlib import Path
 
 from tests.mutation.mutants import AREAS, ROOT, Mutant, list_mutants
 
-PYTEST = (sys.executable, "-m", "pytest", "-q", "-p", "tests.mutation.plugin", "-m", "not slow")
+PYTEST = (sys.executable, "-m", "pytest", "-q", "-p", "tests.mutation.plugin", "-m", "quick")
 #: Any test that uses the database.
 FIRST_TEST = "tests/project/test_guards.py::test_a_post_may_write"
 #: A line that hundreds of tests run is judged on the nearest of them.

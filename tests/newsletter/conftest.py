@@ -14,7 +14,7 @@ from newsletter.sending.services.campaign_actions import apply_campaign_action
 from tests import factories
 from tests.cms.mail.sink import listening
 from tests.public_site import make_site, publish
-from tests.shared_data import built_once
+from tests.shared_fixtures import shared_fixture
 
 
 @pytest.fixture(autouse=True)
@@ -23,8 +23,8 @@ def nothing_composed():
     get_composer.cache_clear()
 
 
-@pytest.fixture
-def newsletter(db):
+@shared_fixture
+def newsletter():
     return Newsletter.objects.create(
         name="Covid et cancer",
         slug="covid-et-cancer",
@@ -34,25 +34,20 @@ def newsletter(db):
     )
 
 
-@pytest.fixture
-def site(db):
-    return make_newsletter_site()
-
-
-@built_once
-def make_newsletter_site():
+@shared_fixture
+def site():
     new_site = make_site()
     new_site.newsletter_index = publish(new_site.home, NewsletterIndexPage(title="Lettres", slug="lettres"))
     sync_roles()  # In production this runs when the page is committed.
     return new_site
 
 
-@pytest.fixture
+@shared_fixture
 def news(site):
     return add_news(site, "Le service déménage", "Au deuxième étage, dès mars.")
 
 
-@pytest.fixture
+@shared_fixture
 def issue(site, newsletter, news):
     """Publish an issue with an editorial and one news item."""
     page = IssuePage(
@@ -65,8 +60,8 @@ def issue(site, newsletter, news):
     return publish(site.newsletter_index, page)
 
 
-@pytest.fixture
-def press(db):
+@shared_fixture
+def press():
     """Create the segment of press contacts, which is still empty."""
     return Segment.objects.create(name="Presse", contacts=["press"])
 
@@ -76,7 +71,7 @@ def journalists(*addresses):
         Contact.objects.create(address=address, kind="press", source="Exercice")
 
 
-@pytest.fixture
+@shared_fixture
 def reader(newsletter):
     """Create a subscriber who has an account."""
     address = "anne@exemple.invalid"

@@ -5,6 +5,7 @@ from cms.backoffice.roles import Role
 from tests.care.making import at
 from tests.observatory import making
 from tests.public_site import make_site, make_territory
+from tests.shared_fixtures import shared_fixture
 
 
 @pytest.fixture
@@ -15,7 +16,12 @@ def clock():
 
 
 @pytest.fixture
-def site(db, clock):
+def site(observatory_site, clock):
+    return observatory_site
+
+
+@shared_fixture
+def observatory_site():
     new_site = make_site()
     make_territory()
     making.page(new_site.home)

@@ -15,10 +15,11 @@ from observatory.submissions import services
 from tests import factories
 from tests.care import making as care
 from tests.observatory import making
+from tests.shared_fixtures import shared_fixture
 
 
-@pytest.fixture
-def collection(db):
+@shared_fixture
+def collection():
     centre = care.centre()
     care.secretary(centre)
     making.board(centre=centre)

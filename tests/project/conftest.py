@@ -7,10 +7,11 @@ from cms.backoffice.roles import Role
 from tests.factories import UserFactory
 from tests.project import world
 from tests.project.visitors import Visitor
+from tests.shared_fixtures import shared_fixture
 
 
-@pytest.fixture
-def built_world(db):
+@shared_fixture
+def built_world():
     world.build()
     cache.clear()
 

@@ -2,9 +2,12 @@
 
 import re
 
+import pytest
 from django.conf import settings
 
 from cms.site.pages.legal.accessibility import AUTOMATED_CHECKS, LAST_AUDIT, UNTESTED_ASPECTS
+
+pytestmark = pytest.mark.lint
 
 DOCUMENT = (settings.BASE_DIR / "docs" / "accessibility.md").read_text()
 

@@ -1,4 +1,4 @@
-"""Project-wide coding rules. Import rules between apps are checked by `make check`."""
+"""Project-wide coding rules. Import rules between apps are in pyproject.toml."""
 
 import ast
 import os
@@ -9,17 +9,14 @@ from graphlib import TopologicalSorter
 from pathlib import Path
 
 import grimp
-from django.apps import apps
+import pytest
 from django.conf import settings
-from django.db import models
 
-from tests.packages import PACKAGES, is_ours
+from tests.packages import PACKAGES
+
+pytestmark = pytest.mark.lint
 
 ROOT = Path(settings.BASE_DIR)
-
-
-def our_models():
-    return [model for model in apps.get_models() if is_ours(model)]
 
 
 def sources(*patterns):
@@ -77,32 +74,6 @@ def test_rules_import_only_pure_django_modules():
         if alias.name not in pure.get(node.module, ())
     ]
     assert violations == []
-
-
-def test_verbose_names_start_with_lowercase():
-    names = [(model, model._meta.verbose_name) for model in our_models()]
-    names += [
-        (f"{model.__name__}.{field.name}", field.verbose_name)
-        for model in our_models()
-        for field in model._meta.get_fields()
-        if isinstance(field, models.Field) and field.model is model
-    ]
-    acronyms = ("FINESS", "RNA", "URL", "SIRET", "HTML", "ID", "RCP", "TVA", "IBAN", "BIC")
-    violations = [
-        (location, str(name))
-        for location, name in names
-        if str(name)[:1].isupper() and not str(name).startswith(acronyms)
-    ]
-    assert violations == []
-
-
-def test_no_file_exceeds_max_length():
-    too_long = {
-        str(path.relative_to(ROOT)): length
-        for path in sources("*.py", "*.html", "*.css", "*.js")
-        if "/migrations/" not in str(path) and (length := len(path.read_text().splitlines())) > 500
-    }
-    assert too_long == {}
 
 
 def find_matching_lines(pattern, paths):

@@ -3,10 +3,13 @@
 import re
 import tomllib
 
+import pytest
 from django.conf import settings
 
 from tests.packages import PACKAGES, PRODUCT_PACKAGES
 from tests.project.test_architecture import sources
+
+pytestmark = pytest.mark.lint
 
 ROOT = settings.BASE_DIR
 TOOLS = tomllib.loads((ROOT / "pyproject.toml").read_text())["tool"]

@@ -2,10 +2,13 @@
 
 import re
 
+import pytest
 from django.conf import settings
 from django.core.management import get_commands
 
 from tests.project.test_architecture import sources
+
+pytestmark = pytest.mark.lint
 
 ROOT = settings.BASE_DIR
 DOCUMENTS = {

@@ -38,6 +38,7 @@ from tests import factories
 from tests.project.crawl import render_menu_once
 from tests.project.routes import get_route_pattern
 from tests.project.visitors import ALLOWED, METHOD, MISSING, Visitor, classify_response
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
 from training.registration.models import Certificate, Registration
@@ -70,7 +71,7 @@ PUBLIC_URLS = ("/", "/sitemap.xml", "/api/v2/pages/?limit=50")
 PRIVATE_URLS = ("/admin/?equipe", "/espace/")
 
 
-@pytest.fixture
+@shared_fixture
 def superuser(built_world):
     """Return a superuser who also represents a member, and so has the most links."""
     PublishingRules.load()

@@ -80,6 +80,7 @@ def find_imports(nodes):
                 yield alias.asname or alias.name.partition(".")[0], prefix + alias.name
 
 
+@pytest.mark.lint
 def test_other_modules_neither_modify_a_framework_nor_import_allauth_internals():
     offences = []
     for path, nodes in parse_product_modules():

@@ -2,7 +2,10 @@
 
 import re
 
+import pytest
 from django.conf import settings
+
+pytestmark = pytest.mark.lint
 
 DOCUMENT = (settings.BASE_DIR / "docs" / "security.md").read_text()
 FRENCH_SUMMARY = (settings.BASE_DIR / "docs" / "securite-rssi.md").read_text()

@@ -14,6 +14,7 @@ from django.conf import settings
 
 import manage
 from cms.ops.jobs import views as jobs_views
+from tests.project.test_architecture import sources
 
 pytestmark = pytest.mark.slow
 
@@ -164,14 +165,13 @@ SECRETS = {
         r"(?:smtp|postgres|redis)s?://\w+:(?!maillage@|password@|secret@|…|\$?\{)[^\s@/]{6,}@"
     ),
 }
-LEFT_OUT = {".git", ".venv", "var", "staticfiles", "node_modules", "__pycache__"}
 
 
 def test_the_repository_holds_no_secret():
     matches = []
-    for path in settings.BASE_DIR.rglob("*"):
+    for path in sources():
         relative_path = path.relative_to(settings.BASE_DIR)
-        if LEFT_OUT & set(relative_path.parts) or not path.is_file() or path.stat().st_size > 1_000_000:
+        if not path.is_file() or path.stat().st_size > 1_000_000:
             continue
         text = path.read_text(errors="ignore")
         matches += [f"{relative_path}: {kind}" for kind, pattern in SECRETS.items() if pattern.search(text)]

@@ -75,6 +75,7 @@ KIND_FOLDERS = {"backoffice", "emails", "documents", "espace", "includes"}
 
 
 @pytest.mark.parametrize("root", SHARED_FOLDERS)
+@pytest.mark.lint
 def test_folders_mirror_the_code(root):
     """A folder is a package's, or it groups a package's files by kind or one level further."""
     misplaced = set()
@@ -101,6 +102,7 @@ def test_every_template_named_by_the_code_exists():
     assert own_names - existing == set()
 
 
+@pytest.mark.lint
 def test_every_styled_class_is_written_somewhere():
     """A class that ends with a variable, such as `level--{{ name }}`, counts for all its endings."""
     written = " ".join(

@@ -7,10 +7,13 @@ import re
 from fnmatch import translate
 
 import grimp
+import pytest
 
 from cms.core import discovery
 from tests.packages import PACKAGES
 from tests.project.test_architecture import sources
+
+pytestmark = pytest.mark.lint
 
 APPS = [app.name for app in discovery.get_project_apps()]
 #: Modules that Django, Wagtail or the project load because of their name or folder.

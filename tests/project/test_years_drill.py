@@ -20,6 +20,8 @@ from cms.site.page_cache.middleware import PageCacheMiddleware
 from tests import scratch
 from tests.project.routes import routes
 
+pytestmark = pytest.mark.release
+
 
 def fail(*args, **kwargs):
     raise ZeroDivisionError
@@ -35,8 +37,6 @@ def violations(db):
     logging.getLogger().removeHandler(handler)
 
 
-@pytest.mark.slow
-@pytest.mark.release
 def test_short_seed_finds_no_violation(tmp_path):
     arguments = ("-m", "benchmarks.years_drill", "--months", "1", "--actions", "10")
     with scratch.python(*arguments, env=scratch.environment(tmp_path, ""), stdout=subprocess.PIPE) as process:

@@ -71,7 +71,6 @@ from tests.project import (
     training_world,
 )
 from tests.public_site import show_on_site
-from tests.shared_data import built_once
 
 #: This marker goes in all non-public data and must never appear in an unauthorised response.
 CANARY = "CANARI"
@@ -86,7 +85,6 @@ SUBJECTS = (
 )
 
 
-@built_once
 def build():
     """Fill an empty database. Nothing is returned, because routes look up their object by model."""
     site_pages()

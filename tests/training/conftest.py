@@ -5,14 +5,17 @@ import time_machine
 from django.utils import timezone
 
 from tests.public_site import make_site, publish
-from tests.shared_data import built_once
+from tests.shared_fixtures import shared_fixture
 from training.catalogue.models import CataloguePage
 from training.charter.models import FundingRegisterPage
 
 
-@pytest.fixture
-def site(db):
-    return make_training_site()
+@shared_fixture
+def site():
+    site = make_site()
+    site.catalogue = publish(site.home, CataloguePage(title="Formations", slug="formations"))
+    site.register = publish(site.home, FundingRegisterPage(title="Financements", slug="financements"))
+    return site
 
 
 @pytest.fixture
@@ -20,11 +23,3 @@ def now():
     """Stop the clock, so that a row can fall exactly on a deadline."""
     with time_machine.travel(timezone.now(), tick=False):
         yield timezone.now()
-
-
-@built_once
-def make_training_site():
-    site = make_site()
-    site.catalogue = publish(site.home, CataloguePage(title="Formations", slug="formations"))
-    site.register = publish(site.home, FundingRegisterPage(title="Financements", slug="financements"))
-    return site

@@ -10,7 +10,6 @@ from association.governance.models import Body, Mandate, Seat
 from cms.core.dated import today
 from cms.site.pages.models import Theme
 from tests import factories
-from tests.shared_data import built_once
 from training.catalogue.models import (
     Course,
     CourseSession,
@@ -194,7 +193,6 @@ def online(course, **options):
     return approval.publish(charter=signed(course, **options))
 
 
-@built_once
 def published_course(title="Annoncer une maladie grave", **fields):
     """Create a course and take its funding charter through review, signature and publication."""
     published = course(title, **fields)

@@ -33,6 +33,7 @@ from newsletter.audiences.models import Segment
 from newsletter.audiences.services.recipients import format_conditions, format_footer_reason
 from tests import factories
 from tests.cms.imports.files import upload
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 LABELS = {
@@ -68,12 +69,12 @@ def create_fields(model):
     return SimpleNamespace(**keys, values=values)
 
 
-@pytest.fixture
+@shared_fixture
 def keys():
     return create_fields(Organisation)
 
 
-@pytest.fixture
+@shared_fixture
 def hospital(keys):
     return factories.OrganisationFactory(custom_values=keys.values)
 

@@ -22,11 +22,12 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests.association.finance.factories import make_invoice, pay, reload, set_finance_settings
 from tests.factories import OrganisationFactory
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def hospital():
     return OrganisationFactory(sector="public", siret="73282932000074", requires_order_number=True)
 

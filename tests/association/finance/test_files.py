@@ -23,6 +23,7 @@ from tests.association.finance.factories import IBAN, make_invoice, reload, set_
 from tests.cms.documents.reading import read
 from tests.factories import OrganisationFactory
 from tests.racing import run_race, without_locks
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -30,7 +31,7 @@ NEW_IBAN = "FR14 2004 1010 0505 0001 3M02 606"
 SIRET = "73282932000074"
 
 
-@pytest.fixture
+@shared_fixture
 def hospital():
     set_finance_settings()
     return OrganisationFactory(siret=SIRET, email="accueil@ch.invalid", billing_email="compta@ch.invalid")

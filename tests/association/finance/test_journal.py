@@ -155,3 +155,12 @@ def test_upgrade_posts_past_operations_as_the_services_do():
     assert describe() == posted
     reverse_write_off(invoice=invoice)
     assert [item.amount for item in get_open_items(today())] == [Decimal("108.10"), -6]
+
+
+@pytest.mark.parametrize(("asked_days_ago", "dated_days_ago"), [(5, 3), (1, 1)])
+def test_reversal_is_never_dated_before_its_entry(asked_days_ago, dated_days_ago):
+    debits = {"bank_fee": Decimal(3), "bank": Decimal(-3)}
+    posted_on = today() - timedelta(days=3)
+    entry = post_entry(journal="BQ", on=posted_on, reference="Relevé", label="Frais", debits=debits)
+    reversal = reverse_entry(entry=entry, on=today() - timedelta(days=asked_days_ago))
+    assert reversal.dated_on == today() - timedelta(days=dated_days_ago)

@@ -7,6 +7,7 @@ import pytest
 from association.finance.espace import InvoiceListView
 from association.finance.espace_menu import has_invoices, overdue_invoice_panels
 from association.finance.models import BankLine, Invoice, InvoiceLine, Payment
+from association.finance.public import InvoicePage
 from association.finance.rules import Source
 from association.finance.services.chorus_pro import record_deposit
 from association.finance.services.invoices import Customer, issue_credit_note, write_off
@@ -155,3 +156,14 @@ def test_bank_line_is_pending_until_it_is_ignored_or_accounted_for_in_full():
     full.payments.add(pay(make_invoice(100)))
     rejected.payments.add(cancel_payment(payment=pay(make_invoice(100)), reason="Rejet"))
     assert {line: line.remainder for line in BankLine.objects.pending()} == {partial: 1, rejected: 100}
+
+
+def test_link_of_an_invoice_gives_no_receipt_that_names_another_invoice():
+    hospital = factories.OrganisationFactory()
+    invoice = make_invoice(100, organisation=hospital)
+    other = make_invoice(100, organisation=hospital)
+    own = pay(invoice, amount=10)
+    pay(other, amount=10)
+    cancel_payment(payment=pay(invoice, amount=5), reason="Chèque rejeté")
+    pay(invoice, other, amount=180)
+    assert list(InvoicePage(target=invoice).get_payments()) == [own]

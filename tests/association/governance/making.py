@@ -16,12 +16,10 @@ from association.governance.meetings.services import (
 from association.governance.models import Body, Mandate, Meeting, Presence, Seat
 from association.membership.representatives.models import Representative
 from tests import factories
-from tests.shared_data import built_once
 
 BEGUN = date(2022, 1, 3)
 
 
-@built_once
 def bodies():
     """Create the three default governing bodies and return them by kind."""
     return create_default_bodies(on=BEGUN)
@@ -54,7 +52,6 @@ def create_deputy(organisation, last_name="Second", **fields):
     return person
 
 
-@built_once
 def assembly(*, colleges=("Hôpitaux", "Libéraux"), per_college=4, in_days=30, convened=True, **fields):
     """Create a general assembly meeting with `per_college` members per college, convened by default."""
     body = Body.objects.filter(kind=Body.Kind.ASSEMBLY).first() or bodies()[Body.Kind.ASSEMBLY]

@@ -30,11 +30,12 @@ from tests.association.governance.making import (
     opened,
 )
 from tests.cms.mail.reading import mailed
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def hers(site):
     return get_participant(assembly(), "Hôpitaux 1")
 

@@ -27,12 +27,13 @@ from tests.association.governance.making import (
 from tests.association.governance.screens import get_meeting_detail, meeting_action_url
 from tests.association.governance.sitting import console_url
 from tests.cms.backoffice.forms import shown
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 PDF = b"%PDF-1.7\n%%EOF"
 
 
-@pytest.fixture
+@shared_fixture
 def board():
     """A draft meeting of a board that has one member."""
     body = bodies()[Body.Kind.BOARD]

@@ -13,11 +13,12 @@ from tests.association.governance.making import (
     move_start_to_now,
 )
 from tests.association.governance.sitting import console_url, post_check_in
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def meeting():
     return move_start_to_now(assembly(per_college=2))
 

@@ -20,6 +20,7 @@ from tests.association.governance.recount import recount
 from tests.association.governance.voting import by_hand, hands, resolution, sitting, votes
 from tests.association.people.accounts.doing import reauthenticate, sign_in
 from tests.factories import UserFactory
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -43,8 +44,12 @@ def test_majority_of_all_members_includes_absent_members():
     assert recount(ballot.result_sheet)[1] == []
 
 
-def test_phone_voters_are_excluded_from_paper_ballot_count():
-    meeting = sitting()
+@shared_fixture
+def meeting():
+    return sitting()
+
+
+def test_phone_voters_are_excluded_from_paper_ballot_count(meeting):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
     votes(ballot, meeting, "Hôpitaux 1", FOR)
     votes(ballot, meeting, "Libéraux 1", AGAINST)
@@ -57,8 +62,7 @@ def test_phone_voters_are_excluded_from_paper_ballot_count():
     assert recount(ballot.result_sheet)[1] == []
 
 
-def test_colleges_with_different_weights_are_counted_separately():
-    meeting = sitting()
+def test_colleges_with_different_weights_are_counted_separately(meeting):
     meeting.participants.filter(college__name="Libéraux").update(vote_weight=3)
     ballot = ballots.open_ballot(resolution=resolution(meeting))
     assert [(box.name, box.vote_weight, box.elector_count) for box in ballot.boxes] == [
@@ -69,8 +73,7 @@ def test_colleges_with_different_weights_are_counted_separately():
     assert describe_ballot_result(ballot).startswith("Adoptée : 9 voix pour, 7 contre")
 
 
-def test_tie_cannot_be_settled_after_a_new_vote():
-    meeting = sitting()
+def test_tie_cannot_be_settled_after_a_new_vote(meeting):
     appoint_chair(meeting, "Libéraux 1")
     tied = by_hand(meeting, hands(4, 4))
     corrections.repeat_vote(ballot=tied, because="Des mains mal comptées")
@@ -78,8 +81,7 @@ def test_tie_cannot_be_settled_after_a_new_vote():
         counting.cast_deciding_vote(ballot=tied, in_favour=True)
 
 
-def test_tie_is_settled_by_the_chair():
-    meeting = sitting()
+def test_tie_is_settled_by_the_chair(meeting):
     ballot = by_hand(meeting, hands(4, 4))
     assert ballot.outcome == "tied"
     with pytest.raises(BusinessRuleError, match="indiquez d’abord qui préside"):
@@ -95,9 +97,14 @@ def test_tie_is_settled_by_the_chair():
         counting.cast_deciding_vote(ballot=ballot, in_favour=False)
 
 
-def test_secret_ballot_result_never_reveals_a_single_phone_vote():
+@shared_fixture
+def meeting_of_three():
+    return sitting(present=["Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"])
+
+
+def test_secret_ballot_result_never_reveals_a_single_phone_vote(meeting_of_three):
     """The console lists who has not voted yet, so the secretary could deduce the only voter's choice."""
-    meeting = sitting(present=["Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"])
+    meeting = meeting_of_three
     proxies.give_proxy(
         giver=get_participant(meeting, "Hôpitaux 3"),
         holder=get_participant(meeting, "Hôpitaux 1"),
@@ -112,8 +119,7 @@ def test_secret_ballot_result_never_reveals_a_single_phone_vote():
 
 
 @pytest.mark.parametrize("replaced_since", [False, True])
-def test_secret_ballot_result_never_reveals_one_person_voting_for_two(replaced_since):
-    meeting = sitting()
+def test_secret_ballot_result_never_reveals_one_person_voting_for_two(meeting, replaced_since):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
     for name in ("Hôpitaux 1", "Libéraux 1"):
         votes(ballot, meeting, name, AGAINST)
@@ -126,8 +132,7 @@ def test_secret_ballot_result_never_reveals_one_person_voting_for_two(replaced_s
         ballots.close_phone_voting(ballot=ballot)
 
 
-def test_phone_voting_can_resume_until_the_count():
-    meeting = sitting()
+def test_phone_voting_can_resume_until_the_count(meeting):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
     ballots.close_phone_voting(ballot=ballot)
     assert ballots.reopen_phone_voting(ballot=ballot).state == "open"
@@ -137,9 +142,8 @@ def test_phone_voting_can_resume_until_the_count():
         ballots.reopen_phone_voting(ballot=ballot)
 
 
-def test_secret_votes_are_deleted_once_counted():
+def test_secret_votes_are_deleted_once_counted(meeting):
     """A vote with a unique weight would identify its voter for as long as it is stored, backups included."""
-    meeting = sitting()
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
     for name in ("Hôpitaux 1", "Libéraux 1"):
         votes(ballot, meeting, name, FOR)
@@ -149,8 +153,8 @@ def test_secret_votes_are_deleted_once_counted():
     assert not SecretVote.objects.exists()
 
 
-def test_proxy_holder_casts_giver_vote_separately_from_their_own():
-    meeting = sitting(present=["Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"])
+def test_proxy_holder_casts_giver_vote_separately_from_their_own(meeting_of_three):
+    meeting = meeting_of_three
     proxies.give_proxy(
         giver=get_participant(meeting, "Hôpitaux 3"),
         holder=get_participant(meeting, "Hôpitaux 1"),
@@ -167,16 +171,15 @@ def test_proxy_holder_casts_giver_vote_separately_from_their_own():
     assert ballot.result_sheet["urns"][0]["votes"] == {FOR: 1, AGAINST: 1}
 
 
-def test_member_who_left_cannot_vote():
-    meeting = sitting()
+def test_member_who_left_cannot_vote(meeting):
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 1"))
     with pytest.raises(BusinessRuleError, match="Votre départ"):
         votes(ballot, meeting, "Hôpitaux 1", FOR)
 
 
-def test_recused_member_cannot_vote_or_use_proxies():
-    meeting = sitting(present=["Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"])
+def test_recused_member_cannot_vote_or_use_proxies(meeting_of_three):
+    meeting = meeting_of_three
     concerned = get_participant(meeting, "Hôpitaux 1")
     proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 3"), holder=concerned, via="staff")
     interest = interests.declare_interest(
@@ -202,8 +205,7 @@ def test_vote_requires_quorum_and_current_item():
         ballots.open_ballot(resolution=pending_resolution)
 
 
-def test_cancelled_ballot_deletes_secret_votes_and_can_be_held_again():
-    meeting = sitting()
+def test_cancelled_ballot_deletes_secret_votes_and_can_be_held_again(meeting):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
     votes(ballot, meeting, "Hôpitaux 1", FOR)
     with pytest.raises(BusinessRuleError, match="motif de l’annulation"):
@@ -213,8 +215,7 @@ def test_cancelled_ballot_deletes_secret_votes_and_can_be_held_again():
     assert ballots.open_ballot(resolution=ballot.resolution).round == 1
 
 
-def test_meeting_cannot_close_or_change_item_during_a_vote():
-    meeting = sitting()
+def test_meeting_cannot_close_or_change_item_during_a_vote(meeting):
     ballots.open_ballot(resolution=resolution(meeting))
     meeting.items.filter(kind="patients").update(notes="Personne.")
     for action in (
@@ -225,8 +226,7 @@ def test_meeting_cannot_close_or_change_item_during_a_vote():
             action()
 
 
-def test_remote_member_votes_only_if_statutes_allow():
-    meeting = sitting()
+def test_remote_member_votes_only_if_statutes_allow(meeting):
     get_participant(meeting, "Hôpitaux 1").presences.update(remote=True)
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     with pytest.raises(BusinessRuleError, match="vote à distance"):
@@ -236,16 +236,14 @@ def test_remote_member_votes_only_if_statutes_allow():
     assert ballot.electors.filter(voted=True).count() == 1
 
 
-def test_arrival_of_voter_cannot_be_undone():
-    meeting = sitting()
+def test_arrival_of_voter_cannot_be_undone(meeting):
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     votes(ballot, meeting, "Hôpitaux 1", "for")
     with pytest.raises(BusinessRuleError, match="enregistrez plutôt son départ"):
         attendance.undo_arrival(participant=get_participant(meeting, "Hôpitaux 1"))
 
 
-def test_return_during_ballot_cannot_be_undone_after_voting():
-    meeting = sitting()
+def test_return_during_ballot_cannot_be_undone_after_voting(meeting):
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 1"))
     attendance.record_arrival(participant=get_participant(meeting, "Hôpitaux 1"))
@@ -254,8 +252,8 @@ def test_return_during_ballot_cannot_be_undone_after_voting():
         attendance.undo_arrival(participant=get_participant(meeting, "Hôpitaux 1"))
 
 
-def test_multiple_votes_are_cast_atomically():
-    meeting = sitting(present=["Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"])
+def test_multiple_votes_are_cast_atomically(meeting_of_three):
+    meeting = meeting_of_three
     proxies.give_proxy(
         giver=get_participant(meeting, "Hôpitaux 3"),
         holder=get_participant(meeting, "Hôpitaux 1"),
@@ -273,8 +271,7 @@ def test_multiple_votes_are_cast_atomically():
         )
 
 
-def test_secret_vote_hides_figures_that_would_reveal_a_voter():
-    meeting = sitting()
+def test_secret_vote_hides_figures_that_would_reveal_a_voter(meeting):
     for name, voices in (("Hôpitaux 1", 9), ("Hôpitaux 2", 2)):
         Participant.objects.filter(pk=get_participant(meeting, name).pk).update(vote_weight=voices)
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
@@ -295,8 +292,7 @@ def test_secret_vote_hides_figures_that_would_reveal_a_voter():
     assert render_result_sheet_pdf(ballot.result_sheet).startswith(b"%PDF")
 
 
-def test_conflict_of_interest_is_in_personal_data_of_actual_attendee():
-    meeting = sitting()
+def test_conflict_of_interest_is_in_personal_data_of_actual_attendee(meeting):
     participant, deputy = get_participant(meeting, "Hôpitaux 1"), factories.person()
     participant.presences.update(person=deputy)
     interests.declare_interest(item=resolution(meeting).item, participant=participant, reason="Mon conjoint")
@@ -329,8 +325,7 @@ def test_secret_ballot_cannot_close_after_one_person_voted_for_several(monkeypat
     assert counting._is_cut_short(ballot)
 
 
-def test_personal_data_export_omits_confidential_resolutions(client, site):
-    meeting = sitting()
+def test_personal_data_export_omits_confidential_resolutions(meeting, client, site):
     ballots.open_ballot(resolution=resolution(meeting), secret=False, by_phone=True)
     Resolution.objects.update(text="Licencier le directeur")
     sign_in(client, create_account_for(get_participant(meeting, "Hôpitaux 1").person))
@@ -340,8 +335,7 @@ def test_personal_data_export_omits_confidential_resolutions(client, site):
     assert "Licencier" not in client.get("/espace/donnees/telecharger/").text
 
 
-def test_voting_code_cannot_change_vote_cast_from_an_account():
-    meeting = sitting()
+def test_voting_code_cannot_change_vote_cast_from_an_account(meeting):
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     votes(ballot, meeting, "Hôpitaux 1", "against")
     elector = ballot.electors.get(voted=True)
@@ -349,3 +343,17 @@ def test_voting_code_cannot_change_vote_cast_from_an_account():
         voting.cast_phone_vote(
             ballot=ballot, casters=[elector.caster], electors=[elector.pk], choice=[FOR], by_code=True
         )
+
+
+@pytest.mark.parametrize(("chair", "giver"), [("Hôpitaux 1", "Hôpitaux 2"), ("Hôpitaux 2", "Hôpitaux 1")])
+def test_proxy_that_the_chair_holds_does_not_break_a_tie(chair, giver):
+    meeting = sitting(colleges=["Hôpitaux"], per_college=3, present=[chair, "Hôpitaux 3"])
+    meeting.body.rule_sets.update(casting_vote=True)
+    proxies.give_proxy(
+        giver=get_participant(meeting, giver), holder=get_participant(meeting, chair), via="staff"
+    )
+    ballot = ballots.open_ballot(resolution=resolution(reload_meeting(meeting)), by_phone=True)
+    votes(ballot, meeting, chair, FOR, for_=[giver])
+    votes(ballot, meeting, chair, AGAINST)
+    ballot = counting.close_without_manual_count(ballot=ballot)
+    assert (ballot.outcome, ballot.result_sheet["casting_vote"]) == ("rejected", "against")

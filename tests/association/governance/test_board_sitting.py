@@ -15,11 +15,12 @@ from tests.association.governance.making import (
     seat,
 )
 from tests.association.governance.sitting import HTMX, console_url, post_check_in, read
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def meeting():
     """A hybrid meeting of the executive board, with two people from one hospital and a guest."""
     board = bodies()[Body.Kind.EXECUTIVE_BOARD]

@@ -46,6 +46,7 @@ from tests.association.governance.test_offices import (  # noqa: F401
 from tests.association.governance.test_roll_updates import read_minutes, replace_holder, suspend
 from tests.association.governance.test_written_votes import consult, create_bureau, vote
 from tests.association.governance.voting import hands
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -70,9 +71,14 @@ def tie_consultation():
     return consultation, participants[0]
 
 
+@shared_fixture
+def tied_consultation():
+    return tie_consultation()
+
+
 @pytest.mark.parametrize("is_upgraded", [False, True])
-def test_president_who_was_consulted_breaks_the_tie_and_signs(is_upgraded):
-    consultation, president = tie_consultation()
+def test_president_who_was_consulted_breaks_the_tie_and_signs(tied_consultation, is_upgraded):
+    consultation, president = tied_consultation
     if is_upgraded:
         Meeting.objects.update(president=None)
         upgrade()
@@ -82,8 +88,8 @@ def test_president_who_was_consulted_breaks_the_tie_and_signs(is_upgraded):
     assert approvals.get_approver(consultation, "minutes") == president.person
 
 
-def test_update_gives_a_consultation_to_the_new_president():
-    consultation, president = tie_consultation()
+def test_update_gives_a_consultation_to_the_new_president(tied_consultation):
+    consultation, president = tied_consultation
     successor = replace_holder(president)
     update_roll(meeting=consultation)
     vote(consultation.participants.get(person=successor), FOR)
@@ -92,8 +98,8 @@ def test_update_gives_a_consultation_to_the_new_president():
     assert "désormais assurée par Sam Successeur" in read_minutes(consultation)
 
 
-def test_roll_of_a_consultation_cannot_change_after_its_deadline():
-    consultation, president = tie_consultation()
+def test_roll_of_a_consultation_cannot_change_after_its_deadline(tied_consultation):
+    consultation, president = tied_consultation
     replace_holder(president)
     with time_machine.travel(consultation.ends_at + timedelta(minutes=2)):
         assert not describe_pending_changes(consultation)

@@ -25,11 +25,12 @@ from tests.association.governance.making import (
 )
 from tests.association.governance.screens import buttons
 from tests.association.governance.sitting import HTMX, console_url, post_check_in, read
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def meeting():
     """An assembly of four hospitals and four practitioners that is about to begin."""
     return move_start_to_now(assembly())

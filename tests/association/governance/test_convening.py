@@ -43,6 +43,7 @@ from tests.association.governance.making import (
 from tests.association.governance.screens import get_meeting_detail, meeting_action_url
 from tests.cms.backoffice.forms import shown
 from tests.cms.documents.reading import read
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 LINK = Answer.Via.LINK
@@ -92,8 +93,13 @@ def test_preview_lists_recipients_and_members_who_cannot_vote(secretary):
     assert Message.objects.count() == 6, "a second click sends nothing"
 
 
-def test_secretary_previews_convocation_with_custom_message(secretary):
-    meeting = assembly(per_college=1, convened=False)
+@shared_fixture
+def draft_meeting():
+    return assembly(per_college=1, convened=False)
+
+
+def test_secretary_previews_convocation_with_custom_message(draft_meeting, secretary):
+    meeting = draft_meeting
     note = {"note": "Un buffet suit la séance."}
     page = shown(secretary.post(meeting_action_url(meeting, "convoquer"), note | {"copy": "1"}))
     assert "e-mail de test est adressé à" in page and "Un buffet suit la séance.</textarea>" in page
@@ -135,8 +141,13 @@ def test_worker_sends_each_convocation_once_even_after_a_crash(secretary, monkey
     assert len(sent("convocation")) == len(set(sent("convocation"))) == 6
 
 
-def test_only_new_member_is_emailed_when_joining_after_convocation(secretary):
-    meeting = assembly(per_college=2)
+@shared_fixture
+def meeting_of_four():
+    return assembly(per_college=2)
+
+
+def test_only_new_member_is_emailed_when_joining_after_convocation(meeting_of_four, secretary):
+    meeting = meeting_of_four
     assert "déjà à jour" in shown(secretary.get(meeting_action_url(meeting, "nouveaux")))
     assert "est à jour" in shown(secretary.post(meeting_action_url(meeting, "nouveaux")))
     member(College.objects.get(name="Libéraux"), "Nouveau")
@@ -156,8 +167,12 @@ def test_only_new_member_is_emailed_when_joining_after_convocation(secretary):
     assert "Depuis la convocation" not in get_meeting_detail(secretary, meeting)
 
 
-def test_venue_change_is_notified_and_keeps_answers(secretary):
-    meeting = assembly(per_college=1)
+@shared_fixture
+def meeting():
+    return assembly(per_college=1)
+
+
+def test_venue_change_is_notified_and_keeps_answers(meeting, secretary):
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via=LINK)
     assert "Rien ne change" in shown(
         secretary.post(meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting))
@@ -176,8 +191,8 @@ def test_venue_change_is_notified_and_keeps_answers(secretary):
     assert meeting.participants.with_answer().filter(answer="present").count() == 1
 
 
-def test_date_change_respects_notice_period_and_resets_answers(secretary):
-    meeting = assembly(per_college=2)
+def test_date_change_respects_notice_period_and_resets_answers(meeting_of_four, secretary):
+    meeting = meeting_of_four
     first = get_participant(meeting, "Hôpitaux 1")
     answers.record_answer(participant=first, kind="present", via=LINK)
     answers.record_answer(
@@ -200,8 +215,7 @@ def test_date_change_respects_notice_period_and_resets_answers(secretary):
     assert Answer.objects.count() == 3, "the same words again are a new answer"
 
 
-def test_postponing_meeting_clears_attendance(time_machine):
-    meeting = assembly(per_college=1)
+def test_postponing_meeting_clears_attendance(meeting, time_machine):
     participant = get_participant(meeting, "Hôpitaux 1")
     time_machine.move_to(meeting.starts_at - timedelta(minutes=10))
     attendance.record_arrival(participant=participant)
@@ -213,8 +227,7 @@ def test_postponing_meeting_clears_attendance(time_machine):
     assert not participant.presences.exists() and not participant.voting_codes.exists()
 
 
-def test_switch_to_remote_meeting_asks_for_answers_again():
-    meeting = assembly(per_college=1)
+def test_switch_to_remote_meeting_asks_for_answers_again(meeting):
     meeting.rule_set.remote_attendance = True
     meeting.rule_set.save()
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via=LINK)
@@ -224,8 +237,7 @@ def test_switch_to_remote_meeting_asks_for_answers_again():
     assert not meeting.participants.with_answer().exclude(answer="").exists()
 
 
-def test_only_non_respondents_are_reminded_once_a_day(secretary):
-    meeting = assembly(per_college=1)
+def test_only_non_respondents_are_reminded_once_a_day(meeting, secretary):
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via=LINK)
     assert "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)" in shown(
         secretary.get(meeting_action_url(meeting, "relancer"))
@@ -247,8 +259,7 @@ def test_paper_proxy_counts_as_answer_and_stops_reminders():
     assert convocation.send_meeting_reminders(meeting=meeting).queued_count == 2
 
 
-def test_expected_deputy_is_also_notified():
-    meeting = assembly(per_college=1)
+def test_expected_deputy_is_also_notified(meeting):
     participant = get_participant(meeting, "Hôpitaux 1")
     deputy = create_deputy(participant.organisation)
     answers.record_answer(participant=participant, kind="deputy", deputy=deputy, via=LINK)
@@ -263,8 +274,8 @@ def test_expected_deputy_is_also_notified():
     ]
 
 
-def test_guest_who_is_also_a_member_is_convened_once():
-    meeting = assembly(per_college=1, convened=False)
+def test_guest_who_is_also_a_member_is_convened_once(draft_meeting):
+    meeting = draft_meeting
     person = Representative.objects.get(organisation__display_name="Hôpitaux 1").person
     convocation.invite_guest(meeting=meeting, person=person)
     convocation.convene(meeting=meeting)
@@ -272,24 +283,23 @@ def test_guest_who_is_also_a_member_is_convened_once():
     assert get_participant(meeting, "Hôpitaux 1").has_vote
 
 
-def test_cancellation_sends_reason_to_everybody(secretary):
-    meeting = assembly(per_college=1)
+def test_cancellation_sends_reason_to_everybody(meeting, secretary):
     assert "Champ requis" in shown(secretary.post(meeting_action_url(meeting, "annuler"), {"reason": ""}))
     secretary.post(meeting_action_url(meeting, "annuler"), {"reason": "Grève des trains"})
     assert len(sent("cancelled")) == 2
     assert "Annulée : Grève des trains" in get_meeting_detail(secretary, meeting)
 
 
-def test_representative_of_two_members_is_told_of_a_cancellation_once():
-    meeting = assembly(per_college=1, convened=False)
+def test_representative_of_two_members_is_told_of_a_cancellation_once(draft_meeting):
+    meeting = draft_meeting
     Representative.objects.update(person=Representative.objects.earliest("pk").person)
     convocation.convene(meeting=meeting)
     convocation.cancel(meeting=meeting, reason="Grève des trains")
     assert (len(sent("convocation")), len(sent("cancelled"))) == (2, 1)
 
 
-def test_secretary_records_answer_given_by_phone(secretary):
-    meeting = assembly(per_college=2)
+def test_secretary_records_answer_given_by_phone(meeting_of_four, secretary):
+    meeting = meeting_of_four
     caller = get_participant(meeting, "Hôpitaux 1")
     deputy = create_deputy(caller.organisation)
     url = reverse("meeting:reponse", args=[meeting.pk, caller.pk])
@@ -310,8 +320,8 @@ def test_secretary_records_answer_given_by_phone(secretary):
     assert secretary.get(wrong_url).status_code == 404
 
 
-def test_detail_page_shows_proof_of_sending_and_flags_uncertain_delivery(staff_client):
-    meeting = assembly(per_college=2)
+def test_detail_page_shows_proof_of_sending_and_flags_uncertain_delivery(meeting_of_four, staff_client):
+    meeting = meeting_of_four
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="absent", via=LINK)
     other = assembly(colleges=("Experts",), per_college=1, title="Autre séance")
     doubtful = get_meeting_messages(meeting).get(address="libéraux-1@membres.invalid")
@@ -345,8 +355,8 @@ def test_deputy_receives_convocation_when_there_is_no_holder():
     assert reload_meeting(meeting).state == "convened"
 
 
-def test_meeting_is_not_ready_without_resolution_text_or_candidate(secretary):
-    meeting = assembly(per_college=1, convened=False)
+def test_meeting_is_not_ready_without_resolution_text_or_candidate(draft_meeting, secretary):
+    meeting = draft_meeting
     meeting.items.exclude(kind="patients").delete()
     statutes = agendas.add_item(meeting=meeting, title="Article 16", kind="decision")
     election = agendas.add_item(meeting=meeting, title="Conseil", kind="election")

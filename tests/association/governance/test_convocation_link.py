@@ -43,12 +43,13 @@ from tests.cms.backoffice.forms import shown
 from tests.cms.documents.reading import read
 from tests.images import png
 from tests.public_site import make_site
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def meeting(db):
+@shared_fixture
+def meeting():
     make_site()
     return assembly()
 

@@ -20,6 +20,7 @@ from tests.association.governance.sitting import HTMX, console_url, read, submit
 from tests.association.governance.voting import by_hand, hands, resolution, sitting, votes
 from tests.cms.documents.reading import read as read_pdf
 from tests.factories import UserFactory
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -32,8 +33,12 @@ def state_of_the_text():
     return Resolution.objects.get().state
 
 
-def test_mistyped_count_can_be_corrected_until_minutes_are_approved(secretary):
-    meeting = sitting()
+@shared_fixture
+def meeting():
+    return sitting()
+
+
+def test_mistyped_count_can_be_corrected_until_minutes_are_approved(meeting, secretary):
     ballot = by_hand(meeting, hands(3, 5))
     correct_url = f"{console_url(meeting, 'correct')}?scrutin={ballot.pk}"
     assert "Corriger les résultats" in read(secretary.get(console_url(meeting)))
@@ -63,8 +68,7 @@ def test_mistyped_count_can_be_corrected_until_minutes_are_approved(secretary):
     assert "Corriger les résultats" not in read(secretary.get(ballot.resolution.get_backoffice_url()))
 
 
-def test_secret_paper_ballot_can_be_recounted_but_not_secret_phone_votes():
-    meeting = sitting()
+def test_secret_paper_ballot_can_be_recounted_but_not_secret_phone_votes(meeting):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
     first_teller, second_teller = UserFactory(), UserFactory()
     for user in (first_teller, second_teller):
@@ -86,8 +90,7 @@ def test_secret_paper_ballot_can_be_recounted_but_not_secret_phone_votes():
         corrections.reopen_count(ballot=by_phone, because="Un doute")
 
 
-def test_contested_vote_is_held_again_and_last_result_applies(secretary):
-    meeting = sitting()
+def test_contested_vote_is_held_again_and_last_result_applies(meeting, secretary):
     first = by_hand(meeting, hands(5, 3))
     repeat_url = f"{console_url(meeting, 'open_vote')}?refaire={first.pk}"
     assert "Ce résultat reste au procès-verbal" in read(secretary.get(repeat_url))

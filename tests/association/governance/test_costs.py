@@ -21,13 +21,14 @@ from tests.association.governance.screens import meeting_action_url
 from tests.association.governance.sitting import console_url
 from tests.public_site import make_site
 from tests.queries import count_page_queries
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 MEMBERS = 16
 ELECTED = date(2024, 4, 1)
 
 
-@pytest.fixture
+@shared_fixture
 def meeting():
     """An assembly about to begin. Half the members are present, each with a proxy and a board seat."""
     make_site()

@@ -33,11 +33,12 @@ from tests.association.governance.sitting import console_url, read
 from tests.association.governance.voting import sitting, votes
 from tests.cms.backoffice.forms import shown
 from tests.cms.mail.reading import mailed
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def meeting():
     """An assembly about to elect the seats of a college."""
     return sitting(per_college=5, kind=ItemKind.DECISION)
@@ -107,8 +108,12 @@ def test_college_election_gives_mandates_to_winners(meeting):
     assert "Assemblée générale" in mandates[0].decision
 
 
-def test_winner_replaces_a_holder_appointed_on_the_day_of_the_election(meeting):
-    resolution = election(meeting)
+@shared_fixture
+def resolution(meeting):
+    return election(meeting)
+
+
+def test_winner_replaces_a_holder_appointed_on_the_day_of_the_election(resolution, meeting):
     holder = get_participant(meeting, "Hôpitaux 1")
     mandate(resolution.seats.get(), holder.person, organisation=holder.organisation, start_on=today())
     winner = add_candidate(resolution, "Hôpitaux 2")
@@ -117,8 +122,7 @@ def test_winner_replaces_a_holder_appointed_on_the_day_of_the_election(meeting):
     assert resolution.seats.get().mandates.get().person == winner.person
 
 
-def test_candidate_of_another_college_or_duplicate_is_refused(meeting):
-    resolution = election(meeting)
+def test_candidate_of_another_college_or_duplicate_is_refused(resolution):
     with pytest.raises(BusinessRuleError, match="collège « Hôpitaux »"):
         add_candidate(resolution, "Libéraux 1")
     add_candidate(resolution, "Hôpitaux 1")
@@ -126,15 +130,13 @@ def test_candidate_of_another_college_or_duplicate_is_refused(meeting):
         add_candidate(resolution, "Hôpitaux 1")
 
 
-def test_election_requires_secret_ballot(meeting):
-    resolution = election(meeting)
+def test_election_requires_secret_ballot(resolution):
     add_candidate(resolution, "Hôpitaux 1")
     with pytest.raises(BusinessRuleError, match="scrutin secret"):
         ballots.open_ballot(resolution=resolution)
 
 
-def test_first_round_needs_absolute_majority_and_second_a_plurality(meeting):
-    resolution = election(meeting)
+def test_first_round_needs_absolute_majority_and_second_a_plurality(resolution):
     leader, runner_up, third_candidate = (
         add_candidate(resolution, f"Hôpitaux {number}") for number in (1, 2, 3)
     )
@@ -161,8 +163,7 @@ def test_first_round_needs_absolute_majority_and_second_a_plurality(meeting):
     assert recount(second_round.result_sheet)[1] == []
 
 
-def test_settling_tie_for_last_seat_requires_a_reason(meeting):
-    resolution = election(meeting)
+def test_settling_tie_for_last_seat_requires_a_reason(resolution, meeting):
     winner, loser = (add_candidate(resolution, f"Hôpitaux {number}") for number in (1, 2))
     type(meeting.rule_set).objects.update(first_round_absolute=False)
     ballot = hold_round(resolution, Hôpitaux_1=[winner], Hôpitaux_2=[loser])
@@ -178,8 +179,7 @@ def test_settling_tie_for_last_seat_requires_a_reason(meeting):
     assert len(elections.proclaim(resolution=resolution)) == 1
 
 
-def test_a_contested_round_is_held_again_and_elects_somebody_else(meeting):
-    resolution = election(meeting)
+def test_a_contested_round_is_held_again_and_elects_somebody_else(resolution, meeting):
     first_winner, second_winner = (add_candidate(resolution, f"Hôpitaux {number}") for number in (1, 2))
     first_ballot = hold_round(resolution, Hôpitaux_1=[first_winner], Hôpitaux_2=[first_winner])
     repeat_options = {"because": "Un bulletin de trop", "secret": True, "by_phone": True}
@@ -199,8 +199,7 @@ def test_a_contested_round_is_held_again_and_elects_somebody_else(meeting):
         corrections.repeat_vote(ballot=second_ballot, **repeat_options)
 
 
-def test_meeting_cannot_close_before_winners_are_declared(secretary, meeting):
-    resolution = election(meeting)
+def test_meeting_cannot_close_before_winners_are_declared(resolution, secretary, meeting):
     candidate = add_candidate(resolution, "Hôpitaux 1", deputy=factories.person())
     hold_round(resolution, Hôpitaux_1=[candidate], Hôpitaux_2=[candidate], Hôpitaux_3=[candidate])
     for close in (closed, lambda meeting: opening_and_closing.close_without_quorum(meeting=meeting)):
@@ -215,8 +214,7 @@ def test_meeting_cannot_close_before_winners_are_declared(secretary, meeting):
     assert closed(reload_meeting(meeting)).state == "closed"
 
 
-def test_elected_candidate_may_decline(meeting):
-    resolution = election(meeting)
+def test_elected_candidate_may_decline(resolution, meeting):
     candidate = add_candidate(resolution, "Hôpitaux 1")
     hold_round(resolution, Hôpitaux_1=[candidate], Hôpitaux_2=[candidate], Hôpitaux_3=[candidate])
     resolutions.withdraw_candidate(candidate=candidate)
@@ -224,8 +222,7 @@ def test_elected_candidate_may_decline(meeting):
     assert closed(reload_meeting(meeting)).closed_at
 
 
-def test_candidate_who_declined_is_not_reelected_by_recount_or_cancellation(meeting):
-    resolution = election(meeting)
+def test_candidate_who_declined_is_not_reelected_by_recount_or_cancellation(resolution):
     winner, _ = add_candidate(resolution, "Hôpitaux 1"), add_candidate(resolution, "Hôpitaux 2")
     first_ballot = hold_round(resolution, Hôpitaux_1=[winner], Hôpitaux_2=[winner], Hôpitaux_3=[winner])
     resolution.ballots.update(by_phone=False)
@@ -238,8 +235,7 @@ def test_candidate_who_declined_is_not_reelected_by_recount_or_cancellation(meet
     assert not resolution.candidates.filter(elected=True).exists()
 
 
-def test_meeting_cannot_close_while_candidates_are_tied(meeting):
-    resolution = election(meeting)
+def test_meeting_cannot_close_while_candidates_are_tied(resolution, meeting):
     first, second = add_candidate(resolution, "Hôpitaux 1"), add_candidate(resolution, "Hôpitaux 2")
     type(meeting.rule_set).objects.update(first_round_absolute=False)
     hold_round(resolution, Hôpitaux_1=[first], Hôpitaux_2=[second])
@@ -247,8 +243,7 @@ def test_meeting_cannot_close_while_candidates_are_tied(meeting):
         closed(reload_meeting(meeting))
 
 
-def test_seats_of_withdrawn_election_are_offered_again(meeting):
-    resolution = election(meeting)
+def test_seats_of_withdrawn_election_are_offered_again(resolution, meeting):
     [election_seat] = resolution.seats.all()
     assert not get_seats_to_elect(meeting)
     resolutions.withdraw(resolution=resolution)
@@ -392,8 +387,7 @@ def test_election_form_lists_vacant_seats_first_and_hides_unelected_seats(secret
     assert item.resolutions.get().seats.get() == vacant
 
 
-def test_candidate_cannot_change_deputy_after_a_vote(meeting):
-    resolution = election(meeting)
+def test_candidate_cannot_change_deputy_after_a_vote(resolution, meeting):
     candidate = add_candidate(resolution, "Hôpitaux 1")
     hold_round(resolution, Hôpitaux_1=[candidate], Hôpitaux_2=[candidate], Hôpitaux_3=[candidate])
     resolutions.withdraw_candidate(candidate=candidate)
@@ -419,8 +413,7 @@ def test_candidate_who_left_list_cannot_rejoin_after_vote(meeting):
         add_candidate(resolution, "Hôpitaux 3", list_name="A")
 
 
-def test_two_candidates_cannot_be_sole_tellers_of_their_election(meeting):
-    resolution = election(meeting)
+def test_two_candidates_cannot_be_sole_tellers_of_their_election(resolution):
     first, second = (add_candidate(resolution, f"Hôpitaux {number}") for number in (1, 2))
     ballot = ballots.open_ballot(resolution=resolution, secret=True)
     count = partial(counting.enter_count, ballot=ballot, tallies=[Tally(5, 0, 0, {str(first.pk): 5})])

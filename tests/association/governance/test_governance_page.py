@@ -11,18 +11,19 @@ from tests import factories
 from tests.association.governance.making import bodies, college, mandate, member, seat
 from tests.public_site import add, make_site
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
+from tests.shared_fixtures import shared_fixture
 
 ELECTED = date(2024, 4, 1)
 
 
-@pytest.fixture
-def site(db):
+@shared_fixture
+def site():
     public_site = make_site()
     public_site.governance = add(public_site.home, GovernancePage(title="Instances", slug="instances"))
     return public_site
 
 
-@pytest.fixture
+@shared_fixture
 def board(site):
     body = bodies()[Body.Kind.BOARD]
     Body.objects.filter(pk=body.pk).update(mission="Il arrête les orientations du réseau.")

@@ -25,13 +25,14 @@ from tests.association.governance.making import (
 from tests.cms.backoffice.forms import shown
 from tests.cms.documents.reading import read
 from tests.public_site import make_site
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 SPACE = "/espace/instances/"
 
 
-@pytest.fixture
-def meeting(db):
+@shared_fixture
+def meeting():
     make_site()
     return assembly(colleges=("Hôpitaux",))
 

@@ -13,12 +13,13 @@ from cms.core.dated import today
 from tests import factories
 from tests.association.governance.making import bodies, mandate, seat
 from tests.cms.mail.reading import mailed
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def treasury(db):
+@shared_fixture
+def treasury():
     return seat(bodies()[Body.Kind.EXECUTIVE_BOARD], "Trésorerie", office="treasurer")
 
 

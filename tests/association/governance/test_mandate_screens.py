@@ -14,14 +14,15 @@ from tests import factories
 from tests.association.governance.making import bodies, college, create_deputy, mandate, member, seat
 from tests.cms.backoffice.forms import edit_data, get_actions, shown
 from tests.cms.mail.reading import mailed
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 ELECTED = date(2024, 4, 1)
 
 
-@pytest.fixture
-def board(db):
+@shared_fixture
+def board():
     return bodies()[Body.Kind.BOARD]
 
 

@@ -46,6 +46,7 @@ from tests.cms.backoffice.forms import shown
 from tests.cms.documents.reading import read
 from tests.cms.forms.pages import answer_conflicts, read_form
 from tests.images import png
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -84,8 +85,12 @@ def read_minutes(client, meeting):
     return read(response.getvalue()).words
 
 
-def test_minutes_list_attendees_discussion_and_signatories(secretary):
-    meeting = held()
+@shared_fixture
+def meeting():
+    return held()
+
+
+def test_minutes_list_attendees_discussion_and_signatories(meeting, secretary):
     item = meeting.items.get(title="Rapport moral")
     data = notes(secretary, meeting, **{"Rapport moral": "Quarante-deux réunions en un an."})
     assert data["chair"] == "Alix de Hôpitaux 1"
@@ -164,8 +169,7 @@ def test_console_autosaves_notes(secretary):
     assert item.notes == "Autre texte.\nDébat."
 
 
-def test_minutes_omit_confidential_content(secretary):
-    meeting = held()
+def test_minutes_omit_confidential_content(meeting, secretary):
     item = meeting.items.get(title="Rapport moral")
     AgendaItem.objects.filter(pk=item.pk).update(audience="confidential", notes="Un litige en cours.")
     secretary.post(meeting_action_url(meeting, "proces-verbal"))
@@ -173,8 +177,7 @@ def test_minutes_omit_confidential_content(secretary):
     assert "Point confidentiel" in text and "litige" not in text
 
 
-def test_patient_associations_notes_cannot_be_emptied(secretary):
-    meeting = held()
+def test_patient_associations_notes_cannot_be_emptied(meeting, secretary):
     item = meeting.items.get(kind="patients")
     emptied = notes(secretary, meeting) | {f"said_{item.pk}": ""}
     assert "indiquez qui a pris la parole" in shown(
@@ -205,8 +208,7 @@ def test_proxy_excluded_from_quorum_is_not_counted_in_minutes(secretary):
     assert "non compté : le mandataire n’a pas le droit de vote" in text and "Ensemble 3 0 0" in text
 
 
-def test_secretary_previews_minutes_as_draft_until_they_are_issued(secretary):
-    meeting = held()
+def test_secretary_previews_minutes_as_draft_until_they_are_issued(meeting, secretary):
     assert "Projet de procès-verbal" in read_minutes(secretary, meeting)
     assert "Il est aussitôt visible par les membres" in shown(
         secretary.get(meeting_action_url(meeting, "proces-verbal"))
@@ -215,8 +217,7 @@ def test_secretary_previews_minutes_as_draft_until_they_are_issued(secretary):
     assert "Projet" not in read_minutes(secretary, meeting), "it is signed so"
 
 
-def test_concurrent_edits_do_not_silently_overwrite_each_other(secretary):
-    meeting = held()
+def test_concurrent_edits_do_not_silently_overwrite_each_other(meeting, secretary):
     item = meeting.items.get(title="Rapport moral")
     data = read_form(secretary.get(meeting_action_url(meeting, "notes"))) | {f"said_{item.pk}": "Mon texte"}
     opening_and_closing.save_item_notes(
@@ -232,8 +233,7 @@ def test_concurrent_edits_do_not_silently_overwrite_each_other(secretary):
     assert item.notes == "Mon texte"
 
 
-def test_correcting_notes_regenerates_minutes_until_approval(secretary):
-    meeting = held()
+def test_correcting_notes_regenerates_minutes_until_approval(meeting, secretary):
     secretary.post(meeting_action_url(meeting, "proces-verbal"))
     assert "Adopté." not in read_minutes(secretary, meeting)
     secretary.post(
@@ -251,8 +251,7 @@ def test_correcting_notes_regenerates_minutes_until_approval(secretary):
     assert secretary.get(meeting_action_url(meeting, "minutes_in_word")).status_code == 404
 
 
-def test_minutes_changed_during_approval_must_be_reviewed_again(secretary):
-    meeting = held()
+def test_minutes_changed_during_approval_must_be_reviewed_again(meeting, secretary):
     secretary.post(meeting_action_url(meeting, "proces-verbal"))
     version_read = (
         secretary.get(meeting_action_url(meeting, "approuver")).context["form"]["content_hash"].value()
@@ -269,8 +268,7 @@ def test_minutes_changed_during_approval_must_be_reviewed_again(secretary):
     assert "Procès-verbal approuvé le" in read_minutes(secretary, meeting)
 
 
-def test_signed_copy_replaces_generated_minutes(secretary):
-    meeting = held()
+def test_signed_copy_replaces_generated_minutes(meeting, secretary):
     secretary.post(meeting_action_url(meeting, "proces-verbal"))
     day = f"{timezone.localdate():%d/%m/%Y}"
     picture = SimpleUploadedFile("pv.png", png())

@@ -50,6 +50,7 @@ from tests.association.governance.voting import hands
 from tests.clock import advance_clock
 from tests.cms.backoffice.forms import shown
 from tests.cms.documents.reading import read
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -83,7 +84,7 @@ def get_bytes(file):
         return opened.read()
 
 
-@pytest.fixture
+@shared_fixture
 def meeting():
     """A meeting whose chair and secretary have been asked to sign its minutes."""
     return approvals.request_signatures(meeting=hold(create_board_meeting()))

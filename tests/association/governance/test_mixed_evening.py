@@ -28,6 +28,7 @@ from tests.association.governance.minutes_lines import assert_pdf_lines, get_doc
 from tests.association.governance.screens import meeting_action_url
 from tests.association.governance.sitting import HTMX, console_url, read, submit_show_of_hands
 from tests.association.governance.voting import votes
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 BUDGET, ELECTION, STATUTES = "Budget et cotisations", "Renouvellement du conseil", "Modification des statuts"
@@ -38,7 +39,7 @@ ROOM = ["Hôpitaux 2", "Hôpitaux 3", "Hôpitaux 4", "Libéraux 1", "Libéraux 2
 MINUTES = Path(__file__).with_name("mixed_evening_minutes.txt")
 
 
-@pytest.fixture
+@shared_fixture
 def meeting():
     """An assembly of ten members about to begin. The president (Hôpitaux 1) is absent and gave a proxy."""
     new_meeting = assembly(per_college=5, convened=False, title="Assemblée d’automne")

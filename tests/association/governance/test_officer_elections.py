@@ -34,12 +34,13 @@ from tests.association.governance.screens import meeting_action_url
 from tests.association.governance.sitting import console_url, read
 from tests.cms.backoffice.forms import shown
 from tests.cms.documents.reading import read as read_pdf
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 COLLEGES = {"Hôpitaux": ("Adam", "Blanc", "Castan"), "Libéraux": ("Dumas", "Even")}
 
 
-@pytest.fixture
+@shared_fixture
 def meeting():
     """An executive board of five, all present, whose secretary and treasurer come from two colleges."""
     body = bodies()[Body.Kind.EXECUTIVE_BOARD]

@@ -25,12 +25,13 @@ from tests.association.governance.screens import meeting_action_url
 from tests.association.governance.sitting import HTMX, console_url, post_check_in, read
 from tests.association.governance.voting import by_hand, hands
 from tests.cms.documents.reading import read as read_pdf
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 ELECTED = date(2024, 4, 1)
 
 
-@pytest.fixture
+@shared_fixture
 def meeting():
     """A board meeting of four, about to begin. Anne Martin is president and Paul Petit vice-president."""
     board = bodies()[Body.Kind.BOARD]

@@ -43,12 +43,13 @@ from tests.association.governance.making import (
 from tests.association.governance.sitting import console_url, read
 from tests.cms.backoffice.forms import shown
 from tests.cms.mail.reading import mailed
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 OFFICES = {"Martin": "president", "Roux": "vice_president", "Petit": "vice_president", "Adam": "secretary"}
 
 
-@pytest.fixture
+@shared_fixture
 def board():
     """A board of four directors, who each have an office on the executive board."""
     by_kind = bodies()
@@ -103,8 +104,12 @@ def test_officers_of_the_network_are_the_same_in_its_three_bodies_but_not_in_a_c
     assert get_names(get_offices()) == OFFICES
 
 
-def test_everything_follows_a_vice_president_elected_president(board):
-    meeting = sit(board)
+@shared_fixture
+def meeting(board):
+    return sit(board)
+
+
+def test_everything_follows_a_vice_president_elected_president(meeting, board):
     election = prepare_election(meeting, "Petit", "Bureau 0")
     ballot = elect(election)
     petit = Person.objects.get(last_name="Petit")
@@ -130,16 +135,14 @@ def test_later_election_of_the_same_day_leaves_earlier_minutes_alone(board):
     assert minutes.get_minutes_hash(reload_meeting(held)) == before
 
 
-def test_person_elected_to_two_offices_in_one_meeting_keeps_the_last(board):
-    meeting = sit(board)
+def test_person_elected_to_two_offices_in_one_meeting_keeps_the_last(meeting):
     for label in ("Bureau 1", "Bureau 0"):
         elect(prepare_election(meeting, "Adam", label))
     assert get_names(get_offices()) == {"Adam": "president", "Petit": "vice_president"}
     assert Mandate.objects.active().filter(person__last_name="Adam").count() == 2
 
 
-def test_chair_who_stands_is_asked_to_hand_over_and_the_minutes_name_the_replacement(secretary, board):
-    meeting = sit(board)
+def test_chair_who_stands_is_asked_to_hand_over_and_the_minutes_name_the_replacement(meeting, secretary):
     election = prepare_election(meeting, "Martin", "Bureau 0")
     url = f"{console_url(meeting, 'open_vote')}?texte={election.pk}"
     assert "Alix Martin préside la séance et se présente" in read(secretary.get(url))

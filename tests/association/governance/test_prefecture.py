@@ -28,6 +28,7 @@ from tests.association.governance.making import (
     seat,
 )
 from tests.cms.backoffice.forms import edit_data, shown
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -40,8 +41,8 @@ def get_descriptions():
     return [change.description for change in get_pending_changes()]
 
 
-@pytest.fixture
-def treasurer(db):
+@shared_fixture
+def treasurer():
     treasury = seat(bodies()[Body.Kind.EXECUTIVE_BOARD], "Trésorerie", office="treasurer")
     return mandate(treasury, factories.person(first_name="Noé", last_name="Castan"), start_on=days_ago(10))
 

@@ -41,6 +41,7 @@ from tests.association.governance.making import (
 from tests.association.governance.screens import get_meeting_detail, meeting_action_url
 from tests.cms.backoffice.forms import shown
 from tests.cms.documents.reading import read
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 PRESIDENT, MEMBER = "petit@exemple.invalid", "roux@exemple.invalid"
@@ -111,8 +112,12 @@ def test_former_president_cannot_approve():
         )
 
 
-def test_agenda_link_opens_no_minutes_and_ends_when_president_leaves(client):
-    meeting = create_board_meeting()
+@shared_fixture
+def meeting():
+    return create_board_meeting()
+
+
+def test_agenda_link_opens_no_minutes_and_ends_when_president_leaves(meeting, client):
     approval = approvals.request_approval(meeting=meeting, subject="agenda")
     token = approvals.ApprovalLink(approval).token
     hold(meeting)
@@ -150,8 +155,13 @@ def test_chair_reads_minutes_on_page_and_as_pdf(client):
     assert "Aucune remarque." in read(client.get(page.context["minutes_url"]).getvalue()).words
 
 
-def test_signature_does_not_cover_changed_minutes():
-    meeting = sign(hold(create_board_meeting()))
+@shared_fixture
+def signed_meeting():
+    return sign(hold(create_board_meeting()))
+
+
+def test_signature_does_not_cover_changed_minutes(signed_meeting):
+    meeting = signed_meeting
     assert minutes.draft_minutes(meeting=meeting).minutes == meeting.minutes
     item = meeting.items.first()
     with pytest.raises(BusinessRuleError, match="est signé"):
@@ -162,8 +172,8 @@ def test_signature_does_not_cover_changed_minutes():
     assert sign(meeting).signed_hash and get_emails("minutes").count() == 4, "each member, once a version"
 
 
-def test_signed_file_enters_register_although_member_was_renamed():
-    meeting = sign(hold(create_board_meeting()))
+def test_signed_file_enters_register_although_member_was_renamed(signed_meeting):
+    meeting = signed_meeting
     with meeting.minutes.open("rb") as file:
         signed_hash = file_hash(file.read())
     Person.objects.filter(last_name="Roux").update(last_name="Vidal")
@@ -171,16 +181,15 @@ def test_signed_file_enters_register_although_member_was_renamed():
     assert (record["minutes"], record["signatures"][0]["name"]) == (signed_hash, "Anne Petit")
 
 
-def test_signature_does_not_cover_uploaded_minutes():
-    meeting = sign(hold(create_board_meeting()))
+def test_signature_does_not_cover_uploaded_minutes(signed_meeting):
+    meeting = signed_meeting
     minutes.attach_signed_minutes(meeting=meeting, signed=ContentFile(b"%PDF-1.7"))
     meeting = minutes.approve_minutes(meeting=meeting, on=today())
     assert "signatures" not in meeting.register_entry.record
     assert "Signé électroniquement" in read_pdf(meeting.replaced_minutes.get().file)
 
 
-def test_members_but_not_guests_get_minutes_once_by_link(client, monkeypatch):
-    meeting = create_board_meeting()
+def test_members_but_not_guests_get_minutes_once_by_link(meeting, client, monkeypatch):
     convocation.invite_guest(meeting=meeting, person=factories.person(email="invite@exemple.invalid"))
     meeting = hold(meeting)
     monkeypatch.setattr(email_batches, "MAX_INLINE_EMAILS", 0)
@@ -192,8 +201,8 @@ def test_members_but_not_guests_get_minutes_once_by_link(client, monkeypatch):
             minutes_distribution.send_minutes(meeting=meeting)
 
 
-def test_staff_replace_forwarded_link_to_minutes(client, secretary):
-    meeting = sign(hold(create_board_meeting()))
+def test_staff_replace_forwarded_link_to_minutes(signed_meeting, client, secretary):
+    meeting = signed_meeting
     forwarded, member = link(MEMBER), meeting.participants.get(person__last_name="Roux")
     secretary.post(meeting_action_url(meeting, "remplacer-un-lien"), {"participant": member.pk})
     assert client.get(forwarded).status_code == 404
@@ -201,8 +210,7 @@ def test_staff_replace_forwarded_link_to_minutes(client, secretary):
 
 
 @pytest.mark.parametrize("is_planned_first", [True, False])
-def test_latest_minutes_are_attached_to_next_meeting_only(is_planned_first):
-    meeting = create_board_meeting()
+def test_latest_minutes_are_attached_to_next_meeting_only(meeting, is_planned_first):
     if not is_planned_first:
         hold(meeting)
     following, _ = (create_draft_meeting(meeting.body, in_days=days) for days in (60, 90))
@@ -230,8 +238,7 @@ def test_minutes_are_never_attached_to_public_item():
     assert not item.documents.exists()
 
 
-def test_president_finds_requests_and_pending_decisions_in_personal_area(client):
-    meeting = create_board_meeting()
+def test_president_finds_requests_and_pending_decisions_in_personal_area(meeting, client):
     approval = approvals.request_approval(meeting=meeting, subject="agenda")
     for text, audience, done_on in (
         ("Signer le bail.", "body", None),

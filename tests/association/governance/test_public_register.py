@@ -13,12 +13,13 @@ from tests.association.governance.test_register import approved
 from tests.association.governance.voting import by_hand, hands, sitting
 from tests.cms.documents.reading import read as read_pdf
 from tests.public_site import add, make_site
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 PAGE = "/instances/assemblee-generale/"
 
 
-@pytest.fixture
+@shared_fixture
 def decided():
     """An assembly that adopted a budget under a public item. Its minutes are not approved yet."""
     add(make_site().home, GovernancePage(title="Instances", slug="instances"))

@@ -24,6 +24,7 @@ from tests.association.governance.screens import meeting_action_url
 from tests.association.governance.sealing import run_verify_register, tampered
 from tests.association.governance.voting import by_hand, hands, sitting
 from tests.cms.backoffice.forms import shown
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -44,7 +45,7 @@ def open_next_meeting(meeting):
     return opened(other)
 
 
-@pytest.fixture
+@shared_fixture
 def entries():
     first = sitting()
     by_hand(first, hands(8))

@@ -19,6 +19,7 @@ from tests.association.governance.sitting import HTMX, console_url, read
 from tests.association.governance.voting import hands, resolution, sitting, votes
 from tests.cms.documents.reading import read as read_pdf
 from tests.cms.mail.reading import mailed
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -68,8 +69,12 @@ def test_roll_call_combines_with_phone_votes_and_is_listed_in_minutes(secretary)
         assert expected in text, expected
 
 
-def test_member_who_left_is_excluded_when_remaining_members_vote_for(secretary):
-    meeting = sitting(colleges=["Hôpitaux"])
+@shared_fixture
+def meeting():
+    return sitting(colleges=["Hôpitaux"])
+
+
+def test_member_who_left_is_excluded_when_remaining_members_vote_for(meeting, secretary):
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 4"))
     roll_call_url = f"{console_url(meeting, 'roll_call')}?scrutin={ballot.pk}"
@@ -85,8 +90,7 @@ def test_member_who_left_is_excluded_when_remaining_members_vote_for(secretary):
     )
 
 
-def test_phone_vote_overrides_vote_entered_at_console(secretary):
-    meeting = sitting(colleges=["Hôpitaux"])
+def test_phone_vote_overrides_vote_entered_at_console(meeting, secretary):
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     roll_call_url = f"{console_url(meeting, 'roll_call')}?scrutin={ballot.pk}"
     electors = ballot.electors.filter(participant=get_participant(meeting, "Hôpitaux 1"))
@@ -121,8 +125,7 @@ def test_roll_call_has_no_show_of_hands_and_secret_ballot_has_no_roll_call(secre
 
 
 @pytest.mark.parametrize("how", ["before her", "after she left", "after the result"])
-def test_voter_is_emailed_when_vote_is_changed_without_their_knowledge(site, how):
-    meeting = sitting(colleges=["Hôpitaux"])
+def test_voter_is_emailed_when_vote_is_changed_without_their_knowledge(meeting, site, how):
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     participant = get_participant(meeting, "Hôpitaux 4")
     roll_call.record_roll_call_answer(ballot=ballot, answer="contre")
@@ -154,7 +157,7 @@ def get_vote_notifications(participant, ballot):
     ]
 
 
-@pytest.fixture
+@shared_fixture
 def giver(site):
     """A member who has left the meeting and given a proxy to « Hôpitaux 2 »."""
     meeting = sitting(colleges=["Hôpitaux"])

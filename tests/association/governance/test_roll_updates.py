@@ -40,6 +40,7 @@ from tests.association.governance.screens import get_meeting_detail, meeting_act
 from tests.association.governance.sitting import read
 from tests.association.governance.test_written_votes import consult, create_bureau, vote
 from tests.cms.backoffice.forms import shown
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -63,8 +64,12 @@ def read_minutes(meeting):
     return " ".join(" ".join(block.text for block in build_minutes(reload_meeting(meeting)).blocks).split())
 
 
-def test_applied_suspension_notifies_member_and_its_proxy_givers(db):
-    meeting = assembly(per_college=2)
+@shared_fixture
+def meeting():
+    return assembly(per_college=2)
+
+
+def test_applied_suspension_notifies_member_and_its_proxy_givers(meeting, db):
     holder, giver = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
     answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
     memberships.suspend(membership=holder.organisation.memberships.get(), on=timezone.localdate(), reason="?")
@@ -76,8 +81,7 @@ def test_applied_suspension_notifies_member_and_its_proxy_givers(db):
     assert "ne compte donc pas" in texts[giver.person_id]
 
 
-def test_giver_is_notified_when_proxy_holder_changes_college(db):
-    meeting = assembly(per_college=2)
+def test_giver_is_notified_when_proxy_holder_changes_college(meeting, db):
     holder, giver = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
     answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
     meeting.participants.filter(pk=holder.pk).update(college=get_participant(meeting, "Libéraux 1").college)
@@ -116,8 +120,12 @@ def test_consultation_is_counted_as_its_page_announced(is_applied, voters, membe
     assert ("sans tenir compte des changements suivants" in minutes) is not is_applied
 
 
-def test_successor_acts_only_after_the_update_and_in_their_own_name():
-    consultation = consult(create_bureau())
+@shared_fixture
+def consultation():
+    return consult(create_bureau())
+
+
+def test_successor_acts_only_after_the_update_and_in_their_own_name(consultation):
     former = consultation.participants.last()
     vote(former, FOR)
     successor = replace_holder(former)
@@ -137,8 +145,7 @@ def test_successor_acts_only_after_the_update_and_in_their_own_name():
         update_roll(meeting=consultation)
 
 
-def test_vote_set_aside_counts_again_when_the_replacement_is_undone():
-    consultation = consult(create_bureau())
+def test_vote_set_aside_counts_again_when_the_replacement_is_undone(consultation):
     former = consultation.participants.last()
     vote(former, FOR)
     successor = replace_holder(former)
@@ -150,8 +157,7 @@ def test_vote_set_aside_counts_again_when_the_replacement_is_undone():
     assert consultation.participants.voting().count() == 4
 
 
-def test_secretary_sees_the_change_and_the_vote_it_sets_aside(secretary):
-    consultation = consult(create_bureau())
+def test_secretary_sees_the_change_and_the_vote_it_sets_aside(consultation, secretary):
     former, url = consultation.participants.last(), meeting_action_url(consultation, "nouveaux")
     vote(former, FOR)
     replace_holder(former)
@@ -167,8 +173,7 @@ def suspend(participant):
     memberships.suspend(membership=membership, on=timezone.localdate(), reason="Ne répond plus")
 
 
-def test_moving_opening_and_calling_again_keep_the_roll_and_the_rules():
-    meeting = assembly(per_college=2)
+def test_moving_opening_and_calling_again_keep_the_roll_and_the_rules(meeting):
     suspend(get_participant(meeting, "Hôpitaux 1"))
     adopt_rules(meeting.body)
     day = timedelta(days=1)
@@ -268,8 +273,7 @@ def test_begun_meeting_leads_from_its_main_button_to_the_attendance(secretary):
     assert secretary.post(url, {"sent_on": sent_on, "means": "par e-mail"}).url == meeting.get_run_url()
 
 
-def test_extension_skips_a_departed_member_and_is_not_a_reminder(secretary):
-    consultation = consult(create_bureau())
+def test_extension_skips_a_departed_member_and_is_not_a_reminder(consultation, secretary):
     replace_holder(consultation.participants.last())
     page = shown(secretary.get(reverse("meeting:prolonger", args=[consultation.pk])))
     assert "3 e-mails" in page and "Mettre la liste à jour" in page
@@ -279,8 +283,7 @@ def test_extension_skips_a_departed_member_and_is_not_a_reminder(secretary):
     assert making.reload_meeting(consultation).reminded_on is None
 
 
-def test_early_closing_and_votes_entered_by_staff_are_recorded():
-    consultation = consult(create_bureau())
+def test_early_closing_and_votes_entered_by_staff_are_recorded(consultation):
     *others, last = consultation.participants.all()
     for participant in others:
         vote(participant, FOR)

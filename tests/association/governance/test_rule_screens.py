@@ -9,11 +9,12 @@ from tests.association.governance.making import bodies, college
 from tests.association.governance.screens import build_post_data
 from tests.cms.backoffice.forms import shown
 from tests.cms.forms.pages import answer_conflicts, read_form
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def assembly():
     college("Hôpitaux")
     college("Amis du réseau", voting_right="advisory")

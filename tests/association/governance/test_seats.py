@@ -28,6 +28,7 @@ from tests.association.governance.making import (
     member,
     seat,
 )
+from tests.shared_fixtures import shared_fixture
 
 DAY = date(2026, 5, 4)
 #: A date after the admission of the members created by tests/factories.py.
@@ -36,8 +37,8 @@ FIRST = date(2026, 1, 1)
 DAYS = [FIRST + timedelta(days=rank) for rank in range(16)]
 
 
-@pytest.fixture
-def board(db):
+@shared_fixture
+def board():
     return bodies()[Body.Kind.BOARD]
 
 

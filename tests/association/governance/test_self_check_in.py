@@ -23,12 +23,13 @@ from tests.association.governance.voting import by_hand, hands
 from tests.cms.backoffice.forms import shown
 from tests.cms.mail.reading import mailed
 from tests.public_site import make_site
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def meeting(db):
+@shared_fixture
+def meeting():
     cache.clear()
     make_site()
     return assembly(colleges=("Hôpitaux",))

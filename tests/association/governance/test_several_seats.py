@@ -25,11 +25,12 @@ from tests.association.governance.making import (
     seat,
 )
 from tests.cms.mail.reading import mailed
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def body():
     """An executive board on which Castan, Dumas and Even each hold the seat that bears their name."""
     board = bodies()[Body.Kind.EXECUTIVE_BOARD]
@@ -38,7 +39,7 @@ def body():
     return board
 
 
-@pytest.fixture
+@shared_fixture
 def castan(body):
     return Person.objects.get(last_name="Castan")
 
@@ -70,8 +71,12 @@ def test_person_with_an_advisory_office_and_a_voting_seat_keeps_the_vote(body, c
     assert [participant.vote_weight for participant in participants if participant.person == castan] == [1]
 
 
-def test_second_seat_after_convocation_keeps_first_roll_entry_and_its_proxy(body, castan):
-    meeting = convene(body)
+@shared_fixture
+def meeting(body):
+    return convene(body)
+
+
+def test_second_seat_after_convocation_keeps_first_roll_entry_and_its_proxy(meeting, body, castan):
     holder, giver = (meeting.participants.get(seat__label=name) for name in ("Castan", "Dumas"))
     proxies.give_proxy(giver=giver, holder=holder, via="staff")
     mandate(seat(body, "Trésorerie", office="treasurer"), castan, start_on=today())
@@ -79,8 +84,7 @@ def test_second_seat_after_convocation_keeps_first_roll_entry_and_its_proxy(body
     assert count(opened(meeting)) == (1, 1, 3)
 
 
-def test_duplicate_roll_entry_loses_its_vote_and_is_not_listed_as_excused(body, castan):
-    meeting = convene(body)
+def test_duplicate_roll_entry_loses_its_vote_and_is_not_listed_as_excused(meeting, body, castan):
     office = mandate(seat(body, "Trésorerie", office="treasurer"), castan).seat
     Participant.objects.create(meeting=meeting, seat=office, person=castan)
     attendance.record_arrival(participant=meeting.participants.get(seat__label="Castan"))
@@ -108,8 +112,7 @@ def test_deputy_of_two_seats_attends_for_one(body):
         attendance.record_arrival(participant=second, person=deputy)
 
 
-def test_seat_obtained_during_meeting_allows_no_second_check_in_or_proxy(body, castan):
-    meeting = convene(body)
+def test_seat_obtained_during_meeting_allows_no_second_check_in_or_proxy(meeting, castan):
     own_entry, other_entry = (meeting.participants.get(seat__label=name) for name in ("Castan", "Dumas"))
     attendance.record_arrival(participant=own_entry)
     opened(meeting)
@@ -122,8 +125,7 @@ def test_seat_obtained_during_meeting_allows_no_second_check_in_or_proxy(body, c
     assert count(meeting) == (1, 0, 2)
 
 
-def test_person_who_moved_to_another_seat_attends_for_the_new_one(body, castan):
-    meeting = convene(body)
+def test_person_who_moved_to_another_seat_attends_for_the_new_one(meeting, castan):
     Mandate.objects.filter(person=castan).update(end_on=today())
     other = meeting.participants.get(seat__label="Dumas")
     mandate(other.seat, castan, start_on=today(), replace=True)

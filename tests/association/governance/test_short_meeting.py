@@ -21,11 +21,12 @@ from tests.association.governance.making import (
 )
 from tests.association.governance.sitting import console_url, read
 from tests.cms.forms.pages import read_form
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def meeting():
     """A convened meeting of an executive board of four, whose only decision is « Budget »."""
     board = bodies()[Body.Kind.EXECUTIVE_BOARD]

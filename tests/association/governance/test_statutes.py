@@ -13,6 +13,7 @@ from association.governance.models import Body, DecisionRule, Meeting, RuleSet
 from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.models import AuditEntry
 from tests.association.governance.making import bodies, college, create_draft_meeting
+from tests.shared_fixtures import shared_fixture
 
 
 def get_rule_sentences(rules=None, decisions=None, voices=(), **about):
@@ -110,8 +111,8 @@ def test_two_versions_are_compared_rule_by_rule():
     assert compare_statutes(old, old) == []
 
 
-@pytest.fixture
-def assembly(db):
+@shared_fixture
+def assembly():
     college("Hôpitaux")
     return bodies()[Body.Kind.ASSEMBLY]
 

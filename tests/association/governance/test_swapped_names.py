@@ -20,11 +20,12 @@ from tests import factories
 from tests.association.governance.making import assembly, get_participant, opened
 from tests.association.governance.test_elections import add_candidate, election, hold_round
 from tests.association.governance.voting import sitting
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def held():
     return election(sitting(per_college=5, kind=ItemKind.DECISION))
 

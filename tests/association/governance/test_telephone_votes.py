@@ -16,6 +16,7 @@ from tests.association.governance.coming_in import create_account_for, get_convo
 from tests.association.governance.making import create_deputy, get_participant
 from tests.association.governance.sitting import console_url, read
 from tests.association.governance.voting import resolution, sitting
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 PAGE = "/espace/instances/voter/"
@@ -32,8 +33,12 @@ def vote_form_data(phone, choice, page=PAGE):
     return dict(fields) | {"choix": choice}
 
 
-def test_open_vote_is_shown_to_voter_and_editable_until_close():
-    meeting = sitting()
+@shared_fixture
+def meeting():
+    return sitting()
+
+
+def test_open_vote_is_shown_to_voter_and_editable_until_close(meeting):
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     phone = signed_in(meeting, "Hôpitaux 1")
     for choice, label in (("for", "Pour"), ("blanc", "Abstention"), ("against", "Contre")):
@@ -48,8 +53,7 @@ def test_open_vote_is_shown_to_voter_and_editable_until_close():
     }
 
 
-def test_secret_vote_has_verifiable_receipt_and_counts_once():
-    meeting = sitting()
+def test_secret_vote_has_verifiable_receipt_and_counts_once(meeting):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
     first_phone, second_phone = signed_in(meeting, "Hôpitaux 1"), signed_in(meeting, "Libéraux 1")
     form = vote_form_data(first_phone, "for")
@@ -74,8 +78,7 @@ def test_secret_vote_has_verifiable_receipt_and_counts_once():
     assert Client().get("/vote/recus/damaged/").status_code == 404
 
 
-def test_link_votes_only_while_its_recipient_attends(client):
-    meeting = sitting()
+def test_link_votes_only_while_its_recipient_attends(meeting, client):
     member, link = get_participant(meeting, "Hôpitaux 1"), get_convocation_link(meeting, "Hôpitaux 1")
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     page = f"{link}voter/"
@@ -114,8 +117,7 @@ def test_vote_that_nobody_could_cast_is_not_opened(remote_voting, by_phone, erro
     assert ballots.open_ballot(resolution=text, by_phone=True).by_name, "a roll call remains possible"
 
 
-def test_limits_of_a_secret_vote_are_stated_before_it_opens(secretary):
-    meeting = sitting()
+def test_limits_of_a_secret_vote_are_stated_before_it_opens(meeting, secretary):
     member = get_participant(meeting, "Hôpitaux 1")
     RuleSet.objects.update(remote_attendance=True)
     member.presences.update(remote=True)
@@ -125,9 +127,8 @@ def test_limits_of_a_secret_vote_are_stated_before_it_opens(secretary):
     assert "si la minorité réunit au moins 4 voix" in page
 
 
-def test_use_of_voting_code_is_visible_to_its_owner_before_result(secretary):
+def test_use_of_voting_code_is_visible_to_its_owner_before_result(meeting, secretary):
     """A secretary could misuse a code, because they issue the codes and record attendance."""
-    meeting = sitting()
     codes = {
         name: voting_codes.issue_code(participant=get_participant(meeting, name))
         for name in ("Hôpitaux 2", "Hôpitaux 3")

@@ -20,6 +20,7 @@ from tests.association.governance.recount import recount
 from tests.association.governance.sitting import HTMX, console_url, read, submit_show_of_hands
 from tests.association.governance.voting import hands, resolution, sitting, votes
 from tests.cms.documents.reading import read as read_pdf
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -39,8 +40,12 @@ def vote(phone, ballot, choice, **data):
     return read(phone.post("/espace/instances/voter/", form_data, follow=True))
 
 
-def test_resolution_is_written_put_to_the_vote_and_counted_at_the_console(secretary):
-    meeting = sitting()
+@shared_fixture
+def meeting():
+    return sitting()
+
+
+def test_resolution_is_written_put_to_the_vote_and_counted_at_the_console(meeting, secretary):
     assert "Aucun texte à voter" in read(secretary.get(console_url(meeting)))
     page_text = read(
         secretary.post(console_url(meeting, "text"), {"mots": "Le budget est adopté."}, headers=HTMX)
@@ -71,8 +76,7 @@ def test_resolution_is_written_put_to_the_vote_and_counted_at_the_console(secret
     assert "Adoptée : 6 voix pour" in read(secretary.get(console_url(meeting, "projector")))
 
 
-def test_projector_shows_last_decided_vote_regardless_of_order(secretary):
-    meeting = sitting()
+def test_projector_shows_last_decided_vote_regardless_of_order(meeting, secretary):
     first, second = resolution(meeting, "L’amendement."), resolution(meeting, "Le budget.")
     for motion, against in ((second, 0), (first, 8)):
         ballot = ballots.open_ballot(resolution=motion)
@@ -80,15 +84,13 @@ def test_projector_shows_last_decided_vote_regardless_of_order(secretary):
     assert "Résultat L’amendement. Rejetée" in read(secretary.get(console_url(meeting, "projector")))
 
 
-def test_unopposed_vote_is_recorded_in_one_click(secretary):
-    meeting = sitting()
+def test_unopposed_vote_is_recorded_in_one_click(meeting, secretary):
     ballot = ballots.open_ballot(resolution=resolution(meeting))
     text = read(secretary.post(console_url(meeting, "votes"), {"unanimite": ballot.pk}, headers=HTMX))
     assert "Adoptée : 8 voix pour, à l’unanimité ; il en fallait 5" in text
 
 
-def test_members_vote_in_secret_from_their_telephones(secretary):
-    meeting = sitting()
+def test_members_vote_in_secret_from_their_telephones(meeting, secretary):
     first_phone, second_phone = signed_in(meeting, "Hôpitaux 1"), signed_in(meeting, "Libéraux 1")
     assert "Aucun vote n’est ouvert" in read(first_phone.get("/espace/instances/voter/"))
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
@@ -116,8 +118,7 @@ def test_members_vote_in_secret_from_their_telephones(secretary):
     assert "Adoptée : 1 voix pour" in read(first_phone.get("/espace/instances/voter/"))
 
 
-def test_phone_polling_returns_no_content_when_nothing_changed():
-    meeting = sitting()
+def test_phone_polling_returns_no_content_when_nothing_changed(meeting):
     phone = signed_in(meeting, "Hôpitaux 1")
     page = phone.get("/espace/instances/voter/").content.decode()
     poll_url = re.search(r'hx-get="([^"]+)"', page)[1]
@@ -126,8 +127,7 @@ def test_phone_polling_returns_no_content_when_nothing_changed():
     assert phone.get(poll_url).status_code == 200
 
 
-def test_check_in_code_enables_voting_on_one_phone(secretary):
-    meeting = sitting()
+def test_check_in_code_enables_voting_on_one_phone(meeting, secretary):
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     member = get_participant(meeting, "Hôpitaux 2")
     text = read(secretary.post(f"{console_url(meeting, 'code')}?membre={member.pk}", headers=HTMX))
@@ -165,8 +165,7 @@ def test_only_present_representatives_can_vote():
     assert not ballot.electors.filter(voted=True).exists()
 
 
-def test_conflict_of_interest_declared_in_mon_espace_is_settled_at_console(secretary):
-    meeting = sitting()
+def test_conflict_of_interest_declared_in_mon_espace_is_settled_at_console(meeting, secretary):
     member = get_participant(meeting, "Hôpitaux 1")
     phone, url = signed_in(meeting, "Hôpitaux 1"), f"/espace/instances/{member.pk}/"
     assert "Déclarer un lien d’intérêts avec" in read(phone.get(url))
@@ -180,8 +179,7 @@ def test_conflict_of_interest_declared_in_mon_espace_is_settled_at_console(secre
     assert "se retire de ce point" in read(response)
 
 
-def test_paper_ballots_need_two_matching_counts(secretary, staff):
-    meeting = sitting()
+def test_paper_ballots_need_two_matching_counts(meeting, secretary, staff):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
     assert [box.elector_count for box in ballot.boxes] == [8], "colleges of four would tell too much"
     other_secretary, count_url = Client(), f"{console_url(meeting, 'count')}?scrutin={ballot.pk}"
@@ -197,8 +195,7 @@ def test_paper_ballots_need_two_matching_counts(secretary, staff):
     assert len(ballot.result_sheet["assessors"]) == 2 and recount(ballot.result_sheet)[1] == []
 
 
-def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(secretary, staff):
-    meeting = sitting()
+def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(meeting, secretary, staff):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
     for name in ("Hôpitaux 1", "Hôpitaux 2"):
         votes(ballot, meeting, name, FOR)
@@ -233,8 +230,7 @@ def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(secr
     assert "en différait" in read_pdf(content).words
 
 
-def test_assessor_enters_second_count_from_their_phone(secretary):
-    meeting = sitting()
+def test_assessor_enters_second_count_from_their_phone(meeting, secretary):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
     count_url, paper_count = (
         f"{console_url(meeting, 'count')}?scrutin={ballot.pk}",
@@ -275,8 +271,7 @@ def test_arrival_of_former_assessor_cannot_be_undone():
 
 
 @pytest.mark.parametrize("assessor_kind", ["unknown", "guest", "without a vote"])
-def test_only_identified_voting_member_can_enter_second_count(secretary, assessor_kind):
-    meeting = sitting()
+def test_only_identified_voting_member_can_enter_second_count(meeting, secretary, assessor_kind):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
     assessor, phone = get_participant(meeting, "Libéraux 1"), signed_in(meeting, "Libéraux 1")
     if assessor_kind == "guest":
@@ -292,8 +287,7 @@ def test_only_identified_voting_member_can_enter_second_count(secretary, assesso
     assert "est terminé" in read(response)
 
 
-def test_decision_has_detail_page_extract_and_follow_up(secretary):
-    meeting = sitting()
+def test_decision_has_detail_page_extract_and_follow_up(meeting, secretary):
     ballot = ballots.open_ballot(resolution=resolution(meeting))
     counting.enter_count(ballot=ballot, tallies=[hands(7, 1)], user=None)
     detail = read(secretary.get(ballot.resolution.get_backoffice_url()))
@@ -322,8 +316,7 @@ def test_resolution_is_editable_until_put_to_the_vote(secretary):
     assert motion.text == "Le budget est revu."
 
 
-def test_meeting_detail_page_offers_election_form(secretary):
-    meeting = sitting()
+def test_meeting_detail_page_offers_election_form(meeting, secretary):
     item = meeting.items.filter(kind=ItemKind.DECISION).last()
     type(item).objects.filter(pk=item.pk).update(kind=ItemKind.ELECTION)
     assert "Préparer une élection" in read(secretary.get(reload_meeting(meeting).get_backoffice_url()))

@@ -33,6 +33,7 @@ from tests import factories
 from tests.association.governance import making, voting
 from tests.association.governance.coming_in import create_account_for, get_convocation_link, link
 from tests.association.governance.screens import get_meeting_detail, meeting_action_url
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 TEXT = "Le bureau autorise la signature du bail."
@@ -65,7 +66,7 @@ def move_back(meeting, days):
     Meeting.objects.update(**{name: getattr(meeting, name) - timedelta(days=days) for name in names})
 
 
-@pytest.fixture
+@shared_fixture
 def consultation():
     return consult(create_bureau())
 
@@ -236,7 +237,7 @@ def test_consulting_an_assembly_needs_the_statutes():
     assert consult(body, days=15).is_consultation
 
 
-@pytest.fixture
+@shared_fixture
 def resolution():
     """A text on the agenda of a convened assembly whose statutes allow voting ahead."""
     meeting = making.assembly()

@@ -11,10 +11,8 @@ from tests.association.governance.making import (
     opened,
     reload_meeting,
 )
-from tests.shared_data import built_once
 
 
-@built_once
 def sitting(
     *, colleges=("Hôpitaux", "Libéraux"), per_college=4, present=None, kind=ItemKind.DECISION, **fields
 ):

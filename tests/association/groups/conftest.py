@@ -7,7 +7,7 @@ import pytest
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.public_site import make_site
-from tests.shared_data import built_once
+from tests.shared_fixtures import shared_fixture
 
 
 def account(first_name, last_name, address, organisation=None, **fields):
@@ -21,13 +21,8 @@ def account(first_name, last_name, address, organisation=None, **fields):
     return person
 
 
-@pytest.fixture
-def room(db):
-    return make_groups()
-
-
-@built_once
-def make_groups():
+@shared_fixture
+def room():
     """Create the « Sein » group, led by Anne with Marc as member. Léa leads another; Paul is in none."""
     make_site()
     hospital = factories.OrganisationFactory(display_name="Clinique des Essais")
@@ -56,8 +51,8 @@ def lead(client, room):
     return client
 
 
-@pytest.fixture
-def thorax(db):
+@shared_fixture
+def thorax():
     return factories.working_group(name="Thorax", kind="specialty")
 
 

@@ -7,13 +7,14 @@ from association.groups.services import actions, deliverables, groups
 from cms.core.errors import BusinessRuleError
 from tests.association.groups.doing import in_days, planned
 from tests.cms.backoffice.forms import shown
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 ROOM, SCREEN = "/espace/groupes/sein/", "/espace/groupes/sein/animer/"
 
 
-@pytest.fixture
+@shared_fixture
 def action(room):
     return actions.add_action(
         group=room.group, text="Relire le référentiel", owner=room.marc, due_on=in_days(5)

@@ -14,16 +14,17 @@ from association.groups.services import meetings
 from association.groups.services.meeting_emails import MeetingAnswerLink
 from cms.mail.models import Message
 from tests.association.groups.doing import convened
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def meeting(db):
+@shared_fixture
+def meeting():
     return convened("Durand", "Petit")
 
 
-@pytest.fixture
+@shared_fixture
 def durand(meeting):
     return meeting.invitees.get(person__last_name="Durand")
 

@@ -8,12 +8,13 @@ from association.groups.services.attendance import take_attendance
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.groups.doing import convened, moved_back
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def meeting(db):
+@shared_fixture
+def meeting():
     return convened("Durand", "Petit", "Roux")
 
 

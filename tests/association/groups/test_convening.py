@@ -16,12 +16,13 @@ from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
 from tests.racing import run_race
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def breast(db):
+@shared_fixture
+def breast():
     return factories.working_group(name="Sein")
 
 
@@ -32,7 +33,7 @@ def member(group, last_name, role="member", email=True, **fields):
     return person
 
 
-@pytest.fixture
+@shared_fixture
 def meeting(breast):
     """A convened meeting whose only invitee is Durand."""
     member(breast, "Durand")

@@ -21,6 +21,7 @@ from tests.association.groups.doing import planned
 from tests.cms.backoffice.forms import shown
 from tests.files import DOCX, ODT, archive
 from tests.images import png
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -43,7 +44,7 @@ def upload(client, content, name="note.pdf", **fields):
     return client.post(f"{SCREEN}documents/", data, follow=True)
 
 
-@pytest.fixture
+@shared_fixture
 def document(room):
     return documents.add_document(group=room.group, title="Ma note", upload=SimpleUploadedFile("x.pdf", PDF))
 

@@ -15,6 +15,7 @@ from cms.core.models import AuditEntry
 from tests import factories
 from tests.association.groups.making import meeting
 from tests.cms.backoffice.forms import get_actions, shown
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -165,7 +166,7 @@ def test_creation_date_moves_back_but_not_past_a_role_a_meeting_or_a_change_of_s
     assert_refused(date(2018, 6, 2))
 
 
-@pytest.fixture
+@shared_fixture
 def three(thorax):
     """Three groups: an active one with a lead, a suspended transversal one and a closed one."""
     factories.group_role(thorax, factories.person(first_name="Anne", last_name="Martin"), "lead")

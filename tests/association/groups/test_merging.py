@@ -9,14 +9,15 @@ from association.merging.services.merging import merge
 from association.merging.services.undoing import undo
 from association.privacy.services.erasure import erase_person
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 JANUARY, MAY = date(2024, 1, 1), date(2024, 5, 1)
 
 
-@pytest.fixture
-def twice(db):
+@shared_fixture
+def twice():
     return factories.person(last_name="Martin"), factories.person(last_name="Martin")
 
 

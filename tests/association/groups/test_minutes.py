@@ -17,6 +17,7 @@ from cms.core.models import AuditEntry
 from tests import factories
 from tests.association.groups.doing import attended, convened, held
 from tests.cms.documents.reading import read
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -62,10 +63,14 @@ def test_a_cancelled_meeting_has_no_minutes():
         publish_minutes(meeting=meeting)
 
 
+@shared_fixture
+def meeting():
+    return held("Durand")
+
+
 def test_correction_requires_description_and_replaces_previous_file(
-    django_capture_on_commit_callbacks,
+    meeting, django_capture_on_commit_callbacks
 ):
-    meeting = held("Durand")
     publish_minutes(meeting=meeting)
     meeting.refresh_from_db()
     first = meeting.minutes.name
@@ -82,8 +87,7 @@ def test_correction_requires_description_and_replaces_previous_file(
     assert AuditEntry.objects.for_instance(meeting).filter(action="groups.publish_minutes").count() == 2
 
 
-def test_editing_notes_or_attendance_marks_minutes_outdated():
-    meeting = held("Durand")
+def test_editing_notes_or_attendance_marks_minutes_outdated(meeting):
     publish_minutes(meeting=meeting)
     for change in (
         lambda: record_decisions(meeting=meeting, decisions=[("Une décision", "noted")]),
@@ -99,8 +103,7 @@ def test_editing_notes_or_attendance_marks_minutes_outdated():
     assert not meeting.has_outdated_minutes
 
 
-def test_adding_or_dropping_action_marks_minutes_outdated():
-    meeting = held("Durand")
+def test_adding_or_dropping_action_marks_minutes_outdated(meeting):
     publish_minutes(meeting=meeting)
     owner = meeting.invitees.get().person
 
@@ -125,8 +128,7 @@ def test_adding_or_dropping_action_marks_minutes_outdated():
     assert f"abandonnée le {today():%d/%m/%Y}" in words(meeting).words
 
 
-def test_recording_decisions_replaces_previous_ones_in_order():
-    meeting = held("Durand")
+def test_recording_decisions_replaces_previous_ones_in_order(meeting):
     record_decisions(meeting=meeting, decisions=[("Une", "consensus"), ("Deux", "noted")])
     record_decisions(meeting=meeting, decisions=[("Deux", "noted"), ("Trois", "majority")])
     assert [(row.text, row.method, row.order) for row in meeting.decisions.all()] == [
@@ -137,8 +139,7 @@ def test_recording_decisions_replaces_previous_ones_in_order():
         record_decisions(meeting=meeting, decisions=[("Une", "by force")])
 
 
-def test_audit_log_stores_changed_lines_up_to_5000_characters():
-    meeting = held("Durand")
+def test_audit_log_stores_changed_lines_up_to_5000_characters(meeting):
     for summary in ("Accueil.\nBudget.", "Accueil.\nBudget voté.", "Anne Martin " * 4_000):
         save_summary(meeting=meeting, summary=summary)
     _, corrected, long = (
@@ -156,8 +157,7 @@ def test_draft_meeting_rejects_decisions_and_summary():
         save_summary(meeting=meeting, summary="Rien")
 
 
-def test_minutes_are_in_private_storage(settings):
-    meeting = held("Durand")
+def test_minutes_are_in_private_storage(meeting, settings):
     publish_minutes(meeting=meeting)
     meeting.refresh_from_db()
     assert str(settings.MEDIA_ROOT) not in meeting.minutes.path

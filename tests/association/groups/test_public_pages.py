@@ -10,10 +10,11 @@ from tests import factories
 from tests.association.groups.making import Role, group, professional, role
 from tests.public_site import add, make_site
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
+from tests.shared_fixtures import shared_fixture
 
 
-@pytest.fixture
-def site(db):
+@shared_fixture
+def site():
     public_site = make_site()
     public_site.groups = add(
         public_site.home, GroupsPage(title="Groupes de travail", slug="groupes", show_in_menus=True)

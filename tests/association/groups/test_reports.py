@@ -11,6 +11,7 @@ from association.groups.models import Invitee
 from tests import factories
 from tests.association.groups.making import Role, group, invitee, meeting, organisation, professional, role
 from tests.queries import count_page_queries
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -18,7 +19,7 @@ COMPOSITION = "/admin/groupes/composition/"
 PARTICIPATION = "/admin/groupes/participation/"
 
 
-@pytest.fixture
+@shared_fixture
 def thorax():
     """Return a group of two people, one of whom joined in 2025, with a meeting in 2024 and one in 2025."""
     working_group = group()

@@ -10,12 +10,13 @@ from association.groups.services.roles import roles
 from cms.core.french import elide
 from tests import factories
 from tests.cms.backoffice.forms import get_actions, shown
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def hospital(db):
+@shared_fixture
+def hospital():
     return factories.OrganisationFactory(display_name="Clinique des Essais")
 
 
@@ -98,7 +99,7 @@ def test_a_mistyped_role_is_corrected(staffer, thorax, hospital):
     assert "Correction d’un rôle dans un groupe" in history
 
 
-@pytest.fixture
+@shared_fixture
 def four(thorax, hospital):
     """Create a lead, a former member, a future member, and another group's expert from an association."""
     other = factories.working_group(name="Oncogénétique")

@@ -20,13 +20,14 @@ from tests import factories
 from tests.association.groups.doing import in_days, messages_to
 from tests.examples import few_examples
 from tests.racing import run_concurrently
+from tests.shared_fixtures import shared_fixture
 
 JANUARY, MAY, JULY = date(2025, 1, 1), date(2025, 5, 1), date(2025, 7, 1)
 DAYS = [JANUARY + timedelta(days=number) for number in range(6)]
 
 
-@pytest.fixture
-def anne(db):
+@shared_fixture
+def anne():
     return factories.person(first_name="Anne", last_name="Martin", email="anne@chu.invalid")
 
 

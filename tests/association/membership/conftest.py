@@ -6,6 +6,7 @@ from django.test import Client
 
 from cms.backoffice.roles import Role
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 
 
 @pytest.fixture
@@ -20,8 +21,8 @@ def visitor():
     return Client()
 
 
-@pytest.fixture
-def joining(db):
+@shared_fixture
+def joining():
     """Create the founding texts that applicants accept, and clear the rate-limit cache."""
     cache.clear()
     return factories.founding_texts()

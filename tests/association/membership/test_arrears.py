@@ -12,21 +12,22 @@ from tests.association.finance.factories import pay
 from tests.association.membership.dues import called, owing
 from tests.association.membership.test_proposals_services import make_representative
 from tests.cms.backoffice.forms import shown
+from tests.shared_fixtures import shared_fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("statutes")]
 
 LAST_DAY = date(2026, 3, 31)
 LATER = LAST_DAY + timedelta(days=100)
 
 
-@pytest.fixture(autouse=True)
+@shared_fixture
 def statutes():
     return DuesSettings.objects.create(
         arrears_suspend_vote=True, grace_days=60, article="Article 8 des statuts : « à jour »"
     )
 
 
-@pytest.fixture
+@shared_fixture
 def late():
     return called(due_on=LAST_DAY)
 

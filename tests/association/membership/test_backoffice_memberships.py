@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 from PIL import Image
 
-from association.membership.models import Membership, Signature
+from association.membership.models import Signature
 from association.membership.rules.lifecycle import Status
 from association.membership.services import memberships
 from cms.backoffice.roles import Role
@@ -19,7 +19,6 @@ from tests.factories import (
     FoundingTextFactory,
     OrganisationFactory,
     candidate,
-    founding_texts,
     member,
     sign_both,
 )
@@ -59,28 +58,6 @@ def sign(client, membership, name="charte.pdf", content=PDF):
             "scan": SimpleUploadedFile(name, content),
         },
     )
-
-
-def test_an_organisation_becomes_candidate_then_member(staffer):
-    organisation, college = OrganisationFactory(), CollegeFactory()
-    add_url = reverse("membership:add") + f"?organisation={organisation.pk}"
-    assert staffer.get(add_url).context["form"].initial["organisation"] == str(organisation.pk)
-    data = {"organisation": organisation.pk, "college": college.pk, "on": "10/01/2024"}
-    response = staffer.post(add_url, data, follow=True)
-    membership = Membership.objects.get()
-    missing = "la décision d’admission, la convention constitutive signée et la charte du réseau signée"
-    assert f"Il manque : {missing}." in shown(response)
-
-    for text in founding_texts():
-        signature = {"signed_on": "01/02/2024", "signatory": "Dominique Petit", "capacity": "directrice"}
-        staffer.post(address("sign", membership), signature | {"text": text.pk})
-    page = shown(staffer.get(address("admit", membership)))
-    assert "membre immédiatement" in page
-    staffer.post(address("admit", membership), {"on": "15/03/2024", "decision": "CA du 15 mars 2024"})
-
-    membership.refresh_from_db()
-    assert (membership.status, membership.active_from) == (Status.ACTIVE, date(2024, 3, 15))
-    assert "Il manque" not in detail_page(staffer, membership)
 
 
 EXCLUSION = "Enregistrer une radiation"

@@ -13,11 +13,12 @@ from association.membership.models import Confirmation
 from tests import factories
 from tests.association.membership.test_proposals_services import make_representative
 from tests.cms.backoffice.forms import shown
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def clinic():
     organisation = factories.OrganisationFactory(
         display_name="Clinique des Essais", phone="05 36 49 00 01", email="contact@clinique.invalid"
@@ -28,7 +29,7 @@ def clinic():
     return organisation
 
 
-@pytest.fixture
+@shared_fixture
 def address(clinic):
     return get_link(clinic.representatives.get().person)
 

@@ -20,6 +20,7 @@ from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
 from tests.association.membership.test_proposals_services import decide, make_representative
+from tests.shared_fixtures import shared_fixture
 
 TODAY = timezone.localdate
 DAYS = st.integers(-60, 60).map(lambda days: date(2026, 6, 15) + timedelta(days=days))
@@ -34,7 +35,7 @@ def test_link_is_valid_until_deadline_unless_closed(deadline, closed_on, on):
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def clinic():
     organisation = factories.OrganisationFactory(
         display_name="Clinique des Essais", phone="05 36 49 00 01", email="contact@clinique.invalid"

@@ -18,6 +18,7 @@ from tests import factories
 from tests.association.finance.factories import set_finance_settings
 from tests.association.membership.dues import AG, YEAR
 from tests.cms.backoffice.forms import shown
+from tests.shared_fixtures import shared_fixture
 
 
 @given(st.dictionaries(st.integers(1, 30), st.integers(0, 9999), max_size=6), st.decimals(-1, 32, places=1))
@@ -50,8 +51,8 @@ def test_rate_refuses_doubtful_brackets(text, reason):
         DuesRate(brackets=text).clean()
 
 
-@pytest.fixture
-def rate(db):
+@shared_fixture
+def rate():
     set_finance_settings()
     field = CustomField.objects.create(label="Lits", kind="number")
     return DuesRate.objects.create(

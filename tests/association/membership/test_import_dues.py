@@ -33,13 +33,14 @@ from tests.association.membership.dues import called, owing, rate, read
 from tests.cms.backoffice.forms import shown
 from tests.cms.documents.reading import read as read_pdf
 from tests.cms.imports.files import imported, join_row_messages, staged, states, upload
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 YEAR = 2026
 
 
-@pytest.fixture
-def clinic(db):
+@shared_fixture
+def clinic():
     """Return a member organisation whose college's rate is 120 euros."""
     college = factories.CollegeFactory()
     rate(college)

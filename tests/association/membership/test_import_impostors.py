@@ -12,6 +12,7 @@ from cms.mail.models import Message
 from demo.people import rpps
 from tests import factories
 from tests.cms.imports.files import states, texts, upload
+from tests.shared_fixtures import shared_fixture
 
 POST = {"Organisation : FINESS": "310781406", "Fonction": "Praticienne", "Depuis le": "01/09/2020"}
 
@@ -44,7 +45,7 @@ def test_account_with_same_name_gains_nothing_from_import():
     assert states(staged(**POST, Référence=intruder.reference)) == {"changed": 1}
 
 
-@pytest.fixture
+@shared_fixture
 def made_up():
     """Return an unconfirmed record of Éva Durand, created by a third party with their own e-mail address."""
     person = factories.person(

@@ -22,6 +22,7 @@ from tests import factories
 from tests.cms.imports.files import states, texts, upload
 from tests.examples import few_examples
 from tests.factories import CollegeFactory, OrganisationFactory, UserFactory, candidate, member
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -38,8 +39,8 @@ SIGNED = {
 ADMITTED = {"Admission le": "15/03/2024", "Décision d’admission": "CA n° 3"}
 
 
-@pytest.fixture
-def network(db):
+@shared_fixture
+def network():
     """Create two colleges and the founding texts, and return an organisation."""
     factories.founding_texts()
     CollegeFactory(name="Établissements", short_name="Établ.")

@@ -15,12 +15,13 @@ from tests import factories
 from tests.association.membership.test_resignature import make_represented_member
 from tests.cms.backoffice.forms import shown
 from tests.factories import today
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def member(db):
+@shared_fixture
+def member():
     return make_represented_member("Association Alpha", address="alpha@essais.invalid")
 
 

@@ -19,18 +19,19 @@ from tests import factories
 from tests.association.finance.factories import pay
 from tests.association.membership import dues
 from tests.cms.backoffice.forms import shown
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 DAY = date(2025, 7, 1)
 
 
-@pytest.fixture
+@shared_fixture
 def member():
     return factories.member(factories.OrganisationFactory(email="Anne@ch.invalid"))
 
 
-@pytest.fixture
+@shared_fixture
 def director(member):
     person = factories.person(email="anne@ch.invalid")
     factories.affiliation(person, member.organisation, function="Directrice générale", main=True)

@@ -9,12 +9,13 @@ from cms.core.models import AuditEntry
 from tests import factories
 from tests.cms.backoffice.forms import shown
 from tests.cms.imports.files import imported, staged
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 CHARTER = "network_charter"
 
 
-@pytest.fixture
+@shared_fixture
 def rules():
     return reverse("wagtailsettings:edit", args=["membership", "membershiprules", MembershipRules.load().pk])
 

@@ -25,6 +25,7 @@ from association.membership.rules.lifecycle import (
 from association.membership.services.memberships import suspend
 from tests import factories
 from tests.examples import few_examples
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -46,8 +47,8 @@ def on(day):
     return {"on": f"{day:%d/%m/%Y}"}
 
 
-@pytest.fixture
-def suspended(db):
+@shared_fixture
+def suspended():
     """Return a membership that became active in 2024 and was suspended on 1 June 2026."""
     hospital = factories.OrganisationFactory(display_name="Clinique des Essais")
     membership = factories.member(

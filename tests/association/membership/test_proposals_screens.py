@@ -11,18 +11,19 @@ from cms.mail.models import Message
 from tests import factories
 from tests.association.membership.test_proposals_services import make_representative
 from tests.cms.backoffice.forms import shown
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def hospital(db):
+@shared_fixture
+def hospital():
     return factories.OrganisationFactory(
         display_name="Clinique des Essais", street="1 rue Vieille", phone="05 36 49 00 01"
     )
 
 
-@pytest.fixture
+@shared_fixture
 def proposal(hospital):
     user = make_representative(hospital, first_name="Anne", last_name="Martin")
     values = {"street": "2 rue Neuve", "phone": "0536490002"}

@@ -17,6 +17,7 @@ from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
 from tests.racing import run_concurrently
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -40,19 +41,19 @@ def decide(proposal, *accepted, answer="", **fields):
     return proposals.decide(proposal=proposal, accepted=accepted, answer=answer, **values)
 
 
-@pytest.fixture
-def hospital(db):
+@shared_fixture
+def hospital():
     return factories.OrganisationFactory(
         display_name="Clinique des Essais", street="1 rue Vieille", phone="05 36 49 00 01"
     )
 
 
-@pytest.fixture
+@shared_fixture
 def user(hospital):
     return make_representative(hospital, first_name="Anne", last_name="Martin")
 
 
-@pytest.fixture
+@shared_fixture
 def proposal(hospital, user):
     values = {"street": "2 rue Neuve", "postcode": "30000", "city": "Nîmes", "phone": "0536490002"}
     return proposals.propose(organisation=hospital, values=values, comment="Depuis lundi", user=user)

@@ -20,17 +20,18 @@ from cms.site.pages.models import NetworkSettings
 from tests import factories
 from tests.public_site import add_member, make_site, make_territory
 from tests.queries import count_page_queries, get_query_budget
+from tests.shared_fixtures import shared_fixture
 
 CANCER_WORDS = ("cancer_status", "authorised", "associated", "Autorisé", "Associé", "Non renseigné")
 
 
-@pytest.fixture
-def site(db):
+@shared_fixture
+def site():
     return make_site()
 
 
-@pytest.fixture
-def colleges(db):
+@shared_fixture
+def colleges():
     public = factories.CollegeFactory(name="Établissements publics", slug="publics", order=1)
     users = factories.CollegeFactory(name="Usagers", slug="usagers", order=2)
     return public, users

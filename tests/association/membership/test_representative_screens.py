@@ -15,12 +15,13 @@ from tests import factories
 from tests.cms.backoffice.forms import get_actions, shown
 from tests.cms.imports.files import upload
 from tests.cms.mail.reading import mailed
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def hospital(db):
+@shared_fixture
+def hospital():
     organisation = factories.OrganisationFactory(display_name="Clinique des Essais", finess="310781406")
     factories.member(organisation, factories.CollegeFactory(name="Cliniques", short_name="Cliniques"))
     return organisation

@@ -15,6 +15,7 @@ from cms.core.models import AuditEntry
 from tests import factories
 from tests.cms.mail.reading import mailed
 from tests.racing import run_concurrently
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -22,8 +23,8 @@ JANUARY, MAY, JULY = date(2025, 1, 1), date(2025, 5, 1), date(2025, 7, 1)
 HOLDER, DEPUTY = Representative.Kind.HOLDER, Representative.Kind.DEPUTY
 
 
-@pytest.fixture
-def hospital(db):
+@shared_fixture
+def hospital():
     return factories.OrganisationFactory(display_name="Clinique des Essais")
 
 

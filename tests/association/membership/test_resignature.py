@@ -17,6 +17,7 @@ from tests import factories
 from tests.association.membership.joining import link_in
 from tests.cms.backoffice.forms import shown
 from tests.factories import today
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -30,22 +31,22 @@ def make_represented_member(name, college=None, address=None):
     return membership
 
 
-@pytest.fixture
-def new_text(db):
+@shared_fixture
+def new_text():
     factories.founding_texts()
     return factories.FoundingTextFactory(
         kind="network_charter", version="2", adopted_on=today() - timedelta(days=10)
     )
 
 
-@pytest.fixture
+@shared_fixture
 def campaign(new_text):
     return SignatureCampaign.objects.create(
         text=new_text, deadline=today() + timedelta(days=30), message="L’article 4 change."
     )
 
 
-@pytest.fixture
+@shared_fixture
 def members(campaign):
     college = factories.CollegeFactory(name="Établissements")
     return [

@@ -14,6 +14,7 @@ from tests import factories
 from tests.cms.backoffice.forms import shown
 from tests.cms.documents.reading import read as read_pdf
 from tests.factories import today
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -29,20 +30,20 @@ def representing(organisation, address):
     return browser, mandate
 
 
-@pytest.fixture
+@shared_fixture
 def membership():
     factories.founding_texts()
     organisation = factories.OrganisationFactory(display_name="Clinique des Essais", street="1 rue Neuve")
     return memberships.admit(membership=factories.candidate(organisation), on=today(), decision="CA du jour")
 
 
-@pytest.fixture
+@shared_fixture
 def anne(membership):
     browser, _ = representing(membership.organisation, "anne@essais.invalid")
     return browser
 
 
-@pytest.fixture
+@shared_fixture
 def online(membership, anne):
     """Sign both texts through Anne's link and return the proof of the first."""
     link = signing.send_signing_link(membership=membership)

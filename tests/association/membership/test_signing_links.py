@@ -22,6 +22,7 @@ from tests import factories
 from tests.association.membership.joining import link_in
 from tests.cms.backoffice.forms import shown
 from tests.factories import today
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -29,17 +30,17 @@ ANNE, BRUNO = "anne@essais.invalid", "bruno@essais.invalid"
 LAST_WEEK = timedelta(days=7)
 
 
-@pytest.fixture
-def anne(db):
+@shared_fixture
+def anne():
     return factories.person(first_name="Anne", last_name="Ancienne", email=ANNE)
 
 
-@pytest.fixture
-def bruno(db):
+@shared_fixture
+def bruno():
     return factories.person(first_name="Bruno", last_name="Nouveau", email=BRUNO)
 
 
-@pytest.fixture
+@shared_fixture
 def holder(anne):
     """Anne has been the holder of a member for a month."""
     return factories.representative(
@@ -47,12 +48,12 @@ def holder(anne):
     )
 
 
-@pytest.fixture
+@shared_fixture
 def membership(holder):
     return holder.organisation.memberships.get()
 
 
-@pytest.fixture
+@shared_fixture
 def campaign(membership):
     """A campaign asking every member to sign a new charter; Anne was e-mailed last week."""
     text = factories.FoundingTextFactory(

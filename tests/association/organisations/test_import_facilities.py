@@ -14,6 +14,7 @@ from cms.imports.confirmation import confirm
 from cms.imports.undo import undo
 from tests.cms.imports.files import csv_bytes, states, texts, upload
 from tests.factories import UserFactory
+from tests.shared_fixtures import shared_fixture
 
 FILE = (Path(settings.BASE_DIR) / "demo/data/facilities-occitanie.csv").read_bytes()
 ROWS = list(csv.DictReader(io.StringIO(FILE.decode())))
@@ -21,12 +22,12 @@ ROWS = list(csv.DictReader(io.StringIO(FILE.decode())))
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def batch():
     return upload("facilities", FILE)
 
 
-@pytest.fixture
+@shared_fixture
 def imported(batch):
     confirm(batch=batch, user=UserFactory())
     return batch

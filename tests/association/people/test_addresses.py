@@ -16,12 +16,13 @@ from tests import factories
 from tests.association.people.accounts.doing import reauthenticate
 from tests.cms.backoffice.forms import edit_data
 from tests.cms.imports.files import upload
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def anne(db):
+@shared_fixture
+def anne():
     return factories.person(
         first_name="Anne", last_name="Martin", email="anne@chu.invalid", user=factories.UserFactory()
     )

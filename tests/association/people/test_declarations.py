@@ -10,6 +10,7 @@ from association.people.services.declarations import declare_interests
 from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -53,8 +54,8 @@ def test_other_role_sees_no_link_to_read_declaration(staffer):
     assert "consulter" not in staffer.get(f"/admin/person/inspect/{declaration.person_id}/").text
 
 
-@pytest.fixture
-def four(db):
+@shared_fixture
+def four():
     people = {}
     for name, days_ago in (("valid", 10), ("expiring", 350), ("expired", 400), ("missing", None)):
         person = factories.person(first_name="Alix", last_name=name.title())

@@ -28,13 +28,14 @@ from cms.security.models import SecurityEvent
 from tests import factories
 from tests.association.people.accounts.doing import reauthenticate
 from tests.cms.mail.reading import mailed
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 HERS, HIS = "eva@chu.invalid", "moi@exemple.invalid"
 HANDED_BACK = "Quelqu’un d’autre a pu agir en votre nom"
 
 
-@pytest.fixture
+@shared_fixture
 def wrong_merge():
     """Return the merge that gave a record to a namesake's account, which then published its profile."""
     victim = factories.person(first_name="Éva", last_name="Durand", email=HERS)

@@ -9,6 +9,7 @@ from wagtail.models import Page
 from association.people.models import User
 from tests.cms.backoffice.forms import shown
 from tests.factories import UserFactory
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 GOOD = "une-phrase-assez-longue"
@@ -20,7 +21,7 @@ def run_setup_command(**options):
     return out.getvalue()
 
 
-@pytest.fixture
+@shared_fixture
 def path():
     return run_setup_command(verbosity=0).splitlines()[-1].removeprefix("http://testserver")
 

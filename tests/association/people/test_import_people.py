@@ -18,6 +18,7 @@ from tests import factories
 from tests.cms.imports.files import join_row_messages, states, texts, upload
 from tests.examples import few_examples
 from tests.factories import OrganisationFactory
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -43,13 +44,13 @@ POST = {
 }
 
 
-@pytest.fixture
-def hospital(db):
+@shared_fixture
+def hospital():
     return OrganisationFactory(finess="310781406", display_name="CHU d’essai")
 
 
-@pytest.fixture
-def clinic(db):
+@shared_fixture
+def clinic():
     return OrganisationFactory(display_name="Clinique d’essai")
 
 

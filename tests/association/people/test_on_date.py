@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 from association.people.models import Affiliation, Person
 from tests import factories
 from tests.examples import few_examples
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -17,8 +18,8 @@ DAYS = st.integers(0, 40).map(lambda number: FIRST + timedelta(days=number))
 NAMES = "ABC"
 
 
-@pytest.fixture
-def moved(db):
+@shared_fixture
+def moved():
     """Return a person who moved from the hospital to the clinic on 1 September 2025."""
     person = factories.person(first_name="Éva", last_name="Durand")
     hospital = factories.OrganisationFactory(display_name="Hôpital des Essais")

@@ -10,14 +10,15 @@ from association.people.services.affiliations import confirm_affiliations
 from association.people.services.profile_reminders import send_profile_reminders
 from tests import factories
 from tests.cms.mail.reading import mailed
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 YEAR = timedelta(days=365)
 
 
-@pytest.fixture
-def anne(db):
+@shared_fixture
+def anne():
     person = factories.person(
         first_name="Anne", last_name="Martin", email="anne@chu.invalid", user=factories.UserFactory()
     )

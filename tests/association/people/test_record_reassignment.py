@@ -32,6 +32,7 @@ from tests.association.people.accounts.doing import reauthenticate
 from tests.association.people.test_declarations import LINK
 from tests.association.people.test_import_people import EVA, get_error_message
 from tests.cms.mail.reading import mailed
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.registration.conftest import course as course
 from tests.training.registration.writing import signed_up
@@ -42,7 +43,7 @@ HERS, HIS = "eva@chu.invalid", "moi@exemple.invalid"
 NEWCOMER = {"source": Person.SIGNED_UP, "to_confirm": Person.ToConfirm.IDENTITY}
 
 
-@pytest.fixture
+@shared_fixture
 def eva():
     """Return a person without an account who has declared an interest on paper."""
     person = factories.person(email=HERS)

@@ -17,13 +17,14 @@ from cms.mail.models import Message
 from tests import factories
 from tests.cms.backoffice.forms import edit_data, shown
 from tests.cms.mail.reading import mailed
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 LIST = "/admin/erasurerequest/"
 
 
-@pytest.fixture
+@shared_fixture
 def request_(site):
     person = factories.person(
         first_name="Anne", last_name="Martin", email="anne@chu.invalid", user=factories.UserFactory()

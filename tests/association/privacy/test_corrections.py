@@ -26,13 +26,14 @@ from cms.site.pages.models import StandardPage
 from tests import factories
 from tests.association.people.accounts.doing import reauthenticate
 from tests.care import making
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 NAME = {"first_name": "Tifenn", "last_name": "Salaun"}
 
 
-@pytest.fixture
+@shared_fixture
 def asked():
     return requests.receive_request(person=factories.person(**NAME), received_on=factories.today(), by=None)
 

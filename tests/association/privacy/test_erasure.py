@@ -34,6 +34,7 @@ from tests.association.privacy.somebody import CANARY, EMAIL, get_retained_table
 from tests.cms.backoffice.forms import shown
 from tests.cms.imports.files import upload
 from tests.queries import CapturedQueries
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from training.catalogue.models import TrainingNeed
 from training.registration.services.registering import register
@@ -41,7 +42,7 @@ from training.registration.services.registering import register
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
-@pytest.fixture
+@shared_fixture
 def known():
     return somebody.make()
 

@@ -11,13 +11,14 @@ from association.privacy.services.subjects import build_subject
 from cms.mail import services as outbox
 from cms.mail.models import Message, State
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 NOTE = "Voir Xaviera Canari, absente jusqu’en mars"
 
 
-@pytest.fixture
+@shared_fixture
 def xaviera():
     return factories.person(first_name="Xaviera", last_name="Canari")
 

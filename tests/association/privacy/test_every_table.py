@@ -12,7 +12,7 @@ from cms.privacy.table_policies import Erasure, get_table_policies
 from tests import factories
 from tests.association.privacy import somebody
 from tests.association.privacy.somebody import CANARY, get_retained_tables, readable, tables_with
-from tests.shared_data import get_primary_keys, read_rows
+from tests.table_rows import get_primary_keys, read_rows
 
 pytestmark = pytest.mark.django_db
 

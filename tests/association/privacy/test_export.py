@@ -13,6 +13,7 @@ from knowledge.models import GuidelineFeedback
 from tests import factories
 from tests.association.privacy import somebody
 from tests.queries import CapturedQueries
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -21,9 +22,13 @@ def exported(user):
     return json.dumps(export.as_json(build_subject(user=user)), cls=DjangoJSONEncoder, ensure_ascii=False)
 
 
+@shared_fixture
+def fixture():
+    return somebody.make()
+
+
 @pytest.mark.slow
-def test_every_text_of_every_table_is_in_the_export():
-    fixture = somebody.make()
+def test_every_text_of_every_table_is_in_the_export(fixture):
     subject, marks = somebody.mark_every_text(fixture)
     assert len(marks) > 60
     text = json.dumps(export.as_json(subject), cls=DjangoJSONEncoder, ensure_ascii=False)
@@ -35,8 +40,7 @@ def is_third_party_row(row):
     return "Texte qui vous mentionne" in row or all(isinstance(value, date) for value in row.values())
 
 
-def test_export_lists_every_table_with_purpose_and_content():
-    fixture = somebody.make()
+def test_export_lists_every_table_with_purpose_and_content(fixture):
     data = export.as_json(build_subject(user=fixture.user))
     assert (data["format"], data["version"]) == ("maillage-mes-donnees", 1)
     assert {table["table"] for table in data["tables"]} == {policy.model for policy in get_table_policies()}
@@ -62,8 +66,7 @@ def test_export_lists_every_table_with_purpose_and_content():
 
 
 @pytest.mark.slow
-def test_export_excludes_secrets_and_other_people():
-    fixture = somebody.make()
+def test_export_excludes_secrets_and_other_people(fixture):
     text = exported(fixture.user)
     for secret in (fixture.user.password, somebody.SECRET):
         assert secret not in text
@@ -71,8 +74,7 @@ def test_export_excludes_secrets_and_other_people():
     assert somebody.CANARY not in exported(other.user).lower()
 
 
-def test_feedback_handler_export_has_date_but_not_author_name():
-    fixture = somebody.make()
+def test_feedback_handler_export_has_date_but_not_author_name(fixture):
     GuidelineFeedback.objects.update(handled_by=fixture.user, name="Odile Lectrice", message="Trop long.")
     tables = {
         table["table"]: table["rows"] for table in export.as_json(build_subject(user=fixture.user))["tables"]

@@ -13,6 +13,7 @@ from cms.core import audit
 from cms.mail.services import queue_raw_email
 from steering.models import Project
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 from training.charter.models import Funder
 
 pytestmark = pytest.mark.django_db
@@ -20,7 +21,7 @@ pytestmark = pytest.mark.django_db
 EMAIL = "anne@chu.invalid"
 
 
-@pytest.fixture
+@shared_fixture
 def anne():
     user = factories.UserFactory(email=EMAIL)
     return factories.person(first_name="Anne", last_name="Martin", email=EMAIL, user=user)

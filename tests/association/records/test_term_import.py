@@ -24,6 +24,7 @@ from demo.people import rpps
 from tests import factories
 from tests.cms.backoffice.forms import shown
 from tests.cms.imports.files import join_row_messages, states, texts, upload
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -77,8 +78,8 @@ class TermSpreadsheet:
         return " ".join(texts(row)).replace("\u00a0", " ")
 
 
-@pytest.fixture
-def thorax(db):
+@shared_fixture
+def thorax():
     label, kinds = "Groupes de travail (notre tableur)", ("Membre", "expert")
     group = factories.working_group(name="Thorax")
     return TermSpreadsheet(
@@ -92,13 +93,13 @@ def thorax(db):
     )
 
 
-@pytest.fixture
-def anne(db):
+@shared_fixture
+def anne():
     return factories.person(first_name="Anne", last_name="Martin", email="anne@clinique.invalid")
 
 
-@pytest.fixture
-def eva(db):
+@shared_fixture
+def eva():
     return factories.person(first_name="Éva", last_name="Durand", email="eva@clinique.invalid")
 
 

@@ -15,11 +15,12 @@ from cms.core import audit
 from cms.core.models import AuditEntry, ImmutableAuditLogError
 from tests.factories import OrganisationFactory, UserFactory, candidate, person
 from tests.packages import is_ours
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def entry():
     organisation = OrganisationFactory(display_name="Clinique des Tilleuls")
     changes = {"city": ["Toulouse", "Blagnac"]}

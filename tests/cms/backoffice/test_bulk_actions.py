@@ -18,6 +18,7 @@ from cms.site.pages.models import HomePage, NewsIndexPage, NewsPage, StandardPag
 from tests import factories
 from tests.association.people.accounts.doing import reauthenticate
 from tests.images import image_file
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -29,8 +30,8 @@ def superuser(client):
     return user
 
 
-@pytest.fixture
-def news(db):
+@shared_fixture
+def news():
     """A section of five pages, three of them older than a month."""
     home = Page.objects.get(depth=1).add_child(instance=HomePage(title="Accueil", slug="accueil-essai"))
     index = home.add_child(instance=NewsIndexPage(title="Actualités", slug="actualites"))

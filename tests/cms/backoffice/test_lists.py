@@ -15,6 +15,7 @@ from cms.security.models import SecurityEvent
 from tests import factories
 from tests.association.membership.dues import called, owing, read
 from tests.cms.backoffice.test_traps import read_export_rows
+from tests.shared_fixtures import shared_fixture
 from training.charter.models import CharterText
 
 pytestmark = pytest.mark.django_db
@@ -25,7 +26,7 @@ def administrator(staff_client):
     return staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
 
 
-@pytest.fixture
+@shared_fixture
 def members():
     return [
         factories.member(factories.OrganisationFactory(display_name=name, city=city))

@@ -13,13 +13,14 @@ from cms.core.modules import Module
 from tests.factories import UserFactory
 from tests.project.crawl import skip_rendering
 from tests.public_site import make_site
+from tests.shared_fixtures import shared_fixture
 
 SUBJECTS = [subject for section in SECTIONS for subject in section.subjects]
 SINGLE_ROLES = [role for role in Role if role != Role.NETWORK_ADMINISTRATOR]
 
 
-@pytest.fixture
-def site(db):
+@shared_fixture
+def site():
     """A site whose settings all exist, since Wagtail would create them during a GET."""
     make_site()
     for model in settings_registry:

@@ -5,10 +5,11 @@ import pytest
 from cms.backoffice.roles import Role
 from tests.cms.imports.files import csv_bytes
 from tests.factories import UserFactory
+from tests.shared_fixtures import shared_fixture
 
 
-@pytest.fixture
-def user(db):
+@shared_fixture
+def user():
     return UserFactory()
 
 

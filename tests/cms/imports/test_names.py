@@ -13,11 +13,12 @@ from cms.imports.columns import SKIP_CELL_MARKER
 from tests import factories
 from tests.cms.backoffice.forms import shown
 from tests.cms.imports.files import imported, join_row_messages, staged, states
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def paimpol():
     factories.CollegeFactory(name="Établissements")
     for name in ("Clinique d’Armor", "Centre hospitalier de Paimpol"):

@@ -16,6 +16,7 @@ from tests.cms.backoffice.forms import shown
 from tests.cms.imports.files import upload
 from tests.examples import few_examples
 from tests.factories import candidate
+from tests.shared_fixtures import shared_fixture
 
 NUMBERS = ["310781406", "310000484", "340000199", "300782117", "090000019"]
 HEADINGS = [
@@ -93,8 +94,8 @@ def confirm_if_any(batch):
     return True
 
 
-@pytest.fixture
-def imported(db):
+@shared_fixture
+def imported():
     rows = [
         HEADINGS[:4],
         [NUMBERS[0], "A", "", "Entité juridique"],

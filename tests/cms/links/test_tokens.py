@@ -12,6 +12,7 @@ from association.people.models import Person
 from association.people.services.account_detaching import secure_reclaimed_person
 from cms.links.tokens import RevocableLink
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 MAILBOX = "accueil@hopital.invalid"
@@ -33,7 +34,7 @@ class OtherLink(ExampleLink):
     purpose = "tests.other"
 
 
-@pytest.fixture
+@shared_fixture
 def target():
     return factories.person()
 

@@ -15,16 +15,17 @@ from newsletter.issues.models import Newsletter
 from tests import factories
 from tests.cms.mail.reading import link_in, mailed
 from tests.newsletter.footer_tokens import make_recipient_token
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def doctor(db):
+@shared_fixture
+def doctor():
     return Profession.objects.get(code="10")
 
 
-@pytest.fixture
+@shared_fixture
 def segment(doctor):
     lines = [{"join": "and", "is": "profession", "of": [str(doctor.pk)]}]
     return Segment.objects.create(name="Médecins", lines=lines)

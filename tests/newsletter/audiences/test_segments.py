@@ -25,13 +25,14 @@ from newsletter.audiences.rules import (
 from newsletter.audiences.services.recipients import get_candidates
 from tests import factories
 from tests.examples import few_examples
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 LEAVES = ("profession", "specialty", "department", "college", "organisation", "group", "group_role")
 
 
-@pytest.fixture
-def world(db):
+@shared_fixture
+def world():
     """Create eight people with varied professions, posts and groups, and return {criterion: values}."""
     professions, specialties = list(Profession.objects.all()[:3]), list(Specialty.objects.all()[:3])
     departments = list(Department.objects.all()[:2])

@@ -11,11 +11,12 @@ from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.recipients import UNCONFIRMED_IDENTITY_REASON, get_recipients
 from tests import factories
 from tests.newsletter.footer_tokens import make_recipient_token
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def closed(newsletter):
     newsletter.has_public_form = False
     newsletter.save()

@@ -19,6 +19,7 @@ from newsletter.sending.services.preparing import prepare_campaign
 from tests.factories import UserFactory
 from tests.newsletter.conftest import add_news, approved, journalists, pick
 from tests.public_site import picture, publish
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -30,8 +31,8 @@ def press(press):
     return press
 
 
-@pytest.fixture
-def partners(db):
+@shared_fixture
+def partners():
     """Create the partners segment with one contact."""
     Contact.objects.create(address="ars@exemple.invalid", kind="partner", source="Convention")
     return Segment.objects.create(name="Partenaires", contacts=["partner"])

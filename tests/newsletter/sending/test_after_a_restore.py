@@ -17,11 +17,12 @@ from newsletter.sending.services.preparing import prepare_campaign
 from newsletter.sending.services.uncertain_messages import resolve_uncertain_deliveries
 from newsletter.sending.tasks import start_scheduled_campaigns
 from tests.newsletter.conftest import approved, journalists
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def campaign(issue, press):
     journalists("anne@chu.invalid", "luc@chu.invalid")
     return prepare_campaign(issue=issue, segments=[press])

@@ -11,6 +11,7 @@ from newsletter.audiences.services.recipients import get_recipients
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.sending.models import Campaign
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -18,7 +19,7 @@ ANNOUNCEMENT = {"title": "Panne", "message": "Les soins continuent.", "text": "n
 ANNOUNCEMENT["audiences"] = ["people", "reader", "press"]
 
 
-@pytest.fixture
+@shared_fixture
 def everybody(newsletter):
     """Create recipients with each kind of subscription preference."""
     opt_out = {"source": SubscriptionPreference.Source.LINK, "is_subscribed": False}

@@ -2,8 +2,6 @@
 
 import re
 
-import pytest
-
 from cms.mail.models import Message
 from cms.site.pages.files.references import get_file_key
 from cms.site.pages.files.signed_urls import has_valid_signature
@@ -12,9 +10,10 @@ from newsletter.sending.services.preview_emails import send_test_issue
 from tests.factories import UserFactory
 from tests.newsletter.conftest import approved
 from tests.public_site import document, get_exposure, picture
+from tests.shared_fixtures import shared_fixture
 
 
-@pytest.fixture
+@shared_fixture
 def files(issue):
     """The picture and the document of a draft of the issue."""
     file = document()

@@ -15,6 +15,7 @@ from newsletter.sending.services import preparing
 from tests import factories
 from tests.newsletter.conftest import journalists
 from tests.racing import run_concurrently
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -22,7 +23,7 @@ NAME = {"first_name": "Lucie", "last_name": "Armand"}
 HER = Subject(names=(tuple(NAME.values()),))
 
 
-@pytest.fixture
+@shared_fixture
 def received(issue, press):
     journalists("avant@presse.invalid")
     Contact.objects.update(name="Lucie Armand")

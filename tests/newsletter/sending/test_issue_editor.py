@@ -41,17 +41,18 @@ from tests.cms.site.traffic.conftest import FIREFOX
 from tests.newsletter.audiences.choosing import choose, contact
 from tests.newsletter.conftest import journalists
 from tests.public_site import picture
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
 
 
-@pytest.fixture
+@shared_fixture
 def draft(issue):
     journalists("lea@presse.invalid", "luc@presse.invalid")
     return correct(duplicate_issue(issue=issue, title="Avril", keeps_featured=True), preheader="À lire")
 
 
-@pytest.fixture
+@shared_fixture
 def scheduled(draft, press):
     return send_issue(issue=draft, segments=[press], scheduled_at=timezone.now() + timedelta(days=5))
 

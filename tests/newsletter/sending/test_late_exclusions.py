@@ -17,6 +17,7 @@ from newsletter.sending.services.address_changes import follow_address_changes
 from newsletter.sending.services.preparing import build_delivery, exclude_previous_recipients
 from tests.newsletter.audiences.choosing import choose, consent, contact, moment, other_newsletter, person
 from tests.public_site import add
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
 BEFORE, PREPARED, AFTER = 0, 1, 2
@@ -27,7 +28,7 @@ def add_campaign(site, newsletter, slug):
     return Campaign.objects.create(issue=issue, state="sending", prepared_at=moment(PREPARED))
 
 
-@pytest.fixture
+@shared_fixture
 def campaign(site, newsletter):
     return add_campaign(site, newsletter, "mars")
 

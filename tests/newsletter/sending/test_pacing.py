@@ -30,6 +30,7 @@ from newsletter.sending.services.past_campaigns import get_latest_campaign_per_a
 from newsletter.sending.services.preparing import prepare_campaign
 from newsletter.sending.services.progress import get_campaign_progress
 from tests.newsletter.conftest import approved, journalists
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -45,7 +46,7 @@ def mailing(issue, press):
     return make
 
 
-@pytest.fixture
+@shared_fixture
 def scheduled(issue, press):
     """Return a mailing scheduled to start in two hours."""
     journalists("p@chu.invalid")

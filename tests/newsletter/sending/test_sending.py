@@ -29,12 +29,13 @@ from newsletter.sending.services.campaign_actions import apply_campaign_action
 from newsletter.sending.services.preparing import prepare_campaign
 from tests import factories
 from tests.newsletter.conftest import approved, journalists
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
 
 
-@pytest.fixture
-def readers(db):
+@shared_fixture
+def readers():
     profession = Profession.objects.get(code="10")
     people = []
     for number in range(5):
@@ -46,13 +47,13 @@ def readers(db):
     return people
 
 
-@pytest.fixture
+@shared_fixture
 def segment(readers):
     key = str(Profession.objects.get(code="10").pk)
     return Segment.objects.create(name="Médecins", lines=[{"join": "and", "is": "profession", "of": [key]}])
 
 
-@pytest.fixture
+@shared_fixture
 def campaign(issue, segment):
     return prepare_campaign(issue=issue, segments=[segment])
 

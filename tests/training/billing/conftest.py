@@ -2,14 +2,13 @@
 
 from decimal import Decimal
 
-import pytest
-
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.billing.selling import configure_invoicing
 from tests.training.registration.conftest import immediate_notifications as immediate_notifications
 
 
-@pytest.fixture
+@shared_fixture
 def session(site):
     configure_invoicing()
     course = making.published_course(price=Decimal(180), **making.AGREEMENT_DETAILS)

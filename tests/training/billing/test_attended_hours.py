@@ -15,6 +15,7 @@ from cms.core.french import french_date
 from tests import factories
 from tests.clock import advance_clock
 from tests.cms.documents.reading import read
+from tests.shared_fixtures import shared_fixture
 from tests.training.billing.selling import employer, register_employees
 from training.billing.documents import render_billing_pdf
 from training.billing.services.fees import correct_fee, fees_to_invoice, get_outdated_invoice_lines
@@ -33,7 +34,7 @@ from training.registration.services import attendance
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def two_days(session):
     """A session of 14 hours at 180 €."""
     Course.objects.update(hours=14)

@@ -17,6 +17,7 @@ from tests.association.finance.factories import IBAN, set_finance_settings
 from tests.clock import advance_clock
 from tests.cms.documents.reading import read
 from tests.cms.mail.reading import link_in, mailed
+from tests.shared_fixtures import shared_fixture
 from tests.training.billing.selling import SIRET, employer
 from tests.training.registration.test_orders import FEE, OFFICE, details, place, states, verified
 from tests.training.registration.writing import professional
@@ -41,7 +42,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifica
 BY_CARD = {"payer": "person", "by_card": True}
 
 
-@pytest.fixture
+@shared_fixture
 def event(session):
     Course.objects.update(kind=Course.Kind.EVENT)
     return CourseSession.objects.get()

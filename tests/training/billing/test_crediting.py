@@ -11,6 +11,7 @@ from association.finance.services import invoices, payments
 from tests.association.finance.factories import pay, reload
 from tests.association.finance.test_card import get_balance
 from tests.racing import run_race
+from tests.shared_fixtures import shared_fixture
 from tests.training.billing.test_card import invoice_by_staff
 from tests.training.registration.test_orders import FEE, place
 from training.billing.services import fees
@@ -22,7 +23,7 @@ from training.registration.models import Registration
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def event(session):
     Course.objects.update(kind=Course.Kind.EVENT)
     return CourseSession.objects.get()

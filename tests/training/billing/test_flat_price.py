@@ -13,6 +13,7 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests.association.finance.factories import pay, set_finance_settings
 from tests.cms.mail.reading import link_in, mailed
+from tests.shared_fixtures import shared_fixture
 from tests.training.billing.selling import employer, register_employees
 from tests.training.registration.congress import make_congress
 from tests.training.registration.writing import professional
@@ -31,7 +32,7 @@ from training.registration.services.replacing import replace
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
-@pytest.fixture
+@shared_fixture
 def event(session):
     Course.objects.update(kind=Course.Kind.EVENT)
     return CourseSession.objects.get()

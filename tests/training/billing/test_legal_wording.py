@@ -6,6 +6,7 @@ from association.finance.services.files import get_invoice_pdf
 from association.organisations.models import Region, TerritorySettings
 from cms.core.errors import BusinessRuleError
 from tests.cms.documents.reading import read
+from tests.shared_fixtures import shared_fixture
 from tests.training.billing.selling import mark_attended
 from tests.training.registration.writing import professional
 from training.billing.content import describe_activity_declaration
@@ -18,7 +19,7 @@ from training.registration.services.registering import register
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def trainee(session):
     TrainingProvider.objects.update(nda_number="76 81 00000 81")
     fee = {"payer": "person", "billed_to": "1 rue X\nAlbi"}

@@ -9,7 +9,7 @@ from association.people.models import Profession
 from cms.site.pages.models import EventIndexPage
 from cms.site.search import index_rebuild
 from tests.public_site import add
-from tests.shared_data import built_once
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from training.catalogue import services
 from training.catalogue.models import Course
@@ -18,15 +18,9 @@ from training.charter.services.versions import update_charter
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def offer(site):
     """Two published courses in two towns, and one course with an unsigned charter."""
-    make_offer()
-    return site
-
-
-@built_once
-def make_offer():
     nurse = Profession.objects.get(code="60")
     on_site_course = making.course()
     on_site_course.professions = [nurse]
@@ -37,6 +31,7 @@ def make_offer():
     making.online(remote_course)
     making.session(remote_course, days=80, city="Nîmes", modality="remote")
     making.course("Secrète")
+    return site
 
 
 def test_only_courses_with_signed_charter_are_listed(offer, client):

@@ -16,6 +16,7 @@ from cms.core.dated import today
 from cms.site.pages.models import EventIndexPage
 from tests.cms.backoffice.forms import shown
 from tests.public_site import add
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from training.catalogue import services
 from training.catalogue.models import CourseSession, CourseTrainer, SessionSlot
@@ -25,14 +26,14 @@ pytestmark = pytest.mark.django_db
 SATURDAY, SUNDAY = making.change_of_hour() - timedelta(days=1), making.change_of_hour()
 
 
-@pytest.fixture
+@shared_fixture
 def course(site):
     published_course = making.course()
     making.online(published_course)
     return published_course
 
 
-@pytest.fixture
+@shared_fixture
 def session(course):
     return making.two_days(course)
 

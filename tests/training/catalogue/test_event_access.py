@@ -3,6 +3,7 @@
 import pytest
 
 from cms.backoffice.roles import Role
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.registration.writing import stored
 from training.catalogue.backoffice.courses import courses
@@ -14,8 +15,8 @@ from training.registration.models import Registration
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
-def event(db):
+@shared_fixture
+def event():
     """An event, beside a training course."""
     making.course(team=False)
     return making.course("Soirée", kind="event")

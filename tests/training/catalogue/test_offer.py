@@ -9,7 +9,7 @@ from association.people.models import Profession
 from cms.core.dated import today
 from cms.site.pages.agenda import AgendaQuery
 from cms.site.pages.models import Theme
-from tests.shared_data import built_once
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.making import bare_session
 from training.catalogue.agenda_source import get_session_entries
@@ -22,8 +22,9 @@ SECOND = timedelta(seconds=1)
 NURSING, DRUGS, WORKSHOP = "Annoncer une maladie grave", "Traitements oraux", "Atelier sommeil"
 
 
-@built_once
-def make_courses():
+@shared_fixture
+def courses(site):
+    """Two published courses, a published event for patients and an unsigned course, by title."""
     nursing = making.course(NURSING)
     nursing.professions = [Profession.objects.get(code="60")]
     nursing.save()
@@ -32,12 +33,6 @@ def make_courses():
     for course in (nursing, drugs, workshop):
         making.online(course)
     return {course.title: course for course in (nursing, drugs, workshop, making.course("Secrète"))}
-
-
-@pytest.fixture
-def courses(site, now):
-    """Two published courses, a published event for patients and an unsigned course, by title."""
-    return make_courses()
 
 
 def get_agenda(**criteria):

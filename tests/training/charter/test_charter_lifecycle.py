@@ -11,6 +11,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests.cms.mail.reading import link_in, mailed
 from tests.factories import UserFactory
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from training.charter.models import FundingCharter, FundingLine, IndependenceThresholds
 from training.charter.rules.checksum import compute_checksum
@@ -53,8 +54,12 @@ def test_new_charter_text_requires_new_signature():
         making.line(course, payer)
 
 
-def test_no_funding_statement_conflicts_with_company_funding():
-    course = making.course()
+@shared_fixture
+def course():
+    return making.course()
+
+
+def test_no_funding_statement_conflicts_with_company_funding(course):
     making.ready(course)
     making.line(course, making.funder())
     charter = latest_charter(course)
@@ -63,16 +68,14 @@ def test_no_funding_statement_conflicts_with_company_funding():
         funding.declare_budget(charter=charter, budget=100, nothing_received=True)
 
 
-def test_title_change_requires_new_review():
-    course = making.course()
+def test_title_change_requires_new_review(course):
     approval.review(charter=making.ready(course), user=UserFactory())
     course.title = "Autre titre"
     course.save()
     assert update_charter(course=course).state == "draft"
 
 
-def test_speaker_declares_interests_through_email_link(client, site):
-    course = making.course()
+def test_speaker_declares_interests_through_email_link(course, client, site):
     interests.request_missing_declarations(charter=latest_charter(course))
     link = link_in(mailed("intervenante@exemple.invalid")[0], "/interets/")
     assert "Vos liens d’intérêts" in client.get(link).text
@@ -84,8 +87,7 @@ def test_speaker_declares_interests_through_email_link(client, site):
     assert client.get(link).status_code == 404, "it dies with the signature"
 
 
-def test_only_paper_declaration_can_be_reused_and_its_reading_is_logged():
-    course = making.course()
+def test_only_paper_declaration_can_be_reused_and_its_reading_is_logged(course):
     interest = latest_charter(course).interests.get()
     declare_interests(
         person=interest.person, nothing_to_declare=True, source=InterestDeclaration.Source.SPACE
@@ -110,8 +112,7 @@ def test_link_replaced_during_submission_records_no_declaration():
     assert charter.interests.get().declaration is None
 
 
-def test_interest_related_to_subject_requires_mitigation():
-    course = making.course()
+def test_interest_related_to_subject_requires_mitigation(course):
     interest = latest_charter(course).interests.get()
     interests.answer_by_link(interest=interest, nothing_to_declare=False, links=[LINK])
     assert "mitigation" not in [
@@ -157,8 +158,7 @@ def test_amendment_replaces_previous_version_and_lists_changes(
     ]
 
 
-def test_unsigned_amendment_can_be_abandoned():
-    course = making.course()
+def test_unsigned_amendment_can_be_abandoned(course):
     making.online(course)
     amendment = open_version(course=course)
     assert abandon(charter=amendment).version == 1
@@ -166,8 +166,7 @@ def test_unsigned_amendment_can_be_abandoned():
         abandon(charter=latest_charter(course))
 
 
-def test_signed_version_is_immutable():
-    course = making.course()
+def test_signed_version_is_immutable(course):
     making.online(course, payers=[making.funder()])
     line = FundingLine.objects.get()
     line.amount = 1
@@ -175,8 +174,7 @@ def test_signed_version_is_immutable():
         line.save()
 
 
-def test_review_is_refused_if_content_changed_since_display():
-    course = making.course()
+def test_review_is_refused_if_content_changed_since_display(course):
     charter = making.ready(course)
     displayed_checksum = compute_checksum(build_content_to_sign(charter))
     course.title = "Un titre que personne n’a relu"
@@ -227,16 +225,14 @@ def test_lowered_threshold_blocks_previously_signed_charter():
         approval.publish(charter=charter)
 
 
-def test_gift_payment_date_is_recorded_without_amendment():
-    course = making.course()
+def test_gift_payment_date_is_recorded_without_amendment(course):
     making.online(course, payers=[making.funder()])
     funding.change_line(line=FundingLine.objects.get(), given_on=today(), status="received")
     assert FundingLine.objects.get().given_on == today()
     assert latest_charter(course).version == 1
 
 
-def test_two_years_cannot_be_prepared_at_once():
-    course = making.course()
+def test_two_years_cannot_be_prepared_at_once(course):
     making.online(course)
     open_version(course=course, year=today().year + 1)
     with pytest.raises(BusinessRuleError, match="est en préparation"):

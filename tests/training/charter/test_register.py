@@ -8,7 +8,7 @@ import pytest
 from django.utils.html import strip_tags
 
 from cms.site.search import index_rebuild
-from tests.shared_data import built_once
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from training.charter import register
 from training.charter.models import FundingLine
@@ -17,13 +17,8 @@ from training.charter.services import funding
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def funded(site):
-    return make_funded_course()
-
-
-@built_once
-def make_funded_course():
     course = making.course()
     making.online(
         course, payers=[making.funder(), making.funder("Agence", "public", signed=False)], budget=10_000

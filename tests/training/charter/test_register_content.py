@@ -3,7 +3,7 @@
 import pytest
 
 from cms.core.query_filters import UnknownChoiceError
-from tests.shared_data import built_once
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from training.charter import register
 from training.charter.models import Funder, FundingCharter, FundingLine
@@ -13,18 +13,13 @@ from training.charter.services import approval, funding
 LAB, AGENCY, SECRET = "Laboratoire Exemple", "Agence", "Fondation secrète"
 
 
-@built_once
-def make_courses():
+@shared_fixture
+def courses(site):
+    """A published course with two funders, one with none, and a funded course that is only signed."""
     funded, unpublished = making.course(), making.course("Non publiée")
     making.online(funded, payers=[making.funder(LAB), making.funder(AGENCY, "public", signed=False)])
     making.signed(unpublished, payers=[making.funder(SECRET, "public", signed=False)])
     return funded, making.published_course("Sans industrie"), unpublished
-
-
-@pytest.fixture
-def courses(site):
-    """A published course with two funders, one with none, and a funded course that is only signed."""
-    return make_courses()
 
 
 def get_line(payer):

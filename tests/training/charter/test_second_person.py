@@ -6,6 +6,7 @@ from django.urls import reverse
 
 from cms.backoffice.roles import Role
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from training.catalogue.models import Trainer
 from training.charter.backoffice.missing_items import render_missing_item_link
@@ -26,7 +27,7 @@ def secretary(staff):
     return staff(Role.GOVERNANCE_SECRETARY)
 
 
-@pytest.fixture
+@shared_fixture
 def line(site):
     making.online(making.course(), payers=[making.funder()])
     return FundingLine.objects.get()

@@ -4,12 +4,13 @@ from contextlib import nullcontext, suppress
 
 import pytest
 
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.registration.writing import without_a_worker
 
 
-@pytest.fixture
-def course(db):
+@shared_fixture
+def course():
     return making.published_course()
 
 

@@ -12,6 +12,7 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
 from training.registration.models import Certificate, Registration
@@ -22,7 +23,7 @@ from training.registration.services.replacing import replace_by_colleague
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
-@pytest.fixture
+@shared_fixture
 def session(site, course):
     return making.session(course, capacity=1)
 

@@ -16,6 +16,7 @@ from cms.mail.models import Message
 from cms.site.pages.agenda import AgendaQuery
 from cms.site.pages.audiences import Audience
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
 from training.catalogue import agenda_source
@@ -29,8 +30,8 @@ from training.registration.services.links import RegistrationLink
 from training.registration.services.replay import share_replay
 
 
-@pytest.fixture
-def workshop(db):
+@shared_fixture
+def workshop():
     """The session of a patients' workshop."""
     return making.session(making.published_course("Atelier sommeil", kind="event", audience="patients"))
 

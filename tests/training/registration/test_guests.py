@@ -12,6 +12,7 @@ from association.people.models import Person, Profession
 from cms.core.errors import BusinessRuleError
 from tests.association.people.accounts.doing import sign_up
 from tests.cms.mail.reading import link_in, mailed
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
 from training.catalogue.models import Course, CourseSession
@@ -23,7 +24,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifica
 EMAIL = "anne@chu.invalid"
 
 
-@pytest.fixture
+@shared_fixture
 def session(site, course):
     return making.session(course, capacity=4)
 

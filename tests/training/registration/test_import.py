@@ -16,6 +16,7 @@ from tests import factories
 from tests.cms.imports import files
 from tests.cms.imports.files import states, texts
 from tests.cms.mail.reading import mailed
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from training.catalogue.models import CourseSession
 from training.catalogue.services import cancel_session
@@ -27,12 +28,12 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifica
 staged, imported = partial(files.staged, "registrations"), partial(files.imported, "registrations")
 
 
-@pytest.fixture
+@shared_fixture
 def session(site, course):
     return making.session(course, capacity=2)
 
 
-@pytest.fixture
+@shared_fixture
 def people():
     return [
         factories.person(last_name=name, email=f"{name.lower()}@exemple.invalid")

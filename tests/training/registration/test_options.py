@@ -13,6 +13,7 @@ from wagtail.test.utils.form_data import inline_formset, nested_form_data
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.registration.congress import make_congress
 from tests.training.registration.writing import professional
@@ -30,7 +31,7 @@ from training.registration.services.registering import register
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def congress(course):
     return make_congress(course)
 

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from cms.core.errors import BusinessRuleError
 from tests.cms.mail.reading import mailed
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.billing.selling import configure_invoicing
 from tests.training.billing.test_session_changes import issue_to_all, move
@@ -29,7 +30,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifica
 LURE = "Payez sur https://evil.example/iban"
 
 
-@pytest.fixture
+@shared_fixture
 def congress(site, course):
     configure_invoicing()
     Course.objects.update(**making.AGREEMENT_DETAILS)

@@ -16,6 +16,7 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.cms.mail.reading import link_in, mailed
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.billing.selling import configure_invoicing, employer
 from tests.training.registration.congress import make_congress
@@ -42,12 +43,12 @@ NAMES = [
 FEE = {"payer": "employer", "billed_to": "Clinique du Parc\n81000 Albi", "order_number": "BC-12"}
 
 
-@pytest.fixture
+@shared_fixture
 def session(site, course):
     return making.session(course, capacity=40)
 
 
-@pytest.fixture
+@shared_fixture
 def congress(site, course):
     configure_invoicing()
     return make_congress(course)

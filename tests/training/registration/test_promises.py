@@ -10,6 +10,7 @@ from django.utils import timezone
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests.cms.mail.reading import link_in, mailed
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
 from training.billing.models import Fee
@@ -28,7 +29,7 @@ def manager(staff_client):
     return staff_client(Role.TRAINING_MANAGER)
 
 
-@pytest.fixture
+@shared_fixture
 def tomorrow(site, course):
     return making.session(course, days=1, capacity=1)
 

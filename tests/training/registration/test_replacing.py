@@ -8,6 +8,7 @@ from association.people.models import Profession
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 from tests.training.making import bare_session
 from tests.training.registration.writing import get_counts, get_seats, stored
 from training.registration.models import SignUpTerms
@@ -17,8 +18,8 @@ from training.registration.services import replacing
 pytestmark = pytest.mark.usefixtures("now")
 
 
-@pytest.fixture
-def hospital(db):
+@shared_fixture
+def hospital():
     return factories.OrganisationFactory()
 
 

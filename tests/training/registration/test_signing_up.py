@@ -11,6 +11,7 @@ from association.people.services.public_profiles import confirm_identity
 from cms.mail.rules import MAX_UNVERIFIED_EMAILS_PER_DAY
 from tests import factories
 from tests.cms.mail.reading import link_in, mailed
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
 from training.billing.models import Fee
@@ -22,7 +23,7 @@ from training.registration.services import cancelling, notifications
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
-@pytest.fixture
+@shared_fixture
 def session(site, course):
     return making.session(course, capacity=1)
 

@@ -11,25 +11,27 @@ from django.views.generic.base import ContextMixin
 from association.people.models import Person
 from cms.core.dated import today
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 from tests.training import making
 from tests.training.making import bare_session
 from tests.training.registration.congress import make_congress
 from tests.training.registration.writing import stored
 from training.catalogue.models import Course, CourseSession
 from training.registration.espace_menu import get_upcoming_registrations
-from training.registration.models import Certificate, Registration
+from training.registration.models import Certificate, Registration, SignUpRequest
 from training.registration.own_registration import RegistrationActionsMixin
 from training.registration.public.sign_up import get_public_session_or_404
 from training.registration.rules.lifecycle import State
 from training.registration.services import attendance_sheet_link
 from training.registration.services.links import get_current_registration
+from training.registration.services.orders import get_own_orders
 
 pytestmark = pytest.mark.usefixtures("now")
 SECOND = timedelta(seconds=1)
 
 
-@pytest.fixture
-def person(db):
+@shared_fixture
+def person():
     return factories.person(user=factories.UserFactory())
 
 
@@ -199,3 +201,14 @@ def test_attendance_sheet_is_closed_to_a_trainer_who_has_left(course):
     Person.objects.filter(pk=trainer.pk).update(departed_on=today(), departure_reason="left")
     link.target = CourseSession.objects.get()
     assert link.get_allowed_recipients() == []
+
+
+@pytest.mark.parametrize("is_verified", [True, False])
+def test_only_a_verified_address_of_the_account_owns_its_orders(course, is_verified):
+    user = factories.UserFactory()
+    user.emailaddress_set.create(email="formation@chu.invalid", verified=is_verified)
+    order = SignUpRequest.objects.create(
+        session=bare_session(course), email="formation@chu.invalid", ordered_by="Anne Martin"
+    )
+    assert get_own_orders(user).contains(order) == is_verified
+    assert not get_own_orders(factories.UserFactory()).exists()

@@ -25,13 +25,14 @@ from tests import factories
 from tests.association.people.accounts.doing import PASSWORD, confirm, is_signed_in, reauthenticate, sign_in
 from tests.cms.mail.reading import link_in, mailed
 from tests.racing import run_race, without_locks
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 NEW = "anne.martin@clinique.invalid"
 
 
-@pytest.fixture
+@shared_fixture
 def user(site):
     return factories.UserFactory(email="anne.martin@chu.invalid", first_name="Anne", last_name="Martin")
 

@@ -19,16 +19,17 @@ from tests.association.people.accounts.passkeys import (
     send,
 )
 from tests.factories import UserFactory
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def user(site):
     return UserFactory()
 
 
-@pytest.fixture
+@shared_fixture
 def passkey(user):
     """Return a passkey registered on the user's account."""
     return added(user)

@@ -13,6 +13,7 @@ from cms.security.models import SecurityEvent
 from tests import factories
 from tests.association.people.accounts.doing import CHOSEN, reauthenticate
 from tests.cms.mail.reading import link_in, mailed
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 ROLE, FORMER, NEW = Role.TRAINING_MANAGER, "anne@ancien.invalid", "anne@nouveau.invalid"
@@ -25,7 +26,7 @@ def superuser(client, florence):
     return client
 
 
-@pytest.fixture
+@shared_fixture
 def anne(site):
     """Return a person whose preferred e-mail address is NEW and whose account still uses FORMER."""
     person = factories.person(email=FORMER, user=factories.UserFactory(email=FORMER))

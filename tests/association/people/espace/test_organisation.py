@@ -13,13 +13,14 @@ from association.organisations.models import OrganisationContact
 from tests import factories
 from tests.cms.backoffice.forms import shown
 from tests.cms.forms.pages import read_form
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 EMPTY = {"contacts-TOTAL_FORMS": 0, "contacts-INITIAL_FORMS": 0}
 
 
-@pytest.fixture
+@shared_fixture
 def hospital(site):
     organisation = factories.OrganisationFactory(
         name="CLINIQUE DES ESSAIS", display_name="Clinique des Essais", street="1 rue Vieille",

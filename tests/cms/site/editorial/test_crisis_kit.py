@@ -17,6 +17,7 @@ from tests.cms.site.editorial.crises import create_prepared_crisis, crisis_page
 from tests.factories import UserFactory
 from tests.public_site import add_news, reserve
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -50,7 +51,7 @@ def email_part(monkeypatch):
     return crisis_kit.register_kit_part(EmailPart())
 
 
-@pytest.fixture
+@shared_fixture
 def crisis(site):
     return create_prepared_crisis(crisis_page(site, 1, live=False))
 

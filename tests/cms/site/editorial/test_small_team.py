@@ -14,13 +14,14 @@ from cms.site.pages.models import NewsPage
 from tests.cms.site.editorial.test_workflow import send
 from tests.factories import UserFactory
 from tests.public_site import add
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 LATER = "2030-01-02 08:00"
 
 
-@pytest.fixture
+@shared_fixture
 def draft(site):
     """Return an unpublished news page that has no publication date yet."""
     return add(site.news, NewsPage(title="Une journée pour tous", slug="journee", live=False))

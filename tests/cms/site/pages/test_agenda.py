@@ -17,9 +17,10 @@ from cms.site.pages.agenda.listing import AgendaFilters, group_entries_by_month
 from cms.site.pages.models import EventIndexPage, EventPage, Theme
 from cms.site.pages.serving import scheduled_changes
 from tests.public_site import PARIS, add, add_event, reserve, soon
+from tests.shared_fixtures import shared_fixture
 
 
-@pytest.fixture
+@shared_fixture
 def index(site):
     return add(site.home, EventIndexPage(title="Agenda", slug="agenda"))
 

@@ -10,9 +10,10 @@ from cms.site.search.page_source import PAGE_SEARCH_SOURCE
 from cms.site.traffic.buffer_reading import count_lines
 from cms.site.traffic.models import PageVisits
 from tests.public_site import publish, reserve
+from tests.shared_fixtures import shared_fixture
 
 
-@pytest.fixture
+@shared_fixture
 def aliased(site):
     """Return the site with a page, an alias of it, an alias of that alias, and an aliased news item."""
     page = publish(site.about, StandardPage(title="Le vanadium", slug="vanadium", introduction="Secret."))

@@ -3,7 +3,6 @@
 import pytest
 
 from cms.site.pages.models import StandardPage
-from tests.every_page import whole_site
 from tests.missing_attributes import missing_attributes
 from tests.public_site import add, publish
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries, get_query_budget
@@ -49,9 +48,9 @@ def site(site):
 
 
 @pytest.mark.search_index
-def test_every_page_type_meets_query_budget_at_depth(client, db):
+def test_every_page_type_meets_query_budget_at_depth(client, site_with_every_page):
     """The site has many rows of each model, so N+1 queries exceed the budget or trip tests/guards.py."""
-    site = whole_site()
+    site = site_with_every_page
     with missing_attributes() as missing:
         query_counts = {path: count_page_queries(client, path) for path in (*site.paths, *FILES)}
     assert missing == set()

@@ -18,6 +18,7 @@ from cms.security.ip_networks import get_ip_network
 from cms.site.pages.models import FormField, FormPage
 from cms.site.pages.public_forms.form_fields import DAY_SECONDS, SpamGuardForm, SpamVerdict
 from tests.public_site import add
+from tests.shared_fixtures import shared_fixture
 
 FIELDS = [
     {"label": "Nom", "field_type": "singleline"},
@@ -47,7 +48,7 @@ def write_form(site, title="Nous écrire", slug="nous-ecrire", fields=FIELDS):
     return page
 
 
-@pytest.fixture
+@shared_fixture
 def form(site):
     return write_form(site)
 

@@ -2,16 +2,16 @@
 
 from unittest.mock import patch
 
-import pytest
 from django.urls import reverse
 from wagtail.models import Site
 
 from cms.site.pages.models import EventIndexPage, NewsPage
 from tests.public_site import add, add_event, add_news, make_site
+from tests.shared_fixtures import shared_fixture
 
 
-@pytest.fixture
-def site(db):
+@shared_fixture
+def site():
     return make_site()
 
 

@@ -3,7 +3,6 @@
 import json
 from xml.etree import ElementTree
 
-import pytest
 from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
@@ -11,15 +10,16 @@ from hypothesis import strategies as st
 from cms.site.pages.models import NewsCategory, NewsPage, Theme
 from cms.site.pages.syndication.news_archive import NewsArchive
 from tests.public_site import add_news, publish, reserve
+from tests.shared_fixtures import shared_fixture
 
 
-@pytest.fixture
-def life(db):
+@shared_fixture
+def life():
     return NewsCategory.objects.get(slug="vie-du-reseau")
 
 
-@pytest.fixture
-def research(db):
+@shared_fixture
+def research():
     return NewsCategory.objects.get(slug="recherche-et-innovation")
 
 

@@ -9,7 +9,7 @@ from wagtail.actions.publish_page_revision import PublishPagePermissionError
 from wagtail.models import Page, get_page_models
 
 from newsletter.issues.models import IssuePage
-from tests.every_page import newsletters, whole_site
+from tests.every_page import newsletters
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -24,8 +24,8 @@ def copied_saved_and_moved(page):
     copy.move(page, pos="left")
 
 
-def test_every_type_of_page_is_copied_saved_and_moved():
-    whole_site()
+@pytest.mark.search_index
+def test_every_type_of_page_is_copied_saved_and_moved(site_with_every_page):
     failed = {}
     for model in set(get_page_models()) - {Page}:
         if page := model.objects.exact_type(model).order_by("-depth", "pk").first():

@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 
-import pytest
 from django.utils import timezone
 from wagtail.documents.models import Document
 from wagtail.models import Collection, CollectionViewRestriction, Page
@@ -58,6 +57,7 @@ from tests.public_site import (
     restricted_collection,
 )
 from tests.routes import add_hidden_pages, filter_found, make_request
+from tests.shared_fixtures import shared_fixture
 from tests.steering import making as steering
 
 PUBLIC_TITLES = {"Accueil", "Le réseau", "Missions", "Actualités", "Adhérents", "Mentions légales"}
@@ -68,7 +68,7 @@ def titles(pages):
     return [page.title for page in pages]
 
 
-@pytest.fixture
+@shared_fixture
 def hidden(site):
     """A draft, a restricted page, its child and its alias, under « Le réseau » and marked for the menu."""
     draft, restricted = add_hidden_pages(site.about, StandardPage, show_in_menus=True)

@@ -12,11 +12,12 @@ from cms.site.pages.models import PressPage, StandardPage
 from tests.factories import UserFactory
 from tests.public_site import add, document, publish
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.fixture
+@shared_fixture
 def documents():
     """Return a public document and a restricted document."""
     return [document("Notice", "notice.pdf"), document("Canari", "canari.pdf", reserved=True)]

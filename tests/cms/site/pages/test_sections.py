@@ -11,11 +11,12 @@ from cms.site.pages.blocks.sections import BannerBlock, get_course_choices
 from cms.site.pages.models import EventIndexPage, HomePage, LandingPage, StandardPage
 from tests.public_site import add, add_news, picture, publish, reserve
 from tests.section_blocks import audiences, compose, link
+from tests.shared_fixtures import shared_fixture
 from tests.training import making as teaching
 from training.catalogue.models import CataloguePage
 
 
-@pytest.fixture
+@shared_fixture
 def course(site):
     add(site.home, CataloguePage(title="Formations", slug="formations"))
     course = teaching.course("Annoncer un cancer")

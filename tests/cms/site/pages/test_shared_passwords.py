@@ -5,11 +5,12 @@ from django.urls import reverse
 from wagtail.models import Collection, CollectionViewRestriction, PageViewRestriction
 
 from cms.backoffice.roles import Role
+from tests.shared_fixtures import shared_fixture
 
 WORD = "sésame"
 
 
-@pytest.fixture
+@shared_fixture
 def addresses(site):
     """Protect a page and a collection with a password, and return the URLs of their password forms."""
     fields = {"restriction_type": "password", "password": WORD}

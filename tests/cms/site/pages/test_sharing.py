@@ -12,7 +12,6 @@ from PIL import Image
 
 from cms.site.pages.models import EventIndexPage, NetworkSettings, StandardPage
 from cms.site.search import indexing, registry
-from tests.every_page import whole_site
 from tests.public_site import add, add_event, add_news, picture, reserve
 
 
@@ -25,8 +24,8 @@ def get_structured_data(client, url):
 
 
 @pytest.mark.search_index
-def test_indexable_pages_have_a_preview_and_a_line_in_the_sitemap(client, db):
-    site = whole_site()
+def test_indexable_pages_have_a_preview_and_a_line_in_the_sitemap(client, site_with_every_page):
+    site = site_with_every_page
     for source in registry.get_sources():
         indexing.refresh_all(source)
     paths = set(re.findall("<loc>https?://[^/]+(.*?)</loc>", client.get("/sitemap.xml").text))

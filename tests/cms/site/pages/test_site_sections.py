@@ -15,6 +15,7 @@ from cms.site.pages.sections.site_section_creation import create_missing_section
 from knowledge.models import DrugIndexPage, DrugSheetPage, GuidelineIndexPage
 from tests.knowledge import sheets
 from tests.public_site import publish
+from tests.shared_fixtures import shared_fixture
 
 SCREEN = "/admin/rubriques/"
 #: Page types that are created individually or at installation, and are not sections.
@@ -26,8 +27,8 @@ def names():
     return [section.name for section in site_sections.get_all_sections()]
 
 
-@pytest.fixture
-def new_site(db):
+@shared_fixture
+def new_site():
     call_command("init_site", verbosity=0)
     return HomePage.objects.get()
 

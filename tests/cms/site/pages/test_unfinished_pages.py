@@ -9,13 +9,14 @@ from wagtail.test.utils.form_data import inline_formset, nested_form_data, rich_
 from cms.site.pages.legal.legal_pages import create_legal_pages
 from cms.site.pages.models import NetworkSettings, StandardPage
 from tests.public_site import add
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
 TO_FILL = "<p>Hébergeur : [à compléter : nom et adresse]</p>"
 
 
-@pytest.fixture
+@shared_fixture
 def draft(site):
     page = StandardPage(title="Hébergement", slug="hebergement", live=False, body=[("paragraph", TO_FILL)])
     add(site.home, page).save_revision()

@@ -12,22 +12,23 @@ from tests.cms.site.search.test_page import choices
 from tests.knowledge.making import published
 from tests.knowledge.sheets import drug, drug_index, sheet
 from tests.public_site import public_document
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.both_databases
 
 
-@pytest.fixture
-def digestive(db):
+@shared_fixture
+def digestive():
     return Theme.objects.get(slug="digestif")
 
 
-@pytest.fixture
+@shared_fixture
 def sheets(site):
     return drug_index(site)
 
 
-@pytest.fixture
-def leaflet(db, digestive):
+@shared_fixture
+def leaflet(digestive):
     """Return a library resource for patients, with the digestive theme and a publisher."""
     resource = Resource.objects.create(
         document=public_document("Traitement à domicile", "notice.pdf"),

@@ -14,6 +14,7 @@ from tests.knowledge.making import author, published
 from tests.knowledge.sheets import drug, drug_index, sheet
 from tests.knowledge.test_dossiers import section
 from tests.public_site import publish
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.both_databases
 
@@ -67,7 +68,7 @@ def test_sheet_due_for_review_is_labelled(site, index):
     assert entry("Démotinib, pour vous").notice == "À réviser"
 
 
-@pytest.fixture
+@shared_fixture
 def three(site):
     """Return the pages of a current, an overdue and a withdrawn guideline."""
     current, overdue, withdrawn = (guideline(site, title) for title in ("Le neuf", "Le vieux", "Le retiré"))

@@ -8,6 +8,7 @@ from cms.site.search.models import SearchEntry
 from tests.cms.site.search.making import GUIDELINES, NEWS_SEARCH_KIND, search_titles
 from tests.public_site import add_news
 from tests.queries import count_page_queries
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.both_databases
 
@@ -15,8 +16,8 @@ pytestmark = pytest.mark.both_databases
 MAX_QUERIES = 9
 
 
-@pytest.fixture
-def themes(db):
+@shared_fixture
+def themes():
     lung, breast = Theme.objects.order_by("pk")[:2]
     return lung, breast
 
