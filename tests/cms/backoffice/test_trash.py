@@ -9,22 +9,17 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.images.models import Image
-from wagtail.models import Page, PageLogEntry, ReferenceIndex, get_page_models
+from wagtail.models import Page, PageLogEntry, ReferenceIndex
 
 from association.people.models import User
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.models import DeletedFile, DeletedRecord
 from cms.backoffice.roles import Role
 from cms.backoffice.trash import services
-from cms.backoffice.trash.deletions import check_page_deletable
-from cms.backoffice.trash.snapshot import REGENERATED_MODELS, collect_deletions, with_descendants
-from cms.core.errors import BusinessRuleError
-from cms.site.pages.models import HomePage, NewsPage, StandardPage
+from cms.site.pages.models import NewsPage, StandardPage
 from knowledge.models import Resource
 from tests import factories
 from tests.association.people.accounts.doing import reauthenticate
-from tests.every_page import whole_site
-from tests.knowledge import making
 from tests.public_site import add, document, picture
 from tests.queries import count_page_queries
 from tests.training.making import trainer
@@ -91,36 +86,6 @@ def test_restored_page_keeps_all_its_data(client, site, editor, django_capture_o
     assert PageLogEntry.objects.filter(page=site.missions.pk, action="backoffice.restore").exists()
     assert Page.find_problems() == ([], [], [], [], [])
     assert not DeletedRecord.objects.exists()
-
-
-def test_every_page_type_can_be_restored(client):
-    """Rows deleted in cascade are restored too: child pages, guideline follow-up, form fields and so on."""
-    making.draft(whole_site())  # A published guideline can be withdrawn but not deleted.
-    superuser, undeletable_types, restored_types = factories.UserFactory(is_superuser=True), set(), set()
-    for model in get_page_models():
-        page = model.objects.exact_type(model).order_by("live", "pk").first()
-        if page is None or page.depth == 1:
-            continue
-        try:
-            check_page_deletable(page)
-        except BusinessRuleError:
-            undeletable_types.add(model)
-            continue
-        cascaded_rows = {
-            model: set(keys) for model, keys in collect_deletions(with_descendants(page)).data.items() if keys
-        }
-        before = page.serializable_data()
-        services.copy_to_trash(record=page, user=superuser)
-        page.delete()
-        services.restore(record=DeletedRecord.objects.get(), user=superuser)
-        assert model.objects.get(pk=page.pk).serializable_data() == before, model
-        for related_model, rows in cascaded_rows.items():
-            if related_model._meta.label_lower not in REGENERATED_MODELS:
-                assert related_model._base_manager.filter(pk__in=[row.pk for row in rows]).count() == len(
-                    rows
-                ), related_model
-        restored_types.add(model)
-    assert undeletable_types == {HomePage} and len(restored_types) > 20
 
 
 def test_page_is_restored_when_its_slug_is_taken(client, site, editor):

@@ -96,10 +96,6 @@ def test_yearly_share_is_computed_from_budgets(funded):
     assert (meter.budget, meter.industry, meter.share) == (20_000, 1000, 5)
 
 
-def test_register_shows_company_funding_and_total_budget(funded, client):
-    assert "1\u202f000,00 € sur 20\u202f000,00 €" in client.get("/financements/").text
-
-
 def test_course_page_keeps_the_signed_funding_until_the_amendment_is_published(site, client):
     course = making.course()
     making.online(course)

@@ -1,4 +1,4 @@
-"""Tests that every page type can be copied, saved and moved, since the admin offers it for all."""
+"""Tests that every page type can be copied, saved, moved and restored, since the admin offers it for all."""
 
 from contextlib import suppress
 
@@ -8,8 +8,16 @@ from django.db import IntegrityError
 from wagtail.actions.publish_page_revision import PublishPagePermissionError
 from wagtail.models import Page, get_page_models
 
+from cms.backoffice.models import DeletedRecord
+from cms.backoffice.trash import services
+from cms.backoffice.trash.deletions import check_page_deletable
+from cms.backoffice.trash.snapshot import REGENERATED_MODELS, collect_deletions, with_descendants
+from cms.core.errors import BusinessRuleError
+from cms.site.pages.models import HomePage
 from newsletter.issues.models import IssuePage
+from tests import factories
 from tests.every_page import newsletters
+from tests.knowledge import making
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -49,3 +57,34 @@ def test_singleton_page_cannot_be_copied_nor_newsletter_issue_aliased(editor, si
         form = {"new_title": "Bis", "new_slug": "bis", "new_parent_page": page.get_parent().pk, option: "on"}
         assert message in editor.post(f"/admin/pages/{page.pk}/copy/", form, follow=True).text
     assert Page.objects.count() == page_count
+
+
+@pytest.mark.search_index
+def test_every_page_type_can_be_restored(site_with_every_page):
+    """Rows deleted in cascade are restored too: child pages, guideline follow-up, form fields and so on."""
+    making.draft(site_with_every_page)  # A published guideline can be withdrawn but not deleted.
+    superuser, undeletable_types, restored_types = factories.UserFactory(is_superuser=True), set(), set()
+    for model in get_page_models():
+        page = model.objects.exact_type(model).order_by("live", "pk").first()
+        if page is None or page.depth == 1:
+            continue
+        try:
+            check_page_deletable(page)
+        except BusinessRuleError:
+            undeletable_types.add(model)
+            continue
+        cascaded_rows = {
+            model: set(keys) for model, keys in collect_deletions(with_descendants(page)).data.items() if keys
+        }
+        before = page.serializable_data()
+        services.copy_to_trash(record=page, user=superuser)
+        page.delete()
+        services.restore(record=DeletedRecord.objects.get(), user=superuser)
+        assert model.objects.get(pk=page.pk).serializable_data() == before, model
+        for related_model, rows in cascaded_rows.items():
+            if related_model._meta.label_lower not in REGENERATED_MODELS:
+                assert related_model._base_manager.filter(pk__in=[row.pk for row in rows]).count() == len(
+                    rows
+                ), related_model
+        restored_types.add(model)
+    assert undeletable_types == {HomePage} and len(restored_types) > 20
