@@ -42,7 +42,15 @@ submit(
 get("/admin/", "/loans/")
 submit(
     f"/admin/pages/add/pages/standardpage/{home['id']}/",
-    {"title": TITLE, "slug": "bienvenue", "body-count": "0", "action-publish": "action-publish"},
+    {
+        "title": TITLE,
+        "slug": "bienvenue",
+        "introduction": "Bienvenue sur le site du réseau.",
+        "audience": "everyone",
+        "owner": "1",
+        "body-count": "0",
+        "action-publish": "action-publish",
+    },
 )
 session.cookies.clear()
 get("/bienvenue/", TITLE)

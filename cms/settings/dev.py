@@ -8,6 +8,7 @@ from pathlib import Path
 
 from cms.settings.base import *
 from cms.settings.base import DATA_DIR, STORAGES, env
+from cms.settings.csp import CONTENT_SECURITY_POLICY
 
 DEBUG = env.bool("DEBUG", default=False)
 # A cached page would hide a changed template.
@@ -50,3 +51,7 @@ if env.str("EMAIL_URL", default=""):
 
 # Passkeys normally require HTTPS, which `make run` does not provide.
 MFA_WEBAUTHN_ALLOW_INSECURE_ORIGIN = True
+
+if DEBUG:
+    # Django's error pages need inline styles.
+    CONTENT_SECURITY_POLICY["DIRECTIVES"]["style-src"] += ["'unsafe-inline'"]

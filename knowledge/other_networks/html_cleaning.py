@@ -80,6 +80,7 @@ def _flatten(element: HtmlElement) -> None:
         if element.getprevious() is not None:
             element.text = f" | {element.text}"
     elif element.tag == "tr":
+        element.text = f" {element.text}"
         element.append(element.makeelement("br"))
     elif element.tag in BLOCK_TAGS:
         element.text = f" {element.text}"

@@ -54,7 +54,7 @@ def read_table(source: str, format_text: Callable[[str], str] = str) -> tuple[li
     Args:
         format_text: Changes each piece of text, before it is escaped.
     """
-    from lxml import html
+    from lxml import etree, html
 
     if not source.lstrip().lower().startswith("<table"):
         lines = parse_table(source)
@@ -62,6 +62,7 @@ def read_table(source: str, format_text: Callable[[str], str] = str) -> tuple[li
         return [[Cell(text, left) for left, text in enumerate(line)] for line in texts], 1
     parser = html.HTMLParser(encoding="utf-8", remove_comments=True, remove_pis=True)
     root = html.document_fromstring(source.encode(), parser=parser)
+    etree.strip_elements(root, "script", "style", with_tail=False)
     elements = root.xpath("//tr[count(ancestor::table) = 1]")
     rows: list[list[Cell]] = [[] for _ in elements]
     free_from: dict[int, int] = {}  # For each column, the first row that no cell covers yet.
@@ -113,7 +114,7 @@ def _flatten(element: HtmlElement) -> None:
     is_link = element.tag == "a" and check_url(element.get("href", ""))
     if element.tag in INLINE_TAGS and element.text_content().strip():
         element.tag = INLINE_TAGS[element.tag]
-    elif not is_link and element.tag not in ("script", "style"):  # nh3 drops these two with their content.
+    elif not is_link:
         element.tag = "span"
 
 

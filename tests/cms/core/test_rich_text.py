@@ -102,6 +102,7 @@ def test_api_keeps_superscript_in_every_format(site, client, text_format, expect
         (DOSE, DOSE),
         ("<p><s>1<b>0</b>0</s>50 <span style='display: none'>x</span>\uf06dg</p>", "<p>50 µg</p>"),
         ("<table><tr><td>J1</td><td>5 mg</td></tr></table>", "J1 | 5 mg<br>"),
+        ("J1<table><tr><td>5 mg</td></tr></table>", "J1 5 mg<br>"),
         ("<div>J1</div><div>5 mg</div>", "J1 5 mg"),
     ],
 )

@@ -15,14 +15,7 @@ customElements.define("image-crops", class extends HTMLElement {
     }
 
     this.picture.addEventListener("load", () => this.draw());
-    // Most browsers cannot show a HEIC photograph until the server has converted it.
-    this.picture.addEventListener("error", () => {
-      const waiting = this.querySelector(".image-crops__waiting");
-      waiting.textContent = "Les cadrages s’afficheront une fois l’image enregistrée.";
-      waiting.hidden = false;
-      this.querySelector(".image-crops__picker").hidden = true;
-      this.querySelector(".image-crops__results").hidden = true;
-    });
+    this.picture.addEventListener("error", () => this.postpone());
     form.querySelector("input[type=file]")?.addEventListener("change", ({ target }) => {
       if (!target.files.length) return;
       this.chooser = null;
@@ -58,6 +51,16 @@ customElements.define("image-crops", class extends HTMLElement {
     // An upload that waits for a title is not stored as an image yet: the uploader's thumbnail stands for it.
     const source = this.dataset.source || form.closest("li")?.querySelector(".thumb canvas")?.toDataURL();
     if (source) this.show(source);
+    else if (form.closest("#upload-list")) this.postpone();
+  }
+
+  // Most browsers cannot show a HEIC photograph until the server has converted it.
+  postpone() {
+    const waiting = this.querySelector(".image-crops__waiting");
+    waiting.textContent = "Les cadrages s’afficheront une fois l’image enregistrée.";
+    waiting.hidden = false;
+    this.querySelector(".image-crops__picker").hidden = true;
+    this.querySelector(".image-crops__results").hidden = true;
   }
 
   show(source) {
