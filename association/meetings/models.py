@@ -45,6 +45,11 @@ class BaseMeeting(models.Model):
         abstract = True
 
     @property
+    def is_remote(self) -> bool:
+        """Whether somebody may attend from elsewhere, at a set time."""
+        return not self.is_consultation and (self.mode != self.Mode.ON_SITE or bool(self.link))
+
+    @property
     def day(self) -> date:
         """The day on which the meeting starts, in the network's time zone."""
         return timezone.localdate(self.starts_at)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from cms.core.french import french_date, french_time
+from cms.core.french import format_time_zone_note, french_date, french_time
 
 if TYPE_CHECKING:
     from association.meetings.models import BaseMeeting
@@ -73,6 +73,11 @@ def _make_local_datetime(day: date, hour: time) -> datetime:
 
 
 def format_meeting_time(meeting: BaseMeeting | Slot) -> str:
+    """Format the date and times of a meeting, followed by the time zone if it can be attended remotely."""
+    return format_date_and_hours(meeting) + format_time_zone_note(getattr(meeting, "is_remote", False))
+
+
+def format_date_and_hours(meeting: BaseMeeting | Slot) -> str:
     """Format the date and times of a meeting in French: « jeudi 12 mars 2026, de 18 h à 20 h »."""
     start, end = meeting.starts_at, meeting.ends_at
     if getattr(meeting, "is_consultation", False):  # Training sessions and events are formatted here too.

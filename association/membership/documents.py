@@ -7,7 +7,7 @@ from association.membership.models import Due, Membership, OnlineSignature
 from association.organisations.models import Organisation
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.core.french import UNKNOWN_DATE, format_start_date, french_date
+from cms.core.french import UNKNOWN_DATE, format_start_date, format_time_zone, french_date
 from cms.core.modules import Module, is_enabled
 from cms.documents import pdf
 
@@ -30,6 +30,7 @@ def render_signature_proof(online: OnlineSignature) -> bytes:
             "organisation": [str(organisation), *organisation.address_lines],
             "signatory": f"{signature.signatory}, {signature.capacity}",
             "at": french_date(online.signed_at, "j F Y à H:i:s"),
+            "time_zone": format_time_zone(),
             "statement": online.statement,
             "address": online.email,
             "account": str(online.user or ""),

@@ -4,6 +4,7 @@ from django.conf import settings
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import Q
+from django.utils import timezone
 
 from association.reference.models import ShippedDataModel
 from cms.core.account_field import account_field
@@ -149,7 +150,7 @@ class Purge(models.Model):
         permissions = [("run_purge", "Lancer purge")]
 
     def __str__(self):
-        return f"Purge du {self.ran_at:%d/%m/%Y}"
+        return f"Purge du {timezone.localdate(self.ran_at):%d/%m/%Y}"
 
 
 class InactivityWarning(models.Model):
@@ -168,4 +169,4 @@ class InactivityWarning(models.Model):
         default_permissions = ()
 
     def __str__(self):
-        return f"Avertissement du {self.warned_at:%d/%m/%Y}"
+        return f"Avertissement du {timezone.localdate(self.warned_at):%d/%m/%Y}"

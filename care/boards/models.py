@@ -138,6 +138,11 @@ class TumorBoard(Entry):
         return (super().managing_organisation_ids | {self.centre_id}) - {None}
 
     @property
+    def is_remote(self) -> bool:
+        """Whether somebody may attend from elsewhere."""
+        return self.modality in (self.Modality.REMOTE, self.Modality.BOTH)
+
+    @property
     def has_text_schedule(self) -> bool:
         return self.schedule.endswith(TEXT_SCHEDULE_SUFFIX)
 

@@ -41,9 +41,6 @@ DISCOVERED_MODULES = {
     "search": "what the search of the site finds (cms.site.search)",
     "tasks": "periodic jobs and tasks that are taken up again (cms.ops.jobs)",
 }
-#: What is imported from an app that is installed from elsewhere. Its `tasks` or `search` were not written for
-#: Maillage, and may need a package that is absent.
-ADD_ON_MODULES = ("merging", "permissions", "personal_data")
 
 
 def get_project_apps() -> Iterator[AppConfig]:
@@ -76,15 +73,21 @@ def _is_shipped(app: AppConfig) -> bool:
 
 
 def autodiscover() -> None:
-    """Import the discovered modules of the project's apps, then those of the added apps."""
-    for app in [*get_project_apps(), *get_local_apps()]:
+    """Import the discovered modules of the project's apps, then those of the apps written for Maillage.
+
+    Outside LOCAL_DIR, such an app is recognised by its personal_data.py. The `permissions` or `tasks` of any
+    other package are its own business, and may not bear being imported so early.
+    """
+    local_apps = get_local_apps()
+    extensions = [
+        app
+        for app in get_added_apps()
+        if app in local_apps or module_has_submodule(app.module, "personal_data")
+    ]
+    for app in [*get_project_apps(), *extensions]:
         for path in sorted(_find_modules(app.path)):
             parts = path.relative_to(app.path).with_suffix("").parts
             import_module(".".join([app.name, *parts]))
-    for app in get_added_apps():
-        for name in ADD_ON_MODULES:
-            if module_has_submodule(app.module, name):
-                import_module(f"{app.name}.{name}")
 
 
 def _find_modules(folder: str) -> Iterator[Path]:

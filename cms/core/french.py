@@ -58,6 +58,34 @@ def french_time(value: datetime.datetime | None) -> str:
     return french_date(value, "H:i")
 
 
+#: How the time of each French territory is named, after « heure ».
+TIME_ZONE_NAMES = {
+    "Europe/Paris": "de Paris",
+    "America/Cayenne": "de Guyane",
+    "America/Guadeloupe": "de Guadeloupe",
+    "America/Marigot": "de Saint-Martin",
+    "America/Martinique": "de Martinique",
+    "America/Miquelon": "de Saint-Pierre-et-Miquelon",
+    "America/St_Barthelemy": "de Saint-Barthélemy",
+    "Indian/Mayotte": "de Mayotte",
+    "Indian/Reunion": "de La Réunion",
+    "Pacific/Noumea": "de Nouvelle-Calédonie",
+    "Pacific/Tahiti": "de Tahiti",
+    "Pacific/Wallis": "de Wallis-et-Futuna",
+}
+
+
+def format_time_zone() -> str:
+    """Name the network's time zone: "heure de Paris", "heure de La Réunion"."""
+    zone = timezone.get_default_timezone_name()
+    return "heure " + TIME_ZONE_NAMES.get(zone, f"du fuseau {zone}")
+
+
+def format_time_zone_note(is_remote: bool) -> str:
+    """Return " (heure de Paris)", to follow the hours of what can be attended from afar, or else ""."""
+    return f" ({format_time_zone()})" if is_remote else ""
+
+
 def format_list(items: Iterable[str]) -> str:
     """Join one or more items as "a, b et c"."""
     *first, last = items

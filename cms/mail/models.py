@@ -9,6 +9,7 @@ from django.contrib.contenttypes.models import ContentType
 from django.db import models
 from django.db.models import Q
 from django.urls import reverse
+from django.utils import timezone
 
 from cms.mail.rules import COMPOSITION_ERROR, LOCAL_DELIVERY_REPLY
 
@@ -195,4 +196,4 @@ class MessageEvent(models.Model):
         return LOCAL_DELIVERY_REPLY if LOCAL_DELIVERY_REPLY in self.detail else self.Kind(self.kind).label
 
     def __str__(self) -> str:
-        return f"{self.get_kind_display()} le {self.created_at:%d/%m/%Y}"
+        return f"{self.get_kind_display()} le {timezone.localdate(self.created_at):%d/%m/%Y}"

@@ -10,6 +10,7 @@ from django.db import models
 from django.db.models import Exists, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce, Lower
 from django.urls import reverse
+from django.utils import timezone
 
 from association.custom_fields import uses
 from association.custom_fields.models import CustomField
@@ -214,7 +215,7 @@ class Suppression(models.Model):
         default_permissions = ("add", "view")
 
     def __str__(self):
-        return f"{self.get_reason_display()}, {self.at:%d/%m/%Y}"
+        return f"{self.get_reason_display()}, {timezone.localdate(self.at):%d/%m/%Y}"
 
 
 #: A key in `proof`, set when a recipient accepts a closed newsletter. It lifts their opt-out but does not

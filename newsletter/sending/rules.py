@@ -135,12 +135,12 @@ OFFICE_OPENING, OFFICE_CLOSING = time(8), time(19)
 
 
 def is_office_time(moment: datetime) -> bool:
-    """Return whether a local (Paris) time is between 8:00 and 19:00, Monday to Friday."""
+    """Return whether a local time is between 8:00 and 19:00, Monday to Friday."""
     return moment.weekday() < 5 and OFFICE_OPENING <= moment.time() < OFFICE_CLOSING
 
 
 def get_next_office_time(moment: datetime) -> datetime:
-    """Return the first time within office hours at or after a local (Paris) time."""
+    """Return the first time within office hours at or after a local time."""
     while not is_office_time(moment):
         if moment.weekday() < 5 and moment.time() < OFFICE_OPENING:
             return moment.replace(hour=OFFICE_OPENING.hour, minute=0, second=0, microsecond=0)

@@ -12,7 +12,7 @@ from cms.core.french import agree, elide, euros, format_list, french_date, frenc
 from cms.site.pages.templatetags.figures import figure
 from training.billing.models import Fee
 from training.catalogue.rules import as_text
-from training.catalogue.timetable import count_hours, get_attended_timetable
+from training.catalogue.timetable import build_timetable, count_hours, get_attended_timetable
 
 if TYPE_CHECKING:
     from training.billing.services.payers import Payer
@@ -145,7 +145,10 @@ def describe_options(fee: Fee) -> str:
 
 
 def _format_session(session: CourseSession) -> str:
-    return _format_dates_and_place(session.timetable) if session.starts_at else "à une date à fixer"
+    if not session.starts_at:
+        return "à une date à fixer"
+    # Issued documents are compared with this text: any other wording would make them all outdated.
+    return _format_dates_and_place(build_timetable(session.sittings, with_time_zone=False))
 
 
 def _format_dates_and_place(timetable):

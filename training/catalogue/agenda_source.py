@@ -44,6 +44,7 @@ def build_session_entry(session: CourseSession, catalogue_url: str) -> agenda.Ag
         url=f"{catalogue_url}{session.course.slug}/",
         kind="Formation" if session.course.is_training else "Événement",
         summary=session.course.summary,
+        is_remote=any(part.is_remote for part in sittings or [session]),
         sittings=tuple(sittings),
         place=get_common_place(sittings) if sittings else session.location_display,
         audience=Audience(session.course.audience),

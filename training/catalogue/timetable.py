@@ -9,7 +9,7 @@ from decimal import Decimal
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
-from association.meetings.schedule import format_meeting_time
+from association.meetings.schedule import format_date_and_hours, format_meeting_time
 from cms.core.french import format_list, french_date
 
 if TYPE_CHECKING:
@@ -46,6 +46,10 @@ class Sitting:
     @property
     def place(self) -> str:
         return self.venue.location_display
+
+    @property
+    def is_remote(self) -> bool:
+        return self.venue.is_remote
 
     @property
     def trainers(self) -> list[str]:
@@ -99,21 +103,23 @@ def get_attended_timetable(slots: Iterable, attended: Collection) -> Timetable:
     """
     runs = groupby(sorted(slots, key=lambda slot: slot.starts_at), key=lambda slot: slot in attended)
     return build_timetable(
-        [sitting for present, run in runs if present for sitting in group_into_sittings(run)]
+        [sitting for present, run in runs if present for sitting in group_into_sittings(run)],
+        with_time_zone=False,
     )
 
 
 def build_timetable(
-    sittings: Sequence[Sitting], *, allowed_names: Collection[str] | None = None
+    sittings: Sequence[Sitting], *, allowed_names: Collection[str] | None = None, with_time_zone: bool = True
 ) -> Timetable:
     """Build a timetable with lines such as « jeudi 12 mars 2026, de 9 h à 17 h ».
 
     Args:
         allowed_names: The only trainer names that may be displayed. None allows all of them.
+        with_time_zone: Whether a remote sitting names the time zone.
     """
     place, days = get_common_place(sittings), []
     for sitting in sittings:
-        line = format_meeting_time(sitting)
+        line = format_meeting_time(sitting) if with_time_zone else format_date_and_hours(sitting)
         if trainers := _get_displayed_trainers(sitting, allowed_names):
             line += f", avec {format_list(trainers)}"
         days.append(line if place else f"{line} : {sitting.place}")

@@ -32,7 +32,7 @@ class UploadDocumentForm(forms.Form):
         super().__init__(*args, **kwargs)
         self.fields["meeting"].queryset = group.meetings.defer("agenda", "summary")
         self.fields["meeting"].label_from_instance = lambda meeting: (
-            f"{meeting.starts_at:%d/%m/%Y}, {meeting.title}"
+            f"{meeting.day:%d/%m/%Y}, {meeting.title}"
         )
 
     def clean_file(self):

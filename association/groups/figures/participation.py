@@ -129,7 +129,7 @@ def get_participation_rows(rows: QuerySet[Invitee], level: str = "detail") -> Qu
 
 
 def _build_year_expression() -> Case:
-    """Return an SQL expression for the year of each meeting, in Paris time.
+    """Return an SQL expression for the year of each meeting, in local time.
 
     It compares with the start of each year, because extracting the year makes SQLite call a function per row.
     """

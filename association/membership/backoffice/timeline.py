@@ -6,6 +6,8 @@ from collections.abc import Iterable, Sequence
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
+from django.utils import timezone
+
 from association.membership.rules.lifecycle import ENDING_EVENTS, EventKind, get_displayed_date
 from cms.backoffice.views.inspection import TimelineEvent
 
@@ -58,7 +60,7 @@ def build_event_entry(event: MembershipEvent, with_reasons: bool) -> TimelineEve
         on=get_displayed_date(event.kind, event.on),
         label=event.get_kind_display(),
         details=[text for text in texts if text],
-        byline=f"Saisi le {event.recorded_at:%d/%m/%Y}{author}",
+        byline=f"Saisi le {timezone.localdate(event.recorded_at):%d/%m/%Y}{author}",
         tone=TONE_BY_EVENT_KIND.get(event.kind, ""),
     )
 

@@ -6,6 +6,7 @@ from typing import Self
 from django.conf import settings
 from django.db import models
 from django.db.models import F, Q
+from django.utils import timezone
 
 from association.people.models.people import Person
 from cms.core.account_field import account_field
@@ -153,4 +154,4 @@ class DeclarationAccess(models.Model):
         default_permissions = ()
 
     def __str__(self):
-        return f"{self.reader}, le {self.accessed_at:%d/%m/%Y}"
+        return f"{self.reader}, le {timezone.localdate(self.accessed_at):%d/%m/%Y}"

@@ -45,7 +45,8 @@ class ExpiredRows:
 
 def get_expired_rows() -> list[ExpiredRows]:
     """Return the expired rows of each retention rule, without changing anything."""
-    now, periods = timezone.now(), get_period_lengths()
+    now = timezone.localtime()  # Some rules take the day of their cutoff.
+    periods = get_period_lengths()
     return [
         ExpiredRows(rule, periods[rule.code], rule.find_expired(rule.cutoff(now, periods[rule.code])))
         for rule in retention.get_retention_rules()

@@ -254,7 +254,7 @@ class ArchiveReader:
             raise BackupError(DAMAGED_MESSAGE)
 
     def _is_allowed_file(self, name: str) -> bool:
-        """Return whether a name is files/<archived storage>/<path> or local/<path>, with no path traversal."""
+        """Return whether a name is files/<archived storage>/<path> or local/<path>, without traversal."""
         parts = name.split("/")
         if {"", ".", ".."}.intersection(parts) or "\0" in name:
             return False

@@ -92,7 +92,7 @@ def get_start_time(version: str) -> float:
 
 @lru_cache(maxsize=8)
 def get_expiry_time(version: str) -> float:
-    """Return the Unix time at which a version expires: the next midnight in Paris, when "today" changes."""
+    """Return the Unix time at which a version expires: the next local midnight, when "today" changes."""
     zone = timezone.get_default_timezone()
     tomorrow = datetime.fromtimestamp(get_start_time(version), zone).date() + timedelta(days=1)
     return datetime(tomorrow.year, tomorrow.month, tomorrow.day, tzinfo=zone).timestamp()

@@ -70,7 +70,7 @@ def _append(line: str) -> bool:
 
 
 def _get_descriptor() -> int:
-    """Return the descriptor of this process's file for today (Paris time). A fork opens a new file."""
+    """Return the descriptor of this process's file for today (local time). A fork opens a new file."""
     directory = get_directory()
     key = (os.getpid(), str(directory), timezone.localdate())
     if _current_file["key"] != key:

@@ -55,7 +55,7 @@ class MeetingField(forms.ModelChoiceField):
         )
 
     def label_from_instance(self, meeting):
-        return f"{meeting.group}, {meeting.starts_at:%d/%m/%Y}"
+        return f"{meeting.group}, {meeting.day:%d/%m/%Y}"
 
 
 class IndicatorDefinitionForm(forms.ModelForm):

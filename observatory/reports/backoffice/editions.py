@@ -123,7 +123,7 @@ class FreezeEditionView(ActionView):
 class ResolutionChoiceField(forms.ModelChoiceField):
     def label_from_instance(self, resolution):
         meeting = resolution.item.meeting
-        return f"{meeting.body.short_name or meeting.body}, {meeting.starts_at:%d/%m/%Y} : {resolution}"
+        return f"{meeting.body.short_name or meeting.body}, {meeting.day:%d/%m/%Y} : {resolution}"
 
 
 class EditionActionView(TransitionView):

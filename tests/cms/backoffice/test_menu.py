@@ -3,9 +3,10 @@
 import pytest
 from django.test import RequestFactory
 from django.urls import get_resolver, reverse
-from wagtail.admin.menu import admin_menu
+from wagtail.admin.menu import AdminOnlyMenuItem, MenuItem, admin_menu, reports_menu, settings_menu
 from wagtail.contrib.settings.registry import registry as settings_registry
 
+from cms.backoffice import menu
 from cms.backoffice.menu import get_screens
 from cms.backoffice.menu_tree import SECTIONS
 from cms.backoffice.roles import Role
@@ -138,3 +139,16 @@ def test_technical_screens_are_offered_to_superusers_only(staff):
     assert "Administration technique" in get_sidebar(UserFactory(is_superuser=True))["Paramètres"]
     urls = [screen.url for screen in get_screens(make_request(staff(Role.NETWORK_ADMINISTRATOR)))]
     assert reverse("wagtailadmin_workflows:index") not in urls
+
+
+@pytest.mark.parametrize(
+    ("wagtail_menu", "section"), [(settings_menu, "Paramètres"), (reports_menu, "Rapports")]
+)
+def test_item_of_add_on_is_in_the_menu_and_in_the_search(staff, monkeypatch, wagtail_menu, section):
+    user = staff(Role.ACCOUNTANT)
+    assert "Rapports" not in get_sidebar(user)
+    items = [MenuItem("Retards", "/admin/retards/"), AdminOnlyMenuItem("Clés", "/admin/cles/")]
+    monkeypatch.setattr(wagtail_menu, "registered_menu_items", wagtail_menu.registered_menu_items + items)
+    monkeypatch.setattr(menu, "_get_added_items", menu._get_added_items.__wrapped__)
+    assert get_sidebar(user)[section][-1] == "Retards"
+    assert get_screens(make_request(user))[-1] == ("Retards", "/admin/retards/", (section,), "")

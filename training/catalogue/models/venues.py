@@ -40,6 +40,11 @@ class Venue(models.Model):
         abstract = True
 
     @property
+    def is_remote(self) -> bool:
+        """Whether somebody may attend from elsewhere."""
+        return self.modality in (self.Modality.REMOTE, self.Modality.HYBRID)
+
+    @property
     def location_display(self) -> str:
         """The venue in French: « Salle Garonne, Albi », « Albi, ou à distance » or « À distance »."""
         if self.modality == self.Modality.REMOTE:

@@ -7,14 +7,16 @@ correct attendance.
 from zoneinfo import ZoneInfo
 
 from django import forms
+from django.conf import settings
 from django.db import transaction
 from django.http import Http404, HttpResponse
 from django.utils import timezone
 from django.utils.functional import cached_property
+from django.utils.text import capfirst
 
 from cms.backoffice.uploaded_documents import DocumentField
 from cms.core.errors import BusinessRuleError
-from cms.core.french import elide
+from cms.core.french import elide, format_time_zone
 from training.catalogue.models import CourseSession, SessionSlot
 from training.registration.backoffice.session_views import CourseSessionActionView
 from training.registration.connection_log import read_log
@@ -40,6 +42,11 @@ LOG_TIME_ZONES = {
 }
 
 
+def get_log_time_zones() -> dict[str, str]:
+    """Return the time zones in which a connection log can be read. The first is the network's."""
+    return {settings.TIME_ZONE: capfirst(format_time_zone())} | LOG_TIME_ZONES
+
+
 class RollCallForm(forms.Form):
     """A form with a presence field for each participant and, if remote, their minutes of connection."""
 
@@ -54,7 +61,7 @@ class RollCallForm(forms.Form):
     )
     zone = forms.ChoiceField(
         label="Fuseau horaire du relevé",
-        choices=LOG_TIME_ZONES,
+        choices=get_log_time_zones,
         required=False,
         help_text="Celui du compte qui l’a téléchargé. Si le fichier indique le sien, ce choix est ignoré.",
     )
@@ -201,7 +208,7 @@ class RollCallView(CourseSessionActionView):
                 member.trainer.person for member in self.session.course.team.select_related("trainer__person")
             ]
             trainer_names = [f"{person.first_name} {person.last_name}" for person in people]
-            log_zone = ZoneInfo(zone) if zone in LOG_TIME_ZONES else None
+            log_zone = ZoneInfo(zone) if zone in get_log_time_zones() else None
             self.log = read_log(self.request.FILES["log"], roll["rows"], self.slot, trainer_names, log_zone)
         except BusinessRuleError as error:
             form = RollCallForm({"zone": zone}, **roll)

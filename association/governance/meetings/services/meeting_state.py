@@ -55,7 +55,7 @@ def is_action_allowed(meeting: Meeting, action: MeetingAction) -> bool:
 
 
 def is_over(meeting: Meeting) -> bool:
-    """Return whether the last day of a meeting has passed, in Paris time.
+    """Return whether the last day of a meeting has passed, in local time.
 
     An open meeting is never over, because some go on after midnight.
     """

@@ -27,6 +27,7 @@ def event_to_agenda_entry(event: EventPage, request: HttpRequest | None = None) 
         audience=event.audience,
         organiser=event.organiser,
         all_day=event.all_day,
+        is_remote=event.is_remote,
         cancelled=event.cancelled,
         changed_at=event.last_published_at,
     )

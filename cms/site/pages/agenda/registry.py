@@ -35,6 +35,7 @@ class AgendaEntry:
         url: The URL of the entry's page, relative to the site root.
         kind: The label shown beside the date (« Événement », « Formation »…).
         organiser: The external organiser. Empty means the network.
+        is_remote: Whether somebody may attend from elsewhere at a set time, which then names its time zone.
         sittings: The separate time slots, if there are several, each with starts_at, ends_at and place. The
             entry's own place is then their common place, or empty.
         changed_at: The time of the last change (aware), for calendar clients.
@@ -51,6 +52,7 @@ class AgendaEntry:
     audience: str = "everyone"
     organiser: str = ""
     all_day: bool = False
+    is_remote: bool = False
     sittings: tuple = ()
     cancelled: bool = False
     changed_at: datetime | None = None

@@ -1,5 +1,6 @@
 """The agenda page, and the pages of events organised by the network or by others."""
 
+import re
 from datetime import date
 from typing import Self
 
@@ -24,6 +25,13 @@ from cms.site.pages.models.base import IntroducedPage
 from cms.site.pages.models.theme import Theme, ThemedPage
 
 PER_PAGE = 20
+
+#: The words by which the place of an event says that it is online.
+REMOTE_PLACE_PATTERN = re.compile(
+    r"\b(visio|vid[ée]o|webina|webconf|distanc|en\sligne|online|hybride|virtuel"
+    r"|webex|teams|zoom|meet\b|youtube|http)",
+    re.IGNORECASE,
+)
 
 
 class EventIndexPage(IntroducedPage):
@@ -71,7 +79,7 @@ class EventQuerySet(PageQuerySet):
 
 
 class EventPage(ThemedPage):
-    """An event. Times are entered and displayed in the site's time zone (Europe/Paris)."""
+    """An event. Times are entered and displayed in the site's time zone."""
 
     summary = models.TextField("résumé", max_length=300, blank=True)
     starts_at = models.DateTimeField("début")
@@ -150,6 +158,13 @@ class EventPage(ThemedPage):
             "entry": event_to_agenda_entry(self, request),
             "is_over": self.ends_at < timezone.now(),
         }
+
+    @property
+    def is_remote(self) -> bool:
+        """Whether the event has hours, and a place that is online or is not given."""
+        if self.all_day:
+            return False
+        return bool(REMOTE_PLACE_PATTERN.search(self.place)) or not (self.place or self.address)
 
     @property
     def search_date(self) -> date:

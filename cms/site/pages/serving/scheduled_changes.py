@@ -1,6 +1,6 @@
 """The registry of times when the site changes without a database write, so that cached pages expire.
 
-Content that depends on today's date needs no registration: the cache already expires at midnight, Paris time.
+Content that depends on today's date needs no registration: the cache already expires at midnight, local time.
 This is for content that starts or ends at a time of day, such as a banner shown from 18:00.
 """
 

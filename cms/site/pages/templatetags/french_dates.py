@@ -7,7 +7,16 @@ from decimal import Decimal
 from django import template
 from django.template import defaultfilters
 
-from cms.core.french import agree, elide, format_since, format_start_date, french_date, french_time
+from cms.core.french import (
+    agree,
+    elide,
+    format_since,
+    format_start_date,
+    format_time_zone,
+    format_time_zone_note,
+    french_date,
+    french_time,
+)
 
 register = template.Library()
 
@@ -46,3 +55,5 @@ def elide_filter(name: object, word: str) -> str:
 
 register.filter("since", format_start_date)
 register.filter("since_when", format_since)
+register.filter("time_zone_note", format_time_zone_note)
+register.simple_tag(format_time_zone, name="time_zone_name")

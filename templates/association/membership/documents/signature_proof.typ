@@ -10,7 +10,7 @@ a signé en ligne le texte du réseau#sym.space.nobreak: *#data.text*.
 #v(8pt)
 #set terms(separator: [~: ])
 / Signé par: #data.signatory
-/ Le: #data.at, heure de Paris
+/ Le: #data.at, #data.time_zone
 / Engagement: #data.statement
 / Par le lien envoyé à: #data.address
 #if data.account != "" [/ Compte connecté: #data.account]

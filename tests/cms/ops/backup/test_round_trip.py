@@ -199,3 +199,19 @@ def read_verified_archive(path):
         reader.check_members(NoDatabase.MEMBERS)
         reader.extract(lambda name: Path(folder) / name)
         return {member.name for member in reader.members} - set(NoDatabase.MEMBERS)
+
+
+def test_local_folder_is_archived_but_never_installed(house):
+    folder = house.folder / "network"
+    (folder / ".git").mkdir(parents=True)
+    (folder / ".git/config").write_text("password")
+    (folder / "settings.py").write_text("FORMER = True")
+    house.env |= {"LOCAL_DIR": str(folder), "TIME_ZONE": "Indian/Reunion"}
+    archive = house.back_up()
+    assert [name for name in member_names(archive) if name.startswith("local")] == ["local/settings.py"]
+    (folder / "settings.py").write_text("FORMER = False")
+    code, output = house.restore(archive, "--force", TIME_ZONE="")
+    assert code == 0, output
+    assert "n’a pas été installé" in output
+    assert "TIME_ZONE=Indian/Reunion" in output
+    assert [path.read_text() for path in house.folder.rglob("settings.py")] == ["FORMER = False"]

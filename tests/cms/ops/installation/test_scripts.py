@@ -25,6 +25,8 @@ def run(script):
         ("--restore missing.tar --secrets README.md", "missing.tar est introuvable"),
         ("--certificate README.md --key README.md", "n’est pas un certificat"),
         ("--restore README.md --secrets README.md", "ni le secret_key d’un essai"),
+        ("--time-zone Martinique", "--time-zone attend"),
+        ("--local missing", "n’en est pas un"),
         ("--version", "Il manque la valeur"),
     ],
 )
@@ -112,3 +114,21 @@ def test_mistyped_setting_is_named_and_none_of_the_installer(tmp_path):
     file.write_text("".join(f"{name}=1\n" for name in [*names, "BACKUP_OFSITE_URL", "OIDC_CLIENT"]))
     process = run(f". deploy/common.sh; list_unknown_settings {file} docs/settings.md")
     assert process.stdout.split() == ["BACKUP_OFSITE_URL", "OIDC_CLIENT"]
+
+
+def test_local_folder_that_others_can_change_is_refused(tmp_path):
+    command = f"deploy/install --check --local {tmp_path}"
+    tmp_path.chmod(0o777)
+    assert "Seul root doit pouvoir modifier" in run(command).stderr
+    (tmp_path / "settings.py").symlink_to("/etc/passwd")
+    assert "lien symbolique" in run(command).stderr
+
+
+def test_release_name_follows_the_local_folder_but_not_its_hidden_files(tmp_path):
+    command = f". deploy/common.sh; get_local_suffix {tmp_path}"
+    (tmp_path / "settings.py").write_text("A = 1")
+    suffix = run(command).stdout
+    (tmp_path / ".git").write_text("")
+    assert run(command).stdout == suffix
+    (tmp_path / "settings.py").write_text("A = 2")
+    assert run(command).stdout != suffix
