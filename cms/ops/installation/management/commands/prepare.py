@@ -11,7 +11,7 @@ from cms.ops.installation.progress import StepReporter
 from cms.ops.installation.quiet import suppress_info_logs
 
 STEP_LABELS = {
-    "migrate": "Tables de la base",
+    "create_tables": "Tables de la base",
     "createcachetable": "Cache partagé",
     "sync_roles": "Rôles du personnel",
     "load_reference": "Listes de valeurs",
@@ -22,6 +22,10 @@ class Command(BaseCommand):
     help = (
         "Met la base à jour : tables, rôles, listes de valeurs, premières pages (DEMO=1 : la démonstration)."
     )
+
+    def get_check_kwargs(self, options: dict) -> dict:
+        """Check no database, so as not to warn of what this command is about to create."""
+        return {"databases": []}
 
     def handle(self, **options):
         """Write the progress to stderr, so that stdout has only what is worth saving: the demo accounts."""
