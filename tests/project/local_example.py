@@ -22,6 +22,7 @@ from cms.backoffice.roles import Role, sync_roles
 from cms.documents import pdf
 from cms.mail.services import render_email
 from cms.ops.full_export.tables import ExportedTable, RecordNameCache, get_exported_models
+from cms.site.pages.blocks.sections import FeaturedBlock
 from tests import factories
 from tests.public_site import add, make_site
 
@@ -50,6 +51,9 @@ def check_pages_and_styles() -> None:
         assert "Un mois au plus." in html
         assert NOTICE in html
         assert "Nous contacter" in html
+        assert page.title in client.get("/api/v2/pages/?fields=*").text
+        block = FeaturedBlock()
+        assert page.title in block.render(block.to_python({"items": [{"page": page.pk}]}))
     styles = client.get("/static/cms/site/site.css").getvalue().decode()
     assert styles.index(".site-footer") < styles.index(".funding-notice")
 

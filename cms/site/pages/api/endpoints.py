@@ -33,6 +33,7 @@ from cms.site.pages.api.fields import (
 from cms.site.pages.api.rights import prefetch_rights
 from cms.site.pages.files.access import get_listed_files
 from cms.site.pages.layout.navigation import filter_public_pages
+from cms.site.pages.models import BasePage
 from cms.site.pages.serving.cacheable import mark_cacheable
 
 #: Nobody needs a higher offset, and the database has to scan every row that it skips.
@@ -140,7 +141,8 @@ class PublicPagesViewSet(PublicAPIViewSet, PagesAPIViewSet):
         for page in pages.values():
             pages_by_type[type(page)].append(page)
         for model, typed_pages in pages_by_type.items():
-            model.prefetch_for_api(typed_pages)
+            if issubclass(model, BasePage):
+                model.prefetch_for_api(typed_pages)
         prefetch_theme_names(pages.values())
         related = prefetch_api_relations(list(pages.values())) if "fields" in self.request.GET else []
         prefetch_rights([*pages.values(), *related])

@@ -148,7 +148,7 @@ class FeaturedBlock(SectionBlock):
         pages = {page.pk: page for page in chosen.specific()}
         cards = [(pages[item["page"].pk], item["image"]) for item in items if item["page"].pk in pages]
         image_ids = {
-            page.pk: page.share_image_id or getattr(page, "image_id", None)
+            page.pk: getattr(page, "share_image_id", None) or getattr(page, "image_id", None)
             for page, image in cards
             if not image
         }
