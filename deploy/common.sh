@@ -323,7 +323,7 @@ list_local_requirements() { grep -svE '^\s*(#|$)' "$1/local/requirements.txt" ||
 # pip refuses a package that needs another version of one of ours.
 install_local_requirements() {
     [ -n "$(list_local_requirements "$2")" ] || return 0
-    grep -hoE '^[[:alnum:]._-]+==[^\\]+' "$2"/requirements/{base,redis,s3}.txt >"$scratch/constraints.txt"
+    sed -nE 's/^([[:alnum:]._-]+)(\[.*\])?(==[^\\]+).*/\1\3/p' "$2"/requirements/{base,redis,s3}.txt >"$scratch/constraints.txt"
     env --chdir="$2/local" "$1/bin/pip" install --quiet --disable-pip-version-check \
         --constraint "$scratch/constraints.txt" --requirement requirements.txt ||
         fail "Les paquets de $local_folder/requirements.txt n’ont pas pu être installés, pour la raison écrite" \

@@ -1,6 +1,7 @@
 """The system check that names what the database lacks to serve a site. `init_site` is its last step."""
 
 from collections.abc import Iterator, Sequence
+from typing import Any
 
 from django.conf import settings
 from django.contrib.auth.models import Group
@@ -31,7 +32,7 @@ def _find_problems() -> Iterator[str]:
     if HomePage._meta.db_table not in tables:
         yield "The tables of the database are missing."
         return
-    cache = settings.CACHES["default"]
+    cache: Any = settings.CACHES["default"]
     if cache["BACKEND"] == "django.core.cache.backends.db.DatabaseCache" and cache["LOCATION"] not in tables:
         yield "The cache table is missing."
     if Group.objects.filter(name__in=Role.labels).count() < len(Role):

@@ -28,7 +28,7 @@ DECODING_LOCK = threading.RLock()
 
 def with_decoding_lock(function: Callable) -> Callable:
     @wraps(function)
-    def wrapper(*args, **kwargs):
+    def wrapper(*args: object, **kwargs: object) -> object:
         with DECODING_LOCK:
             return function(*args, **kwargs)
 
@@ -70,7 +70,7 @@ def reencode_image(content: bytes) -> bytes | None:
         Exception: One of PILLOW_ERRORS, if the file is corrupt or is not an image.
     """
     try:
-        image = Image.open(BytesIO(content), formats=ALLOWED_IMAGE_FORMATS)
+        image: Image.Image = Image.open(BytesIO(content), formats=ALLOWED_IMAGE_FORMATS)
     except (Image.DecompressionBombWarning, Image.DecompressionBombError):
         return None
     image_format = _get_stored_format(image)
@@ -78,9 +78,12 @@ def reencode_image(content: bytes) -> bytes | None:
     max_pixels = MAX_PHOTO_PIXELS if image_format == "JPEG" else settings.WAGTAILIMAGES_MAX_IMAGE_PIXELS
     if pixels > max_pixels or max(image.size) > MAX_SIDE_PIXELS:
         return None
-    size = [max(1, round(side * min(1, MAX_STORED_PIXELS / pixels) ** 0.5)) for side in image.size]
+    scale = min(1, MAX_STORED_PIXELS / pixels) ** 0.5
+    size = (max(1, round(image.width * scale)), max(1, round(image.height * scale)))
     image.draft(None, size)
-    image = _to_srgb(ImageOps.exif_transpose(_to_resizable_mode(image).resize(size, Image.LANCZOS)))
+    image = _to_srgb(
+        ImageOps.exif_transpose(_to_resizable_mode(image).resize(size, Image.Resampling.LANCZOS))
+    )
     image.info.clear()
     image.save(output := BytesIO(), image_format, quality=90, speed=9)
     return output.getvalue()
@@ -108,7 +111,7 @@ def _to_srgb(image: Image.Image) -> Image.Image:
     if profile := image.info.get("icc_profile"):
         with suppress(ImageCms.PyCMSError):
             srgb_profile = ImageCms.createProfile("sRGB")
-            return ImageCms.profileToProfile(image, BytesIO(profile), srgb_profile, outputMode=mode)
+            return ImageCms.profileToProfile(image, BytesIO(profile), srgb_profile, outputMode=mode) or image
     return image.convert(mode)
 
 
