@@ -15,9 +15,9 @@ def set_default_settings() -> None:
         return
     if os.environ.get("SITE_URL", "").startswith("https://"):
         # The worker and the commands of a server must have the same settings as cms/wsgi.py.
-        os.environ["DJANGO_SETTINGS_MODULE"] = "cms.settings.production"
+        os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings.production")
     else:
-        os.environ["DJANGO_SETTINGS_MODULE"] = "cms.settings.dev"
+        os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings.dev")
         os.environ.setdefault("DEBUG", "1")
 
 
