@@ -229,8 +229,8 @@ echo
 endef
 
 # The output of the last preparation, which is repeated only for newer sources or another database than SQLite.
-PREPARED := $(DATA_DIR)/prepared-$(DEMO)
-SOURCES := requirements/base.txt $(APPS) demo
+PREPARED := $(DATA_DIR)/prepared-$(DEMO)$(if $(LOCAL_DIR),-local)
+SOURCES := requirements/base.txt $(APPS) demo $(LOCAL_DIR)
 
 .PHONY: prepare
 prepare: $(VENV)/.run

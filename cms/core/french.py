@@ -4,10 +4,13 @@ Only the first day of a month is an ordinal ("1er"), and the "h" of a time has a
 side (Lexique des règles typographiques en usage à l’Imprimerie nationale).
 """
 
+import csv
 import datetime
 import re
 from collections.abc import Iterable
 from decimal import Decimal
+from functools import cache
+from pathlib import Path
 
 from django.utils import timezone
 from django.utils.formats import date_format
@@ -58,27 +61,17 @@ def french_time(value: datetime.datetime | None) -> str:
     return french_date(value, "H:i")
 
 
-#: How the time of each French territory is named, after « heure ».
-TIME_ZONE_NAMES = {
-    "Europe/Paris": "de Paris",
-    "America/Cayenne": "de Guyane",
-    "America/Guadeloupe": "de Guadeloupe",
-    "America/Marigot": "de Saint-Martin",
-    "America/Martinique": "de Martinique",
-    "America/Miquelon": "de Saint-Pierre-et-Miquelon",
-    "America/St_Barthelemy": "de Saint-Barthélemy",
-    "Indian/Mayotte": "de Mayotte",
-    "Indian/Reunion": "de La Réunion",
-    "Pacific/Noumea": "de Nouvelle-Calédonie",
-    "Pacific/Tahiti": "de Tahiti",
-    "Pacific/Wallis": "de Wallis-et-Futuna",
-}
+@cache
+def _read_time_zone_names() -> dict[str, str]:
+    """Return {IANA name: French name} for the time zones of the French territories."""
+    with Path(__file__).with_name("time_zones.csv").open(encoding="utf-8") as file:
+        return {row["zone"]: row["name"] for row in csv.DictReader(file, delimiter=";")}
 
 
 def format_time_zone() -> str:
     """Name the network's time zone: "heure de Paris", "heure de La Réunion"."""
     zone = timezone.get_default_timezone_name()
-    return "heure " + TIME_ZONE_NAMES.get(zone, f"du fuseau {zone}")
+    return _read_time_zone_names().get(zone, f"heure du fuseau {zone}")
 
 
 def format_time_zone_note(is_remote: bool) -> str:
