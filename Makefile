@@ -6,7 +6,6 @@ PORT ?= 8000
 # The demonstration and a real site never share their data.
 DATA_DIR ?= $(if $(filter 0,$(DEMO)),var/site,var/demo)
 DJANGO_SETTINGS_MODULE ?= cms.settings.dev
-# honcho gives each process a PORT of its own: links are built from this one.
 SITE_URL ?= http://localhost:$(PORT)
 export DEMO PORT DATA_DIR DJANGO_SETTINGS_MODULE SITE_URL
 # Without its compiled files, Python would read 1,300 sources again at each start: two seconds out of five.
@@ -43,14 +42,12 @@ help:
 ##@ Every day
 
 .PHONY: run
-run: prepare ## Install, load the demonstration (DEMO=0: an empty site) and serve it
-	@$(ANNOUNCE)
-	@PATH="$(CURDIR)/$(BIN):$$PATH" honcho --procfile Procfile.local start
+run: $(VENV)/.run ## Install, load the demonstration (DEMO=0: an empty site) and serve it
+	@exec $(LAUNCH) $(PREPARE)
 
 .PHONY: dev
-dev: $(VENV)/.dev prepare ## The same for a developer: reload, DEBUG and the debug toolbar
-	@$(ANNOUNCE)
-	@PATH="$(CURDIR)/$(BIN):$$PATH" DJANGO_SETTINGS_MODULE=cms.settings.debug honcho --procfile Procfile.dev start
+dev: $(VENV)/.dev ## The same for a developer: reload, DEBUG and the debug toolbar
+	@DJANGO_SETTINGS_MODULE=cms.settings.debug exec $(LAUNCH) --reload $(PREPARE)
 
 .PHONY: test
 test: $(VENV)/.dev ## Run the quick tests (APP=training: those of one app)
@@ -216,31 +213,23 @@ $(TEST_SCHEMA)/%.sql: cms/ops/installation/snapshots/%.sql $(VENV)/.dev $(shell 
 		sh -c '$(MANAGE) migrate --skip-checks --verbosity 0 && $(MANAGE) schema' > $@.data/dump
 	mv $@.data/dump $@ && rm -r $@.data
 
-define ANNOUNCE
-echo
-echo "  Le site s’ouvre dans un instant. S’il ne répond pas encore, rechargez la page."
-echo
-echo "  Site         $(SITE_URL)/"
-echo "  Back-office  $(SITE_URL)/admin/"
-echo "  Ctrl-C arrête le site."
-echo
-[ "$(DEMO)" != 0 ] || $(MANAGE) create_first_administrator --verbosity 0
-endef
+LAUNCH := $(BIN)/python -m cms.ops.installation.launcher
+PREPARE := $(MAKE) prepare DJANGO_SETTINGS_MODULE=$(DJANGO_SETTINGS_MODULE)
 
-# The output of the last preparation, which is repeated only for newer sources or another database than SQLite.
+# This file holds the address of the last preparation, which is repeated only for another address, newer sources or
+# another database than SQLite.
 PREPARED := $(DATA_DIR)/prepared-$(DEMO)
 SOURCES := requirements/base.txt $(APPS) demo
 
 .PHONY: prepare
 prepare: $(VENV)/.run
-	@if [ -z "$$DATABASE_URL" ] && [ -e $(PREPARED) ] && [ -s $(DATA_DIR)/maillage.sqlite3 ] && \
+	@if [ -z "$$DATABASE_URL" ] && grep -sqxF "$(SITE_URL)" $(PREPARED) && [ -s $(DATA_DIR)/maillage.sqlite3 ] && \
 		[ -z "$$(find $(SOURCES) -name __pycache__ -prune -o -type f -newer $(PREPARED) -print -quit)" ]; then \
-		echo "Rien n’a changé depuis la dernière fois."; \
+		echo "Nothing has changed since the last time."; \
 	else \
-		mkdir -m 700 -p $(DATA_DIR) && echo "Préparation du site" && \
-		$(MANAGE) prepare > $(PREPARED).new && mv $(PREPARED).new $(PREPARED); \
+		mkdir -m 700 -p $(DATA_DIR) && rm -f $(PREPARED) && \
+		$(MANAGE) prepare && echo "$(SITE_URL)" > $(PREPARED); \
 	fi
-	@cat $(PREPARED)
 
 $(VENV)/bin/python:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || \
@@ -248,7 +237,7 @@ $(VENV)/bin/python:
 	$(PYTHON) -m venv $(VENV)
 
 $(VENV)/.run: requirements/base.txt | $(VENV)/bin/python
-	@echo "Installation des paquets Python, une à deux minutes la première fois"
+	@echo "Installing the Python packages: one to three minutes the first time"
 	@$(PIP_INSTALL) requirements/base.txt
 	@touch $@
 

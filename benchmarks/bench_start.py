@@ -81,14 +81,7 @@ def site(data, env):
             stderr=subprocess.STDOUT,
         )
     try:
-        shown = 0
         while not _answers(port):
-            steps = [
-                line.strip() for line in log.read_text(errors="replace").splitlines() if line.endswith(" s")
-            ]
-            for step in steps[shown:]:
-                progress(step)
-            shown = len(steps)
             if process.poll() is not None or time.monotonic() - began > START_TIMEOUT_SECONDS:
                 sys.exit(f"{log.read_text()}\n`make run` serves no page")
             time.sleep(0.1)
@@ -98,7 +91,7 @@ def site(data, env):
 
 
 def _answers(port):
-    with suppress(OSError, HTTPException):
+    with suppress(OSError, HTTPException, ValueError):  # The page of progress has the status 503.
         return bool(serving.fetch(port, "/"))
     return False
 
@@ -119,7 +112,7 @@ def stop(process, data):
 
 
 def find_site_processes(data):
-    """Return the /proc folders of the processes with this DATA_DIR. Honcho gives each its own group."""
+    """Return the /proc folders of the processes with this DATA_DIR. Each has its own group."""
     processes = []
     for process in Path("/proc").glob("[0-9]*"):
         with suppress(OSError):

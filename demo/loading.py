@@ -115,6 +115,7 @@ def load_demonstration(*, announce=None):
     if not settings.DEMO:
         raise BusinessRuleError("La démonstration ne se charge que si DEMO=1 : ses données sont inventées.")
     if User.objects.filter(email=ACCOUNTS[0][0]).exists():
+        init_site()  # SITE_URL may have changed.
         return Outcome.PRESENT
     # Pages are not checked, because every site has some.
     if any(model.objects.exists() for model in (Organisation, College, Body, User)):

@@ -5,7 +5,7 @@ from association.finance.card.services import read_checkouts
 from association.finance.models import Invoice
 from association.finance.rules import Series
 from association.finance.services.files import store_invoice_pdf
-from cms.documents.stored_pdfs import MAX_FILES_PER_RUN
+from cms.documents.stored_pdfs import select_files_to_store
 from cms.ops.jobs.registry import periodic
 
 
@@ -13,7 +13,7 @@ from cms.ops.jobs.registry import periodic
 def store_missing_files() -> None:
     """Store the PDF of the invoices that have none, such as those of version 1.0, the latest first."""
     invoices = Invoice.objects.filter(files=None).exclude(number__startswith=Series.IMPORTED)
-    for invoice in invoices[:MAX_FILES_PER_RUN]:
+    for invoice in select_files_to_store(invoices):
         store_invoice_pdf(invoice=invoice)
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from benchmarks.measuring import progress
+from django.db import connections
 import random
 import signal
 import subprocess
@@ -92,11 +94,14 @@ class CrashDrill:
     def run(self, *, kills: int, senders: int) -> DrillResult:
         """Kill and replace a sender up to `kills` times, then let the senders finish."""
         total, done = self.waiting(), 0
+        progress(f"Sending {total} e-mails on {connections[self.using].display_name}")
         for _ in range(senders):
             self._send()
         while done < kills and self.waiting() > total // (kills + 2):
             self.kill_one()
             done += 1
+            progress(f"{done} of {kills} senders killed, {self.waiting()} e-mails waiting")
+        progress("Sending the remaining e-mails")
         _wait_until(lambda: not self.waiting())
         for process in self.senders:
             _wait_until(lambda pid=process.pid: Worker.objects.using(self.using).filter(pid=pid).exists())

@@ -1,5 +1,7 @@
 """PDFs that are rendered once and then kept, so that everybody gets the file that was issued."""
 
+from django.conf import settings
+from django.db.models import QuerySet
 from collections.abc import Callable
 from typing import Any
 
@@ -9,6 +11,14 @@ from django.db.models.fields.files import FieldFile
 
 #: A periodic job stores this many files per run, so that it does not hold up the other frequent jobs.
 MAX_FILES_PER_RUN = 50
+
+
+def select_files_to_store(records: QuerySet) -> QuerySet:
+    """Return the records whose PDF a periodic job stores in this run.
+
+    The demonstration has nothing to archive: its documents are rendered when somebody opens them.
+    """
+    return records.none() if settings.DEMO else records[:MAX_FILES_PER_RUN]
 
 
 def read_file(file: FieldFile) -> bytes:

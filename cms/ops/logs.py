@@ -27,6 +27,8 @@ EMAIL_PATTERN = re.compile(r"[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+")
 ROW_DETAIL_PATTERN = re.compile(
     r"(?s)(DETAIL: ).*?(?=\n\n(?:The above exception was|During handling of the above)|\Z)"
 )
+#: The characters that a terminal would obey, except tabs and line feeds.
+CONTROL_CHARACTER_PATTERN = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]")
 # The personal data that an error message may quote, each with its replacement.
 _REDACTIONS = [
     (EMAIL_PATTERN, "[e-mail]"),
@@ -70,6 +72,20 @@ class JSONFormatter(logging.Formatter):
         if record.exc_info:
             line["exception"] = redact_personal_data(self.formatException(record.exc_info))
         return json.dumps(line, ensure_ascii=False)
+
+
+class TextFormatter(logging.Formatter):
+    """A formatter for a terminal: plain text, without personal data."""
+
+    def __init__(self) -> None:
+        super().__init__("%(asctime)s %(levelname)s %(name)s: %(message)s", datefmt="%H:%M:%S")
+
+    def formatMessage(self, record: logging.LogRecord) -> str:
+        """Keep the message on one line, so that a URL path cannot forge another."""
+        return " ".join(super().formatMessage(record).splitlines())
+
+    def format(self, record: logging.LogRecord) -> str:
+        return CONTROL_CHARACTER_PATTERN.sub("", redact_personal_data(super().format(record)))
 
 
 def describe_error(error: BaseException, max_frames: int | None = None) -> str:

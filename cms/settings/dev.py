@@ -7,7 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from cms.settings.base import *
-from cms.settings.base import DATA_DIR, STORAGES, env
+from cms.settings.base import DATA_DIR, LOGGING, STORAGES, env
 
 DEBUG = env.bool("DEBUG", default=False)
 
@@ -38,6 +38,13 @@ ALLOWED_HOSTS = env.list("ALLOWED_HOSTS", default=["localhost", "127.0.0.1", "[:
 STORAGES = STORAGES | {"staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}}
 STATIC_ROOT = None
 WHITENOISE_USE_FINDERS = True
+
+# The terminal shows warnings and the requests of runserver, as plain text.
+LOGGING["formatters"]["text"] = {"()": "cms.ops.logs.TextFormatter"}
+LOGGING["handlers"]["stderr"] |= {"formatter": "text", "level": env.str("LOG_LEVEL", default="WARNING")}
+LOGGING["handlers"]["requests"] = {"class": "logging.StreamHandler", "formatter": "text"}
+LOGGING["loggers"]["django.server"]["handlers"] = ["requests"]
+LOGGING["loggers"]["gunicorn.error"] = {"handlers": ["stderr"], "propagate": False}
 
 # E-mails stay on this machine, at /boite-locale/, unless EMAIL_URL is set.
 OUTBOX_LOCAL_MAILBOX = True

@@ -1,6 +1,6 @@
 """The periodic jobs of the registration app."""
 
-from cms.documents.stored_pdfs import MAX_FILES_PER_RUN, store_pdf
+from cms.documents.stored_pdfs import select_files_to_store, store_pdf
 from cms.ops.jobs.registry import periodic
 from training.registration.documents import render_certificate
 from training.registration.models import Certificate
@@ -49,5 +49,5 @@ def store_certificates() -> None:
     certificates.record_verified_names()
     missing = Certificate.objects.filter(file="", revoked_at=None)
     signed = missing.exclude(registration__session__course__provider__signatory="")
-    for certificate in signed[:MAX_FILES_PER_RUN]:
+    for certificate in select_files_to_store(signed):
         store_pdf(certificate, render_certificate)

@@ -1,10 +1,21 @@
 """Terminal output for long commands: the current step, and how long each step took."""
 
+import re
 import sys
 import time
+from typing import NamedTuple
 
 #: The width of the progress bar, in characters.
 BAR_WIDTH = 20
+STEP_PATTERN = re.compile(r"^  (?P<bar>[█░]*) ?(?P<name>\w[^.\n]*) \.{3,} ", re.MULTILINE)
+DURATION_PATTERN = re.compile(r"^ *(\d+,\d s|Prêt en \d+ s\.)\n", re.MULTILINE)
+
+
+class Step(NamedTuple):
+    """A step that has begun, with the number of characters of its progress bar that are filled."""
+
+    name: str
+    filled: int
 
 
 class StepReporter:
@@ -27,3 +38,13 @@ class StepReporter:
             seconds = f"{time.monotonic() - self.started_at:.1f}".replace(".", ",")
             sys.stderr.write(f"{seconds:>5} s\n")
             self.started_at = None
+
+
+def read_steps(output: str) -> list[Step]:
+    """Return the steps that a StepReporter has begun, from the output of its process."""
+    return [Step(match["name"], match["bar"].count("█")) for match in STEP_PATTERN.finditer(output)]
+
+
+def remove_steps(output: str) -> str:
+    """Return the output of a process without its steps and durations, which leaves warnings and errors."""
+    return DURATION_PATTERN.sub("", STEP_PATTERN.sub("", output))

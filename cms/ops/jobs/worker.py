@@ -115,7 +115,8 @@ def _run_scheduler_loop(worker, jobs, stop):
         while True:
             close_old_connections()
             try:
-                run_due_jobs(worker, jobs)
+                # A worker that is asked to stop finishes its job, and leaves the others due.
+                run_due_jobs(worker, (job for job in jobs if not stop.is_set()))
             except Exception:
                 logger.exception("Les tâches périodiques n’ont pas démarré ; nouvel essai dans une minute")
                 connection.close()

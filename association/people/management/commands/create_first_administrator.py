@@ -1,4 +1,4 @@
-"""A command that prints the link that creates the first administrator. `make run` shows it until used."""
+"""A command that prints the link that creates the first administrator."""
 
 from django.core.management.base import BaseCommand
 
