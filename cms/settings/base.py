@@ -2,6 +2,7 @@
 
 from email.utils import parseaddr
 from pathlib import Path
+from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
 import environ
@@ -10,6 +11,7 @@ from cms.settings.accounts import *
 from cms.settings.csp import CONTENT_SECURITY_POLICY
 from cms.settings.databases import get_database_config, get_shared_cache_config
 from cms.settings.identity import add_work_provider, get_psc_providers, get_sign_in_hosts
+from cms.settings.local_folder import find_overrides, load_local_settings
 from cms.settings.logs import get_logging_config
 from cms.settings.rate_limits import *
 
@@ -32,7 +34,7 @@ SITE_URL = env.str("SITE_URL", default=f"http://localhost:{env.int('PORT', defau
 ORIGINAL_HOST = env.str("ORIGINAL_HOST", default="")
 
 INSTALLED_APPS = [
-    "cms.ops.installation",  # It is first, so that its `migrate` command overrides Django's.
+    "cms.ops.installation",  # It precedes staticfiles, whose `collectstatic` command it extends.
     "cms.core",
     "cms.security",
     "cms.forms",
@@ -110,34 +112,51 @@ INSTALLED_APPS = [
     "django.contrib.humanize",
 ]
 
+# A request goes down this list, and its response comes back up.
 MIDDLEWARE = [
+    # First, so that every log line and error page has the reference of its request.
     "cms.security.middleware.RequestReferenceMiddleware",
+    # Probes are answered before the host check and the redirect to HTTPS. Timings include all the rest.
     "cms.ops.monitoring.middleware.MonitoringMiddleware",
+    # Above everything that streams a file.
     "cms.security.middleware.HeadMiddleware",
+    # Above the page cache, which would store the answer to a malformed request under a sound URL.
     "cms.security.middleware.MalformedRequestMiddleware",
+    # A cached page skips everything below, and is stored with the headers that were added there.
     "cms.site.page_cache.middleware.PageCacheMiddleware",
+    # Security headers come before WhiteNoise, so that static files have them too.
     "csp.middleware.CSPMiddleware",
     "django.middleware.security.SecurityMiddleware",
     "whitenoise.middleware.WhiteNoiseMiddleware",
+    # Below CSPMiddleware, which reads what this one adds to the response.
     "cms.backoffice.csp.BackOfficeCSPMiddleware",
+    # Below WhiteNoise, so that its page has styles, and above the sessions, which need the database.
     "cms.security.middleware.MaintenanceMiddleware",
+    # Above the sessions and the access checks, so that their redirects and refusals get its headers.
     "cms.security.middleware.PersonalPagesMiddleware",
+    # A module that is off answers 404 before anybody is asked to sign in.
     "cms.core.modules.ModuleMiddleware",
+    # These four are in Django's usual order.
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.common.CommonMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
+    # An expired session, or a form left by another browser, is dropped before anything below trusts it.
     "association.people.accounts.middleware.SessionAgeMiddleware",
     "association.people.accounts.middleware.PendingFormMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "allauth.account.middleware.AccountMiddleware",
+    # The access checks need the user, the messages and allauth's context.
     "association.people.accounts.middleware.StaffAccessMiddleware",
     "association.people.accounts.group_restrictions.GroupRestrictionMiddleware",
+    # These two act for a user who has passed the CSRF and access checks.
     "cms.forms.uploads.KeptUploadsMiddleware",
     "cms.backoffice.middleware.ExportLogMiddleware",
+    # These two turn an exception of the view into a page, which gets all the headers above.
     "cms.security.middleware.BusyServerMiddleware",
     "cms.core.query_filters.UnknownChoiceMiddleware",
+    # Last, to see a 404 first. An editor's redirect is tried before that of a former WordPress URL.
     "cms.site.wordpress.middleware.WordPressRedirectMiddleware",
     "cms.security.middleware.RedirectMiddleware",
 ]
@@ -148,7 +167,7 @@ ROOT_URLCONF = "cms.urls"
 FORCE_SCRIPT_NAME = ""
 WSGI_APPLICATION = "cms.wsgi.application"
 
-TEMPLATES = [
+TEMPLATES: list[dict[str, Any]] = [
     {
         "BACKEND": "django.template.backends.django.DjangoTemplates",
         "DIRS": [BASE_DIR / "templates"],
@@ -176,6 +195,8 @@ DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 SCHEMA_SNAPSHOTS_DIR = Path(
     env.str("SCHEMA_SNAPSHOTS_DIR", default=str(BASE_DIR / "cms/ops/installation/snapshots"))
 )
+# Whether every command says what the database lacks. Otherwise, only `check --database default` does.
+ALWAYS_CHECK_INSTALLATION = False
 
 # Rate limits must be shared between processes, so the default cache is a database table.
 CACHES = {
@@ -268,7 +289,7 @@ LANGUAGE_CODE = "fr"
 LANGUAGES = [("fr", "Français")]
 #: Our corrections to the French translations of third-party libraries.
 LOCALE_PATHS = [BASE_DIR / "locale"]
-TIME_ZONE = "Europe/Paris"
+TIME_ZONE = env.str("TIME_ZONE", default="") or "Europe/Paris"
 USE_TZ = True
 USE_THOUSAND_SEPARATOR = True
 FORM_RENDERER = "cms.forms.renderer.FormRenderer"
@@ -363,7 +384,7 @@ WAGTAILADMIN_RICH_TEXT_EDITORS = {
     "default": {"WIDGET": "cms.site.pages.editing.rich_text_editor.RichTextEditor"}
 }
 WAGTAILADMIN_PERMITTED_LANGUAGES = LANGUAGES
-WAGTAIL_USER_TIME_ZONES = ["Europe/Paris"]
+WAGTAIL_USER_TIME_ZONES: list[str] = []  # Everybody reads and types the time of TIME_ZONE.
 WAGTAIL_DATE_FORMAT = "%d/%m/%Y"
 WAGTAIL_DATETIME_FORMAT = "%d/%m/%Y %H:%M"
 WAGTAIL_ALLOW_UNICODE_SLUGS = False
@@ -378,12 +399,12 @@ WAGTAILEMBEDS_FINDERS = []  # An embed would contact another host.
 WAGTAILSEARCH_BACKENDS = {
     "default": {"BACKEND": "cms.site.pages.search_backend.build_backend", "SEARCH_CONFIG": "french_unaccent"}
 }
-# The size matches the nginx limit. Photographs are downscaled first (cms/site/pages/images/image_uploads.py),
+# The size matches the nginx limit. Photographs are downscaled first (cms/backoffice/image_encoding.py),
 # so the pixel limit only concerns other images.
 WAGTAILIMAGES_MAX_UPLOAD_SIZE = 24 * 1024 * 1024
 WAGTAILIMAGES_MAX_IMAGE_PIXELS = 25_000_000
 WAGTAILIMAGES_IMAGE_FORM_BASE = "knowledge.validated_files.ValidatedImageForm"
-WAGTAILIMAGES_EXTENSIONS = ["avif", "gif", "jpg", "jpeg", "png", "webp"]
+WAGTAILIMAGES_EXTENSIONS = ["avif", "gif", "heic", "heif", "jpg", "jpeg", "png", "webp"]
 # The limit for videos, which nginx shares. Other documents have a lower one
 # (knowledge/library/upload_validation.py).
 WAGTAILDOCS_MAX_UPLOAD_SIZE = 300 * 1024 * 1024
@@ -440,3 +461,15 @@ LOGGING = get_logging_config(
     has_admin_emails=bool(ADMIN_EMAILS),
     sentry_dsn=SENTRY_DSN,
 )
+
+# Any other installed app was added by the network (cms/core/discovery.py).
+SHIPPED_APPS = [*INSTALLED_APPS, "debug_toolbar"]
+SILENCED_SYSTEM_CHECKS: list[str] = []
+
+# The network's own folder is read last, so that its settings.py can import and change any setting above.
+LOCAL_DIR: Path | None = None
+if _local_dir := env.str("LOCAL_DIR", default=""):
+    LOCAL_DIR = Path(_local_dir).expanduser().resolve()
+    globals().update(load_local_settings(LOCAL_DIR))
+    TEMPLATES[0]["DIRS"] = [*find_overrides(LOCAL_DIR, "templates", INSTALLED_APPS), *TEMPLATES[0]["DIRS"]]
+    STATICFILES_DIRS = [*find_overrides(LOCAL_DIR, "static", INSTALLED_APPS), *STATICFILES_DIRS]
