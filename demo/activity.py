@@ -1,4 +1,4 @@
-"""Fictitious tumour board activity since 2019, with two lockdowns, a late 3C and one alert."""
+"""Fictitious tumour board activity, with a late 3C, one alert and, at full size, the lockdowns of 2020."""
 
 from collections import defaultdict
 from datetime import date, timedelta
@@ -11,6 +11,7 @@ from cms.core.dated import today
 from cms.site.pages.models import HomePage
 from demo.boards import SECRETARY
 from demo.chance import seeded_random
+from demo.size import by_size, is_full_size
 from observatory.activity import rules
 from observatory.activity import services as activity_services
 from observatory.models import ObservatoryPage, ObservatorySettings
@@ -19,9 +20,8 @@ from observatory.uploads.plans import ImportOptions
 from observatory.uploads.rules.rows import CountsRow
 
 MEANINGS = ["cases", "first_presentations", "physicians", "quorum", "recorded", "new_patients"]
-#: The number of reporting boards per 3C, and of recent fortnights that are uploaded one at a time. Each of
-#: those uploads completes the previous one.
-BOARDS_PER_CENTRE, RECENT_FORTNIGHTS = 3, 7
+#: The number of reporting boards per 3C.
+BOARDS_PER_CENTRE = 3
 #: (first day, last day, remaining share of the usual activity).
 ACTIVITY_DROPS = [
     (date(2020, 4, 13), date(2020, 5, 10), 0.67),
@@ -60,9 +60,11 @@ def make(staff):
         for board in sorted(boards)
         for day, counts in _meetings(board, rules.last_day(last))
     ]
-    meetings = _reproduce_study(meetings)
-    first = last - RECENT_FORTNIGHTS + 1
-    _upload_counts(meetings, 0, first - 1, rules.last_day(first), staff)
+    if is_full_size():
+        meetings = _reproduce_study(meetings)
+    # The recent fortnights are uploaded one at a time. Each of those uploads completes the previous one.
+    first = last - by_size(small=3, full=7) + 1
+    _upload_counts(meetings, _get_first_fortnight(), first - 1, rules.last_day(first), staff)
     recent = [meeting for meeting in meetings if meeting[1] >= rules.first_day(first)]
     for number in range(first, last + 1):
         on = rules.last_day(number) + timedelta(days=5)
@@ -85,15 +87,22 @@ def make(staff):
                 contact.person.user,
                 by_directory_contact=True,
             )
-        if number >= last - 2:
+        if number >= last - by_size(small=1, full=2):
             activity_services.publish_when_due(min(on + timedelta(days=5), today()))
     activity_services.raise_alerts()
+
+
+def _get_first_fortnight() -> int:
+    return by_size(small=rules.get_fortnight(date(2025, 1, 1)), full=0)
 
 
 def _meetings(board, until):
     """Yield (day, counts) for a weekly board: lower in August and at Christmas, and 2% higher each year."""
     rng = seeded_random(f"activité {board}")
-    usual, day = rng.uniform(12, 24), rules.FIRST_FORTNIGHT_START + timedelta(days=rng.randrange(5))
+    usual, day = (
+        rng.uniform(12, 24),
+        rules.first_day(_get_first_fortnight()) + timedelta(days=rng.randrange(5)),
+    )
     while day <= until:
         level = (
             usual

@@ -2,6 +2,8 @@
 
 from datetime import UTC, date, datetime, timedelta
 
+from django.db.models import prefetch_related_objects
+
 from association.groups.models import GroupRole
 from association.people.models import (
     Consent,
@@ -15,6 +17,7 @@ from association.people.models.interests import hash_declarant_email
 from association.people.rules.declarations import get_declaration_expiry
 from association.records.names import slug_for
 from demo.chance import seeded_random
+from demo.size import by_size
 
 #: All these companies are fictitious.
 COMPANIES = ["Laboratoire Exemple", "Dispositifs Démo", "Imagerie d’Essai"]
@@ -47,6 +50,7 @@ def make(posts):
         for rank, post in enumerate(posts)
         if _random_percent("profile", rank) < (LEADS_PUBLISHED if post.person.pk in leads else PUBLISHED)
     ]
+    published = by_size(small=published[::3], full=published)
     _consents(posts, published)
     PublicProfile.objects.bulk_create(
         PublicProfile(
@@ -65,6 +69,7 @@ def make(posts):
 
 def _declarations(posts):
     declarations, links = [], []
+    prefetch_related_objects([post.person for post in posts], "emails")
     for rank, post in enumerate(posts):
         rng = seeded_random(f"interests {rank}")
         if rng.randrange(100) >= DECLARED:

@@ -1,9 +1,8 @@
-"""230 fictitious tumour boards, with change requests, an answered batch and an error report."""
+"""Fictitious tumour boards, with change requests, an answered batch and an error report."""
 
 from datetime import date, timedelta
 
 from allauth.account.models import EmailAddress
-from django.contrib.auth.hashers import make_password
 from django.utils import timezone
 
 from association.groups.models import WorkingGroup
@@ -24,13 +23,14 @@ from care.models import (
     TumorBoard,
 )
 from cms.core.dated import today
-from cms.core.demonstration import DEMO_PASSWORD
 from cms.site.pages.models import HomePage
 from demo import care_facilities
 from demo.chance import seeded_random
 from demo.persons import SOURCE
+from demo.size import by_size
+from demo.staff import get_password_hash
 
-COUNT, SECRETARY = 230, "secretariat-3c@demo.invalid"
+SECRETARY = "secretariat-3c@demo.invalid"
 TRIO = "oncologie, radiotherapie, chirurgie"
 #: (name, tumour site, official code, quorum, licences that give a facility such a board).
 SUBJECTS = [
@@ -82,9 +82,10 @@ def make(staff):
 
 
 def _plan_boards(facilities):
-    """Return (facility, 3C, subject) for each board. All facilities but three have at least one."""
+    """Return (facility, 3C, subject) for each board. Nearly all facilities have at least one."""
     firsts, others, dedicated = [], [], []
-    for facility, centre, codes in facilities[:10] + facilities[13:]:
+    without_board = by_size(small=facilities[2:3], full=facilities[10:13])
+    for facility, centre, codes in (row for row in facilities if row not in without_board):
         largest = codes is care_facilities.ALL
         subjects = [
             (*entry[:4], "recours" if largest else "standard") for entry in SUBJECTS if entry[4] & set(codes)
@@ -101,7 +102,8 @@ def _plan_boards(facilities):
         (entry, centre, ("RCP polyvalente", "polyvalente", "221", TRIO, "standard"))
         for entry, centre, _ in facilities[13:]
     ]
-    return [*firsts, *others, *spare][: COUNT - len(dedicated)] + dedicated
+    count = by_size(small=54, full=230)
+    return [*firsts, *others, *spare][: count - len(dedicated)] + dedicated
 
 
 def _board(facility, centre, title, code, quorum, kind):
@@ -147,11 +149,14 @@ def _board(facility, centre, title, code, quorum, kind):
 
 def _create_recent_activity(own_boards, boards, staff):
     """Create a week of changes. `own_boards` belong to the 3C whose secretary has an account."""
+    shared, partner, upgraded, paused = (
+        boards[rank] for rank in by_size(small=(24, 25, 27, 29), full=(40, 41, 60, 80))
+    )
     secretary = _secretary(own_boards[0].centre)
     as_secretary = {"checked": False, "user": secretary}
     changes.propose(entry=own_boards[0], values={"kind": "recours"}, checked=True, user=staff)
     changes.propose(
-        entry=boards[40], values={"co_organisers": [boards[41].organisation_id]}, checked=True, user=staff
+        entry=shared, values={"co_organisers": [partner.organisation_id]}, checked=True, user=staff
     )
     batch = batches.make_batch(user=staff)
     refusal_reasons_by_change_id = {
@@ -167,11 +172,11 @@ def _create_recent_activity(own_boards, boards, staff):
         values={"place": "Bâtiment neuf, salle Aubrac", "cutoff_hours": 36},
         **as_secretary,
     )
-    changes.propose(entry=boards[60], values={"kind": "recours"}, checked=True, user=staff)
+    changes.propose(entry=upgraded, values={"kind": "recours"}, checked=True, user=staff)
     pause = {"suspended_from": today(), "suspended_until": today() + timedelta(days=21)}
     pause = {name: day.isoformat() for name, day in pause.items()}
     changes.propose(
-        entry=boards[80], values=pause | {"suspension_reason": "Absence du radiothérapeute."}, checked=True
+        entry=paused, values=pause | {"suspension_reason": "Absence du radiothérapeute."}, checked=True
     )
     to_come = own_boards[0].sessions.held().filter(starts_at__gt=timezone.now() + timedelta(days=7))
     sessions.cancel_sessions(session=to_come[0], user=secretary)
@@ -184,7 +189,7 @@ def _create_recent_activity(own_boards, boards, staff):
 
 def _secretary(centre):
     names = {"first_name": "Maryse", "last_name": "Bessière"}
-    user = User.objects.create(email=SECRETARY, password=make_password(DEMO_PASSWORD), **names)
+    user = User.objects.create(email=SECRETARY, password=get_password_hash(), **names)
     EmailAddress.objects.create(user=user, email=SECRETARY, verified=True, primary=True)
     person = Person.objects.create(user=user, source=SOURCE, phone=centre.phone, **names)
     PersonEmail.objects.create(person=person, address=SECRETARY, preferred=True, verified_at=timezone.now())

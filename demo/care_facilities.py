@@ -15,6 +15,7 @@ from association.organisations.models import (
 from care.models import AssociatedSite, CentreAttachment, DeclaredActivity
 from demo.chance import seeded_random
 from demo.organisations import Builder
+from demo.size import by_size
 
 LICENSED_ON, SOURCE = date(2025, 1, 6), "Autorisation inventée pour la démonstration"
 #: The 3Cs that are not members of the network.
@@ -30,6 +31,8 @@ TOWNS = {
     "Montauban": 4, "Tarbes": 4, "Rodez": 3, "Cahors": 2, "Carcassonne": 3, "Narbonne": 3, "Alès": 3,
     "Auch": 2, "Mende": 1, "Millau": 2, "Pamiers": 2, "Saint-Gaudens": 2, "Sète": 2, "Foix": 2,
 }  # fmt: skip
+#: In the small demonstration, the other towns have one.
+SMALL_SIZE_TOWNS = {"Toulouse": 3, "Montpellier": 3, "Rodez": 3}
 #: The towns of the eleven associated sites.
 ASSOCIATED = (
     "Mende",
@@ -81,7 +84,7 @@ def make():
     builder = Builder()
     centres = _centres(builder)
     names = ((f"{kind} des {plant}", code) for plant, (kind, code) in zip(cycle(PLANTS), cycle(KINDS)))
-    towns = [*(town for town, count in TOWNS.items() for _ in range(count)), *ASSOCIATED]
+    towns = [*(town for town in TOWNS for _ in range(_count_facilities(town))), *ASSOCIATED]
     created = Organisation.objects.bulk_create(builder.organisation(*next(names), town) for town in towns)
     turns = {town: cycle(centres.get(town) or centres["Pamiers"]) for town in TOWNS}
     centre_by_facility = {facility: next(turns[facility.city]) for facility in created}
@@ -102,6 +105,10 @@ def make():
             validated_on=date(2026, 3, 12), changed_on=date(2026, 2, 20),
         )  # fmt: skip
     return [(hospital, centre_by_facility[hospital], codes[hospital]) for hospital in authorised]
+
+
+def _count_facilities(town: str) -> int:
+    return by_size(small=SMALL_SIZE_TOWNS.get(town, 1), full=TOWNS[town])
 
 
 def _centres(builder):
@@ -146,5 +153,5 @@ def _license(codes):
     thorax = [facility for facility, licence_codes in codes.items() if "ME026" in licence_codes][:3]
     DeclaredActivity.objects.bulk_create(
         DeclaredActivity(organisation=facility, activity=activities["ME026"], year=2025, count=count)
-        for facility, count in zip(thorax, (38, 61, 112), strict=True)
+        for facility, count in zip(thorax, (38, 61, 112), strict=False)
     )

@@ -18,8 +18,11 @@ from cms.core.dated import today
 from demo.care_facilities import TOWNS
 from demo.chance import seeded_random
 from demo.organisations import Builder
+from demo.size import by_size
 
 COUNT, CONTACT_EMAIL = 650, "psychologue@demo.invalid"
+#: The towns whose main facility lists its supportive care in the small demonstration.
+SMALL_SIZE_TOWNS = ("Toulouse", "Montpellier", "Nîmes", "Perpignan", "Rodez", "Millau", "Mende")
 LARGE = ("Toulouse", "Montpellier", "Nîmes", "Perpignan")
 #: (title, supportive care codes, summary), the most common first.
 SUPPORTS = [
@@ -91,7 +94,9 @@ def make(staff):
         *_town_services(first_by_town),
         *_large_town_services(first_by_town),
         *_private_practices(first_by_town),
-        *_supportive_care_services(facilities),
+        *_supportive_care_services(
+            by_size(small=[first_by_town[town] for town in SMALL_SIZE_TOWNS], full=facilities)
+        ),
     ]
     services = _create_services(islice(wanted, COUNT))
     DccDeployment.objects.bulk_create(
@@ -167,7 +172,7 @@ def _town_services(firsts):
 
 def _large_town_services(firsts):
     numbers = iter(range(1, 999))
-    for town in LARGE:
+    for town in by_size(small=LARGE[:2], full=LARGE):
         at, covered = firsts[town], {"price": "rembourse"}
         if town != "Perpignan":
             yield (
@@ -205,7 +210,7 @@ def _large_town_services(firsts):
                     "access": "Votre médecin envoie le dossier au secrétariat, qui vous rappelle.",
                 },
             )
-            for phase in ("II", "III"):
+            for phase in by_size(small=["II"], full=["II", "III"]):
                 number = next(numbers)
                 yield (
                     at,

@@ -8,6 +8,7 @@ from association.records.working_days import is_working_day
 from cms.core.dated import today
 from demo.chance import seeded_random
 from demo.registrations import build_registration, pick_people
+from demo.size import by_size
 from demo.training_texts import CONGRESS
 from demo.trainings import AFTERNOON, MORNING
 from demo.writing import apply_typography
@@ -22,7 +23,6 @@ from training.registration.services import seats
 from training.registration.services.notifications import add_agreed_price, get_session_snapshot
 from training.registration.services.options import sum_prices
 
-REGISTERED = 90
 #: {question: {workshop: places}}. The first workshop of each is small enough to be full.
 WORKSHOPS = {
     "Atelier de 11 h": {"Annonce et simulation": 20, "Thérapies orales": 170, "Oncogériatrie": 160},
@@ -78,7 +78,7 @@ def _create_session(course):
 def _register(session, posts, workshops, lunch):
     rng, snapshot = seeded_random("congress"), get_session_snapshot(session)
     for rank, (person, organisation) in enumerate(
-        pick_people(session, posts, min(REGISTERED, len(posts)), None)
+        pick_people(session, posts, by_size(small=30, full=90), None)
     ):
         options = [small if rank < small.capacity else rng.choice(others) for small, *others in workshops]
         options += [lunch] if rank % 4 else []

@@ -1,8 +1,8 @@
-"""Two years of dues. Real members have all paid; only fictitious ones are late, partly paid or exempt."""
+"""Yearly dues. Real members have all paid; only fictitious ones are late, partly paid or exempt."""
 
 from datetime import date, timedelta
 from decimal import Decimal
-from itertools import cycle
+from itertools import chain, cycle, repeat
 
 from django.db.models import prefetch_related_objects
 
@@ -17,6 +17,7 @@ from cms.core.dated import today
 from demo.chance import seeded_random
 from demo.existing import update
 from demo.organisations import SOURCE, is_invented
+from demo.size import by_size
 
 #: Euros a year by college; users' associations pay nothing.
 AMOUNTS = {
@@ -70,7 +71,8 @@ def make(colleges):
         ]
     )
     by_key = {college.pk: slug for slug, college in colleges.items()}
-    for year, (_, called_on, due_on) in YEARS.items():
+    for year in by_size(small=[max(YEARS)], full=list(YEARS)):
+        _, called_on, due_on = YEARS[year]
         _call_year(_create_dues(year, called_on, by_key), called_on, due_on)
 
 
@@ -94,7 +96,8 @@ def _create_dues(year, called_on, slugs):
     prefetch_related_objects(dues, "college")
     scenarios = {due: "paid" for due in dues if due.amount}
     fictitious = [due for due in scenarios if is_invented(due.membership.organisation)]
-    rotation = cycle(PAYMENT_SCENARIOS) if year == max(YEARS) else ("paid", "late")
+    latest = by_size(small=chain(PAYMENT_SCENARIOS, repeat("to_call")), full=cycle(PAYMENT_SCENARIOS))
+    rotation = latest if year == max(YEARS) else ("paid", "late")
     scenarios |= dict(zip(fictitious, rotation, strict=False))
     if year == max(YEARS):
         scenarios |= {due: "called" for due in fictitious if due.membership.organisation.name == PUBLIC_BUYER}

@@ -1,6 +1,6 @@
 """The real facilities, and the three university hospitals their sites belong to."""
 
-from django.core.files import File
+from django.core.files.base import ContentFile
 from django.utils import timezone
 
 from association.organisations.models import Organisation
@@ -8,7 +8,8 @@ from cms.imports.analysis import analyse
 from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
 from cms.imports.uploads import receive_file
-from demo.organisations import DATA
+from demo.organisations import DATA, rows
+from demo.size import is_full_size
 
 FILE = DATA / "facilities-occitanie.csv"
 
@@ -42,10 +43,20 @@ def make(user):
     return sites | {hospital.name: hospital for hospital in hospitals}
 
 
+def _read_file() -> bytes:
+    """Return the file. The small size keeps the possible members and the university hospitals' sites."""
+    if is_full_size():
+        return FILE.read_bytes()
+    numbers = {row["facility"] for row in rows("member-facilities.csv")} | {seat for *_, seat in HOSPITALS}
+    heading, *lines = FILE.read_text(encoding="utf-8").splitlines()
+    kept = [line for line in lines if line.partition(",")[0].zfill(9) in numbers or " CHU " in line]
+    return "\n".join([heading, *kept]).encode()
+
+
 def _import(user):
     """Upload, analyse and confirm the file, as an administrator would."""
-    with FILE.open("rb") as file:
-        batch = receive_file(import_format=get_format("facilities"), file=File(file, FILE.name), user=user)
+    file = ContentFile(_read_file(), FILE.name)
+    batch = receive_file(import_format=get_format("facilities"), file=file, user=user)
     # A large file is normally analysed by the worker, but the next step needs the result now.
     analyse(batch.pk)
     return confirm(batch=batch, user=user)

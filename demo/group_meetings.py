@@ -18,6 +18,7 @@ from cms.documents import pdf
 from demo.chance import seeded_random
 from demo.meeting_texts import AGENDA, DECISIONS, INVENTED, SEASONS, SUMMARY
 from demo.moments import local_datetime, working_day
+from demo.size import is_full_size
 
 #: The reference date: later meetings are upcoming.
 NOW = date(2026, 11, 24)
@@ -46,7 +47,7 @@ def make(user):
         slot
         for rank, group in enumerate(_groups())
         for slot in _slots(group, rank, user)
-        if slot.members and _active(group, slot.meeting)
+        if slot.members and _active(group, slot.meeting) and _is_kept(slot.meeting)
     ]
     GroupMeeting.objects.bulk_create([slot.meeting for slot in slots])
     posts = _posts()
@@ -54,6 +55,12 @@ def make(user):
     Decision.objects.bulk_create(decision for slot in slots for decision in _decisions(slot.meeting))
     _publish([slot.meeting for slot in slots if slot.meeting.minutes_version])
     _open_date_poll(WorkingGroup.objects.get(code=SLEEPING))
+
+
+def _is_kept(meeting: GroupMeeting) -> bool:
+    """Return whether the size has this meeting. The dormant group needs its old ones."""
+    is_recent = meeting.starts_at.date() > NOW - timedelta(days=100)
+    return is_full_size() or is_recent or meeting.group.code == SLEEPING
 
 
 def _open_date_poll(group):

@@ -1,4 +1,4 @@
-"""Twelve fictitious guidelines in various states, one of them overdue for review.
+"""A dozen fictitious guidelines in various states, one of them overdue for review.
 
 Past publications are written directly to the database. Guidelines in preparation go through the services.
 """
@@ -18,6 +18,7 @@ from cms.site.pages.models import HomePage, Theme
 from demo.guideline_documents import create_attachments
 from demo.guideline_texts import CRITERIA, FULL_SIZE, METHOD, SOURCES, TEXTS, UPDATE, get_showcase_blocks
 from demo.moments import local_datetime
+from demo.size import is_full_size
 from demo.word_guideline import build_docx
 from demo.writing import add_page, apply_typography, paragraph
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
@@ -36,6 +37,8 @@ FAMILIES = {
     "Surveillance à distance entre deux cures": "protocole",
     "Décision partagée : les documents à remettre": "procedure",
 }
+#: The small demonstration leaves out the guidelines of these groups, and the long one imported from Word.
+FULL_SIZE_GROUPS = ("gynecologie", "sarcome")
 #: In the Word file, a tree is a paragraph: its title, then the lines of its outline.
 TREE_PATTERN = re.compile(r"<p>(Arbre \d.*?)</p>")
 
@@ -49,6 +52,8 @@ def make(author, pictures):
     themes = {theme.slug: theme for theme in Theme.objects.filter(kind=Theme.Kind.LOCALISATION)}
     groups = {group.code: group for group in WorkingGroup.objects.all()}
     for text in TEXTS:
+        if not is_full_size() and (text is FULL_SIZE or text.group in FULL_SIZE_GROUPS):
+            continue
         page = _page(index, text, themes[text.group], groups[text.group], author, pictures)
         status = GuidelineLifecycle.objects.get(page=page)
         if text is FULL_SIZE:

@@ -1,12 +1,16 @@
 """The demo's illustrations, portraits and logos. Their files and licences are in data/."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 from django.core.files.base import ContentFile
 from django.utils.text import slugify
 from PIL import Image
 from wagtail.images import get_image_model
+from wagtail.signals import page_published
 
+from cms.site.pages.images import renditions
 from cms.site.pages.models import ImageCredit
 
 FOLDER = Path(__file__).resolve().parent / "data" / "pictures"
@@ -61,6 +65,16 @@ def make(user):
         ImageCredit(image=images[name], author=CREDIT, licence="cc0") for name in SCENES
     )
     return images
+
+
+@contextmanager
+def defer_renditions() -> Iterator[None]:
+    """Leave the images of the pages that the block publishes to be resized when somebody opens them."""
+    page_published.disconnect(dispatch_uid="pages.renditions")
+    try:
+        yield
+    finally:
+        renditions.connect_signals()
 
 
 def _store(file_name):

@@ -67,6 +67,7 @@ from demo import (
     trainings,
 )
 from demo.indexing import defer_indexing
+from demo.size import SIZES, by_size, is_full_size
 from demo.staff import ACCOUNTS
 
 
@@ -110,10 +111,12 @@ def load_demonstration(*, announce=None):
         announce: Called before each step with (name, steps done, total steps).
 
     Raises:
-        BusinessRuleError: The DEMO setting is off.
+        BusinessRuleError: The DEMO setting is off, or DEMO_SIZE is unknown.
     """
     if not settings.DEMO:
         raise BusinessRuleError("La démonstration ne se charge que si DEMO=1 : ses données sont inventées.")
+    if settings.DEMO_SIZE not in SIZES:
+        raise BusinessRuleError("DEMO_SIZE doit valoir small ou full.")
     if User.objects.filter(email=ACCOUNTS[0][0]).exists():
         init_site()  # SITE_URL may have changed.
         return Outcome.PRESENT
@@ -125,7 +128,7 @@ def load_demonstration(*, announce=None):
         if announce:
             announce(step, STEPS.index(step), len(STEPS))
 
-    with defer_indexing():
+    with defer_indexing(), images.defer_renditions():
         _make(begin)
         begin("Index de recherche")
     # Rebuild the public search index on commit, so that it includes rows created in bulk.
@@ -187,7 +190,7 @@ def _make(begin):
     guidelines.make(officer, pictures)
     begin("Actualités et agenda")
     news.publish(index, pictures, officer, news.ITEMS)
-    news.publish(index, pictures, officer, past_news.ITEMS)
+    news.publish(index, pictures, officer, by_size(small=past_news.ITEMS[::4], full=past_news.ITEMS))
     events.make(officer)
     begin("Parcours et ressources")
     site_pages.make(officer)
@@ -207,7 +210,8 @@ def _make(begin):
     bank.make()
     quality.make(teacher)
     congress.make(posts)
-    dues.close_first_year()
+    if is_full_size():
+        dues.close_first_year()
     begin("Newsletters")
     newsletters.make(correspondent)
     begin("Observatoire")

@@ -14,6 +14,7 @@ from demo.chance import seeded_random
 from demo.histories import VERSIONS, History, generate_history
 from demo.organisations import get_seed, is_invented, rows
 from demo.people import full_name
+from demo.size import is_full_size
 
 #: The events that need a board decision. A member leaves without one.
 DECIDED = {
@@ -52,7 +53,7 @@ def make(colleges, texts, facilities, invented, secretary):
     """
     stories = [
         MembershipPlan(facilities[row["facility"]], generate_history(row["facility"], row["college"]))
-        for row in rows("member-facilities.csv")
+        for row in _select_member_facilities(facilities)
     ] + [
         MembershipPlan(
             invented[row["name"]],
@@ -68,6 +69,17 @@ def make(colleges, texts, facilities, invented, secretary):
     MembershipEvent.objects.bulk_create(event for story in stories for event in _events(story, secretary))
     Signature.objects.bulk_create(signature for story in stories for signature in _signatures(story, texts))
     CollegePeriod.objects.bulk_create(period for story in stories for period in _periods(story, colleges))
+
+
+def _select_member_facilities(facilities: dict[str, Organisation]) -> list[dict[str, str]]:
+    """Return the rows of the real members. The small size keeps the largest hospitals and a few others."""
+    selected = []
+    for rank, row in enumerate(rows("member-facilities.csv")):
+        is_large = facilities[row["facility"]].type.code in ("chu", "clcc")
+        interval = 3 if row["college"] == "etablissements-autorises" else 8
+        if is_full_size() or is_large or rank % interval == 0:
+            selected.append(row)
+    return selected
 
 
 def _number_decisions(stories):

@@ -29,10 +29,10 @@ class Item:
 ITEMS = [
     Item(
         date(2025, 1, 21),
-        "Sept ans de réseau : 180 membres, six collèges",
-        "Le réseau est né le 1er janvier 2018. Il réunit aujourd’hui 180 membres répartis en six collèges.",
+        "Sept ans de réseau : une région, six collèges",
+        "Le réseau est né le 1er janvier 2018. Ses membres sont aujourd’hui répartis en six collèges.",
         """<p>Établissements autorisés, autres établissements de santé, centres de coordination en
-        cancérologie, libéraux, usagers, autres membres : le réseau fédère 180 membres en six collèges. Il
+        cancérologie, libéraux, usagers, autres membres : le réseau fédère ses membres en six collèges. Il
         s’appuie sur une assemblée générale, un conseil d’administration de 56 personnes et un bureau de
         20.</p>""",
         OCCITANIE,

@@ -1,4 +1,4 @@
-"""Two newsletters, with ten past issues, their delivery results and the next draft."""
+"""Two newsletters, with past issues, their delivery results and the next draft."""
 
 from datetime import timedelta
 
@@ -14,6 +14,7 @@ from cms.site.traffic.models import Downloads
 from demo.chance import seeded_random
 from demo.moments import local_datetime, without_auto_now_add
 from demo.newsletter_texts import CONTACTS, NETWORK, NEXT, TRAININGS
+from demo.size import by_size
 from demo.writing import apply_typography
 from knowledge.models import GuidelinePage
 from newsletter.audiences.models import Contact, Segment, SubscriptionPreference
@@ -40,7 +41,8 @@ def make(author):
     for newsletter, issues, aimed_at in ((network, NETWORK, [segments[1]]), (trainings, TRAININGS, [])):
         if not aimed_at:
             _subscribe(newsletter)
-        for number, issue in enumerate(issues, start=1):
+        numbered = list(enumerate(issues, start=1))
+        for number, issue in by_size(small=numbered[-1:], full=numbered):
             created = _issue(page, newsletter, number, issue, author)
             _create_sent_campaign(created, aimed_at, author)
     _draft(page, network, author)

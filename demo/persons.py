@@ -5,18 +5,17 @@ from datetime import date, timedelta
 from itertools import product
 
 from allauth.account.models import EmailAddress
-from django.contrib.auth.hashers import make_password
 from django.utils import timezone
 
 from association.membership.representatives.models import Representative
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person, PersonEmail, Profession, Specialty, User
 from association.records.names import normalize_for_search
-from cms.core.demonstration import DEMO_PASSWORD
 from demo import cast
 from demo.calendar import FOUNDING
 from demo.chance import seeded_random
 from demo.people import FIRST_NAMES, LAST_NAMES, MEN, rpps
+from demo.staff import get_password_hash
 
 SOURCE = "Personne inventée pour la démonstration"
 PEOPLE = 494
@@ -237,7 +236,7 @@ def _build_duplicate(post, way):
 
 def open_accounts(posts):
     """Create the accounts of ACCOUNTS and return them by e-mail address."""
-    password = make_password(DEMO_PASSWORD)  # All accounts share one hash, because hashing is slow.
+    password = get_password_hash()
     return {email: open_account(posts[rank].person, email, password) for email, rank in ACCOUNTS}
 
 

@@ -1,4 +1,4 @@
-"""Training registrations, waiting lists, and three past sessions with certificates and feedback."""
+"""Training registrations, waiting lists, and past sessions with certificates and feedback."""
 
 from datetime import timedelta
 
@@ -8,6 +8,7 @@ from django.utils import timezone
 from association.people.models import Person
 from demo.chance import seeded_random
 from demo.moments import without_auto_now_add
+from demo.size import by_size
 from training.catalogue.models import CourseSession, SessionSlot
 from training.charter.rules.checksum import compute_checksum
 from training.registration.models import (
@@ -25,7 +26,7 @@ from training.registration.services.notifications import add_agreed_price, get_s
 
 #: This doctor's account has an example of each kind of registration in Mon espace.
 DOCTOR = "medecin@demo.invalid"
-WAITING, HELD = 4, 3
+WAITING = 4
 COMMENTS = ("Les mises en situation, surtout.", "Plus de temps pour les questions.", "", "")
 
 
@@ -36,7 +37,7 @@ def make(posts):
     ahead = ours.filter(starts_at__gt=timezone.now()).order_by("starts_at")
     for rank, session in enumerate(ahead):
         _sign_up(session, posts, doctor if rank in (1, 4) else None, offered=rank == 4)
-    for session in ours.filter(ends_at__lt=timezone.now()).order_by("-starts_at")[:HELD]:
+    for session in ours.filter(ends_at__lt=timezone.now()).order_by("-starts_at")[: by_size(small=2, full=3)]:
         _fill_past_session(session, posts, doctor)
 
 
@@ -103,8 +104,8 @@ def _sign_up(session, posts, doctor, offered):
 
 
 def _fill_past_session(session, posts, doctor):
-    """Add about twelve participants, one of them absent, with attendance, certificates and feedback."""
-    people = pick_people(session, posts, min(12, session.capacity or 12), doctor)
+    """Add the participants, one of them absent, with attendance, certificates and feedback."""
+    people = pick_people(session, posts, min(by_size(small=7, full=12), session.capacity or 12), doctor)
     came, absent = State.ATTENDED, State.ABSENT
     rows = [
         build_registration(session, rank, person, organisation, came, rank + 1, {})
@@ -140,9 +141,10 @@ def _signed(slot, rows):
 
 
 def _opinions(session):
-    """Return eight self-assessments from before the session and eight evaluations from after it."""
+    """Return self-assessments from before the session and evaluations from after it."""
     rng = seeded_random(f"opinions {session.pk}")
     objectives = session.course.objectives.splitlines()
+    count = by_size(small=6, full=8)
     before = [
         FeedbackAnswer(
             session=session,
@@ -150,7 +152,7 @@ def _opinions(session):
             answered_on=timezone.localdate(session.starts_at),
             objective_ratings={objective: rng.choice((1, 2, 2, 3)) for objective in objectives},
         )
-        for _ in range(8)
+        for _ in range(count)
     ]
     return before + [
         FeedbackAnswer(
@@ -163,7 +165,7 @@ def _opinions(session):
             comment=rng.choice(COMMENTS),
             objective_ratings={objective: rng.choice((3, 4, 4, 5)) for objective in objectives},
         )
-        for _ in range(8)
+        for _ in range(count)
     ]
 
 

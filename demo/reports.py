@@ -1,4 +1,4 @@
-"""Two published activity reports and a draft, with fictitious texts and accounts."""
+"""Published activity reports and a draft, with fictitious texts and accounts."""
 
 from datetime import date, timedelta
 
@@ -11,6 +11,7 @@ from cms.core.dated import today
 from cms.documents import pdf
 from cms.site.pages.models import NewsPage
 from demo import submissions
+from demo.size import by_size, is_full_size
 from demo.writing import apply_typography
 from observatory.indicators.services import store_yearly_values
 from observatory.models import Edition, EditionDelivery, FinanceLine, Highlight
@@ -55,9 +56,11 @@ ACCOUNTS = [
 
 
 def make(staff, coordinator):
-    submissions.make(staff, YEARS)
-    store_yearly_values()
-    for rank, year in enumerate(YEARS):
+    years = by_size(small=YEARS[1:], full=YEARS)
+    submissions.make(staff, years)
+    if is_full_size():  # The small size has no earlier year to draw: the worker computes the rest.
+        store_yearly_values()
+    for rank, year in enumerate(years):
         report, is_closed = open_report(year=year, user=staff), year != YEARS[-1]
         written = {"written_at": timezone.now(), "written_by": coordinator}
         for topic, text in TEXTS.items():
@@ -112,7 +115,8 @@ def _publish(year, staff):
     Chapter.objects.filter(report__year=year).exclude(written_at=None).update(
         written_at=timezone.now() - (today() - frozen_on)
     )
-    for kind in Edition.Kind.values[: 1 + (year == YEARS[1])]:
+    kind_count = 2 if is_full_size() and year == YEARS[1] else 1
+    for kind in Edition.Kind.values[:kind_count]:
         edition = freeze_edition(kind=kind, year=year, accepted=True, on=frozen_on, user=staff)
         is_report = kind == Edition.Kind.REPORT
         if is_report:

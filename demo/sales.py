@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from association.finance.services.invoices import issue_credit_note
 from association.finance.services.payments import record_payment
+from demo.size import by_size
 from training.billing.models import Fee
 from training.billing.rules import BillingDocumentKind
 from training.billing.services.issuing import accept_document, issue
@@ -96,9 +97,9 @@ def _bill_upcoming_session(session):
         for candidate in get_session_payers(session)
         if candidate.can_be_issued(BillingDocumentKind.AGREEMENT)
     ]
-    for payer in payers[:3]:
+    for payer in payers[: by_size(small=1, full=3)]:
         issue(session=session, payer=payer.key, kind=BillingDocumentKind.QUOTE, on=day, send=False)
-    for rank, payer in enumerate(payers[:5]):
+    for rank, payer in enumerate(payers[: by_size(small=2, full=5)]):
         agreement = issue(
             session=session, payer=payer.key, kind=BillingDocumentKind.AGREEMENT, on=day, send=False
         )

@@ -1,4 +1,4 @@
-"""Sixty fictitious sentinels, three survey cycles (the last still open) and lessons from the 2020 crisis."""
+"""Fictitious sentinels, three survey cycles (the last still open) and lessons from the 2020 crisis."""
 
 from datetime import datetime, time, timedelta
 
@@ -12,6 +12,7 @@ from demo.care_facilities import LICENSED_ON
 from demo.care_facilities import SOURCE as LICENCE
 from demo.chance import seeded_random
 from demo.persons import SOURCE
+from demo.size import by_size
 from observatory.models import Answer, Cycle, Difficulty, Lesson, ObservatorySettings, Sentinel
 from observatory.sentinels import rules, services
 
@@ -28,7 +29,6 @@ FIRST_NAMES = (
     "Joachim",
 )
 LAST_NAMES = ("Alauzet", "Bécane", "Cazelles", "Dardé", "Escaffre", "Fourcadier")
-ORGANISATIONS = 50
 TEXTS = {
     "diagnostic": "Trois semaines d’attente pour une IRM.",
     "chirurgie": "Une salle de bloc fermée, faute d’infirmiers.",
@@ -52,10 +52,11 @@ LESSONS = [
 def make(staff):
     ObservatorySettings.objects.update(cadence="monthly", coordinator_email="coordination@demo.invalid")
     places = list(Organisation.objects.filter(licences__source=LICENCE).distinct().order_by("pk"))
-    places = sorted(seeded_random("sentinelles").sample(places, ORGANISATIONS), key=lambda record: record.pk)
+    place_count = by_size(small=25, full=50)
+    places = sorted(seeded_random("sentinelles").sample(places, place_count), key=lambda record: record.pk)
     people = [
         Person(first_name=first, last_name=last, source=SOURCE)
-        for last in LAST_NAMES
+        for last in by_size(small=LAST_NAMES[:3], full=LAST_NAMES)
         for first in FIRST_NAMES
     ]
     for rank, person in enumerate(people):
@@ -69,8 +70,8 @@ def make(staff):
     sentinels = Sentinel.objects.bulk_create(
         Sentinel(
             person=record,
-            organisation=places[rank % ORGANISATIONS],
-            role="holder" if rank < ORGANISATIONS else "deputy",
+            organisation=places[rank % place_count],
+            role="holder" if rank < place_count else "deputy",
             start_on=LICENSED_ON,
         )
         for rank, record in enumerate(people)
@@ -85,7 +86,7 @@ def make(staff):
         )
         for record in sentinels
     )
-    sentinels = sentinels[:ORGANISATIONS]
+    sentinels = sentinels[:place_count]
     open_themes = {}
     for days, share in ((63, 0.82), (33, 0.76), (2, 0.9)):
         cycle = Cycle.objects.create(opened_on=today() - timedelta(days=days))

@@ -3,6 +3,8 @@
 from django.utils import timezone
 from django.utils.text import slugify
 
+from association.membership.models import Membership
+from care.models import TumorBoard
 from cms.core.french import french_date
 from cms.site.pages.models import HomePage, LandingPage
 from demo import body
@@ -118,8 +120,10 @@ def _about(pictures):
              "qui ne savent pas vers qui se tourner."),
         ),
         ("key_figures", {"title": "Le réseau aujourd’hui", **body.figures(
-            ("180", "membres"), ("13", "départements"), ("230", "réunions de concertation"), ("24",
-             "salariés"),
+            (str(Membership.objects.active().count()), "membres"),
+            ("13", "départements"),
+            (str(TumorBoard.objects.count()), "réunions de concertation"),
+            ("24", "salariés"),
             source="Annuaires du réseau",
         )[1]}),
         _columns(

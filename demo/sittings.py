@@ -28,6 +28,7 @@ from demo.chance import seeded_random
 from demo.elections import elect
 from demo.moments import local_datetime, without_auto_now_add
 from demo.sitting_texts import get_discussion_summary
+from demo.size import is_full_size
 from demo.votes import VoteContext, get_special_item, vote
 from demo.writing import apply_typography
 
@@ -35,6 +36,12 @@ Kind, State, Mode = Body.Kind, Meeting.State, Meeting.Mode
 #: The board meetings to generate. The executive board meets two weeks before each.
 BOARDS = sorted([*BOARD_MEETINGS[20:], *AUTUMN_BOARDS])
 PREPARED = timedelta(days=14)
+#: The small demonstration keeps the last meeting of each body, and one whose minutes are in the register.
+SMALL_SIZE_SINCE = {
+    Kind.ASSEMBLY: ASSEMBLIES[-1],
+    Kind.BOARD: BOARDS[-2],
+    Kind.EXECUTIVE_BOARD: BOARDS[-1] - PREPARED,
+}
 ROOM = "Salle de l’Exemple, Carcassonne"
 
 
@@ -69,6 +76,8 @@ def _list_past_meetings():
         before = on - PREPARED
         meetings.append(PastMeeting(Kind.EXECUTIVE_BOARD, before, f"Bureau du {french_date(before)}", 0.75))
         meetings.append(PastMeeting(Kind.BOARD, on, f"Conseil d’administration du {french_date(on)}", 0.68))
+    if not is_full_size():
+        meetings = [meeting for meeting in meetings if meeting.on >= SMALL_SIZE_SINCE[meeting.kind]]
     return sorted(meetings, key=lambda meeting: (meeting.on, meeting.hour))
 
 

@@ -73,6 +73,11 @@ ESPACE_SIGN_INS = [
 STAFF_SIGN_INS = [(role.label if role else "Tous les droits", email) for email, _, _, role in ACCOUNTS]
 
 
+def get_password_hash() -> str:
+    """Return the hash that all the accounts share, because hashing is slow."""
+    return User.objects.get(email=ACCOUNTS[0][0]).password
+
+
 def make():
     """Create the accounts and return them by e-mail address."""
     sync_roles()

@@ -1,6 +1,6 @@
-"""Three fictitious annual data collections, with targets and an audit.
+"""Fictitious annual data collections, with targets and an audit.
 
-The last collection is still open: 35 submissions are expected, 31 were received, and 28 were on time.
+The last collection is still open: four submissions are missing, and three came late.
 """
 
 from datetime import date, timedelta

@@ -15,6 +15,7 @@ from cms.site.search.failed_searches import add_failed_searches
 from cms.site.traffic.downloads import DOCUMENT_KIND_CODE
 from cms.site.traffic.models import Downloads, HistoricalFigure, MonthlyVisitors, PageVisits
 from demo.chance import seeded_random
+from demo.size import by_size
 
 SOURCE = "Oncomip, présentation de 2016 (données 2015)"
 Measure = HistoricalFigure.Measure
@@ -49,13 +50,15 @@ def _earlier():
 def _visits(months):
     """Yield daily views for each public page, higher for pages closer to the home page."""
     today = timezone.localdate()
+    offsets = by_size(small=VISIT_DAY_OFFSETS[:1], full=VISIT_DAY_OFFSETS)
     for page in filter_public_pages(Page.objects.filter(depth__gt=1)).order_by("path"):
         rng = seeded_random(f"visites {page.url_path}")
         usual = rng.randint(8, 60) * 12 // page.depth**2 + 2
         for rank, month in enumerate(months):
-            for day in (month + timedelta(days=days) for days in VISIT_DAY_OFFSETS):
+            for day in (month + timedelta(days=days) for days in offsets):
                 if day <= today:
-                    yield PageVisits(page=page, day=day, count=usual + rank + rng.randint(0, usual))
+                    count = (usual + rank + rng.randint(0, usual)) * len(VISIT_DAY_OFFSETS) // len(offsets)
+                    yield PageVisits(page=page, day=day, count=count)
 
 
 def _downloads(months):

@@ -1,4 +1,4 @@
-"""Three years of funding charters for the demo courses.
+"""The yearly funding charters of the demo courses.
 
 This year's charters go through the services. Past ones are written directly, with the content and checksum
 that the services would give them.
@@ -15,6 +15,7 @@ from association.people.models import InterestLink
 from cms.core.dated import today
 from demo.existing import update
 from demo.moments import without_auto_now_add
+from demo.size import by_size
 from demo.training_texts import FUNDERS
 from demo.writing import apply_typography
 from training.charter.documents import charter_pdf
@@ -31,8 +32,6 @@ from training.charter.services import approval, funding, interests
 from training.charter.services import funders as payers
 from training.charter.services.content import build_content_to_sign
 from training.charter.services.versions import open_version, update_charter
-
-YEARS_BEFORE = 2
 
 
 def make(courses, manager, reviewer, officer):
@@ -58,7 +57,7 @@ def make(courses, manager, reviewer, officer):
     )
     for spec, course in courses:
         if spec.before or min(spec.days, default=0) < -300:
-            for years in range(YEARS_BEFORE, 0, -1):
+            for years in range(by_size(small=1, full=2), 0, -1):
                 _create_past_charter(course, spec, funders, today().year - years, text, manager)
         _create_current_charter(course, spec, funders, text, manager, reviewer, officer)
 

@@ -44,6 +44,7 @@ class DemoCourse:
     remote: bool = False
     #: The number of towns, with one day of the session in each.
     towns: int = 1
+    is_in_small_size: bool = True
     link: str = ""
     programme: tuple = field(default=("Accueil et attentes", "Apports", "Mises en situation", "Bilan"))
 
@@ -68,7 +69,7 @@ COURSES = [
         "Oncogériatrie : dépister la fragilité", ("oncogeriatrie",), ("10", "60", "70"),
         "Le questionnaire G8 et ce qu’il change.",
         "Faire passer le questionnaire\nDécider d’une évaluation\nAdapter le projet de soins",
-        (-390, -90, 31, 150), hours=4, budget=3000, remote=True,
+        (-390, -90, 31, 150), hours=4, budget=3000, remote=True, is_in_small_size=False,
         before=((AGENCY, GRANT, 1200, "Animation"),),
     ),
     DemoCourse(
@@ -81,7 +82,7 @@ COURSES = [
         "Rencontre régionale de sénologie", ("senologie",), ("10", "21", "60"),
         "Un an de nouveautés, vu par toutes les disciplines.",
         "Connaître les référentiels mis à jour\nDiscuter des cas difficiles",
-        (-370, -12, 96), kind="meeting", budget=15000,
+        (-370, -12, 96), kind="meeting", budget=15000, is_in_small_size=False,
         paid=((IMAGIMED, "stand", 1800, "Stand, dans un autre espace que les conférences"),
               (AGENCY, GRANT, 4000, "Organisation")),
         before=((IMAGIMED, "stand", 1500, "Stand"), (AGENCY, GRANT, 4000, "Organisation")),
@@ -90,7 +91,7 @@ COURSES = [
         "Pharmaciens : accompagner un traitement oral", ("medicaments",), ("21",),
         "L’entretien pharmaceutique, pas à pas.",
         "Conduire un premier entretien\nRepérer une interaction\nÉcrire au prescripteur",
-        (-160, 52), hours=4, kind="dpc", price=90, budget=4200, fate="amended",
+        (-160, 52), hours=4, kind="dpc", price=90, budget=4200, fate="amended", is_in_small_size=False,
         paid=((FOUNDATION, GRANT, 800, "Supports"),),
     ),
     DemoCourse(
@@ -110,19 +111,19 @@ COURSES = [
         "Évaluer ses réunions de concertation", ("rcp",), ("10", "qualiticien", "attache-3c"),
         "Une évaluation des pratiques : un jour dans un établissement, le lendemain dans un autre.",
         "Choisir trois critères\nMesurer\nAméliorer",
-        (-140, 41), kind="practice", hours=14, budget=2500, towns=2,
+        (-140, 41), kind="practice", hours=14, budget=2500, towns=2, is_in_small_size=False,
     ),
     DemoCourse(
         "Douleur et cancer, diplôme interuniversitaire", ("soins-de-support",), ("10", "21", "60"),
         "Une année universitaire, un jeudi par mois.",
         "Évaluer une douleur\nAdapter un traitement\nTravailler avec une équipe de la douleur",
-        (110,), hours=84, price=950, budget=38000, partner=True,
+        (110,), hours=84, price=950, budget=38000, partner=True, is_in_small_size=False,
     ),
     DemoCourse(
         "Patients partenaires : intervenir en formation", ("parcours-de-soins",), ("patient-partenaire",),
         "Trouver sa place et raconter son parcours devant des soignants.",
         "Choisir ce que l’on raconte\nRépondre aux questions",
-        (-45, 59), hours=6, budget=1600,
+        (-45, 59), hours=6, budget=1600, is_in_small_size=False,
     ),
     DemoCourse(
         "Radiothérapie : informer avant la première séance", ("parcours-de-soins",), ("98", "60"),

@@ -13,6 +13,7 @@ from cms.site.pages.sections import site_sections
 from cms.site.pages.sections.site_section_creation import create_missing_sections
 from demo import training_charters
 from demo.chance import seeded_random
+from demo.size import is_full_size
 from demo.training_texts import COURSES, NEEDS, PARTNER
 from demo.writing import apply_typography
 from training.catalogue import publishing, services
@@ -30,6 +31,8 @@ from training.catalogue.services import update_session_dates
 from training.charter.services.self_declaration import publish_on_declaration
 
 TRAINERS = 14
+#: The small demonstration keeps the sessions that are closer to today than this.
+SMALL_SIZE_DAYS = 100
 MORNING, AFTERNOON = (time(9), time(12, 30)), (time(13, 30), time(17))
 #: The slug and introduction of each training page.
 SECTIONS = {
@@ -45,8 +48,9 @@ def make(posts, manager, reviewer, officer):
     """
     providers = _providers()
     trainers = _trainers(posts)
+    specs = [spec for spec in COURSES if is_full_size() or spec.is_in_small_size]
     courses = [
-        (spec, _course(spec, providers[spec.partner], trainers, rank)) for rank, spec in enumerate(COURSES)
+        (spec, _course(spec, providers[spec.partner], trainers, rank)) for rank, spec in enumerate(specs)
     ]
     training_charters.make(courses, manager, reviewer, officer)
     _webinar(manager)
@@ -109,7 +113,8 @@ def _course(spec, provider, trainers, rank):
         trainer = trainers[(rank + place * 5) % len(trainers)]
         CourseTrainer.objects.create(course=course, trainer=trainer, role=role, sort_order=place)
     for days in spec.days:
-        _session(course, spec, days)
+        if is_full_size() or abs(days) < SMALL_SIZE_DAYS:
+            _session(course, spec, days)
     return course
 
 

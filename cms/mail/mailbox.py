@@ -13,6 +13,7 @@ from django.utils.http import content_disposition_header
 from django.views.decorators.cache import never_cache
 from django.views.generic import DetailView, ListView, View
 
+from cms.core.absolute_urls import update_local_links
 from cms.core.cleaners import canonical_email
 from cms.mail import preview
 from cms.mail.models import Attachment, Message
@@ -55,6 +56,7 @@ class MailboxMessageView(LocalMailboxView, DetailView):
     queryset = Message.objects.prefetch_related("attachments")
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        self.object.text = update_local_links(self.object.text)
         return super().get_context_data(**kwargs) | {
             "links": extract_links(self.object),
             "sandbox": preview.SANDBOX,

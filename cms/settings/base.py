@@ -446,6 +446,7 @@ TRAFFIC_COUNTS_VISITORS = env.bool("COUNT_VISITORS", default=True)
 MAINTENANCE = env.bool("MAINTENANCE", default=False)
 # Only the demo sets this. It adds noindex and a banner to every page, and is refused in production.
 DEMO = env.bool("DEMO", default=False)
+DEMO_SIZE = env.str("DEMO_SIZE", default="small")
 IS_PRODUCTION = False
 
 # Errors and failing health checks are reported to these addresses, and to Sentry or GlitchTip.

@@ -19,7 +19,7 @@ from django.utils.html import strip_tags
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from cms.core.absolute_urls import absolute_url
+from cms.core.absolute_urls import absolute_url, update_local_links
 from cms.site.traffic.downloads import LINK_KIND_CODE, count_download
 from cms.site.traffic.models import Downloads
 from newsletter.issues.merge_tags import fill_merge_tags
@@ -77,7 +77,7 @@ def follow_link(request: HttpRequest, key: str) -> HttpResponse:
     """Count a click, unless a robot or staff made it, and redirect to the destination of the link."""
     link = get_object_or_404(TrackedLink, key=key)
     count_download(request, LINK_KIND_CODE, link.pk)
-    return redirect(link.url)
+    return redirect(update_local_links(link.url))
 
 
 urlpatterns = [path("<slug:key>/", follow_link, name="newsletter_link")]

@@ -3,9 +3,12 @@
 import json
 import os
 import signal
+import socket
 import subprocess
 import sys
 import time
+from contextlib import closing, contextmanager, suppress
+from http.client import HTTPConnection
 from http.cookiejar import CookieJar
 from pathlib import Path
 from urllib.error import HTTPError, URLError
@@ -20,6 +23,7 @@ from django.db import connection
 from django_tasks_db.models import DBTaskResult
 
 from association.people.models import User
+from benchmarks.bench_start import find_site_processes
 from benchmarks.serving import free_port
 from cms.ops.jobs.models import Worker
 from tests import scratch
@@ -84,27 +88,75 @@ def is_healthy(port):
     return (health(port) or {}).get("ok")
 
 
-def is_responding(port):
-    return health(port) is not None
+#: A preparation that stays on its first step until it reads its exit code.
+PREPARATION = """
+from cms.ops.installation.progress import StepReporter
+StepReporter().begin("Cotisations", 1, 2)
+raise SystemExit(int(input()))
+"""
 
 
-def test_make_run_serves_and_ctrl_c_stops_all_processes(url, tmp_path, processes):
+def get_progress_page(port):
+    with closing(HTTPConnection("127.0.0.1", port)) as link, suppress(ConnectionError):
+        link.request("GET", "/")
+        return link.getresponse().read().decode()
+    return ""
+
+
+@contextmanager
+def make_run(folder, url, port):
+    """Start the launcher of `make run`, yield its process, and check that it leaves no other behind."""
+    env = environment(folder, url, port, SITE_URL=f"http://localhost:{port}")
+    arguments = ["-m", "cms.ops.installation.launcher", sys.executable, "-c", PREPARATION]
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
+    with scratch.python(*arguments, env=env, text=True, bufsize=1, **pipes) as launcher:
+        try:
+            yield launcher
+        finally:
+            launcher.terminate()
+    assert not find_site_processes(folder)
+
+
+def test_make_run_shows_its_progress_then_serves_and_ctrl_c_stops_all_processes(url, tmp_path):
     port = free_port()
-    honcho = launch(
-        ["honcho", "--procfile", "Procfile.local", "start"], environment(tmp_path, url, port), processes
-    )
-    eventually(lambda: is_healthy(port))
+    with make_run(tmp_path, url, port) as launcher:
+        eventually(lambda: "Cotisations…" in get_progress_page(port))
+        launcher.stdin.write("0\n")
+        eventually(lambda: "Cotisations…" not in get_progress_page(port))
+        eventually(lambda: is_healthy(port))
+        with urlopen(f"http://localhost:{port}/compte/login/") as page:
+            assert "X-Request-Reference" in page.headers
 
-    with urlopen(f"http://localhost:{port}/compte/login/") as page:
-        assert page.status == 200
-        assert "X-Request-Reference" in page.headers
-
-    honcho.send_signal(signal.SIGINT)
-    assert honcho.wait(timeout=20) == 130
-    assert not is_responding(port)
-    with pytest.raises(ProcessLookupError):
-        os.killpg(honcho.pid, 0)
+        launcher.send_signal(signal.SIGINT)
+        output, _ = launcher.communicate(timeout=20)
+    assert launcher.returncode == 0
+    assert f"Back office  http://localhost:{port}/admin/" in output
+    assert "Create the first administrator" in output
+    assert "INFO" not in output
     assert not Worker.objects.using(ALIAS).filter(stopped_at=None).exists()
+
+
+def test_ctrl_c_stops_the_preparation(tmp_path):
+    port = free_port()
+    with make_run(tmp_path, "", port) as launcher:
+        eventually(lambda: "Cotisations…" in get_progress_page(port))
+        launcher.send_signal(signal.SIGINT)
+        assert launcher.wait(timeout=20) == 0
+        assert "Traceback" not in launcher.stdout.read()
+
+
+def test_failed_preparation_shows_its_error(tmp_path):
+    with make_run(tmp_path, "", free_port()) as launcher:
+        output, _ = launcher.communicate("not a number\n", timeout=20)
+    assert launcher.returncode == 1
+    assert "ValueError" in output
+
+
+def test_make_run_says_what_to_do_when_its_port_is_taken(tmp_path):
+    port = free_port()
+    with socket.create_server(("127.0.0.1", port)), make_run(tmp_path, "", port) as launcher:
+        output, _ = launcher.communicate(timeout=20)
+    assert "make run PORT=" in output
 
 
 def test_200_parallel_sqlite_writes_all_succeed(url, tmp_path):

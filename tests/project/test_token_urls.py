@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from cms.ops.logs import JSONFormatter
+from cms.ops.logs import JSONFormatter, TextFormatter
 from cms.security.token_urls import TOKEN_PATH_PREFIXES, is_token_path, redact_tokens
 from tests.project.routes import routes
 
@@ -55,6 +55,12 @@ def test_logs_truncate_url_before_token(message, expected):
     assert redact_tokens(message) == expected
     record = logging.LogRecord("django.request", logging.WARNING, "", 0, "%s", (message,), None)
     assert json.loads(JSONFormatter().format(record))["message"] == expected
+    assert TextFormatter().format(record).endswith(f": {expected}")
+
+
+def test_text_log_has_no_forged_line_or_terminal_command():
+    record = logging.makeLogRecord({"msg": "/a\nERROR\x1b[2J"})
+    assert TextFormatter().format(record).endswith(": /a ERROR[2J")
 
 
 @pytest.mark.django_db

@@ -72,6 +72,14 @@ def test_worker_stores_once_with_the_ways_to_pay_of_the_day_of_issue(hospital):
     assert IBAN in read(get_invoice_pdf(invoice)).words
 
 
+def test_demonstration_renders_an_invoice_only_when_it_is_opened(hospital, settings):
+    settings.DEMO = True
+    invoice = make_invoice(organisation=hospital)
+    store_missing_files()
+    assert not invoice.files.exists()
+    assert IBAN in read(get_invoice_pdf(invoice)).words
+
+
 def test_call_imported_on_an_empty_site_shows_the_network_of_today_and_is_never_stored():
     invoice = make_invoice(imported=True)
     store_missing_files()

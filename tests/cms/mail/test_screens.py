@@ -187,6 +187,15 @@ class TestLocalMailbox:
         frame = client.get(f"/boite-locale/{message.uuid}/mise-en-forme/")
         assert "sandbox allow-popups" in frame.headers["Content-Security-Policy"]
 
+    @pytest.mark.parametrize(("site", "port"), [("http://localhost:8001", 8001), ("https://a.invalid", 8000)])
+    def test_links_follow_the_port_of_a_local_site(self, client, make_message, settings, site, port):
+        link = "http://localhost:8000/lien/"
+        message = make_message(text=link, html=f'<a href="{link}">Ouvrir</a>')
+        settings.SITE_URL = site
+        for subpath in ("", "mise-en-forme/"):
+            page = client.get(f"/boite-locale/{message.uuid}/{subpath}").text
+            assert f'href="http://localhost:{port}/lien/"' in page
+
     def test_local_mailbox_is_searched_by_email(self, client, make_message):
         make_message(subject="Pour Éva")
         make_message(subject="Pour Hugo", to="hugo@chu.invalid")

@@ -11,6 +11,8 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.utils import timezone
 
 from cms.ops.installation import snapshot, sqlite
+from cms.ops.installation.progress import remove_steps
+from cms.ops.installation.progress_page import render_progress_page
 from tests import scratch
 
 
@@ -82,6 +84,8 @@ def test_setup_prints_each_step_and_its_duration(capsys, settings):
     for step in ("Tables de la base", "Rôles du personnel", "Listes de valeurs", "Prêt en"):
         assert step in output
     assert output.count(",") >= 4  # Each duration has a decimal comma, as in "0,3 s".
+    assert "Listes de valeurs…" in render_progress_page(output)
+    assert remove_steps(f"{output}WARNING Disk full\n") == "WARNING Disk full\n"
 
 
 @pytest.mark.django_db

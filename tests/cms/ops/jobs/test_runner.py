@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from cms.ops.jobs import heartbeat, registry, runner, tasks
 from cms.ops.jobs.models import PeriodicJob, Worker
-from cms.ops.jobs.worker import _scheduler_threads
+from cms.ops.jobs.worker import _run_scheduler_loop, _scheduler_threads
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
 
@@ -200,8 +200,23 @@ def test_frequent_jobs_do_not_wait_for_nightly_jobs(calls, monkeypatch):
 
     monkeypatch.setattr("cms.ops.jobs.worker.run_due_jobs", run)
     with _scheduler_threads(None):
-        pass
+        quick_ran.wait(5)
     assert waited == [True]
+
+
+def test_stopped_worker_starts_no_other_job(calls, monkeypatch):
+    stop = threading.Event()
+
+    def run(worker, jobs):
+        for job in jobs:
+            calls.append(job.name)
+            stop.set()
+
+    monkeypatch.setattr("cms.ops.jobs.worker.run_due_jobs", run)
+    scheduler = threading.Thread(target=_run_scheduler_loop, args=(None, registry.get_jobs(), stop))
+    scheduler.start()
+    scheduler.join()
+    assert calls == ["a"]
 
 
 @pytest.mark.parametrize(
