@@ -2,12 +2,13 @@
 
 PYTHON ?= python3
 DEMO ?= 1
+DEMO_SIZE ?= small
 PORT ?= 8000
 # The demonstration and a real site never share their data.
-DATA_DIR ?= $(if $(filter 0,$(DEMO)),var/site,var/demo)
+DATA_DIR ?= $(if $(filter 0,$(DEMO)),var/site,var/demo$(if $(filter full,$(DEMO_SIZE)),-full))
 DJANGO_SETTINGS_MODULE ?= cms.settings.dev
 SITE_URL ?= http://localhost:$(PORT)
-export DEMO PORT DATA_DIR DJANGO_SETTINGS_MODULE SITE_URL
+export DEMO DEMO_SIZE PORT DATA_DIR DJANGO_SETTINGS_MODULE SITE_URL
 # Without its compiled files, Python would read 1,300 sources again at each start: two seconds out of five.
 unexport PYTHONDONTWRITEBYTECODE
 
@@ -41,7 +42,7 @@ help:
 ##@ Every day
 
 .PHONY: run
-run: $(VENV)/.run ## Install, load the demonstration (DEMO=0: an empty site) and serve it
+run: $(VENV)/.run ## Install, load the demonstration (DEMO_SIZE=full: a larger one; DEMO=0: an empty site) and serve it
 	@exec $(LAUNCH) $(PREPARE)
 
 .PHONY: dev
@@ -159,7 +160,8 @@ docs: $(VENV)/.docs ## Build the documentation and the user manual as one site, 
 	@echo "To read it: python3 -m http.server --bind 127.0.0.1 --directory var/docs 8080"
 
 .PHONY: screenshots
-screenshots: $(VENV)/.dev ## Retake the screenshots of the manual and the README, while `make run` serves the demonstration; needs Chromium
+screenshots: DEMO_SIZE = full
+screenshots: $(VENV)/.dev ## Retake the screenshots of the manual and the README, while `make run DEMO_SIZE=full` is running; needs Chromium
 	$(MANAGE) take_screenshots
 
 .PHONY: lock
@@ -190,7 +192,7 @@ sbom: $(VENV)/bin/python ## Write the software bill of materials (CycloneDX) to 
 
 .PHONY: demo-remove
 demo-remove: ## Delete the demonstration's data (a site's own are in var/site)
-	@rm -rf var/demo
+	@rm -rf var/demo var/demo-full
 
 include benchmarks/benchmarks.mk
 

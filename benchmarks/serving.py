@@ -135,12 +135,13 @@ def python(env, *arguments):
 
 
 def prepare_demonstration(env):
-    """Fill the folder env["DATA_DIR"] with the demonstration, on SQLite, and bring it up to date.
+    """Fill the folder env["DATA_DIR"] with the full-size demonstration, on SQLite, and bring it up to date.
 
-    If the demonstration is loaded in the DATA_DIR of this process, as it is after `make run`, it is copied
-    and never written to. Otherwise it is loaded. With DEMO=0 in `env`, the site is prepared empty.
+    If `make run DEMO_SIZE=full` has loaded it, it is copied and never written to. Otherwise it is loaded.
+    With DEMO=0 in `env`, the site is prepared empty.
     """
-    source, target = ROOT / os.environ.get("DATA_DIR", "var/demo"), Path(env["DATA_DIR"])
+    source = ROOT / "var/demo-full"
+    target = Path(env["DATA_DIR"])
     if env.get("DEMO") == "1" and _holds_demonstration(source / DATABASE):
         progress(f"Copying the demonstration of {source}")
         shutil.copytree(
@@ -150,7 +151,7 @@ def prepare_demonstration(env):
         with closing(original), closing(copy):
             original.backup(copy)
     progress("Preparing the site")
-    python(env, "manage.py", "prepare")
+    python(env | {"DEMO_SIZE": "full"}, "manage.py", "prepare")
 
 
 def _holds_demonstration(database):

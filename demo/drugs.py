@@ -1,4 +1,4 @@
-"""Ten fictitious drugs with their twenty drug sheets, and helpers to create PDF documents."""
+"""Fictitious drugs with two drug sheets each, and helpers to create PDF documents."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -11,11 +11,14 @@ from cms.documents import pdf
 from cms.site.pages.models import Theme
 from demo.drug_texts import get_sheet_sections, get_sheet_summary
 from demo.moments import local_datetime
+from demo.size import is_full_size
 from demo.writing import add_page, apply_typography, medical_warning
 from knowledge.models import Drug, DrugIndexPage, DrugSheetPage
 
 INTRODUCTION = "Pour chaque médicament, une fiche pour les patients et une fiche pour les professionnels."
 VALIDATOR = "Groupe des pharmaciens"
+#: The small demonstration leaves these out. No other page links to them.
+FULL_SIZE_DRUGS = ("Modélixumab", "Prototaxine", "Simulafénib", "Virtuéline crème")
 TODAY = date(2026, 11, 24)
 
 
@@ -71,6 +74,8 @@ def make(parent, author):
     index = add_page(parent, author, DrugIndexPage, "Fiches médicament", "medicaments", INTRODUCTION)
     themes = Theme.objects.in_bulk(field_name="slug")
     for spec in DEMO_DRUGS:
+        if spec.name in FULL_SIZE_DRUGS and not is_full_size():
+            continue
         drug = Drug(
             name=spec.name,
             brand_names=spec.brands,

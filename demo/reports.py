@@ -97,7 +97,8 @@ def make(staff, coordinator):
         drafts.draft_report(year=year, user=staff)
         if is_closed:
             _publish(year, staff)
-    store_yearly_values(Q(code__startswith="finances."))  # The accounts are now known too.
+    if is_full_size():
+        store_yearly_values(Q(code__startswith="finances."))  # The accounts are now known too.
 
 
 def _publish(year, staff):

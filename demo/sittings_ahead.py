@@ -25,6 +25,7 @@ from demo.drugs import render_demo_pdf
 from demo.events import YEARLY_ASSEMBLY, moment
 from demo.persons import ACCOUNTS
 from demo.sittings import ROOM, election, make_decisions_public
+from demo.size import by_size
 from demo.vote_texts import NEW_STATUTES
 from demo.votes_ahead import prepare
 from demo.writing import apply_typography
@@ -144,7 +145,7 @@ def _yearly(body, secretary, silent):
     election(meeting, meeting.items.all(), "Élection aux sièges vacants du conseil d’administration").save()
     _publish(meeting)
     attendance = _convene(meeting, 8, 0.5, silent)
-    attendance.answer(part=0.68)
+    attendance.answer(part=by_size(small=0.78, full=0.68))
     attendance.save()
     prepare(meeting, day=meeting.day)
 

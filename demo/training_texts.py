@@ -76,7 +76,7 @@ COURSES = [
         "Le dossier communicant, prise en main", ("rcp",), ("secretaire-rcp", "attache-3c", "10"),
         "Deux heures pour préparer une réunion de concertation sans papier.",
         "Créer une fiche\nInscrire un dossier\nRetrouver une décision",
-        (-200, -60, 12, 19, 45), hours=2, kind="tools", budget=900, remote=True,
+        (-200, -60, 12, 19, 45), hours=2, kind="tools", budget=900, remote=True, is_in_small_size=False,
     ),
     DemoCourse(
         "Rencontre régionale de sénologie", ("senologie",), ("10", "21", "60"),

@@ -27,17 +27,18 @@ FASTEST_ENCODING = {"AVIF": {"speed": 10}, "WEBP": {"method": 0}}
 class DemoTestCase(TestCase):
     """Base class for tests that run on an unmodified copy of the demo data and its media files."""
 
+    size = "small"
     loaded_at: datetime
 
     @classmethod
     def setUpClass(cls):
-        name, files, cls.loaded_at = loaded()
+        name, files, cls.loaded_at = loaded(cls.size)
         advance_clock(cls.loaded_at)
         cls.enterClassContext(_use_database(name))
         media = Path(mkdtemp())
         cls.addClassCleanup(shutil.rmtree, media)
         shutil.copytree(files, media, dirs_exist_ok=True)
-        cls.enterClassContext(override_settings(DEMO=True, MEDIA_ROOT=media))
+        cls.enterClassContext(override_settings(DEMO=True, DEMO_SIZE=cls.size, MEDIA_ROOT=media))
         cls.enterClassContext(_encode_images_quickly())
         super().setUpClass()
 
@@ -47,13 +48,24 @@ class DemoTestCase(TestCase):
         advance_clock(self.loaded_at)
 
 
+@pytest.mark.release
+class FullSizeTestCase(DemoTestCase):
+    """Base class for tests of the full size. Inherit from a class of tests too, to repeat them on it."""
+
+    size = "full"
+
+
 @cache
-def loaded():
+def loaded(size):
     """Load the demo once and return `(database name, media directory, time when it was ready)`."""
     files = Path(mkdtemp())
     atexit.register(shutil.rmtree, files)
-    name = _copy_database()
-    with _use_database(name), override_settings(DEMO=True, MEDIA_ROOT=files), _encode_images_quickly():
+    name = _copy_database(size)
+    with (
+        _use_database(name),
+        override_settings(DEMO=True, DEMO_SIZE=size, MEDIA_ROOT=files),
+        _encode_images_quickly(),
+    ):
         call_command("load_demo", verbosity=0)
     return name, files, timezone.now()
 
@@ -85,9 +97,9 @@ def _use_database(name):
         shared_cache.clear()
 
 
-def _copy_database():
+def _copy_database(size):
     original_name = connection.settings_dict["NAME"]
-    name = f"{original_name}_demonstration"
+    name = f"{original_name}_demonstration_{size}"
     connection.ensure_connection()
     if connection.vendor == "sqlite":
         for suffix in ("", "-wal", "-shm"):

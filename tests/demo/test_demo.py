@@ -40,12 +40,13 @@ from cms.backoffice.roles import Role
 from cms.core.demonstration import DEMO_PASSWORD
 from cms.site.pages.models import NetworkSettings, NewsPage
 from demo.organisations import SOURCE
+from demo.size import by_size
 from demo.staff import ACCOUNTS, TEAM
 from observatory.activity import rules
 from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison
 from observatory.activity.series import REGION_SCOPE_KEY, FortnightlySeries
 from observatory.models import Alert, Bulletin, Cycle, Sentinel
-from tests.demo.loaded import DemoTestCase
+from tests.demo.loaded import DemoTestCase, FullSizeTestCase
 from tests.factories import OrganisationFactory, UserFactory
 
 #: Phone number ranges that ARCEP reserves for fiction.
@@ -61,19 +62,13 @@ def count_rows():
 
 
 class TestNetwork(DemoTestCase):
-    def test_180_members_are_in_six_colleges(self):
-        assert Membership.objects.active().count() == 180
+    def test_members_are_in_six_colleges(self):
+        assert Membership.objects.active().count() == by_size(small=100, full=180)
         counts = {c.slug: c.member_count for c in College.objects.with_member_count()}
         assert len(counts) == 6
-        assert sum(counts.values()) == 180
-        assert min(counts.values()) > 10
+        assert sum(counts.values()) == by_size(small=100, full=180)
+        assert min(counts.values()) > by_size(small=5, full=10)
         assert sum(College.objects.values_list("board_seats", flat=True)) == 56
-
-    def test_every_facility_in_source_file_is_loaded(self):
-        facilities = Organisation.objects.exclude(finess=None)
-        assert facilities.count() == 569
-        assert not facilities.filter(type=None).exists()
-        assert not facilities.filter(department=None).exists()
 
     def test_the_university_hospitals_have_their_sites(self):
         hospital = Organisation.objects.get(short_name="CHU de Toulouse")
@@ -93,6 +88,14 @@ class TestNetwork(DemoTestCase):
         partners = Partnership.objects.active().values("organisation")
         assert partners.count() >= 5
         assert not Membership.objects.filter(organisation__in=partners).exists()
+
+
+class TestNetworkAtFullSize(FullSizeTestCase, TestNetwork):
+    def test_every_facility_in_source_file_is_loaded(self):
+        facilities = Organisation.objects.exclude(finess=None)
+        assert facilities.count() == 569
+        assert not facilities.filter(type=None).exists()
+        assert not facilities.filter(department=None).exists()
 
 
 class TestHistories(DemoTestCase):
@@ -142,7 +145,7 @@ class TestHistories(DemoTestCase):
 
     def test_the_new_versions_of_the_texts_are_signed_too(self):
         for text in FoundingText.objects.filter(version="2"):
-            assert text.signatures.count() > 100
+            assert text.signatures.count() > by_size(small=80, full=100)
 
     def test_some_members_changed_college_or_came_back_from_a_suspension(self):
         assert CollegePeriod.objects.exclude(decision="").count() == 5
@@ -158,39 +161,31 @@ class TestHistories(DemoTestCase):
                 assert earlier.end_on == later.start_on
 
 
+class TestHistoriesAtFullSize(FullSizeTestCase, TestHistories):
+    """The same tests, on the full size."""
+
+
 class TestRealAndInvented(DemoTestCase):
     def test_tumor_boards_and_every_kind_of_care_service_are_loaded(self):
-        assert (TumorBoard.objects.count(), CareService.objects.count()) == (230, 650)
+        assert (TumorBoard.objects.count(), CareService.objects.count()) == by_size(
+            small=(54, 172), full=(230, 650)
+        )
         assert set(CareService.objects.values_list("kind", flat=True)) == set(SERVICE_KINDS_BY_CODE)
 
-    def test_the_observatory_shows_two_lockdowns_a_late_centre_and_one_alert(self):
-        for day in (date(2020, 4, 20), date(2020, 11, 23)):
-            series = FortnightlySeries(rules.get_fortnight(day))
-            assert series.get_assessments(series.scopes[REGION_SCOPE_KEY])[0].level == "alert"
+    def test_the_observatory_shows_a_late_centre_and_one_alert(self):
         bulletin = Bulletin.objects.first()
         assert bulletin.recent[0]["boards"] < bulletin.headline["boards"]
         # On some dates, the invented counts of a cancer site happen to raise an alert too.
         assert Alert.objects.filter(scope__startswith="3c-").count() == 1
-        assert (Sentinel.objects.count(), Cycle.objects.count()) == (60, 3)
+        assert (Sentinel.objects.count(), Cycle.objects.count()) == (by_size(small=30, full=60), 3)
         assert not Entry.objects.filter(organisation__in=self.real()).exists()
-
-    def test_comparison_of_the_first_lockdown_reproduces_the_2020_study(self):
-        comparison = PeriodComparison(
-            PeriodActivity(date(2020, 3, 16), date(2020, 4, 12)),
-            PeriodActivity(date(2019, 3, 18), date(2019, 4, 14)),
-        )
-        results = [
-            comparison.compare(MEASURES[key], comparison.missing)
-            for key in ("seances", "dossiers", "medecins")
-        ]
-        assert [round(100 * result.now / result.before) - 100 for result in results] == [-8, -23, -25]
 
     def real(self):
         return Organisation.objects.exclude(source=SOURCE)
 
     def test_real_establishments_have_only_active_uneventful_memberships(self):
         memberships = Membership.objects.filter(organisation__in=self.real())
-        assert memberships.count() > 100
+        assert memberships.count() > by_size(small=20, full=100)
         assert set(memberships.values_list("status", flat=True)) == {Status.ACTIVE}
         kinds = set(MembershipEvent.objects.filter(membership__in=memberships).values_list("kind", flat=True))
         assert kinds == {EventKind.APPLICATION, EventKind.ADMISSION}
@@ -243,7 +238,25 @@ class TestRealAndInvented(DemoTestCase):
     def test_every_news_image_has_alt_text(self):
         news = NewsPage.objects.live().select_related("image")
         assert all(page.image.description for page in news if page.image)
-        assert sum(page.image is not None for page in news) >= 30
+        assert sum(page.image is not None for page in news) >= by_size(small=20, full=30)
+
+
+class TestRealAndInventedAtFullSize(FullSizeTestCase, TestRealAndInvented):
+    def test_the_observatory_shows_two_lockdowns(self):
+        for day in (date(2020, 4, 20), date(2020, 11, 23)):
+            series = FortnightlySeries(rules.get_fortnight(day))
+            assert series.get_assessments(series.scopes[REGION_SCOPE_KEY])[0].level == "alert"
+
+    def test_comparison_of_the_first_lockdown_reproduces_the_2020_study(self):
+        comparison = PeriodComparison(
+            PeriodActivity(date(2020, 3, 16), date(2020, 4, 12)),
+            PeriodActivity(date(2019, 3, 18), date(2019, 4, 14)),
+        )
+        results = [
+            comparison.compare(MEASURES[key], comparison.missing)
+            for key in ("seances", "dossiers", "medecins")
+        ]
+        assert [round(100 * result.now / result.before) - 100 for result in results] == [-8, -23, -25]
 
 
 # The first request for an image creates its rendition, a write that the GET guard would reject.
@@ -260,7 +273,7 @@ class TestBrowsing(DemoTestCase):
 
     def test_home_page_shows_members(self):
         html = self.client.get("/").content.decode()
-        assert "180" in html
+        assert by_size(small="100", full="180") in html
         assert "Démonstration" in html
 
     def test_the_team_has_24_people_in_two_sites_and_three_departments(self):
@@ -295,6 +308,10 @@ class TestBrowsing(DemoTestCase):
             assert self.client.get("/admin/").status_code == 200
 
 
+class TestBrowsingAtFullSize(FullSizeTestCase, TestBrowsing):
+    """The same tests, on the full size."""
+
+
 class TestLoadedTwice(DemoTestCase):
     def test_second_load_changes_nothing(self):
         before = count_rows()
@@ -303,12 +320,27 @@ class TestLoadedTwice(DemoTestCase):
         assert count_rows() == before
         assert "déjà là" in output.getvalue()
 
+    @override_settings(SITE_URL="http://localhost:8123")
+    def test_another_port_changes_the_links_and_the_announcement(self):
+        call_command("load_demo", verbosity=0)
+        assert NewsPage.objects.first().full_url.startswith("http://localhost:8123/")
+        output = StringIO()
+        call_command("announce_site", stdout=output)
+        assert "http://localhost:8123/admin/" in output.getvalue()
+        [email] = re.findall(r"\S+@\S+", output.getvalue())
+        assert User.objects.get(email=email).check_password(output.getvalue().split()[-1])
+
 
 class TestLoading(TestCase):
     def test_loading_is_rejected_unless_enabled(self):
         with override_settings(DEMO=False), self.assertRaisesMessage(CommandError, "DEMO=1"):
             call_command("load_demo")
         assert not Organisation.objects.exists()
+
+    @override_settings(DEMO=True, DEMO_SIZE="large")
+    def test_unknown_size_is_rejected(self):
+        with self.assertRaisesMessage(CommandError, "small ou full"):
+            call_command("load_demo")
 
     @override_settings(DEMO=True)
     def test_loading_is_skipped_when_real_data_exists(self):

@@ -5,13 +5,14 @@ from association.membership.dues.rules import DueState
 from association.membership.models import Confirmation, Due
 from demo.dues import PUBLIC_BUYER, YEARS
 from demo.organisations import is_invented
-from tests.demo.loaded import DemoTestCase
+from demo.size import by_size
+from tests.demo.loaded import DemoTestCase, FullSizeTestCase
 
 
 class TestMembershipYear(DemoTestCase):
     def test_dues_and_confirmations(self):
         dues = list(Due.objects.with_balance().select_related("membership__organisation"))
-        assert {due.year for due in dues} == set(YEARS)
+        assert {due.year for due in dues} == by_size(small={max(YEARS)}, full=set(YEARS))
         unfavourable_states = {
             DueState.LATE,
             DueState.PARTLY,
@@ -30,3 +31,7 @@ class TestMembershipYear(DemoTestCase):
         corrected = confirmations.filter(progress="to_review").select_related("organisation")
         assert corrected
         assert all(is_invented(confirmation.organisation) for confirmation in corrected)
+
+
+class TestMembershipYearAtFullSize(FullSizeTestCase, TestMembershipYear):
+    """The same tests, on the full size."""

@@ -29,10 +29,11 @@ from association.records.terms import find_term_conflict
 from cms.mail.models import Message
 from demo import sittings_ahead
 from demo.sittings_ahead import BEGINNING, LATE, YEARLY
+from demo.size import by_size
 from demo.tasks import keep_assemblies_ahead
 from tests.association.governance.making import first_arrived
 from tests.association.governance.recount import recount
-from tests.demo.loaded import DemoTestCase
+from tests.demo.loaded import DemoTestCase, FullSizeTestCase
 
 
 def meeting(title):
@@ -93,19 +94,6 @@ class TestMeetings(DemoTestCase):
             assert all("art." in rule.quorum_article for rule in rules.decision_rules.all()), body
         assert RuleSet.objects.get(effective_on=None).body.kind == "board"
 
-    def test_only_one_meeting_lacked_quorum_and_was_reconvened(self):
-        held = Meeting.objects.filter(state__in=Meeting.State.held())
-        kinds = Counter(held.values_list("body__kind", flat=True))
-        assert kinds == {"assembly": 4, "board": 8, "executive": 8}
-        failed = held.get(without_quorum=True)
-        assert failed.second_call.starts_at - failed.starts_at >= timedelta(days=15)
-        for held_meeting in held.prefetch_related("quorum_records", "items"):
-            stamps = held_meeting.quorum_records.all()
-            assert {stamp.reached for stamp in stamps} == {not held_meeting.without_quorum}, held_meeting
-            assert held_meeting.without_quorum or all(item.notes for item in held_meeting.items.all()), (
-                held_meeting
-            )
-
     def test_stored_quorum_results_match_recomputed_ones(self):
         for past_meeting in Meeting.objects.filter(state__in=Meeting.State.held()).select_related(
             "body", "rule_set"
@@ -121,6 +109,21 @@ class TestMeetings(DemoTestCase):
         assert not Message.objects.filter(kind__startswith="governance").exists()
 
 
+class TestMeetingsAtFullSize(FullSizeTestCase, TestMeetings):
+    def test_only_one_meeting_lacked_quorum_and_was_reconvened(self):
+        held = Meeting.objects.filter(state__in=Meeting.State.held())
+        kinds = Counter(held.values_list("body__kind", flat=True))
+        assert kinds == {"assembly": 4, "board": 8, "executive": 8}
+        failed = held.get(without_quorum=True)
+        assert failed.second_call.starts_at - failed.starts_at >= timedelta(days=15)
+        for held_meeting in held.prefetch_related("quorum_records", "items"):
+            stamps = held_meeting.quorum_records.all()
+            assert {stamp.reached for stamp in stamps} == {not held_meeting.without_quorum}, held_meeting
+            assert held_meeting.without_quorum or all(item.notes for item in held_meeting.items.all()), (
+                held_meeting
+            )
+
+
 class TestVotes(DemoTestCase):
     def test_every_decision_item_was_voted_during_its_meeting(self):
         held = Meeting.objects.filter(state__in=Meeting.State.held(), without_quorum=False)
@@ -132,10 +135,22 @@ class TestVotes(DemoTestCase):
 
     def test_independent_recount_gives_same_results(self):
         tally_sheets = [ballot.result_sheet for ballot in Ballot.objects.all()]
-        assert len(tally_sheets) > 60
+        assert len(tally_sheets) > by_size(small=20, full=60)
         for tally_sheet in tally_sheets:
             assert recount(tally_sheet)[1] == [], tally_sheet["question"]
 
+    def test_elected_candidates_hold_the_seats(self):
+        elected = Candidate.objects.filter(elected=True, resolution__state="proclaimed")
+        assert elected.count() > by_size(small=15, full=40)
+        for candidate in elected.select_related("resolution__item__meeting"):
+            day = timezone.localdate(candidate.resolution.item.meeting.starts_at)
+            seats = candidate.resolution.seats.all()
+            assert Mandate.objects.filter(
+                person=candidate.person_id, seat__in=seats, start_on=day
+            ).exists(), candidate
+
+
+class TestVotesAtFullSize(FullSizeTestCase, TestVotes):
     def test_there_is_one_of_each_kind_of_vote(self):
         texts = Ballot.objects.filter(resolution__kind="text")
         assert texts.filter(outcome="rejected", resolution__item__regime="extraordinary").exists()
@@ -148,18 +163,15 @@ class TestVotes(DemoTestCase):
         assert with_deadline.exclude(done_on=None).exists()
         assert with_deadline.filter(done_on=None, due_on__lt=timezone.localdate()).exists()
 
-    def test_elected_candidates_hold_the_seats(self):
-        elected = Candidate.objects.filter(elected=True, resolution__state="proclaimed")
-        assert elected.count() > 40
-        for candidate in elected.select_related("resolution__item__meeting"):
-            day = timezone.localdate(candidate.resolution.item.meeting.starts_at)
-            seats = candidate.resolution.seats.all()
-            assert Mandate.objects.filter(
-                person=candidate.person_id, seat__in=seats, start_on=day
-            ).exists(), candidate
-
 
 class TestRegister(DemoTestCase):
+    def test_president_has_an_agenda_to_approve_minutes_to_sign_and_decisions_to_carry_out(self):
+        meetings = Meeting.objects.filter(approvals__person__user__email="presidence@demo.invalid")
+        assert set(meetings.values_list("approvals__subject", flat=True)) == {"agenda", "minutes"}
+        assert Resolution.objects.filter(done_on=None).exclude(due_on=None).exists()
+
+
+class TestRegisterAtFullSize(FullSizeTestCase, TestRegister):
     def test_register_has_two_years_of_intact_minutes(self):
         output = StringIO()
         call_command("verify_register", stdout=output)
@@ -232,3 +244,7 @@ class TestUpcomingMeetings(DemoTestCase):
         keep_assemblies_ahead()
         assert timedelta(0) < meeting(BEGINNING).starts_at - timezone.now() < timedelta(hours=2)
         assert meeting(YEARLY).starts_at == sittings_ahead.yearly()
+
+
+class TestUpcomingMeetingsAtFullSize(FullSizeTestCase, TestUpcomingMeetings):
+    """The same tests, on the full size."""

@@ -11,7 +11,7 @@ from demo import group_meetings
 from demo.groups import SUSPENDED, SUSPENDED_ON
 from tests import factories
 from tests.cms.documents.reading import read
-from tests.demo.loaded import DemoTestCase
+from tests.demo.loaded import DemoTestCase, FullSizeTestCase
 
 
 def get_meeting_dates(code, **conditions):
@@ -26,18 +26,6 @@ def snapshot_meetings():
 
 
 class TestGroupMeetings(DemoTestCase):
-    def test_a_group_has_met_four_times_a_year_for_two_years_and_meets_again(self):
-        held_dates = get_meeting_dates("thorax", state="held")
-        assert len(held_dates) in (8, 9)
-        assert held_dates[0] < date(2025, 2, 1)
-        gaps = [later - sooner for sooner, later in zip(held_dates, held_dates[1:], strict=False)]
-        assert timedelta(60) < min(gaps) and max(gaps) < timedelta(125)
-        assert min(get_meeting_dates("thorax", state="convened")) > group_meetings.NOW
-
-    def test_one_group_has_not_met_for_a_year_and_a_suspended_one_does_not_meet(self):
-        assert max(get_meeting_dates("sarcome")) < group_meetings.NOW - timedelta(days=365)
-        assert max(get_meeting_dates(SUSPENDED)) < SUSPENDED_ON
-
     def test_only_group_members_are_invited_with_their_workplace(self):
         assert not Invitee.objects.filter(role=GroupRole.Role.GUEST).exists()
         assert not Invitee.objects.filter(organisation=None).exists()
@@ -65,3 +53,17 @@ class TestGroupMeetings(DemoTestCase):
         with patch.object(group_meetings, "_publish"):
             group_meetings.make(factories.UserFactory())
         assert snapshot_meetings() == first
+
+
+class TestGroupMeetingsAtFullSize(FullSizeTestCase, TestGroupMeetings):
+    def test_a_group_has_met_four_times_a_year_for_two_years_and_meets_again(self):
+        held_dates = get_meeting_dates("thorax", state="held")
+        assert len(held_dates) in (8, 9)
+        assert held_dates[0] < date(2025, 2, 1)
+        gaps = [later - sooner for sooner, later in zip(held_dates, held_dates[1:], strict=False)]
+        assert timedelta(60) < min(gaps) and max(gaps) < timedelta(125)
+        assert min(get_meeting_dates("thorax", state="convened")) > group_meetings.NOW
+
+    def test_one_group_has_not_met_for_a_year_and_a_suspended_one_does_not_meet(self):
+        assert max(get_meeting_dates("sarcome")) < group_meetings.NOW - timedelta(days=365)
+        assert max(get_meeting_dates(SUSPENDED)) < SUSPENDED_ON

@@ -6,10 +6,10 @@ from collections import Counter
 from demo.guideline_texts import FULL_SIZE
 from knowledge.guidelines.services.validation_checks import get_draft_marks
 from knowledge.models import GuidelinePage
-from tests.demo.loaded import DemoTestCase
+from tests.demo.loaded import FullSizeTestCase
 
 
-class TestFullSizeGuideline(DemoTestCase):
+class TestFullSizeGuideline(FullSizeTestCase):
     def test_it_is_published_whole_and_the_editor_accepts_it(self):
         page = GuidelinePage.objects.live().get(title=FULL_SIZE.title)
         counts = Counter(block.block_type for block in page.body)

@@ -15,14 +15,15 @@ from association.people.rules.rpps import clean_rpps
 from demo.agreements import COMPANIES
 from demo.people import TEST_NUMBERS
 from demo.persons import SOURCE
+from demo.size import by_size
 from demo.training_texts import FICTIVA
-from tests.demo.loaded import DemoTestCase
+from tests.demo.loaded import DemoTestCase, FullSizeTestCase
 from tests.demo.test_demo import FICTION
 
 
 class TestPeople(DemoTestCase):
     def test_about_five_hundred_people_are_all_marked_fictitious(self):
-        assert Person.objects.count() == 561
+        assert Person.objects.count() == by_size(small=531, full=561)
         assert not Person.objects.exclude(source=SOURCE).exists()
 
     def test_emails_phones_and_rpps_numbers_are_fictitious(self):
@@ -53,3 +54,7 @@ class TestPeople(DemoTestCase):
         response = self.client.get(f"/personnes/{profiles.first().slug}/")
         assert response.status_code == 200
         assert "noindex" in response.headers["X-Robots-Tag"]
+
+
+class TestPeopleAtFullSize(FullSizeTestCase, TestPeople):
+    """The same tests, on the full size."""

@@ -8,21 +8,15 @@ from cms.core.french import french_date
 from observatory.indicators.figures import YearMeasurements
 from observatory.indicators.sources import INDICATOR_SOURCES
 from observatory.models import Edition, Indicator, Report, Submission
-from tests.demo.loaded import DemoTestCase
+from tests.demo.loaded import DemoTestCase, FullSizeTestCase
 from tests.demo.screen_figures import OF_ALL_YEARS, OF_THIS_YEAR, Screens, of_all_fortnights
 
 
 class TestReports(DemoTestCase):
-    def test_two_reports_are_approved_and_one_is_being_written(self):
-        reports = Edition.objects.published().filter(kind="rapport").exclude(resolution=None)
-        assert ([record.year for record in reports], Report.objects.first().year) == ([2025, 2024], 2026)
-        submissions = list(Submission.objects.filter(collection__year=2026).select_related("collection"))
-        assert (
-            len(submissions),
-            sum(bool(record.submitted_on) for record in submissions),
-            sum(record.is_on_time for record in submissions),
-        ) == (35, 31, 28)
-        call_command("verify_editions")
+    def test_submissions_wait_for_validation_and_the_report_is_unfinished(self):
+        assert Submission.objects.filter(state=Submission.State.SUBMITTED).count() == 3
+        assert Report.objects.first().year == 2026
+        assert Edition.objects.published().latest("year").year == 2025
 
     def test_editions_are_frozen_before_their_vote_then_published_and_sent(self):
         for edition in Edition.objects.all():
@@ -33,6 +27,19 @@ class TestReports(DemoTestCase):
 
     def test_every_indicator_source_has_a_cross_check(self):
         assert INDICATOR_SOURCES.keys() == OF_THIS_YEAR.keys() | OF_ALL_YEARS.keys()
+
+
+class TestReportsAtFullSize(FullSizeTestCase, TestReports):
+    def test_two_reports_are_approved_and_one_is_being_written(self):
+        reports = Edition.objects.published().filter(kind="rapport").exclude(resolution=None)
+        assert ([record.year for record in reports], Report.objects.first().year) == ([2025, 2024], 2026)
+        submissions = list(Submission.objects.filter(collection__year=2026).select_related("collection"))
+        assert (
+            len(submissions),
+            sum(bool(record.submitted_on) for record in submissions),
+            sum(record.is_on_time for record in submissions),
+        ) == (35, 31, 28)
+        call_command("verify_editions")
 
 
 def counted(code, year):

@@ -6,7 +6,7 @@ from pathlib import Path
 from cms.site.search.models import SearchEntry
 from cms.site.search.ranking import run_search
 from cms.site.search.views import SearchParameters
-from tests.demo.loaded import DemoTestCase
+from tests.demo.loaded import DemoTestCase, FullSizeTestCase
 
 MIN_PASSING_SEARCHES = 54
 
@@ -29,3 +29,7 @@ class TestSearch(DemoTestCase):
     def test_realistic_searches_rank_expected_results_in_first_three(self):
         failed = get_failed_searches()
         assert 60 - len(failed) >= MIN_PASSING_SEARCHES, failed
+
+
+class TestSearchAtFullSize(FullSizeTestCase, TestSearch):
+    """The same tests, on the full size."""

@@ -6,14 +6,15 @@ from association.groups.models import GroupMeeting
 from association.people.models import User
 from association.records.working_days import is_working_day
 from cms.site.pages.models import EventPage
-from tests.demo.loaded import DemoTestCase
+from demo.size import by_size
+from tests.demo.loaded import DemoTestCase, FullSizeTestCase
 from training.catalogue.models import CourseSession
 
 
 class TestTrainings(DemoTestCase):
     def test_sessions_are_on_working_days_in_large_enough_rooms(self):
         sessions = CourseSession.objects.prefetch_related("slots")
-        assert sessions.count() > 20
+        assert sessions.count() > by_size(small=10, full=20)
         for session in sessions:
             for slot in session.slots.all():
                 assert is_working_day(slot.day), slot
@@ -31,6 +32,8 @@ class TestTrainings(DemoTestCase):
         assert first.title == "Sessions de la semaine"
         assert first.entries[0].lines
 
+
+class TestTrainingsAtFullSize(FullSizeTestCase, TestTrainings):
     def test_one_session_takes_place_in_two_towns(self):
         [first, second] = max(
             (session.sittings for session in CourseSession.objects.all()),
