@@ -221,7 +221,7 @@ PREPARE := $(MAKE) prepare DJANGO_SETTINGS_MODULE=$(DJANGO_SETTINGS_MODULE)
 
 # This file holds the address of the last preparation, which is repeated only for another address, newer sources or
 # another database than SQLite.
-PREPARED := $(DATA_DIR)/prepared-$(DEMO)
+PREPARED = $(DATA_DIR)/prepared-$(DEMO)
 SOURCES := requirements/base.txt $(APPS) demo
 
 .PHONY: prepare

@@ -35,8 +35,9 @@ def make(posts):
     doctor = Person.objects.get(user__email=DOCTOR)
     ours = CourseSession.objects.not_cancelled().network_training()
     ahead = ours.filter(starts_at__gt=timezone.now()).order_by("starts_at")
+    offered_rank = by_size(small=2, full=4)
     for rank, session in enumerate(ahead):
-        _sign_up(session, posts, doctor if rank in (1, 4) else None, offered=rank == 4)
+        _sign_up(session, posts, doctor if rank in (1, offered_rank) else None, offered=rank == offered_rank)
     for session in ours.filter(ends_at__lt=timezone.now()).order_by("-starts_at")[: by_size(small=2, full=3)]:
         _fill_past_session(session, posts, doctor)
 

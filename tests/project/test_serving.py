@@ -133,6 +133,7 @@ def test_make_run_shows_its_progress_then_serves_and_ctrl_c_stops_all_processes(
     assert f"Back office  http://localhost:{port}/admin/" in output
     assert "Create the first administrator" in output
     assert "INFO" not in output
+    assert "WARNING" not in output
     assert not Worker.objects.using(ALIAS).filter(stopped_at=None).exists()
 
 

@@ -109,8 +109,8 @@ def _serve(listener: socket.socket, *, reload: bool) -> None:
 def _is_answering(host: str, port: int) -> bool:
     connection = HTTPConnection(host, port)
     try:
-        connection.request("HEAD", "/", headers={"Host": urlsplit(os.environ["SITE_URL"]).netloc})
-        connection.getresponse()
+        connection.request("GET", "/", headers={"Host": urlsplit(os.environ["SITE_URL"]).netloc})
+        connection.getresponse().read()
     except (OSError, HTTPException):
         return False
     finally:
