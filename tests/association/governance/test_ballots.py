@@ -355,5 +355,6 @@ def test_proxy_that_the_chair_holds_does_not_break_a_tie(chair, giver):
     ballot = ballots.open_ballot(resolution=resolution(reload_meeting(meeting)), by_phone=True)
     votes(ballot, meeting, chair, FOR, for_=[giver])
     votes(ballot, meeting, chair, AGAINST)
+    ballots.close_phone_voting(ballot=ballot)
     ballot = counting.close_without_manual_count(ballot=ballot)
     assert (ballot.outcome, ballot.result_sheet["casting_vote"]) == ("rejected", "against")
