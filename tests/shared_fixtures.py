@@ -4,15 +4,18 @@ The tests that need the same shared fixtures run one after the other. Each fixtu
 a transaction that stays open. Each test runs in a savepoint, and gets its own copy of the fixtures' objects.
 """
 
+import os
 from collections.abc import Callable
 from contextlib import ExitStack, nullcontext
 from copy import deepcopy
 from dataclasses import dataclass
 from datetime import datetime
 from inspect import Parameter, Signature, signature
+from pathlib import Path
 from typing import Any
 
 import pytest
+from django.conf import settings
 from django.db import connection, transaction
 from django.utils import timezone
 
@@ -73,14 +76,31 @@ def list_shared_fixtures(item: pytest.Function, *, is_indexed: bool) -> list[Sha
     return list(fixtures.values())
 
 
+def list_stored_files() -> set[Path]:
+    """Return the files of the public and private storages."""
+    return {
+        Path(parent, name)
+        for folder in (settings.MEDIA_ROOT, settings.PRIVATE_DIR)
+        for parent, _, names in os.walk(folder)
+        for name in names
+    }
+
+
 @dataclass
 class Layer:
     """The open transaction of one fixture. `values` also holds the objects of the layers below."""
 
     fixture: SharedFixture
     values: dict[str, Any]
+    files: dict[Path, bytes]
     built_at: datetime
     rollback: Callable[[], None]
+
+    def restore_files(self) -> None:
+        """Write the fixture's files again, because a test may have changed or deleted them."""
+        for path, content in self.files.items():
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_bytes(content)
 
 
 class SharedRecords:
@@ -100,6 +120,8 @@ class SharedRecords:
         The clock restarts where the last fixture left it, however long the earlier tests took.
         """
         self.keep_only(fixtures)
+        for layer in self.layers:
+            layer.restore_files()
         if self.layers:
             restart_clock(self.layers[-1].built_at)
         for fixture in fixtures[len(self.layers) :]:
@@ -112,10 +134,12 @@ class SharedRecords:
     def _build(self, fixture: SharedFixture) -> None:
         values = self._copy_values()
         arguments = {name: values[name] for name in signature(fixture.build).parameters}
+        earlier_files = list_stored_files()
         indexing = nullcontext() if fixture.is_indexed else indexing_disabled()
         with indexing, ExitStack() as stack:
             stack.enter_context(transaction.atomic())
             stack.callback(transaction.set_rollback, True)
             values[fixture.build.__name__] = fixture.build(**arguments)
             connection.run_on_commit.clear()  # They never run, and no test may inherit them.
-            self.layers.append(Layer(fixture, values, timezone.now(), stack.pop_all().close))
+            files = {path: path.read_bytes() for path in list_stored_files() - earlier_files}
+            self.layers.append(Layer(fixture, values, files, timezone.now(), stack.pop_all().close))

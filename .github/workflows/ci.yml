@@ -25,7 +25,7 @@ jobs:
       image: debian:12
       # The crash tests kill processes, whose children somebody must reap.
       options: --init
-    timeout-minutes: 35
+    timeout-minutes: ${{ matrix.part == 'release' && 60 || 35 }}
     env:
       LANG: C.UTF-8
     steps:
