@@ -48,26 +48,26 @@ def main():
 
 def starts(folder, env):
     data = folder / "data"
+    port = serving.free_port()  # Another port would prepare the site again.
     progress("first start, from an empty folder")
-    with site(data, env) as first:
+    with site(data, env, port) as first:
         pass
     again = []
     for number in range(STARTS):
         progress(f"restart {number + 1} of {STARTS}")
-        with site(data, env) as (seconds, port):
+        with site(data, env, port) as seconds:
             again.append(seconds)
             memory = web_memory(data, port)
     return {
         "web_mb": round(memory),
-        "first_page_s": round(first[0], 1),
+        "first_page_s": round(first, 1),
         "second_start_s": round(statistics.median(again), 1),
     }
 
 
 @contextmanager
-def site(data, env):
-    """`make run` for the length of the block; yields the seconds until it showed a page, and its port."""
-    port = serving.free_port()
+def site(data, env, port):
+    """`make run` for the length of the block; yields the seconds until it showed a page."""
     log = data.with_suffix(".log")
     command = ["make", "run", "DEMO=0" if SMOKE else "DEMO=1", f"PORT={port}", f"DATA_DIR={data}"]
     began = time.monotonic()
@@ -85,7 +85,7 @@ def site(data, env):
             if process.poll() is not None or time.monotonic() - began > START_TIMEOUT_SECONDS:
                 sys.exit(f"{log.read_text()}\n`make run` serves no page")
             time.sleep(0.1)
-        yield time.monotonic() - began, port
+        yield time.monotonic() - began
     finally:
         stop(process, data)
 

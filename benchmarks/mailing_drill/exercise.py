@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from benchmarks.measuring import progress
-from django.db import connections
 import random
 import signal
 import subprocess
@@ -15,8 +13,10 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from django.conf import settings
+from django.db import connections
 from django.db.models import QuerySet
 
+from benchmarks.measuring import progress
 from cms.ops.jobs.models import Worker
 from newsletter.sending.models import Delivery
 

@@ -1,12 +1,12 @@
 """PDFs that are rendered once and then kept, so that everybody gets the file that was issued."""
 
-from django.conf import settings
-from django.db.models import QuerySet
 from collections.abc import Callable
 from typing import Any
 
+from django.conf import settings
 from django.core.files.base import ContentFile
 from django.db import transaction
+from django.db.models import QuerySet
 from django.db.models.fields.files import FieldFile
 
 #: A periodic job stores this many files per run, so that it does not hold up the other frequent jobs.
