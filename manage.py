@@ -13,7 +13,7 @@ def set_default_settings() -> None:
     """Choose the development settings, unless the environment is that of a server."""
     if "DJANGO_SETTINGS_MODULE" in os.environ:
         return
-    if os.environ.get("SITE_URL", "").startswith("https://"):
+    if "DATA_KEY" in os.environ or os.environ.get("SITE_URL", "").startswith("https://"):
         # The worker and the commands of a server must have the same settings as cms/wsgi.py.
         os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings.production")
     else:

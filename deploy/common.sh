@@ -323,6 +323,11 @@ list_local_requirements() { grep -svE '^\s*(#|$)' "$1/local/requirements.txt" ||
 # pip refuses a package that needs another version of one of ours.
 install_local_requirements() {
     [ -n "$(list_local_requirements "$2")" ] || return 0
+    # An environment is named after these lines, so it would miss a change to a file or a folder that they name.
+    if grep -qE '^\s*(-[cer]|--(constraint|editable|requirement)|\.|[[:alnum:]_.-]*/|[^#]*file:)' "$2/local/requirements.txt"; then
+        fail "$local_folder/requirements.txt ne peut citer ni fichier ni dossier : écrivez un paquet par ligne," \
+            "avec sa version, et placez votre propre code dans apps/."
+    fi
     sed -nE 's/^([[:alnum:]._-]+)(\[.*\])?(==[^\\]+).*/\1\3/p' "$2"/requirements/{base,redis,s3}.txt >"$scratch/constraints.txt"
     env --chdir="$2/local" "$1/bin/pip" install --quiet --disable-pip-version-check \
         --constraint "$scratch/constraints.txt" --requirement requirements.txt ||

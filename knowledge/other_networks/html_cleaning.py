@@ -6,6 +6,7 @@ lxml is used because it runs in linear time, whereas Python's own parser can tak
 from __future__ import annotations
 
 import re
+from html import escape
 from typing import TYPE_CHECKING
 
 from cms.core.html_sanitizing import sanitize_element
@@ -55,7 +56,9 @@ def sanitize_imported_html(text: str, base_url: str) -> str:
         if element.tag == "a":
             url = resolve_http_url(base_url, link) or base_url
             element.set("href", url)
-            urls_length += len(url)
+            # nh3 may repeat the link in each element that it contains.
+            copy_count = sum(1 for _ in element.iter())
+            urls_length += len(escape(url)) * copy_count
         elif element.tag not in ALLOWED_TAGS:
             _flatten(element)
         if urls_length > MAX_HTML_LENGTH:

@@ -239,6 +239,12 @@ def test_text_oversized_after_link_expansion_is_not_stored():
     assert sanitize_imported_html("<a>x</a>" * 2_000, base) == ""
 
 
+def test_link_left_open_over_many_paragraphs_is_refused_before_it_is_multiplied(monkeypatch):
+    monkeypatch.delattr("knowledge.other_networks.html_cleaning.sanitize_element")
+    text = f'<p><b><a href="http://a/{"&" * 1900}"><span><span>' + "<p>x" * 100
+    assert sanitize_imported_html(text, "https://voisins.invalid/") == ""
+
+
 def test_guideline_is_not_imported_while_its_module_is_off(staff, switch_off):
     item = follow().items.create(kind=SharedItem.Kind.GUIDELINE, url="https://voisins.invalid/a", title="A")
     switch_off(Module.GUIDELINES)

@@ -80,7 +80,8 @@ def test_wsgi_module_defaults_to_production_settings():
     [
         ({}, "cms.settings.dev"),
         ({"SITE_URL": "http://localhost:8001"}, "cms.settings.dev"),
-        (GOOD, "cms.settings.production"),
+        ({"SITE_URL": GOOD["SITE_URL"]}, "cms.settings.production"),
+        ({"DATA_KEY": GOOD["DATA_KEY"]}, "cms.settings.production"),
         ({"DJANGO_SETTINGS_MODULE": "cms.settings.production"}, "cms.settings.production"),
     ],
 )

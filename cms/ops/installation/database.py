@@ -64,8 +64,9 @@ def set_up_site_after_migrate(app_config: AppConfig, using: str, **kwargs: objec
         return
     create_permissions(app_config, verbosity=0)  # Django's own receiver may come after this one.
     with suppress_info_logs():
-        for command in ("createcachetable", "sync_roles", "load_reference", "init_site"):
+        for command in ("createcachetable", "sync_roles", "load_reference"):
             call_command(command, verbosity=0)
+        call_command("init_site", if_new=True, verbosity=0)
 
 
 @contextmanager

@@ -6,6 +6,7 @@ from django.contrib.auth.models import Group
 from django.core.checks import run_checks
 from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
+from wagtail.models import Site
 
 from association.organisations.models import Department
 from cms.backoffice.roles import Role
@@ -50,3 +51,9 @@ def test_flush_and_partial_migrate_create_no_page():
     MigrationRecorder(connection).record_unapplied("sessions", "0001_initial")
     finish_migrate(plan=[])
     assert not HomePage.objects.exists()
+
+
+def test_migrate_keeps_the_address_of_an_existing_site(site):
+    Site.objects.update(hostname="reseau.example")
+    finish_migrate(plan=[])
+    assert Site.objects.get().hostname == "reseau.example"

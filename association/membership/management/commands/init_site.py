@@ -1,6 +1,6 @@
 """The command that creates the initial pages of a site. It is safe to run at every start."""
 
-from django.core.management.base import BaseCommand
+from django.core.management.base import BaseCommand, CommandParser
 
 from association.membership.services.site import init_site
 from cms.site.pages.models import HomePage
@@ -10,7 +10,12 @@ from cms.site.pages.restrictions.team_collections import prepare_collections
 class Command(BaseCommand):
     help = "Crée les premières pages du site (accueil, adhérents, actualités) si elles manquent."
 
+    def add_arguments(self, parser: CommandParser) -> None:
+        parser.add_argument("--if-new", action="store_true", help="Ne change rien si l’accueil existe.")
+
     def handle(self, **options):
+        if options["if_new"] and HomePage.objects.exists():
+            return
         created = init_site()
         prepare_collections()
         if created and options["verbosity"]:

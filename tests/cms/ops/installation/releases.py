@@ -132,19 +132,36 @@ def get_definitions() -> Counter[str]:
     return Counter(REWORDING_PATTERN.sub("", text) for text in definitions)
 
 
-def check_same_tables_as_new_site() -> None:
-    """Replace this database, which went through each migration, with a new one, and compare their tables."""
+def replace_with_new_database() -> None:
+    """Replace this database with one that is loaded from the snapshot."""
     from django.core.management import call_command
     from django.db import connection
 
-    upgraded = get_definitions()
     if connection.vendor == "postgresql":
         connection.cursor().execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
     else:
         connection.close()
         connection.settings_dict["NAME"] = f"{connection.settings_dict['NAME']}.new"
-    for command in ("create_tables", "createcachetable"):
-        call_command(command, verbosity=0)
+    call_command("create_tables", verbosity=0)
+
+
+def count_rows() -> dict[str, int]:
+    from django.apps import apps
+    from django.db import connection
+
+    models = [
+        model for model in apps.get_models(include_auto_created=True) if model._meta.can_migrate(connection)
+    ]
+    return {model._meta.label: model._base_manager.count() for model in models}
+
+
+def check_same_tables_as_new_site() -> None:
+    """Replace this database, which went through each migration, with a new one, and compare their tables."""
+    from django.core.management import call_command
+
+    upgraded = get_definitions()
+    replace_with_new_database()
+    call_command("createcachetable", verbosity=0)
     new = get_definitions()
     assert len(new) > 1000
     assert new == upgraded, {"only in a new site": new - upgraded, "only after an upgrade": upgraded - new}
@@ -160,6 +177,9 @@ def freeze_snapshot() -> None:
     with without_site_setup():
         call_command("migrate", verbosity=0)
     snapshot.get_path().write_text(snapshot.dump())
+    row_counts = count_rows()
+    replace_with_new_database()
+    assert count_rows() == row_counts, "The snapshot lacks rows that the migrations create."
 
 
 def freeze_release() -> None:
