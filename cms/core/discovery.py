@@ -46,12 +46,7 @@ DISCOVERED_MODULES = {
 def get_project_apps() -> Iterator[AppConfig]:
     """Yield the project's own apps, in the order of INSTALLED_APPS."""
     for app in apps.get_app_configs():
-        folder = Path(app.path)
-        if (
-            _is_shipped(app)
-            and folder.is_relative_to(settings.BASE_DIR)
-            and "site-packages" not in folder.parts
-        ):
+        if _is_shipped(app) and _is_in_checkout(app):
             yield app
 
 
@@ -67,6 +62,11 @@ def get_local_apps() -> list[AppConfig]:
     return [app for app in get_added_apps() if Path(app.path).is_relative_to(settings.LOCAL_DIR / "apps")]
 
 
+def _is_in_checkout(app: AppConfig) -> bool:
+    folder = Path(app.path)
+    return folder.is_relative_to(settings.BASE_DIR) and "site-packages" not in folder.parts
+
+
 def _is_shipped(app: AppConfig) -> bool:
     config_path = f"{type(app).__module__}.{type(app).__name__}"
     return app.name in settings.SHIPPED_APPS or config_path in settings.SHIPPED_APPS
@@ -75,14 +75,14 @@ def _is_shipped(app: AppConfig) -> bool:
 def autodiscover() -> None:
     """Import the discovered modules of the project's apps, then those of the apps written for Maillage.
 
-    Outside LOCAL_DIR, such an app is recognised by its personal_data.py. The `permissions` or `tasks` of any
-    other package are its own business, and may not bear being imported so early.
+    An installed package of that kind is recognised by its personal_data.py. The `permissions` or `tasks` of
+    any other package are its own business, and may not bear being imported so early.
     """
     local_apps = get_local_apps()
     extensions = [
         app
         for app in get_added_apps()
-        if app in local_apps or module_has_submodule(app.module, "personal_data")
+        if app in local_apps or _is_in_checkout(app) or module_has_submodule(app.module, "personal_data")
     ]
     for app in [*get_project_apps(), *extensions]:
         for path in sorted(_find_modules(app.path)):
