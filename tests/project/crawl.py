@@ -65,18 +65,26 @@ def check_get(visitor, url, secrets, full_export=None):
     return classify_response(response, url), leaked, text
 
 
+class RecordingQueryDict(QueryDict):
+    """A query string that records the names that views look for."""
+
+    names: set[str] = set()
+
+    def __getitem__(self, name: str) -> str:
+        self.names.add(name)
+        return super().__getitem__(name)
+
+    def __contains__(self, name: str) -> bool:
+        self.names.add(name)
+        return super().__contains__(name)
+
+
 @contextmanager
 def spy_on_parameters():
-    """Collect the names that views look for in the query string."""
-    names = set()
-
-    def spy(method):
-        return lambda parameters, name: names.add(name) or method(parameters, name)
-
-    with patch.multiple(
-        QueryDict, __getitem__=spy(QueryDict.__getitem__), __contains__=spy(QueryDict.__contains__)
-    ):
-        yield names
+    """Collect the names that views look for in the query string, until the next call."""
+    RecordingQueryDict.names.clear()
+    with patch("django.core.handlers.wsgi.QueryDict", RecordingQueryDict):
+        yield RecordingQueryDict.names
 
 
 def spreadsheet(visitor, url, kind):

@@ -194,6 +194,12 @@ def open_screens(targets, table, choose_visitor):
     return faults
 
 
+def test_crawl_reads_the_export_of_a_list(built_world):
+    superuser = Visitor("superuser", UserFactory(is_superuser=True))
+    _, _, text = check_get(superuser, "/admin/organisation/", ["a secret"])
+    assert "text/csv" in text
+
+
 def test_plain_account_opens_only_what_the_table_allows(built_world):
     """The short crawl of `make test`, which finds a screen that was left open."""
     account = Visitor("signed_in", UserFactory())

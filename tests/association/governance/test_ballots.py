@@ -348,7 +348,7 @@ def test_voting_code_cannot_change_vote_cast_from_an_account(meeting):
 @pytest.mark.parametrize(("chair", "giver"), [("Hôpitaux 1", "Hôpitaux 2"), ("Hôpitaux 2", "Hôpitaux 1")])
 def test_proxy_that_the_chair_holds_does_not_break_a_tie(chair, giver):
     meeting = sitting(colleges=["Hôpitaux"], per_college=3, present=[chair, "Hôpitaux 3"])
-    meeting.body.rule_sets.update(casting_vote=True)
+    appoint_chair(meeting, chair)
     proxies.give_proxy(
         giver=get_participant(meeting, giver), holder=get_participant(meeting, chair), via="staff"
     )

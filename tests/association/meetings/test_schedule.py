@@ -42,7 +42,7 @@ def test_end_before_start_is_refused_unless_it_is_a_plausible_evening(ends):
 )
 def test_date_is_formatted_in_french(start, hours, words):
     starts_at = timezone.make_aware(timezone.datetime(*start))
-    assert (
-        format_meeting_time(GroupMeeting(starts_at=starts_at, ends_at=starts_at + timedelta(hours=hours)))
-        == words
+    meeting = GroupMeeting(
+        starts_at=starts_at, ends_at=starts_at + timedelta(hours=hours), mode=GroupMeeting.Mode.ON_SITE
     )
+    assert format_meeting_time(meeting) == words
