@@ -11,6 +11,7 @@ import signal
 import sys
 import warnings
 from collections.abc import Iterator
+from contextlib import nullcontext
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from pathlib import Path
 from time import process_time
@@ -73,7 +74,11 @@ def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
 
 def run_test(item: pytest.Item, next_item: pytest.Item | None = None) -> bool:
     """Run a test without reporting it, keep the fixtures of the session, and return whether it passed."""
-    reports = runtestprotocol(item, log=False, nextitem=next_item or item.session)
+    from tests.clock import fixed_clock
+    from tests.conftest import uses_real_clock
+
+    with nullcontext() if uses_real_clock(item) else fixed_clock():
+        reports = runtestprotocol(item, log=False, nextitem=next_item or item.session)
     return not any(report.failed for report in reports)
 
 
@@ -114,11 +119,10 @@ def pytest_runtestloop(session: pytest.Session) -> bool | None:
     # The forks inherit the URLs and the database that one test has prepared.
     assert get_resolver().reverse_dict
     assert run_test(items[os.environ["MUTATION_FIRST_TEST"]])
-    sound_tests = set()
     for mutant, tests in PLAN.items():
-        failing = find_failing_test([items[test] for test in tests], mutant)
-        # The negative control: a test that also fails without the mutant has caught nothing.
-        if failing and (failing in sound_tests or not find_failing_test([failing], "")):
-            sound_tests.add(failing)
-        append("result", {"mutant": mutant, "test": failing.nodeid if failing in sound_tests else None})
+        sequence = [items[test] for test in tests]
+        failing = find_failing_test(sequence, mutant)
+        # The negative control: tests that also fail without the mutant, in this order, have caught nothing.
+        is_caught = failing and not find_failing_test(sequence[: sequence.index(failing) + 1], "")
+        append("result", {"mutant": mutant, "test": failing.nodeid if is_caught else None})
     return True
