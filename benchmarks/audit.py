@@ -26,7 +26,8 @@ from benchmarks import serving
 TOOLS = Path(os.environ.get("AUDIT_TOOLS", "/tmp/audit")) / "node_modules"
 NODE = Path(playwright.__file__).parent / "driver" / "node"
 BROWSER = serving.find_program("chromium-headless-shell") or serving.find_program("chromium")
-ACCESSIBILITY, PRACTICES = 100, 95
+ACCESSIBILITY = 100
+PRACTICES = 95
 CHROMIUM = "--headless=new --no-sandbox --disable-gpu --disable-dev-shm-usage"
 
 
@@ -102,7 +103,8 @@ def lighthouse(port, path, folder):
         env=os.environ | {"CHROME_PATH": BROWSER}, check=True,
     )  # fmt: skip
     results = json.loads(report.read_text())
-    scores, failures = [], []
+    scores = []
+    failures = []
     for category, minimum in (("accessibility", ACCESSIBILITY), ("best-practices", PRACTICES)):
         category_result = results["categories"][category]
         score = round((category_result["score"] or 0) * 100)

@@ -78,7 +78,8 @@ def main():
         groups = find_pages(user, client, sys.argv[1:])
         times, bare_ms = measure(client, [url for urls in groups.values() for url in urls])
     menu = sorted(times[url] for url in groups["menu"])
-    median_ms, p95_ms = statistics.median(menu), menu[len(menu) * 95 // 100]
+    median_ms = statistics.median(menu)
+    p95_ms = menu[len(menu) * 95 // 100]
     for name, urls in groups.items():
         print(name)
         for url in sorted(urls, key=times.get):
@@ -166,7 +167,8 @@ def measure(client, urls):
     """Return the milliseconds of each page by URL, and those of the bare view."""
     bare_client = Client(headers=HEADERS)
     bare_client.handler = BareHandler()
-    times, bare_times = {url: [] for url in urls}, []
+    times = {url: [] for url in urls}
+    bare_times = []
     gc.freeze()  # Otherwise, a full collection of the loaded code would be charged to a page at random.
     for number in range(1, ROUNDS + 1):
         progress(f"Round {number} of {ROUNDS}: {len(times)} pages")

@@ -16,7 +16,8 @@ import sys
 from benchmarks import databases
 from benchmarks.measuring import SMOKE, get_size, progress, timed
 
-PEOPLE, FILES = get_size("BENCH_PEOPLE", 5_000, smoke=100), 4 if SMOKE else 400
+PEOPLE = get_size("BENCH_PEOPLE", 5_000, smoke=100)
+FILES = 4 if SMOKE else 400
 FILE_BYTES = 100_000
 
 

@@ -57,8 +57,10 @@ def benchmark():
         making.pages(make_site().home)
         make_territory()
         times = measuring.growth(measure, SIZES)
-        services, largest = measuring.growth(measure_services, SERVICES), str(SERVICES[1])
-        finder, max_sessions = times["finder"], str(SIZES[1])
+        services = measuring.growth(measure_services, SERVICES)
+        largest = str(SERVICES[1])
+        finder = times["finder"]
+        max_sessions = str(SIZES[1])
         return {
             "database": connection.vendor,
             "times_ms": times,

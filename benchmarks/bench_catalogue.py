@@ -71,7 +71,8 @@ def fill(size):
         course = making.course(f"Formation {number}", team=False)
         course.charters.all().delete()
         # Copy the first signed charter, because signing each one would mostly measure Typst.
-        model.pk, model.course = None, course
+        model.pk = None
+        model.course = course
         model._state.adding = True
         model.save()
     courses = list(Course.objects.values_list("pk", flat=True))

@@ -37,7 +37,9 @@ ARRIVAL_SECONDS = 1 if SMOKE else 60
 #: As in templates/association/governance/votes/includes/voting.html.
 POLL_SECONDS = 0.5 if SMOKE else 5
 PASSWORD = "trois cents personnes dans une salle"
-LOGIN, VOTE, SUBSCRIBE = "/compte/login/", "/espace/instances/voter/", "/lettre/abonnement/mesure/"
+LOGIN = "/compte/login/"
+VOTE = "/espace/instances/voter/"
+SUBSCRIBE = "/lettre/abonnement/mesure/"
 
 
 class RefusedError(Exception):
@@ -48,7 +50,9 @@ class Browser:
     """A visitor's cookies and IP address. Every address of 127.0.0.0/8 belongs to this machine."""
 
     def __init__(self, port: int, email: str, ip_address: str = "127.0.0.1"):
-        self.port, self.email, self.ip_address = port, email, ip_address
+        self.port = port
+        self.email = email
+        self.ip_address = ip_address
         self.cookies = SimpleCookie()
         self.slowest = 0.0
 
@@ -136,7 +140,8 @@ def measure_crowd(port: int, meeting, emails: list[str]) -> dict:
         resolution = resolutions.prepare_resolution(item=meeting.current_item, text="Le budget est adopté.")
         ballots.open_ballot(resolution=resolution, secret=True, by_phone=True)
 
-    browsers, refused = [Browser(port, email) for email in emails], {}
+    browsers = [Browser(port, email) for email in emails]
+    refused = {}
     slowest = {
         "sign_in": run_step(sign_in, browsers, refused),
         "vote": run_step(vote, browsers, refused, meanwhile=open_ballot),

@@ -18,7 +18,8 @@ BOARDS, MEETINGS_PER_YEAR = (5, 150) if SMOKE else (230, 7000)
 YEARS = measuring.get_size("BENCH_YEARS", 3, smoke=2)
 SIZES = (MEETINGS_PER_YEAR, YEARS * MEETINGS_PER_YEAR)
 RUNS = 1 if SMOKE else 5
-imports, bare = [], []
+imports = []
+bare = []
 
 
 def benchmark():
@@ -56,7 +57,8 @@ def measure(size):
 
     from observatory.activity import services
 
-    staff, visitor = measuring.reader(), Client()
+    staff = measuring.reader()
+    visitor = Client()
     while len(imports) < size // MEETINGS_PER_YEAR:
         measuring.progress(f"Importing year {len(imports) + 1}")
         import_a_year(len(imports))

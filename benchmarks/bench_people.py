@@ -38,7 +38,8 @@ def benchmark():
 
         # Repeated exports would alert the administrators, and add queries to some of them only.
         with patch.multiple(alerts, EXPORT_THRESHOLD=10**9, ALWAYS_ALERT_THRESHOLD=10**9):
-            times, largest = measuring.growth(measure, SIZES), str(SIZES[1])
+            times = measuring.growth(measure, SIZES)
+            largest = str(SIZES[1])
         for row in times.values():
             row["to_bare"] = round(row[largest] / times["bare"][largest], 1)
         return {
@@ -53,10 +54,12 @@ def measure(size):
     from newsletter.audiences.services.recipients import get_candidates
 
     fill(size)
-    client, segment = measuring.reader(), build_segment()
+    client = measuring.reader()
+    segment = build_segment()
     actions = {name: measuring.page(client, *asked) for name, asked in PAGES.items()}
     actions["segment"] = lambda: get_candidates(None, segment)
-    queries, times = measuring.count_warm_queries(actions), measuring.medians(actions, RUNS)
+    queries = measuring.count_warm_queries(actions)
+    times = measuring.medians(actions, RUNS)
     scan = measuring.timed(lambda: detection.scan("people.Person"))
     return times | {"duplicate_scan": scan * 1000}, queries
 

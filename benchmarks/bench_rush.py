@@ -46,11 +46,16 @@ class Rush:
     """The readers and the guests of one server."""
 
     def __init__(self, port, session, paths):
-        self.port, self.session, self.paths = port, session, paths
+        self.port = port
+        self.session = session
+        self.paths = paths
         self.guests = count()
         #: The free seats after the latest confirmation that has been answered.
         self.free_seats = 0
-        self.sign_ups, self.errors, self.stale, self.checked = [], [], [], []
+        self.sign_ups = []
+        self.errors = []
+        self.stale = []
+        self.checked = []
 
     def add_seats(self):
         """Leave enough free seats for one sample, and few enough for the page to give their number."""
@@ -78,7 +83,8 @@ class Rush:
     def read(self, rank, until):
         """Read the pages in turn and return the duration of each request."""
         first = rank * len(self.paths) // serving.CONNECTIONS
-        paths, durations = cycle(self.paths[first:] + self.paths[:first]), []
+        paths = cycle(self.paths[first:] + self.paths[:first])
+        durations = []
         with self.connect() as link:
             while (start := time.monotonic()) < until:
                 try:
@@ -131,7 +137,8 @@ class Rush:
 
     def sample(self, guests):
         """Read for SECONDS while so many guests sign up, one a second even if the last has not finished."""
-        start, lock = time.monotonic(), threading.Lock()
+        start = time.monotonic()
+        lock = threading.Lock()
         with ThreadPoolExecutor(serving.CONNECTIONS + guests) as pool:
             readers = [pool.submit(self.read, rank, start + SECONDS) for rank in range(serving.CONNECTIONS)]
             for guest in [pool.submit(self.sign_up, start + rank, lock) for rank in range(guests)]:
@@ -170,7 +177,8 @@ def find_session_and_paths():
 
 
 def measure(rush):
-    alone, busy = [], []
+    alone = []
+    busy = []
     for number in range(1, ROUNDS + 1):
         rush.add_seats()
         rush.warm_up()

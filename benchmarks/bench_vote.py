@@ -106,8 +106,10 @@ def one_round(port, meeting, phones):
 @contextmanager
 def polled(port, meeting, console):
     """Poll the console in a thread during the block, and yield the list of response times in milliseconds."""
-    stop, durations = threading.Event(), []
-    live, cookies = f"/admin/seances/{meeting.pk}/direct/", {"Cookie": console}
+    stop = threading.Event()
+    durations = []
+    live = f"/admin/seances/{meeting.pk}/direct/"
+    cookies = {"Cookie": console}
 
     def poll():
         seen = ""

@@ -17,7 +17,8 @@ from benchmarks import databases
 from benchmarks.measuring import SMOKE, get_size, progress, timed
 
 POSTS = get_size("BENCH_POSTS", 600, smoke=12)
-DOCUMENTS, PHOTOS = POSTS * 3 // 2, POSTS // 3
+DOCUMENTS = POSTS * 3 // 2
+PHOTOS = POSTS // 3
 BARE_POSTS = 2 if SMOKE else 20
 
 
@@ -50,7 +51,8 @@ def measure():
 
     index = make_site.__wrapped__().news
     progress(f"Writing an export of {POSTS} posts")
-    user, files = User.objects.create(email="mesure@demo.invalid", is_superuser=True), make_files()
+    user = User.objects.create(email="mesure@demo.invalid", is_superuser=True)
+    files = make_files()
     progress("Previewing")
     preview = timed(lambda: services.create_import(**files, user=user))
     batch = WordPressImport.objects.get()

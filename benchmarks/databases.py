@@ -90,7 +90,8 @@ def scratch_database(*, serving=False):
     if serving:
         setup_test_environment()
     old = setup_databases(verbosity=0, interactive=False, serialized_aliases=())
-    name, server = connection.settings_dict["NAME"], os.environ["DATABASE_URL"]
+    name = connection.settings_dict["NAME"]
+    server = os.environ["DATABASE_URL"]
     url = urlsplit(server)._replace(path=f"/{name}").geturl() if server else f"sqlite:///{name}"
     try:
         yield os.environ | {"DATABASE_URL": url}

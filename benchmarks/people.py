@@ -78,7 +78,8 @@ def build_person(rank):
 
     is_duplicate = rank % DUPLICATE_INTERVAL == DUPLICATE_INTERVAL - 1
     index = rank - 1 if is_duplicate else rank
-    first, rest = index % len(FIRST_NAMES), index // len(FIRST_NAMES)
+    first = index % len(FIRST_NAMES)
+    rest = index // len(FIRST_NAMES)
     last = f"{LAST_NAMES[rest % len(LAST_NAMES)]}-{LAST_NAMES[rest // len(LAST_NAMES) % len(LAST_NAMES)]}"
     return Person(
         first_name=FIRST_NAMES[first],

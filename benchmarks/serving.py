@@ -147,7 +147,8 @@ def prepare_demonstration(env):
         shutil.copytree(
             source, target, dirs_exist_ok=True, ignore=shutil.ignore_patterns(f"{DATABASE}*", "pages")
         )
-        original, copy = sqlite3.connect(source / DATABASE), sqlite3.connect(target / DATABASE)
+        original = sqlite3.connect(source / DATABASE)
+        copy = sqlite3.connect(target / DATABASE)
         with closing(original), closing(copy):
             original.backup(copy)
     progress("Preparing the site")
@@ -182,7 +183,8 @@ def _by_wrk(port, path, seconds):
 
 def _by_threads(port, path, seconds):
     """Load-test with threads: good enough for comparisons, but it understates the fastest pages."""
-    durations, until = [], time.monotonic() + seconds
+    durations = []
+    until = time.monotonic() + seconds
 
     def ask():
         link = HTTPConnection("127.0.0.1", port, timeout=60)

@@ -113,7 +113,8 @@ class Browser:
     """An HTTP client without a session that loads the form at `path` and submits it with the `answers`."""
 
     def __init__(self, path, **answers):
-        self.path, self.answers = path, answers
+        self.path = path
+        self.answers = answers
 
     def opens(self, port):
         """Load the page and store its form fields and CSRF cookie."""

@@ -139,7 +139,8 @@ def error_reports_panel(user: User) -> dashboard.DashboardPanel:
 def directory_gaps_panel() -> dashboard.DashboardPanel | None:
     if not Entry.objects.exists():
         return None
-    url, gaps = reverse("care_gaps"), [gap for gap in DirectoryGaps().all() if gap.rows]
+    url = reverse("care_gaps")
+    gaps = [gap for gap in DirectoryGaps().all() if gap.rows]
     lines = [(f"{gap.title} ({len(gap.rows)})", f"{url}#{slugify(gap.title)}") for gap in gaps]
     return dashboard.DashboardPanel("Annuaires à compléter", len(gaps), url, lines)
 

@@ -160,7 +160,8 @@ class DirectoryGaps:
 
     def duplicates(self) -> list[tuple[TumorBoard, str]]:
         """List the boards of one legal entity with the same name and town, or kind, sites and schedule."""
-        first_by_key, rows = {}, []
+        first_by_key = {}
+        rows = []
         for board in self.boards:
             owner = board.organisation.parent_id or board.organisation_id
             sites = frozenset(site.pk for site in board.sites.all())

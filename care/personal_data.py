@@ -28,7 +28,8 @@ EMAIL_FIELDS = ("email", "professional_email")
 
 def erase_from_entries(rows: QuerySet[Entry], subject: Subject) -> None:
     """Withdraw the person's private practice, and remove their e-mail addresses and name from entries."""
-    mentions, rows = Mentions(subject), Entry.objects.filter(pk__in=list(rows.values_list("pk", flat=True)))
+    mentions = Mentions(subject)
+    rows = Entry.objects.filter(pk__in=list(rows.values_list("pk", flat=True)))
     for entry in mentions.rows(rows.filter(organisation=None), "title", *EMAIL_FIELDS):
         withdraw(service=entry)
     for name in EMAIL_FIELDS:
@@ -79,10 +80,8 @@ SERVICE_TEXT_FIELDS = (
 
 def erase_from_services(rows: QuerySet[CareService], subject: Subject) -> None:
     """Withdraw the person's private practice, and remove them from services as a contact and from texts."""
-    mentions, rows = (
-        Mentions(subject),
-        rows.model.objects.filter(pk__in=list(rows.values_list("pk", flat=True))),
-    )
+    mentions = Mentions(subject)
+    rows = rows.model.objects.filter(pk__in=list(rows.values_list("pk", flat=True)))
     managed = rows.filter(pk__in=mentions.rows(rows, "contact_email", "rpps").values("pk"))
     for service in managed.filter(organisation=None):
         withdraw(service=service)

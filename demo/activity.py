@@ -31,7 +31,8 @@ ACTIVITY_DROPS = [
 FIRST_UPLOAD_SHARE = 0.88
 #: The first month of the lockdown, and what remained of the meetings, the cases and the physicians per
 #: meeting of a year earlier, according to Grosclaude et al. (Bull Cancer 2020).
-STUDY_PERIOD, STUDY_SHARES = (date(2020, 3, 16), date(2020, 4, 12)), (0.92, 0.77, 0.75)
+STUDY_PERIOD = (date(2020, 3, 16), date(2020, 4, 12))
+STUDY_SHARES = (0.92, 0.77, 0.75)
 
 
 def make(staff):
@@ -99,10 +100,8 @@ def _get_first_fortnight() -> int:
 def _meetings(board, until):
     """Yield (day, counts) for a weekly board: lower in August and at Christmas, and 2% higher each year."""
     rng = seeded_random(f"activité {board}")
-    usual, day = (
-        rng.uniform(12, 24),
-        rules.first_day(_get_first_fortnight()) + timedelta(days=rng.randrange(5)),
-    )
+    usual = rng.uniform(12, 24)
+    day = rules.first_day(_get_first_fortnight()) + timedelta(days=rng.randrange(5))
     while day <= until:
         level = (
             usual
@@ -147,7 +146,8 @@ def _scale_counts(counts, share):
 
 def _reproduce_study(meetings):
     """Cancel and shrink meetings of the study's period, so that the region shows its results."""
-    (first, last), year = STUDY_PERIOD, timedelta(weeks=52)
+    (first, last) = STUDY_PERIOD
+    year = timedelta(weeks=52)
     before = [counts for _, day, counts in meetings if first <= day + year <= last]
     planned = [meeting for meeting in meetings if first <= meeting[1] <= last]
     held = seeded_random("confinement").sample(planned, round(len(before) * STUDY_SHARES[0]))

@@ -38,7 +38,10 @@ ANSWERS = {
     ConsentPurpose.SURVEYS: (40, 60),
     ConsentPurpose.IMAGE: (25, 70),
 }
-DECLARED, WITH_LINKS, PUBLISHED, LEADS_PUBLISHED = 60, 30, 5, 60
+DECLARED = 60
+WITH_LINKS = 30
+PUBLISHED = 5
+LEADS_PUBLISHED = 60
 
 
 def make(posts):
@@ -68,7 +71,8 @@ def make(posts):
 
 
 def _declarations(posts):
-    declarations, links = [], []
+    declarations = []
+    links = []
     prefetch_related_objects([post.person for post in posts], "emails")
     for rank, post in enumerate(posts):
         rng = seeded_random(f"interests {rank}")

@@ -12,7 +12,8 @@ from demo.chance import seeded_random
 from demo.moments import without_auto_now_add
 from demo.organisations import get_seed
 
-Kind, Via = Answer.Kind, Answer.Via
+Kind = Answer.Kind
+Via = Answer.Via
 #: The weight of each reply among those who attend, then among the others. "" means no reply.
 COMING = {Kind.PRESENT: 12, Kind.REMOTE: 4, Kind.DEPUTY: 2, Kind.PROXY: 1, "": 3}
 AWAY = {Kind.PROXY: 9, Kind.ABSENT: 6, "": 7}
@@ -31,7 +32,9 @@ class Attendance:
     """
 
     def __init__(self, meeting, lines, rate, silent=()):
-        self.meeting, self.rate, self.silent = meeting, rate, silent
+        self.meeting = meeting
+        self.rate = rate
+        self.silent = silent
         self.lines = {line.pk: line for line in lines}
         self.members = [
             RollMember(line.pk, line.college_id, line.vote_weight if line.has_vote else 0) for line in lines
@@ -39,7 +42,9 @@ class Attendance:
         speakers = zip(self.lines, get_holders_and_deputies(meeting, lines), strict=True)
         self.deputies = {pk: known.deputies for pk, known in speakers}
         self.offered = set(get_allowed_answers(meeting)) | {""}
-        self.answers, self.proxies, self.presences = {}, {}, {}
+        self.answers = {}
+        self.proxies = {}
+        self.presences = {}
 
     def answer(self, part=1.0):
         """Choose who attends (`self.coming`) and generate replies, of which `part` is the share received."""
@@ -60,7 +65,8 @@ class Attendance:
 
     def arrive(self, pk, at, left_at=None):
         """Record a participant's presence, and end the proxy they gave, if any."""
-        line, answer = self.lines[pk], self.answers.get(pk)
+        line = self.lines[pk]
+        answer = self.answers.get(pk)
         self.presences[pk] = Presence(
             participant=line,
             person_id=answer.deputy_id if answer and answer.deputy_id else line.person_id,
@@ -69,7 +75,8 @@ class Attendance:
             left_at=left_at,
         )
         if pk in self.proxies:
-            self.proxies[pk].ended_at, self.proxies[pk].end_reason = at, Proxy.EndReason.GIVER_CAME
+            self.proxies[pk].ended_at = at
+            self.proxies[pk].end_reason = Proxy.EndReason.GIVER_CAME
 
     def situation(self, at):
         """Return the members, presences and proxies at a given time, for the quorum rules."""

@@ -17,12 +17,15 @@ from demo.chance import seeded_random
 from demo.electors import Candidate, CandidatePool
 from demo.persons import SOURCE
 
-Kind, Origin, EndReason = Mandate.Kind, Mandate.Origin, Mandate.EndReason
+Kind = Mandate.Kind
+Origin = Mandate.Origin
+EndReason = Mandate.EndReason
 TERM_MONTHS = 36  # months
 #: The elections to generate. Each seat is renewed every third year.
 ELECTIONS = ASSEMBLIES[3:]
 #: (college, seat number) of the seats added when the board grew to 56, and never filled.
-VACANT, ADDED_ON = {("autres-etablissements", 6), ("autres-membres", 4)}, ASSEMBLIES[-2]
+VACANT = {("autres-etablissements", 6), ("autres-membres", 4)}
+ADDED_ON = ASSEMBLIES[-2]
 #: Seats that had no candidate at the last assembly.
 WITHOUT_CANDIDATE = {("liberaux", 2), ("usagers", 5)}
 #: Seats whose holder resigned. The board co-opted a replacement until the next assembly.
@@ -138,7 +141,8 @@ def _replace(chairs, electors, until):
     for chair in chairs:
         if chair.place in CO_OPTED:
             left = chair.mandates[-1]
-            left.end_on, left.end_reason = RESIGNED_ON, EndReason.RESIGNATION
+            left.end_on = RESIGNED_ON
+            left.end_reason = EndReason.RESIGNATION
             candidates = electors.of(chair.seat.college, RESIGNED_ON)
             new = _choose_holder(chairs, chair, candidates, RESIGNED_ON)
             chair.sit(new, RESIGNED_ON, until, origin=Origin.CO_OPTION, decision=decision)
@@ -155,7 +159,8 @@ def _move_away(chairs, electors):
     posts = []
     for chair in chairs:
         if chair.place in MOVED:
-            row, mover = chair.mandates[-1], next(lately)
+            row = chair.mandates[-1]
+            mover = next(lately)
             row.person_id = mover.person
             posts.append(
                 Affiliation(

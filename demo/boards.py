@@ -64,7 +64,8 @@ def make(staff):
     home.add_child(instance=FacilitiesPage(title="Établissements autorisés", slug="etablissements"))
     facilities = care_facilities.make()
     codes, sites = (model.objects.in_bulk(field_name="code") for model in (BoardCode, TumourSite))
-    boards, links = [], []
+    boards = []
+    links = []
     for facility, centre, (title, site, code, quorum, kind) in _plan_boards(facilities):
         board = _board(facility, centre, title, codes[code], quorum, kind)
         boards.append(board)
@@ -83,7 +84,9 @@ def make(staff):
 
 def _plan_boards(facilities):
     """Return (facility, 3C, subject) for each board. Nearly all facilities have at least one."""
-    firsts, others, dedicated = [], [], []
+    firsts = []
+    others = []
+    dedicated = []
     without_board = by_size(small=facilities[2:3], full=facilities[10:13])
     for facility, centre, codes in (row for row in facilities if row not in without_board):
         largest = codes is care_facilities.ALL
@@ -108,7 +111,8 @@ def _plan_boards(facilities):
 
 def _board(facility, centre, title, code, quorum, kind):
     rng = seeded_random(f"{title} {facility.name}")
-    day, hour = rng.choice(WEEKDAY_NAMES[:5]), rng.choice(HOURS)
+    day = rng.choice(WEEKDAY_NAMES[:5])
+    hour = rng.choice(HOURS)
     fortnightly = f"un {{}} sur deux, à partir du {20 + WEEKDAY_NAMES.index(day)}/01/2025"
     days = rng.choices(
         ("tous les {}s", "1er et 3e {}", "{} des semaines paires", fortnightly), (60, 22, 9, 9)

@@ -19,7 +19,8 @@ def picture(image, caption):
 
 def with_alt_text(image):
     """Return the image with its description set as contextual alt text."""
-    image.contextual_alt_text, image.decorative = image.description, False
+    image.contextual_alt_text = image.description
+    image.decorative = False
     return image
 
 

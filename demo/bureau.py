@@ -7,7 +7,8 @@ from cms.core.french import french_date
 from demo.board import TERM_MONTHS, SeatHistory
 from demo.calendar import BOARD_MEETINGS, FOUNDING
 
-Office, EndReason = Seat.Office, Mandate.EndReason
+Office = Seat.Office
+EndReason = Mandate.EndReason
 #: The number of seats per college.
 SHARES = {
     "etablissements-autorises": 8,

@@ -17,7 +17,8 @@ from demo.chance import seeded_random
 from demo.organisations import Builder
 from demo.size import by_size
 
-LICENSED_ON, SOURCE = date(2025, 1, 6), "Autorisation inventée pour la démonstration"
+LICENSED_ON = date(2025, 1, 6)
+SOURCE = "Autorisation inventée pour la démonstration"
 #: The 3Cs that are not members of the network.
 MORE_CENTRES = [
     ("3C Gévaudan et Margeride", "Mende"), ("3C Armagnac et Lomagne", "Auch"),
@@ -92,7 +93,8 @@ def make():
         CentreAttachment(facility=facility, centre=centre, start_on=LICENSED_ON)
         for facility, centre in centre_by_facility.items()
     )
-    authorised, first = created[: -len(ASSOCIATED)], {}
+    authorised = created[: -len(ASSOCIATED)]
+    first = {}
     codes = {
         hospital: _codes(hospital, first.setdefault(hospital.city, hospital) is hospital)
         for hospital in authorised

@@ -13,7 +13,8 @@ class Section:
     """A builder for a section and its child pages, each of which ends with a medical warning."""
 
     def __init__(self, author, audience):
-        self.author, self.audience = author, audience
+        self.author = author
+        self.audience = audience
 
     def open(self, title, slug, introduction):
         """Create the section page without a body, since the body links to its child pages."""

@@ -20,7 +20,8 @@ from demo.chance import seeded_random
 from demo.organisations import Builder
 from demo.size import by_size
 
-COUNT, CONTACT_EMAIL = 650, "psychologue@demo.invalid"
+COUNT = 650
+CONTACT_EMAIL = "psychologue@demo.invalid"
 #: The towns whose main facility lists its supportive care in the small demonstration.
 SMALL_SIZE_TOWNS = ("Toulouse", "Montpellier", "Nîmes", "Perpignan", "Rodez", "Millau", "Mende")
 LARGE = ("Toulouse", "Montpellier", "Nîmes", "Perpignan")
@@ -126,7 +127,8 @@ def make(staff):
 
 def _town_services(firsts):
     """Yield information and support services for each town, and home care for all departments but one."""
-    builder, served = Builder(), {"32"}
+    builder = Builder()
+    served = {"32"}
     created = Organisation.objects.bulk_create(
         builder.organisation(f"Maison des patients, {town}", "association-patients", town) for town in TOWNS
     )
@@ -173,7 +175,8 @@ def _town_services(firsts):
 def _large_town_services(firsts):
     numbers = iter(range(1, 999))
     for town in by_size(small=LARGE[:2], full=LARGE):
-        at, covered = firsts[town], {"price": "rembourse"}
+        at = firsts[town]
+        covered = {"price": "rembourse"}
         if town != "Perpignan":
             yield (
                 at,
@@ -271,9 +274,11 @@ def _supportive_care_services(facilities):
 def _create_services(wanted):
     lists = {"care_types": SupportiveCare, "sites": TumourSite}
     keys = {name: dict(model.objects.values_list("code", "pk")) for name, model in lists.items()}
-    services, links = [], {name: [] for name in lists}
+    services = []
+    links = {name: [] for name in lists}
     for rank, (organisation, kind, title, fields) in enumerate(wanted):
-        fields, rng = dict(fields), seeded_random(f"{title} {rank}")
+        fields = dict(fields)
+        rng = seeded_random(f"{title} {rank}")
         codes = {name: fields.pop(name, "").split() for name in lists}
         age = rng.choices((rng.randint(5, 300), rng.randint(370, 410)), (12, 1))[0]
         confirmed_on = today() - timedelta(days=age)

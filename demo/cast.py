@@ -95,7 +95,8 @@ def assign_profiles(workplaces, pulmonologist):
     assigned = dict(zip(hospital_ranks, profiles, strict=True))
     wanted = ParticipantProfile("10", "SM41")
     other = next(rank for rank, part in assigned.items() if part == wanted)
-    assigned[other], assigned[pulmonologist] = assigned[pulmonologist], wanted
+    assigned[other] = assigned[pulmonologist]
+    assigned[pulmonologist] = wanted
     for kind, number in NON_HOSPITALS.items():
         ranks = [rank for rank, entry in enumerate(workplaces) if get_workplace_type(entry) == kind][:number]
         profession = "attache-3c" if kind == "3c" else "representant-association"

@@ -9,7 +9,9 @@ from demo.chance import seeded_random
 from demo.moments import local_datetime
 from demo.organisations import get_seed, is_invented
 
-OPENED, REMINDED, DEADLINE = date(2026, 11, 3), date(2026, 11, 18), date(2026, 12, 18)
+OPENED = date(2026, 11, 3)
+REMINDED = date(2026, 11, 18)
+DEADLINE = date(2026, 12, 18)
 REMARKS = (
     "Notre suppléante a quitté l’organisation fin octobre ; nous vous enverrons la lettre qui désigne "
     "la suivante."
@@ -26,7 +28,8 @@ def make(secretary):
         for row in Representative.objects.active().filter(kind=Representative.Kind.HOLDER)
     }
     waiting = set(ChangeProposal.objects.waiting().values_list("organisation", flat=True))
-    rows, correcting = [], []
+    rows = []
+    correcting = []
     for organisation in get_member_organisations():
         row = Confirmation(
             campaign=campaign,
@@ -47,7 +50,8 @@ def _answer(row, organisation):
     if row.asked_on is None:
         return
     if rng.random() < 0.52:
-        row.answered_at, row.is_exact = local_datetime(OPENED + timedelta(days=rng.randint(0, 20)), 10), True
+        row.answered_at = local_datetime(OPENED + timedelta(days=rng.randint(0, 20)), 10)
+        row.is_exact = True
     else:
         row.reminded_on = REMINDED
 

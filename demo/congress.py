@@ -38,7 +38,8 @@ def make(posts):
     course.member_price = 50
     course.save(update_fields=["member_price"])
     terms = SignUpTerms.objects.create(course=course, asks_diet=True)
-    workshops, speakers = [], cycle(member.trainer.person.formal_name for member in course.team.all())
+    workshops = []
+    speakers = cycle(member.trainer.person.formal_name for member in course.team.all())
     for rank, (label, places) in enumerate(WORKSHOPS.items()):
         question = Question.objects.create(terms=terms, label=label, kind="one", sort_order=rank)
         workshops.append(
@@ -76,7 +77,8 @@ def _create_session(course):
 
 
 def _register(session, posts, workshops, lunch):
-    rng, snapshot = seeded_random("congress"), get_session_snapshot(session)
+    rng = seeded_random("congress")
+    snapshot = get_session_snapshot(session)
     for rank, (person, organisation) in enumerate(
         pick_people(session, posts, by_size(small=30, full=90), None)
     ):

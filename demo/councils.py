@@ -6,7 +6,9 @@ from cms.core.french import french_date
 from demo.calendar import ASSEMBLIES
 from demo.persons import PULMONOLOGIST
 
-Kind, Origin, Office = Body.Kind, Mandate.Origin, Seat.Office
+Kind = Body.Kind
+Origin = Mandate.Origin
+Office = Seat.Office
 #: The board appointed them on the first date, or on the second if their organisation was not yet a member.
 BEGUN, LATER = ASSEMBLIES[-2:]
 EX_OFFICIO = "Statuts, art. 19"
@@ -41,7 +43,8 @@ def make(bodies, colleges, posts):
 
 
 def _discipline_seats(body, posts):
-    seats, holders = [], []
+    seats = []
+    holders = []
     for order, (label, skill) in enumerate(DISCIPLINES, start=1):
         seats.append(_seat(body, label, order))
         holders.append(next(post for post in posts if post.part and post.part.skill == skill))

@@ -12,14 +12,17 @@ from cms.site.pages.models import HomePage, Theme
 from demo.moments import local_datetime
 from demo.writing import apply_typography
 
-NETWORK, AGENCY, INSTITUTE, USERS = (
-    "Le réseau",
-    "Agence régionale de santé",
-    "Institut national du cancer",
-    "Associations de patients",
-)
-CARE, MEETINGS, SUPPORT, DRUGS = "parcours-de-soins", "rcp", "soins-de-support", "medicaments"
-EVERYONE, PATIENTS, PROFESSIONALS = "everyone", "patients", "professionals"
+NETWORK = "Le réseau"
+AGENCY = "Agence régionale de santé"
+INSTITUTE = "Institut national du cancer"
+USERS = "Associations de patients"
+CARE = "parcours-de-soins"
+MEETINGS = "rcp"
+SUPPORT = "soins-de-support"
+DRUGS = "medicaments"
+EVERYONE = "everyone"
+PATIENTS = "patients"
+PROFESSIONALS = "professionals"
 
 INTRODUCTION = (
     "Au printemps 2020, cette page rassemblait ce qu’il fallait savoir sur la prise en charge du cancer "
@@ -86,7 +89,8 @@ ITEMS = [
 
 def make(author):
     """Create the crisis page, its items and the ended crisis."""
-    begun, ended = local_datetime(date(2020, 3, 17)), local_datetime(date(2021, 6, 30))
+    begun = local_datetime(date(2020, 3, 17))
+    ended = local_datetime(date(2021, 6, 30))
     page = CrisisPage(
         title=apply_typography("Crise sanitaire : cancer et coronavirus"),
         slug="crise-sanitaire-2020",

@@ -111,7 +111,8 @@ def _call_year(scenarios, called_on, due_on):
         if scenario == "to_call":
             continue
         if scenario == "reduced":
-            due.reduction, due.reduction_reason = due.amount / 2, "Demi-tarif, décision du bureau"
+            due.reduction = due.amount / 2
+            due.reduction_reason = "Demi-tarif, décision du bureau"
         on, deadline = RECENT_CALL_DATES if scenario == "called" else (called_on, due_on)
         invoice = issue_call(due, on=on, due_on=deadline, send=False)
         if scenario == "exempt":

@@ -40,5 +40,6 @@ def make(author):
     today = timezone.localdate()
     for slug, days in REVIEWS:
         for page in StandardPage.objects.filter(slug=slug):
-            page.review_due, page.owner = today + timedelta(days=days), author
+            page.review_due = today + timedelta(days=days)
+            page.owner = author
             page.save(update_fields=["review_due", "owner"])

@@ -13,7 +13,8 @@ from demo.writing import add_page, apply_typography, paragraph
 INTRODUCTION = "Journées, soirées et rencontres du réseau et de ses partenaires."
 
 
-TUESDAY, THURSDAY = 1, 3
+TUESDAY = 1
+THURSDAY = 3
 #: Days until the annual assembly, which demo.sittings_ahead convenes.
 YEARLY_ASSEMBLY = 30
 

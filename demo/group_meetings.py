@@ -24,13 +24,17 @@ from demo.size import is_full_size
 NOW = date(2026, 11, 24)
 FIRST = date(2024, 11, 1)
 #: One group has not met for more than a year.
-SLEEPING, ASLEEP_SINCE = "sarcome", date(2025, 11, 1)
+SLEEPING = "sarcome"
+ASLEEP_SINCE = date(2025, 11, 1)
 #: The last meeting of these groups still lacks its attendance or its minutes.
-TO_CALL, TO_PUBLISH = "urologie", ("thorax", "recherche-clinique")
+TO_CALL = "urologie"
+TO_PUBLISH = ("thorax", "recherche-clinique")
 #: Only recent meetings get a PDF of their minutes, because rendering is slow.
 WRITTEN_SINCE = NOW - timedelta(days=200)
 INTERVAL_MONTHS = 3  # months
-State, Answer, Presence = GroupMeeting.State, Invitee.Answer, Invitee.Presence
+State = GroupMeeting.State
+Answer = Invitee.Answer
+Presence = Invitee.Presence
 
 
 @dataclass

@@ -19,7 +19,8 @@ Role = GroupRole.Role
 SOURCE = "Participation inventée pour la démonstration"
 
 #: This group is currently suspended by a board decision.
-SUSPENDED, SUSPENDED_ON = "psycho-oncologie", date(2026, 3, 13)
+SUSPENDED = "psycho-oncologie"
+SUSPENDED_ON = date(2026, 3, 13)
 #: Groups that were suspended and then resumed: (start, end).
 PAUSED = {
     "dermatologie": (date(2020, 3, 13), date(2021, 3, 12)),
@@ -89,7 +90,8 @@ FOR_PATIENTS = (
 )  # fmt: skip
 #: The second groups of pathologists, so that every organ group but one has a pathologist.
 PATHOLOGISTS = [organ for organ in ORGANS if organ != "sarcome"]
-GUESTS, FORMER = 12, 90
+GUESTS = 12
+FORMER = 90
 
 
 class RoleBuilder:
@@ -98,7 +100,8 @@ class RoleBuilder:
     def __init__(self, groups):
         self.groups = {group.code: group for group in groups}
         self.begun = {code: LATER.get(code, FOUNDING) for code in self.groups}
-        self.rows, self.held = [], set()
+        self.rows = []
+        self.held = set()
         self.members = {code: [] for code in self.groups}
 
     def add(self, code, post, role, start_on, end_on=None, decision=""):
@@ -155,7 +158,8 @@ def _board(day):
 
 
 def _members(casting, posts):
-    patients, pathologists = iter(FOR_PATIENTS), iter(PATHOLOGISTS)
+    patients = iter(FOR_PATIENTS)
+    pathologists = iter(PATHOLOGISTS)
     turns = {skill: cycle(first) for skill, (first, _) in GROUPS_BY_SKILL.items()}
     for rank, post in enumerate(posts):
         if post.part is None:
@@ -165,7 +169,8 @@ def _members(casting, posts):
         if post.profession == "representant-association":
             casting.add(next(patients), post, Role.PATIENT_REPRESENTATIVE, start)
             continue
-        code, (_, more) = next(turns[post.part.skill]), GROUPS_BY_SKILL[post.part.skill]
+        code = next(turns[post.part.skill])
+        (_, more) = GROUPS_BY_SKILL[post.part.skill]
         casting.add(code, post, Role.MEMBER, start)
         second = rng.choice(more) if more and rng.random() < 0.4 else None
         if post.part.skill == "SM01":

@@ -188,8 +188,10 @@ def _publish_versions(page, status, text, author):
                 version=number, stage=stage, person=person, asked_on=day - timedelta(days=60),
                 answered_on=day - timedelta(days=30), answer=ANSWERS[stage],
             )  # fmt: skip
-        status.current_version, status.public_revision = version, revision
-        status.state, status.state_since = "published", day
+        status.current_version = version
+        status.public_revision = revision
+        status.state = "published"
+        status.state_since = day
         status.save()
         PublishPageRevisionAction(revision, user=author).execute(skip_permission_checks=True)
     first, last = (local_datetime(day, 9, 0) for day in (days[0], days[-1]))

@@ -7,7 +7,8 @@ from association.membership.rules.lifecycle import ENDING_EVENTS, DatedEvent, Ev
 from demo.calendar import AGREEMENTS, BOARD_MEETINGS, CHARTERS, FOUNDING
 from demo.chance import seeded_random
 
-AGREEMENT, CHARTER = "founding_agreement", "network_charter"
+AGREEMENT = "founding_agreement"
+CHARTER = "network_charter"
 VERSIONS = {AGREEMENT: AGREEMENTS, CHARTER: CHARTERS}
 
 #: Current college → previous college, for organisations that moved.

@@ -79,7 +79,8 @@ def defer_renditions() -> Iterator[None]:
 
 def _store(file_name):
     """Store a picture and return its fields. Given the file itself, Wagtail decodes it twice for its size."""
-    model, path = get_image_model(), FOLDER / file_name
+    model = get_image_model()
+    path = FOLDER / file_name
     name = model.file.field.storage.save(model().get_upload_to(file_name), ContentFile(path.read_bytes()))
     with Image.open(path) as picture:
         return {"file": name, "width": picture.width, "height": picture.height}

@@ -43,7 +43,8 @@ class _DeferringBackend(ImmediateBackend):
 
     def __init__(self, alias, params):
         super().__init__(alias, params)
-        self.referring, self.searched = set(), set()
+        self.referring = set()
+        self.searched = set()
 
     def enqueue(self, task, args, kwargs):
         noted = {update_reference_index_task: self.referring, insert_or_update_object_task: self.searched}

@@ -64,7 +64,8 @@ def _applications(colleges, secretary):
     created = []
     for name, kind, (street, postcode, city), college, state, day, message, answer in APPLICATIONS:
         rng = seeded_random(name)
-        contact, holder = full_name(rng).split(" ", 1), full_name(rng).split(" ", 1)
+        contact = full_name(rng).split(" ", 1)
+        holder = full_name(rng).split(" ", 1)
         asked = bool(answer)
         created.append(
             Application(
@@ -103,7 +104,8 @@ def _campaign():
         ]
     )
     SignatureCampaign.objects.filter(pk=campaign.pk).update(created_at=opened_at - timedelta(days=3))
-    links, signatures = [], []
+    links = []
+    signatures = []
     for rank, line in enumerate(get_campaign_members(campaign)):
         invented = is_invented(line.membership.organisation)
         rng = seeded_random(f"charte {line.membership}")

@@ -14,7 +14,9 @@ from knowledge.models import LibraryPage, Resource
 
 WARNING = "Démonstration : ne pas utiliser pour soigner. Ce document est inventé."
 INTRODUCTION = "Guides, dépliants, formulaires et procédures à télécharger."
-NETWORK, AGENCY, SCHOOL = "Réseau Occitanie", "Observatoire de la santé du Midi", "Université du Midi"
+NETWORK = "Réseau Occitanie"
+AGENCY = "Observatoire de la santé du Midi"
+SCHOOL = "Université du Midi"
 
 
 @dataclass(frozen=True)

@@ -151,10 +151,14 @@ def _make(begin):
     for module in Module:
         ModuleSwitch.objects.update_or_create(module=module, defaults={"is_enabled": True})
     accounts = staff.make()
-    secretary, officer = accounts["adhesions@demo.invalid"], accounts["communication@demo.invalid"]
-    clerk, teacher = accounts["instances@demo.invalid"], accounts["formations@demo.invalid"]
-    correspondent, administrator = accounts["lettres@demo.invalid"], accounts["reseau@demo.invalid"]
-    directory_manager, observer = accounts["annuaires@demo.invalid"], accounts["observatoire@demo.invalid"]
+    secretary = accounts["adhesions@demo.invalid"]
+    officer = accounts["communication@demo.invalid"]
+    clerk = accounts["instances@demo.invalid"]
+    teacher = accounts["formations@demo.invalid"]
+    correspondent = accounts["lettres@demo.invalid"]
+    administrator = accounts["reseau@demo.invalid"]
+    directory_manager = accounts["annuaires@demo.invalid"]
+    observer = accounts["observatoire@demo.invalid"]
     colleges, texts = network.make()
     begin("Établissements et organisations")
     places = facilities.make(secretary)

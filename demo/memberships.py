@@ -133,7 +133,8 @@ def _signatures(story, texts):
         signatory = full_name(rng)
         capacity = rng.choice(["présidence", "direction", "coordination"])
     else:
-        signatory, capacity = "La direction", "représentation légale"
+        signatory = "La direction"
+        capacity = "représentation légale"
     for kind, version, signed_on in story.history.signatures:
         yield Signature(
             membership=story.membership,

@@ -140,7 +140,8 @@ def _body(issue, pages):
 
 def _create_sent_campaign(issue, segments, author):
     """Create the campaign of a past issue, with its deliveries, bounces and unsubscriptions."""
-    moment, rng = issue.first_published_at, seeded_random(f"lettre {issue.slug}")
+    moment = issue.first_published_at
+    rng = seeded_random(f"lettre {issue.slug}")
     content = render_issue_email(issue)
     lists = get_mailing_lists(issue.newsletter)
     everybody = get_recipients(issue.newsletter, *segments, lists=lists)
@@ -159,7 +160,8 @@ def _create_sent_campaign(issue, segments, author):
         refused = rng.random() < 0.004
         row.state = Delivery.State.REJECTED if refused else Delivery.State.ACCEPTED
         row.smtp_code, row.reply = (550, "5.1.1 Unknown user") if refused else (250, "OK")
-        row.attempts, row.settled_at = 1, moment + timedelta(seconds=rank / 5)
+        row.attempts = 1
+        row.settled_at = moment + timedelta(seconds=rank / 5)
     rows = Delivery.objects.bulk_create(rows)
     store_links(campaign)
     clicks_rng = seeded_random(f"clics {issue.slug}")

@@ -96,7 +96,8 @@ def make_duplicates():
     for first, name, kind, town in TWICE:
         known = Organisation.objects.get(name=first)
         organisation = builder.organisation(name, kind, town)
-        organisation.phone, organisation.email = known.phone, ""
+        organisation.phone = known.phone
+        organisation.email = ""
         organisation.street = known.street.replace("rue de", "R DE").upper()
         again.append(organisation)
     Organisation.objects.bulk_create(again)
@@ -154,7 +155,8 @@ class Builder:
     def settle(self, organisation, town, rng):
         """Set an address near the town centre and a fictitious phone number."""
         organisation.street = f"{rng.randint(1, 60)} rue de l’Exemple"
-        organisation.postcode, organisation.city = town["postcode"], town["town"]
+        organisation.postcode = town["postcode"]
+        organisation.city = town["town"]
         organisation.department_id = town["department"]
         organisation.latitude = round(float(town["latitude"]) + rng.uniform(-0.015, 0.015), 5)
         organisation.longitude = round(float(town["longitude"]) + rng.uniform(-0.015, 0.015), 5)

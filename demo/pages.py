@@ -16,7 +16,9 @@ from demo.writing import add_page, apply_typography, link, paragraph, timeline
 
 def make(author, pictures):
     """Create the pages and return the news index page."""
-    home, members, news = HomePage.objects.get(), MembersPage.objects.get(), NewsIndexPage.objects.get()
+    home = HomePage.objects.get()
+    members = MembersPage.objects.get()
+    news = NewsIndexPage.objects.get()
     update(members, intro=f"<p>{apply_typography(texts.MEMBERS)}</p>")
     update(news, introduction=apply_typography(texts.NEWS))
     network = _add(

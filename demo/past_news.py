@@ -4,8 +4,12 @@ from datetime import date
 
 from demo.news import Item
 
-LIFE, TOOLS, MEETINGS = "vie-du-reseau", "referentiels-et-outils", "formations-et-rencontres"
-RESEARCH, PREVENTION, PATIENTS = "recherche-et-innovation", "prevention-et-depistage", "patients-et-proches"
+LIFE = "vie-du-reseau"
+TOOLS = "referentiels-et-outils"
+MEETINGS = "formations-et-rencontres"
+RESEARCH = "recherche-et-innovation"
+PREVENTION = "prevention-et-depistage"
+PATIENTS = "patients-et-proches"
 
 
 def news_item(day, category, picture, title, summary, *paragraphs):

@@ -221,11 +221,13 @@ def _representative(organisation, post, kind):
 
 def _build_duplicate(post, way):
     """Return a duplicate of a person, with a typical data entry variation."""
-    first, last = post.person.first_name, post.person.last_name
+    first = post.person.first_name
+    last = post.person.last_name
     if way == "order":
         first, last = last.upper(), first
     elif way == "accents":
-        first, last = normalize_for_search(first).title(), normalize_for_search(last).upper()
+        first = normalize_for_search(first).title()
+        last = normalize_for_search(last).upper()
     person = Person(first_name=first, last_name=last, source=SOURCE)
     affiliation = Affiliation(
         organisation=post.affiliation.organisation, main=True, start_on=date(2025, 9, 1)

@@ -15,7 +15,8 @@ from demo.organisations import SOURCE
 
 def make(accounts, secretary):
     """Create two pending proposals and a declined one."""
-    representative, doctor = accounts["representant@demo.invalid"], accounts["medecin@demo.invalid"]
+    representative = accounts["representant@demo.invalid"]
+    doctor = accounts["medecin@demo.invalid"]
     hospital = representative.person.representations.order_by("pk").first().organisation
     centre = _centre(doctor.person)
     created = ChangeProposal.objects.bulk_create(

@@ -50,7 +50,8 @@ def pick_people(session, posts, number, first):
     chosen = seeded_random(f"registrations {session.starts_at:%Y%m%d} {session.course_id}").sample(
         posts, number
     )
-    known, participants = {first.pk} if first else set(), []
+    known = {first.pk} if first else set()
+    participants = []
     for post in chosen:
         if post.person.pk not in known:
             known.add(post.person.pk)
@@ -96,7 +97,8 @@ def _sign_up(session, posts, doctor, offered):
         for rank, (person, organisation) in enumerate(people)
     ]
     if offered and rows:
-        rows[0].state, rows[0].offered_until = State.OFFERED, timezone.now() + timedelta(days=2)
+        rows[0].state = State.OFFERED
+        rows[0].offered_until = timezone.now() + timedelta(days=2)
         rows[0].seat = 1
     Registration.objects.bulk_create(rows)
     CourseSession.objects.filter(pk=session.pk).update(external_seats_taken=0)
@@ -107,7 +109,8 @@ def _sign_up(session, posts, doctor, offered):
 def _fill_past_session(session, posts, doctor):
     """Add the participants, one of them absent, with attendance, certificates and feedback."""
     people = pick_people(session, posts, min(by_size(small=7, full=12), session.capacity or 12), doctor)
-    came, absent = State.ATTENDED, State.ABSENT
+    came = State.ATTENDED
+    absent = State.ABSENT
     rows = [
         build_registration(session, rank, person, organisation, came, rank + 1, {})
         for rank, (person, organisation) in enumerate(people)

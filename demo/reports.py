@@ -61,7 +61,8 @@ def make(staff, coordinator):
     if is_full_size():  # The small size has no earlier year to draw: the worker computes the rest.
         store_yearly_values()
     for rank, year in enumerate(years):
-        report, is_closed = open_report(year=year, user=staff), year != YEARS[-1]
+        report = open_report(year=year, user=staff)
+        is_closed = year != YEARS[-1]
         written = {"written_at": timezone.now(), "written_by": coordinator}
         for topic, text in TEXTS.items():
             if is_closed or topic not in ("mot", "evaluation"):

@@ -5,7 +5,8 @@ from association.governance.models import Body, DecisionRule
 from demo.calendar import ASSEMBLIES
 from demo.existing import update
 
-Kind, Regime = Body.Kind, DecisionRule.Regime
+Kind = Body.Kind
+Regime = DecisionRule.Regime
 ADOPTED_ON = ASSEMBLIES[5]
 ADOPTED_BY = "Assemblée générale du 23 juin 2023, résolution n° 7"
 

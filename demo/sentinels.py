@@ -103,17 +103,23 @@ def make(staff):
 
 def _answers(cycle, sentinels, share, open_themes):
     """Create a cycle's answers. `open_themes` maps sentinels to their unresolved theme, and is updated."""
-    rng, answers, difficulties = seeded_random(f"réponses {share}"), [], []
+    rng = seeded_random(f"réponses {share}")
+    answers = []
+    difficulties = []
     at = timezone.make_aware(datetime.combine(cycle.opened_on, time(9)))
     for sentinel in sentinels:
         answers.append(answer := Answer(cycle=cycle, organisation_id=sentinel.organisation_id))
         if rng.random() > share:
             continue
-        answer.answered_at, answer.sentinel = at + timedelta(minutes=rng.randrange(540)), sentinel
+        answer.answered_at = at + timedelta(minutes=rng.randrange(540))
+        answer.sentinel = sentinel
         if theme := open_themes.pop(sentinel, None):
-            severity, is_ongoing = rng.choice((0, 0, 1, 2)), True
+            severity = rng.choice((0, 0, 1, 2))
+            is_ongoing = True
         elif rng.random() < 0.3:
-            theme, severity, is_ongoing = rng.choice(list(TEXTS)), rng.choice((1, 1, 2)), False
+            theme = rng.choice(list(TEXTS))
+            severity = rng.choice((1, 1, 2))
+            is_ongoing = False
         else:
             continue
         difficulties.append(

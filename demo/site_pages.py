@@ -22,7 +22,8 @@ CONTACT = "Écrivez au réseau : une personne de l’équipe vous répond sous c
 
 def make(author):
     """Create the pages. The team and press pages go in the network's section."""
-    home, network = HomePage.objects.get(), StandardPage.objects.get(slug="le-reseau")
+    home = HomePage.objects.get()
+    network = StandardPage.objects.get(slug="le-reseau")
     update(
         FormPage.objects.get(slug="contact"),
         introduction=apply_typography(CONTACT),

@@ -32,7 +32,9 @@ from demo.size import is_full_size
 from demo.votes import VoteContext, get_special_item, vote
 from demo.writing import apply_typography
 
-Kind, State, Mode = Body.Kind, Meeting.State, Meeting.Mode
+Kind = Body.Kind
+State = Meeting.State
+Mode = Meeting.Mode
 #: The board meetings to generate. The executive board meets two weeks before each.
 BOARDS = sorted([*BOARD_MEETINGS[20:], *AUTUMN_BOARDS])
 PREPARED = timedelta(days=14)
@@ -207,7 +209,8 @@ def _last(items):
 
 def _come(attendance, pk):
     """Record a participant's presence. A few arrive late or leave early."""
-    rng, meeting = attendance.lots(attendance.lines[pk], "hours"), attendance.meeting
+    rng = attendance.lots(attendance.lines[pk], "hours")
+    meeting = attendance.meeting
     late = rng.random() < 0.1
     arrived_at = meeting.starts_at + timedelta(minutes=rng.randint(10, 45) if late else -rng.randint(2, 35))
     attendance.arrive(pk, arrived_at)
@@ -221,7 +224,8 @@ def _hold(meeting, attendance, before):
     Args:
         before: The previous meeting, whose minutes are approved.
     """
-    items, at = _agenda(meeting), meeting.opened_at
+    items = _agenda(meeting)
+    at = meeting.opened_at
     stamps = _build_quorum_records(meeting, attendance, at)
     meeting.without_quorum = not any(stamp.reached for stamp in stamps)
     if meeting.without_quorum:

@@ -30,10 +30,12 @@ from demo.vote_texts import NEW_STATUTES
 from demo.votes_ahead import prepare
 from demo.writing import apply_typography
 
-Kind, State = Body.Kind, Meeting.State
+Kind = Body.Kind
+State = Meeting.State
 TO_READ = "À lire avant la séance."
 WARNING = "Démonstration : ce document est inventé."
-BEGINNING, YEARLY = "Assemblée générale extraordinaire", "Assemblée générale annuelle"
+BEGINNING = "Assemblée générale extraordinaire"
+YEARLY = "Assemblée générale annuelle"
 #: Agenda item title → (title of its attachment, list items).
 AGENDA_ATTACHMENTS = {
     NEW_STATUTES: (
@@ -62,7 +64,8 @@ AGENDA_ATTACHMENTS = {
     ),
 }
 #: The imminent assembly needs two more arrivals from this college to reach its quorum and vote.
-LATE, ARRIVED = "usagers", 4
+LATE = "usagers"
+ARRIVED = 4
 
 
 def soon():
@@ -207,7 +210,8 @@ def _convene(meeting, days, rate, silent):
     sent_at = (timezone.localtime() - timedelta(days=days)).replace(
         hour=9, minute=30, second=0, microsecond=0
     )
-    meeting.state, meeting.convened_at = State.CONVENED, sent_at
+    meeting.state = State.CONVENED
+    meeting.convened_at = sent_at
     meeting.save(update_fields=["state", "convened_at"])
     lines = build_participants(meeting)
     for line in lines:

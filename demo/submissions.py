@@ -23,7 +23,10 @@ from observatory.models import Collection, Indicator, IndicatorValue, Lesson, Su
 from observatory.submissions import reviews
 from observatory.submissions.services import send_submission_emails
 
-FACILITIES, WAITING, LATE, TO_VALIDATE = 13, 4, 3, 3
+FACILITIES = 13
+WAITING = 4
+LATE = 3
+TO_VALIDATE = 3
 #: Indicator code → (minimum, maximum, yearly change) of its count, rate or delay.
 RANGES = {
     "pps.remis": (200, 900, 25), "annonce.acces": (52, 78, 2.5), "support.acces": (35, 65, 3),
@@ -90,7 +93,9 @@ def _collect(year, rank, places, centres, indicators, is_open):
         title=TITLE, year=year, opened_on=due_on - timedelta(days=45), due_on=due_on,
         closed_on=None if is_open else due_on + timedelta(days=21),
     )  # fmt: skip
-    weights, submissions, values = boards.get_grouped_totals(ReportingYear(year - 1), "cases"), [], []
+    weights = boards.get_grouped_totals(ReportingYear(year - 1), "cases")
+    submissions = []
+    values = []
     readings = YearMeasurements(year)
     counted = {
         code: readings.get_complete_values(indicators[code])
@@ -161,10 +166,8 @@ def _value(indicator, organisation, rank, counted):
     if indicator.code == "delai.radiotherapie" and rng.random() < 0.4:
         return None
     minimum, maximum, step = RANGES[indicator.code]
-    number, patients = (
-        Decimal(round(rng.uniform(minimum, maximum) + step * rank)),
-        Decimal(rng.randint(150, 900) + 9 * rank),
-    )
+    number = Decimal(round(rng.uniform(minimum, maximum) + step * rank))
+    patients = Decimal(rng.randint(150, 900) + 9 * rank)
     if indicator.code in ("annonce.acces", "support.acces"):  # Both are rates of the same new patients.
         patients = 6 * Decimal(seeded_random(f"patients {organisation.name}").randint(150, 900) + 9 * rank)
     if indicator.unit == Unit.COUNT:
@@ -178,13 +181,12 @@ def _value(indicator, organisation, rank, counted):
 def _audit(year):
     guideline = GuidelinePage.objects.get(title="Bilan avant chirurgie du rectum")
     audit = start_audit(title="Chirurgie du rectum : le bilan", guideline=guideline)
-    audit.method, audit.ended_on = (
-        "Vingt dossiers tirés au sort dans six établissements.",
-        min(date(year, 10, 15), today()),
-    )
+    audit.method = "Vingt dossiers tirés au sort dans six établissements."
+    audit.ended_on = min(date(year, 10, 15), today())
     audit.save()
     for measure, compliant_count in zip(audit.measures.all(), (116, 94), strict=False):
-        measure.sample, measure.compliant_count = 120, compliant_count
+        measure.sample = 120
+        measure.compliant_count = compliant_count
         measure.save()
     Lesson.objects.create(
         audit=audit, title="La proposition est remise trop tard",

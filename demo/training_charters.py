@@ -137,9 +137,12 @@ def _create_past_charter(course, spec, funders, year, text, manager):
     content_checksum = compute_checksum(content)
     pdf = charter_pdf(content, content_checksum)
     charter.document.save(f"charte-{charter.pk}.pdf", ContentFile(pdf), save=False)
-    charter.text, charter.content, charter.checksum = text, content, content_checksum
+    charter.text = text
+    charter.content = content
+    charter.checksum = content_checksum
     charter.document_checksum = hashlib.sha256(pdf).hexdigest()
-    charter.signatory, charter.capacity = president.person.formal_name, president.capacity
+    charter.signatory = president.person.formal_name
+    charter.capacity = president.capacity
     charter.valid_until = until
     charter.reviewed_at = charter.signed_at = charter.published_at = signed_on
     charter.closed_at = datetime(year, 12, 31, 12, tzinfo=UTC)

@@ -13,7 +13,9 @@ FUNDERS = [
 PARTNER = "Université du Midi"
 CONGRESS = "Congrès annuel du réseau"
 FICTIVA, EXEMPLIA, IMAGIMED, FOUNDATION, AGENCY = (name for name, *_ in FUNDERS)
-GRANT, ROOM, SPEAKER = "grant", "room", "speaker"
+GRANT = "grant"
+ROOM = "room"
+SPEAKER = "speaker"
 
 
 @dataclass(frozen=True)

@@ -33,7 +33,8 @@ from training.charter.services.self_declaration import publish_on_declaration
 TRAINERS = 14
 #: The small demonstration keeps the sessions that are closer to today than this.
 SMALL_SIZE_DAYS = 100
-MORNING, AFTERNOON = (time(9), time(12, 30)), (time(13, 30), time(17))
+MORNING = (time(9), time(12, 30))
+AFTERNOON = (time(13, 30), time(17))
 #: The slug and introduction of each training page.
 SECTIONS = {
     "formations": "Des formations courtes, pensées avec les groupes du réseau.",

@@ -6,7 +6,9 @@ from datetime import date
 from association.governance.models import AgendaItem, Body, DecisionRule
 from demo.writing import apply_typography
 
-Kind, Regime, Audience = Body.Kind, DecisionRule.Regime, AgendaItem.Audience
+Kind = Body.Kind
+Regime = DecisionRule.Regime
+Audience = AgendaItem.Audience
 
 
 @dataclass(frozen=True)

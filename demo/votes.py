@@ -43,7 +43,8 @@ class VoteContext:
 
 def vote(room, before):
     """Hold the votes of an item. `before` is the French phrase that names the previous meeting."""
-    meeting, item = room.item.meeting, room.item
+    meeting = room.item.meeting
+    item = room.item
     subject = get_special_item(meeting)
     own = subject is not None and item.title == subject.title
     texts = [subject.text] if own else get_resolution_texts(item)
@@ -142,7 +143,8 @@ def hold_ballot(
 
 def decide(resolution, ballot, state):
     """Set the resolution's state as of the ballot's closing, and mark the elected candidates."""
-    resolution.state, resolution.decided_at = state, ballot.closed_at
+    resolution.state = state
+    resolution.decided_at = ballot.closed_at
     resolution.save(update_fields=["state", "decided_at"])
     resolution.candidates.filter(pk__in=ballot.result_sheet.get("seated", ())).update(elected=True)
 
@@ -176,7 +178,8 @@ def _follow(resolution, text, room):
             .select_related("person")
         )
         resolution.owner = seeded_random(f"owner {resolution.text}").choice([line.person for line in there])
-        resolution.due_on, resolution.done_on = text.due_on, text.done_on
+        resolution.due_on = text.due_on
+        resolution.done_on = text.done_on
         resolution.save(update_fields=["owner", "due_on", "done_on"])
 
 

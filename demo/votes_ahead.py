@@ -33,7 +33,8 @@ def prepare(meeting, *, colleges=None, day):
 
 
 def _elections(item, colleges, day):
-    electors, user = CandidatePool(), item.meeting.created_by
+    electors = CandidatePool()
+    user = item.meeting.created_by
     sitting = dict(Mandate.objects.active().filter(kind=Mandate.Kind.HOLDER).values_list("seat", "pk"))
     board = Seat.objects.active(day).filter(body__kind=Body.Kind.BOARD)
     free = board.exclude(pk__in=board.filled(day)).exclude(elections__state="prepared")

@@ -96,7 +96,8 @@ def _read_lines() -> list[str]:
 def _format_references(titles: list[str]) -> Iterator[str]:
     for number, title in enumerate(titles, start=1):
         authors = f"{AUTHORS[number % 7]}, {AUTHORS[(number + 1 + number % 5) % 7]}, et al"
-        year, page = 2014 + number * 7 % 12, number * 37 % 400 + 11
+        year = 2014 + number * 7 % 12
+        page = number * 37 % 400 + 11
         yield f"{number}. {authors}. {title}. {JOURNALS[number % 3]}, {year}, p. {page}-{page + 8}."
 
 
@@ -109,10 +110,13 @@ class WordWriter:
         # Looking a style up by its name for each paragraph would take most of the time.
         self.style_ids = {style.name: style.style_id for style in self.document.styles}
         section = self.document.sections[0]
-        section.page_width, section.page_height = Cm(21), Cm(29.7)
+        section.page_width = Cm(21)
+        section.page_height = Cm(29.7)
         section.header.paragraphs[0].text = apply_typography(NOT_FOR_CARE)
         normal = self.document.styles["Normal"]
-        normal.font.name, normal.font.size, normal.paragraph_format.line_spacing = "Arial", Pt(11), 1.5
+        normal.font.name = "Arial"
+        normal.font.size = Pt(11)
+        normal.paragraph_format.line_spacing = 1.5
         self.document.styles["Heading 1"].paragraph_format.page_break_before = True
         self._number_headings()
 
@@ -129,7 +133,8 @@ class WordWriter:
         for level in range(3):
             style = self.document.styles[f"Heading {level + 1}"].element
             properties = style.get_or_add_pPr().get_or_add_numPr()
-            properties.get_or_add_ilvl().val, properties.get_or_add_numId().val = level, number_id
+            properties.get_or_add_ilvl().val = level
+            properties.get_or_add_numId().val = number_id
 
     def add_line(self, line: str) -> None:
         mark, _, text = line.partition(" ")

@@ -60,7 +60,8 @@ class FacetedFilter:
         values: Mapping[str, Callable[..., Collection[str]]],
         selected: Mapping[str, str | None],
     ) -> None:
-        self.rows, self.values = rows, values
+        self.rows = rows
+        self.values = values
         self.selected = {name: value for name, value in selected.items() if value}
 
     def filter_rows(self, leaving: str | None = None) -> list:

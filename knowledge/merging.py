@@ -31,7 +31,8 @@ def merge_authors(sides):
 
 def _update_json_contents(sides):
     """Yield the steps that replace the author's id in the JSON of page revisions and published versions."""
-    survivor_id, absorbed_id = sides.survivor.pk, sides.absorbed.pk
+    survivor_id = sides.survivor.pk
+    absorbed_id = sides.absorbed.pk
     pages = [str(key) for key in GuidelinePage.objects.values_list("pk", flat=True)]
     drafts = Revision.objects.page_revisions().filter(object_id__in=pages)
     for rows in (drafts, GuidelineVersion.objects.all()):
@@ -43,7 +44,8 @@ def _update_json_contents(sides):
 def replace_author(content: dict, absorbed_id: int, survivor_id: int) -> dict:
     """Return a copy of the content with the absorbed author replaced. Of two duplicates, the first stays."""
     content = json.loads(json.dumps(content))
-    seen_ids, authors = set(), []
+    seen_ids = set()
+    authors = []
     for author in content["authors"]:
         if author["person"] == absorbed_id:
             author["person"] = survivor_id
@@ -61,7 +63,8 @@ EMAIL_REQUEST_FIELDS = ("is_requested_by_email", "address", "emails_sent", "sent
 def merge_reviews(sides):
     """Keep a single review when both records were asked for the same one, preferring the answered one."""
     survivor_reviews = {(row.page_id, row.version, row.stage): row for row in sides.survivor_rows}
-    steps, moved = [], []
+    steps = []
+    moved = []
     for row in sides.absorbed_rows:
         same = survivor_reviews.get((row.page_id, row.version, row.stage))
         if same is None:

@@ -55,7 +55,8 @@ def alerts_to_explain(user: User) -> DashboardPanel:
 @dashboard.register(permission="observatory.add_extract")
 @dashboard.until_changed
 def late_deliveries() -> DashboardPanel:
-    due, url = services.get_due_fortnight(), reverse("observatory_quality")
+    due = services.get_due_fortnight()
+    url = reverse("observatory_quality")
     names = list_submitter_names(services.get_late_boards(due))
     return DashboardPanel(
         f"Chiffres attendus {rules.format_fortnight(due)}",
@@ -70,7 +71,8 @@ def cycle_to_finish(user: User) -> DashboardPanel | None:
     cycle = Cycle.objects.current()
     if cycle is None or today() < cycle.opened_on + sentinels_rules.CALLS:
         return None
-    url, unanswered = cycle.get_backoffice_url(), cycle.answers.filter(answered_at=None).count()
+    url = cycle.get_backoffice_url()
+    unanswered = cycle.answers.filter(answered_at=None).count()
     if unanswered and today() <= cycle.closes_on:
         return DashboardPanel("Sentinelles à appeler", unanswered, url, [(str(cycle), url)])
     return DashboardPanel("Synthèse des sentinelles à publier", 1, url, [(str(cycle), url)])

@@ -33,7 +33,8 @@ def counts_to_deposit(request: HttpRequest) -> EspacePanel | None:
         and Extract.objects.filter(received_by=request.user, by_directory_contact=True).exists()
     ):
         return None
-    due, boards = get_due_fortnight(), TumorBoard.objects.visible_to(request.user)
+    due = get_due_fortnight()
+    boards = TumorBoard.objects.visible_to(request.user)
     delivered = list(get_submission_status(due, boards).values())
     if not all(delivered):
         text = f"Les chiffres manquent pour {delivered.count(False)} RCP sur {len(delivered)}."

@@ -25,7 +25,9 @@ def _keep_fuller_rows(sides, key, is_final, describe_conflict, is_started=lambda
 
     Two final rows block the merge, with the message that `describe_conflict(row)` returns.
     """
-    survivor_by_key, steps, moved = {key(row): row for row in sides.survivor_rows}, [], []
+    survivor_by_key = {key(row): row for row in sides.survivor_rows}
+    steps = []
+    moved = []
     for row in sides.absorbed_rows:
         duplicate = survivor_by_key.get(key(row))
         if duplicate and is_final(row) and is_final(duplicate):

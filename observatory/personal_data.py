@@ -125,10 +125,8 @@ declare_table(
 
 
 def erase_from_submissions(rows, subject):
-    mentions, rows = (
-        Mentions(subject),
-        rows.model.objects.filter(pk__in=list(rows.values_list("pk", flat=True))),
-    )
+    mentions = Mentions(subject)
+    rows = rows.model.objects.filter(pk__in=list(rows.values_list("pk", flat=True)))
     addressed = rows.filter(address__in=subject.emails)
     for submission in addressed:
         SubmissionLink.revoke(submission)

@@ -35,7 +35,9 @@ class FillVariant:
         return RichText(f"<p>{self.text(words, len(LONG))}</p>")
 
 
-FULL, BARE, TOO_LONG = FillVariant(), FillVariant(optional=False), FillVariant(long=True)
+FULL = FillVariant()
+BARE = FillVariant(optional=False)
+TOO_LONG = FillVariant(long=True)
 
 
 def every_block(variant=FULL, *, pages):
@@ -49,7 +51,8 @@ def an_image(variant):
     image = Image.objects.create(title="Un pont", description=alt_text, file=image_file())
     if variant.optional:
         ImageCredit.objects.create(image=image, author=variant.text("Claire Exemple", 120), licence="cc-by")
-    image.contextual_alt_text, image.decorative = alt_text, False
+    image.contextual_alt_text = alt_text
+    image.decorative = False
     return image
 
 

@@ -130,15 +130,18 @@ def fill_home_and_layout(site):
     home.body[1] = ("audiences", {"audiences": lists})
     home.save_revision().publish()
     network = pages.NetworkSettings.objects.get()
-    network.helpline_label, network.helpline_number = "Une question ?", "0536490001"
+    network.helpline_label = "Une question ?"
+    network.helpline_number = "0536490001"
     network.helpline_note = LONG[:80]
-    network.header_button_label, network.header_button_url = LONG[:40], "https://exemple.invalid/"
+    network.header_button_label = LONG[:40]
+    network.header_button_url = "https://exemple.invalid/"
     network.address = "1 place de l’Essai\n31000 Toulouse"
     network.save()
     columns = [("column", {"title": f"{n} {LONG[:38]}", "links": [links[0][1]] * 8}) for n in range(3)]
     accounts = [("account", {"kind": kind, "url": "https://exemple.invalid/"}) for kind, _ in SOCIAL_NETWORKS]
     frame = pages.MenuAndFooterSettings.load()
-    frame.footer, frame.social = columns, accounts
+    frame.footer = columns
+    frame.social = accounts
     frame.save()
 
 
@@ -257,7 +260,8 @@ def guidelines(site):
     )  # fmt: skip
     withdrawn = making.published(site, title="Autre texte")
     making.publication.withdraw(lifecycle=withdrawn, reason=LONG)
-    index, page = making.index(site), Page.objects.get(pk=current.page_id)
+    index = making.index(site)
+    page = Page.objects.get(pk=current.page_id)
     urls = [page.url, f"{page.url}versions/1/", overdue_guideline.page.url, withdrawn.page.url]
     return [index.url, f"{index.url}?q=introuvable", *urls]
 
@@ -378,7 +382,8 @@ def governance(site):
     """Create the governing bodies, with long names, an office and a vacant seat, and return their URLs."""
     page = add(site.home, GovernancePage(title="Instances", slug="instances", intro=LONG))
     bodies = governing.bodies()
-    board, assembly = bodies[Body.Kind.BOARD], bodies[Body.Kind.ASSEMBLY]
+    board = bodies[Body.Kind.BOARD]
+    assembly = bodies[Body.Kind.ASSEMBLY]
     Body.objects.filter(pk=board.pk).update(mission=LONG)
     college = factories.CollegeFactory(name=LONG[:110])
     organisation = factories.OrganisationFactory(name=LONG[:150], display_name=LONG[:150])

@@ -28,7 +28,8 @@ def archive(*names, mimetype=None):
 
 def bomb(name, method, *others):
     """Return a zip bomb: the named entry declares 40 bytes and expands to 50 MB."""
-    buffer, part = io.BytesIO(), zipfile.ZipInfo(name)
+    buffer = io.BytesIO()
+    part = zipfile.ZipInfo(name)
     part.compress_type = method
     with zipfile.ZipFile(buffer, "w") as zip_file:
         with zip_file.open(part, "w") as content:

@@ -165,7 +165,8 @@ class UndefinedVariable(str):
     def filtered(resolving):
         """Apply the filters to an empty string, as Django does by default for {{ missing|default:"x" }}."""
         expression = copy(resolving["self"])
-        expression.is_var, expression.var = False, ""
+        expression.is_var = False
+        expression.var = ""
         return expression.resolve(resolving["context"])
 
 

@@ -22,7 +22,8 @@ TYPES_WITH_OPTIONAL_KEYS = (BaseContext, BaseForm, HttpRequest, dict, str, int, 
 @contextmanager
 def missing_attributes():
     """Yield a set that collects the failed attribute lookups of templates rendered in the block."""
-    missing, resolve = set(), Variable._resolve_lookup
+    missing = set()
+    resolve = Variable._resolve_lookup
 
     def watched(variable, context):
         try:

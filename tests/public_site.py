@@ -164,7 +164,8 @@ def add_event(index, title="Journée régionale", days=10, **fields):
 
 def make_territory():
     """Set the network's region to Occitanie and return two of its departments."""
-    haute_garonne, gard = Department.objects.get(code="31"), Department.objects.get(code="30")
+    haute_garonne = Department.objects.get(code="31")
+    gard = Department.objects.get(code="30")
     TerritorySettings.objects.create(region=haute_garonne.region)
     return haute_garonne, gard
 

@@ -12,7 +12,8 @@ from cms.core.errors import BusinessRuleError
 
 def run_concurrently(*actions):
     """Run the actions in parallel and return their sorted outcomes: done, refused or an exception name."""
-    barrier, outcomes = threading.Barrier(len(actions), timeout=20), []
+    barrier = threading.Barrier(len(actions), timeout=20)
+    outcomes = []
 
     def work(action):
         barrier.wait()
@@ -45,7 +46,8 @@ def run_race(*actions, before, patience=1):
     """
     if QuerySet.select_for_update is unlocked:
         patience = 5
-    barrier, reached = threading.Barrier(len(actions)), threading.Event()
+    barrier = threading.Barrier(len(actions))
+    reached = threading.Event()
 
     def waiting(original):
         def write(*args, **kwargs):

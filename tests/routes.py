@@ -13,7 +13,9 @@ from tests.public_site import add, reserve
 def make_request(user=None, **query):
     """Return a GET request from a user, or from an anonymous visitor."""
     request = RequestFactory().get("/", query)
-    request.user, request.session, request.reference = user or AnonymousUser(), {}, "ABCD2345"
+    request.user = user or AnonymousUser()
+    request.session = {}
+    request.reference = "ABCD2345"
     return request
 
 

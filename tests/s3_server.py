@@ -13,7 +13,8 @@ from django.utils.crypto import get_random_string
 from benchmarks.serving import free_port
 from cms.storage.object_store import ObjectStore
 
-ACCESS_KEY, SECRET_KEY = "maillage", "only-for-the-tests"
+ACCESS_KEY = "maillage"
+SECRET_KEY = "only-for-the-tests"
 STARTUP_SECONDS = 120
 
 

@@ -59,7 +59,8 @@ def new_sqlite(folder, **environ):
 @contextmanager
 def _copied_sqlite(folder):
     path = folder / "scratch.sqlite3"
-    source, target = sqlite3.connect(connection.settings_dict["NAME"]), sqlite3.connect(path)
+    source = sqlite3.connect(connection.settings_dict["NAME"])
+    target = sqlite3.connect(path)
     source.backup(target)
     source.close()
     target.close()
@@ -71,7 +72,9 @@ def _copied_postgresql(folder):
     name = f"scratch_{uuid.uuid4().hex[:12]}"
     server = connection.settings_dict
     connection.close()  # A template database must have no open connection.
-    password, host, port = server["PASSWORD"], server["HOST"], server["PORT"] or 5432
+    password = server["PASSWORD"]
+    host = server["HOST"]
+    port = server["PORT"] or 5432
     admin = psycopg2.connect(
         dbname="postgres", user=server["USER"], password=password, host=host or None, port=port
     )

@@ -18,7 +18,9 @@ def compose(page, *blocks):
 
 
 def campaign_sections(variant=FULL, *, pages):
-    image, title, text = an_image(variant), variant.text("Octobre rose"), variant.text("Parlons-en.", 300)
+    image = an_image(variant)
+    title = variant.text("Octobre rose")
+    text = variant.text("Parlons-en.", 300)
     links = [link(variant.text("En savoir plus", 80), page) for page in pages[:2]]
     column = {"title": title, "image": image, "text": variant.rich_text("Un dépistage tous les deux ans.")}
     return [
@@ -33,7 +35,8 @@ def campaign_sections(variant=FULL, *, pages):
 
 
 def congress_sections(variant=FULL, *, course):
-    image, title = an_image(variant), variant.text("Ouverture de la journée")
+    image = an_image(variant)
+    title = variant.text("Ouverture de la journée")
     speaker = {"name": variant.text("Claire Exemple"), "role": variant.text("Oncologue", 160)}
     return [
         ("hero", {"text": variant.text("Le 12 mars, à Albi.", 400), "image": image}),

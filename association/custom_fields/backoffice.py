@@ -78,9 +78,12 @@ class CustomFieldForm(WagtailAdminModelForm):
 
 
 class ConvertFieldView(TransitionView):
-    slug, label, icon = "convertir", "Convertir en nombre", "edit"
+    slug = "convertir"
+    label = "Convertir en nombre"
+    icon = "edit"
     success_message = "champ converti en nombre."
-    service, service_argument = staticmethod(services.convert_to_number), "field"
+    service = staticmethod(services.convert_to_number)
+    service_argument = "field"
     guard = staticmethod(services.check_is_text)
 
     def get_consequences(self):
@@ -91,13 +94,17 @@ class ConvertFieldView(TransitionView):
 
 
 class DeleteFieldView(TransitionView):
-    slug, label, icon = "supprimer", "Supprimer", "bin"
+    slug = "supprimer"
+    label = "Supprimer"
+    icon = "bin"
     is_destructive = True
     success_message = "suppression effectuée."
-    service, service_argument = staticmethod(services.delete_field), "field"
+    service = staticmethod(services.delete_field)
+    service_argument = "field"
 
     def get_consequences(self):
-        label, field_uses = self.object.label, uses.get_uses(self.object)
+        label = self.object.label
+        field_uses = uses.get_uses(self.object)
         if refusal := get_refusal(uses.check_not_needed, label, field_uses):
             return [f"La suppression est impossible. {refusal}"]
         count = self.object.get_records().count()

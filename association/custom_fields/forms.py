@@ -46,7 +46,8 @@ class CustomValuesForm(forms.Form):
 
     def __init__(self, data, record: CustomValuesModel):
         super().__init__(data, initial=dict(record.custom_values))
-        self.record, self.definitions = record, CustomFieldSet(type(record))
+        self.record = record
+        self.definitions = CustomFieldSet(type(record))
         if self.definitions.tags:
             self.fields["custom_tags"] = build_tags_field(TAGS_LABEL, self.definitions.tag_choices)
             self.initial["custom_tags"] = [

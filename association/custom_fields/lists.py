@@ -33,7 +33,8 @@ class CustomColumnsMixin:
     custom_fields_relation = ""
 
     def get_export_columns(self, user):
-        columns, relation = super().get_export_columns(user), self.custom_fields_relation
+        columns = super().get_export_columns(user)
+        relation = self.custom_fields_relation
         definitions = _load_definitions(self.model, relation)
         get_values = attrgetter(f"{relation}.custom_values".lstrip("."))
         headings = [heading for heading, _ in columns]
@@ -86,10 +87,13 @@ def _build_filters(field: CustomField, path: str) -> dict[str, django_filters.Fi
         method = partial(_apply_condition, partial(IContains, stored))
         return {field.key: django_filters.CharFilter(label=field.label, method=method)}
     if field.kind == CustomField.Kind.NUMBER:
-        stored, convert, words = Cast(stored, FloatField()), float, ("minimum", "maximum")
+        stored = Cast(stored, FloatField())
+        convert = float
+        words = ("minimum", "maximum")
         build_filter = partial(django_filters.NumberFilter, localize=True)
     elif field.kind == CustomField.Kind.DATE:
-        convert, words = str, ("à partir du", "jusqu’au")
+        convert = str
+        words = ("à partir du", "jusqu’au")
         build_filter = partial(DateFilter, widget=AdminDateInput)
     else:
         choices = [*field.options, (CLEAR_FIELD_MARKER, "Non renseigné")]
@@ -117,13 +121,16 @@ class TagsForm(forms.Form):
 class TagView(TransitionView):
     """The action that adds or removes tags, on one record or on a selection."""
 
-    slug, label, icon = "etiqueter", "Étiqueter", "tag"
+    slug = "etiqueter"
+    label = "Étiqueter"
+    icon = "tag"
     button_label = "Enregistrer"
     allows_bulk = True
     form_class = TagsForm
     consequences = ["Les autres étiquettes de la fiche sont conservées."]
     success_message = "étiquettes enregistrées."
-    service, service_argument = staticmethod(services.change_tags), "record"
+    service = staticmethod(services.change_tags)
+    service_argument = "record"
     guard = staticmethod(services.check_not_erased)
 
     def get_form(self, form_class=None):

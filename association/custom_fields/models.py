@@ -20,7 +20,8 @@ from cms.documents.cell_text import format_cell
 TAGS_LABEL = "Étiquettes"
 MAX_TEXT_LENGTH = 500
 #: Numbers stay below this limit and have this many decimal places at most.
-MAX_NUMBER, DECIMAL_PLACES = 10**12 - 1, 4
+MAX_NUMBER = 10**12 - 1
+DECIMAL_PLACES = 4
 
 
 class CustomField(models.Model):
@@ -138,7 +139,8 @@ class CustomFieldSet:
 
     def compare(self, old: Mapping[str, str], new: Mapping[str, str]) -> dict[str, list[str]]:
         """Return {label: [old text, new text]} for the values that differ."""
-        before, after = self.describe(old), self.describe(new)
+        before = self.describe(old)
+        after = self.describe(new)
         pairs = {label: [before.get(label, ""), after.get(label, "")] for label in before | after}
         return {label: pair for label, pair in pairs.items() if pair[0] != pair[1]}
 

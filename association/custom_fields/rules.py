@@ -4,7 +4,8 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 
-YES, NO = "oui", "non"
+YES = "oui"
+NO = "non"
 
 
 def to_stored_value(value: object) -> str:

@@ -88,7 +88,8 @@ def convert_to_number(*, field: CustomField, user: AbstractUser) -> None:
     check_is_text(field)
     check_not_needed(field.label, get_uses(field))
     rows = field.get_records().select_for_update(of=("self",)).order_by("pk")
-    records, unreadable = list(rows), []
+    records = list(rows)
+    unreadable = []
     widget = DecimalCellWidget(DECIMAL_PLACES, -MAX_NUMBER, MAX_NUMBER)
     for record in records:
         text = record.custom_values[field.key]

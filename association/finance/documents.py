@@ -26,7 +26,8 @@ def render_invoice(invoice: Invoice) -> bytes:
 
     An imported call was issued elsewhere. It gives a mere statement, without data for a program to book.
     """
-    original, lines = invoice.corrected_invoice, list(invoice.lines.all())
+    original = invoice.corrected_invoice
+    lines = list(invoice.lines.all())
     terms = NON_COMMERCIAL_TERMS if invoice.source == Source.DUES or invoice.person_id else PAYMENT_TERMS
     prepayment = _get_prepayment(invoice)
     fields = (

@@ -24,12 +24,20 @@ VAT_CODES: dict[str, tuple[str, str | None]] = {
     VatRegime.SMALL: ("E", "VATEX-FR-FRANCHISE"),
     VatRegime.OUT_OF_SCOPE: ("O", "VATEX-EU-O"),
 }
-INVOICE_TYPE, CREDIT_NOTE_TYPE, ONE_UNIT = "380", "381", "C62"
+INVOICE_TYPE = "380"
+CREDIT_NOTE_TYPE = "381"
+ONE_UNIT = "C62"
 #: The means of payment (UNTDID 4461). Chorus Pro rejects an invoice that has none.
-CREDIT_TRANSFER, BANK_CARD, OTHER_MEANS = "30", "48", "1"
+CREDIT_TRANSFER = "30"
+BANK_CARD = "48"
+OTHER_MEANS = "1"
 #: The billing modes of services that are still to pay, and already paid (BR-FR-08).
-SERVICES_MODE, PAID_SERVICES_MODE = "S1", "S2"
-SIREN_SCHEME, SIRET_SCHEME, DIRECTORY_SCHEME, EMAIL_SCHEME = "0002", "0009", "0225", "EM"
+SERVICES_MODE = "S1"
+PAID_SERVICES_MODE = "S2"
+SIREN_SCHEME = "0002"
+SIRET_SCHEME = "0009"
+DIRECTORY_SCHEME = "0225"
+EMAIL_SCHEME = "EM"
 TOWN_PATTERN = re.compile(r"(?P<postcode>\d{5})\s+(?P<city>.+)")
 
 
@@ -67,7 +75,8 @@ def embed_invoice_data(
 
 
 def _describe_invoice(invoice: Invoice, terms: Mapping[str, str]) -> dict:
-    seller, original = invoice.seller, invoice.corrected_invoice
+    seller = invoice.seller
+    original = invoice.corrected_invoice
     seller_party = _describe_party(
         [seller["name"], *seller["address"]], seller["siret"], seller["siren"]
     ) | _describe_electronic_address(seller["siren"], DIRECTORY_SCHEME)

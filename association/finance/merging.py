@@ -12,7 +12,8 @@ from association.organisations.models import Organisation
 def get_undo_blocker(rows: QuerySet[Invoice], merge: Merge) -> str | None:
     """Return why a merge cannot be undone, if that would separate an invoice from its payments."""
     moved = {(entry["model"], entry["pk"]) for entry in merge.undo_data["entries"]}
-    invoice, payment = Invoice._meta.label_lower, Payment._meta.label_lower
+    invoice = Invoice._meta.label_lower
+    payment = Payment._meta.label_lower
     allocations = Allocation.objects.filter(invoice__in=rows)
     refunds = Payment.objects.filter(
         Q(organisation=merge.survivor_id)

@@ -50,7 +50,8 @@ def build_balance(model: type[models.Model], on: date | None, path: str = "") ->
         model: The model of invoices.
         path: The lookup that leads from the annotated rows to their invoice, such as "invoice__".
     """
-    until, is_invoice = on or date.max, Q((f"{path}corrected_invoice", None))
+    until = on or date.max
+    is_invoice = Q((f"{path}corrected_invoice", None))
     balance = F(f"{path}total") - F("paid_sum") - F("credited_sum") - F("written_off_sum")
     unpaid_state = Case(
         When(Q((f"{path}due_on__lt", on or today())), then=Value(InvoiceState.LATE.value)),

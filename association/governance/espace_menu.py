@@ -54,10 +54,12 @@ def get_meeting_panels(request: HttpRequest) -> list[EspacePanel] | None:
         for approval in get_pending_approvals().filter(person=person, comment="")
     ]
     if has_pending_vote(request.user):
-        url, text = reverse("espace_governance_vote"), "Votre vote est attendu."
+        url = reverse("espace_governance_vote")
+        text = "Votre vote est attendu."
         panels.insert(0, EspacePanel("Vote en cours", text, url, action="Voter", is_urgent=True))
     if get_ballots_to_count(request.user).exists():
-        url, text = reverse("espace_governance_count"), "Vous êtes assesseur de la séance."
+        url = reverse("espace_governance_count")
+        text = "Vous êtes assesseur de la séance."
         panels.insert(
             0, EspacePanel("Bulletins à dépouiller", text, url, action="Dépouiller", is_urgent=True)
         )

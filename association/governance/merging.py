@@ -36,7 +36,11 @@ def merge_mandates(sides: MergeSides) -> list[AddStep | ChangeStep | ConflictNot
     """Return the steps that merge mandates, removing the days on which a seat's holder is also its deputy."""
     survivor_ids = {row.pk for row in sides.survivor_rows}
     rows = [*sides.survivor_rows, *sides.absorbed_rows]
-    drops, shortened, moved, adds, collisions = [], [], [], [], []
+    drops = []
+    shortened = []
+    moved = []
+    adds = []
+    collisions = []
     for row in rows:
         holders = tuple(
             other for other in rows if other.seat_id == row.seat_id and other.kind == HOLDER_MANDATE_KIND
@@ -71,7 +75,8 @@ def _get_changed_fields(row: Mandate, piece: Term) -> dict:
 
 def _copy_for_period(row: Mandate, piece: Term, person: Person) -> Mandate:
     mandate = copy(row)
-    mandate.pk, mandate.person = None, person
+    mandate.pk = None
+    mandate.person = person
     for name, value in _get_changed_fields(row, piece).items():
         setattr(mandate, name, value)
     return mandate
@@ -82,10 +87,12 @@ def merge_person_participants(sides: MergeSides) -> list:
 
     A person cannot be a guest twice at one meeting, nor a guest at a meeting not yet opened where they sit.
     """
-    survivor, absorbed = _group_by_meeting(sides.survivor_rows), _group_by_meeting(sides.absorbed_rows)
+    survivor = _group_by_meeting(sides.survivor_rows)
+    absorbed = _group_by_meeting(sides.absorbed_rows)
     pairs = []
     for meeting in sorted(survivor.keys() & absorbed.keys()):
-        (seats, guest), (their_seats, their_guest) = survivor[meeting], absorbed[meeting]
+        (seats, guest) = survivor[meeting]
+        (their_seats, their_guest) = absorbed[meeting]
         if guest and their_guest:
             pairs.append((guest, their_guest))
         # Once the meeting has been opened, a guest's row is kept as the record of their attendance.
@@ -164,7 +171,8 @@ def merge_candidacies(sides: MergeSides) -> list:
     """
     survivor_election_ids = {row.resolution_id for row in sides.survivor_rows}
     for row in sides.absorbed_rows:
-        election, meeting = row.resolution, row.resolution.item.meeting
+        election = row.resolution
+        meeting = row.resolution.item.meeting
         if _is_ongoing(meeting) and election.state == Resolution.State.PREPARED:
             changes_name = (
                 not row.withdrawn

@@ -46,10 +46,8 @@ def remove_from_upcoming_meetings(rows: QuerySet[Participant], subject: Subject)
 
 def get_subject_answers(subject: Subject) -> QuerySet[Answer]:
     """Return the answers for a member the person represents, naming them as deputy, or sent by them."""
-    person, from_own_account = (
-        subject.person_id or 0,
-        Q(answered_by=subject.user_id or 0, via=Answer.Via.SPACE),
-    )
+    person = subject.person_id or 0
+    from_own_account = Q(answered_by=subject.user_id or 0, via=Answer.Via.SPACE)
     named = Q(participant__person=person)
     if (
         subject.is_self_service

@@ -54,7 +54,8 @@ class InvitationAnswerView(PersonalLinkMixin, ConcurrentEditsMixin, FormView):
         return {"answer": requested if requested in valid_answers else self.invitee.answer}
 
     def get_context_data(self, **kwargs):
-        meeting, person = self.invitee.meeting, self.invitee.person
+        meeting = self.invitee.meeting
+        person = self.invitee.person
         is_member = meeting.group.roles.active().excluding_guests().filter(person=person).exists()
         return super().get_context_data(**kwargs) | {
             "meeting": meeting,

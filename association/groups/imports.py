@@ -65,9 +65,11 @@ class RolesFormat(TermFormat):
         "être enregistrés. Un rôle existant est reconnu par le groupe, la personne, le rôle et la date de "
         "début."
     )
-    model, terms = GroupRole, roles
+    model = GroupRole
+    terms = roles
     resource_class = GroupRoleResource
-    singular_noun, plural_noun = "rôle", "rôles"
+    singular_noun = "rôle"
+    plural_noun = "rôles"
     is_noun_feminine = False
     record_noun = "le rôle"
     icon = "group"
@@ -117,7 +119,8 @@ class RoleReader(TermReader):
 
     def clean(self, line, line_result):
         values = super().clean(line, line_result)
-        group_start, role_start = self.first_days.get(values.get("group")), values.get("start_on")
+        group_start = self.first_days.get(values.get("group"))
+        role_start = values.get("start_on")
         if group_start and role_start and role_start < group_start:
             group, day = (self.columns[name].display(values[name]) for name in ("group", "start_on"))
             question = AmbiguousCellError(
@@ -134,7 +137,8 @@ class RoleReader(TermReader):
             if "group" in cells or line_result.has_error_in((self.columns["group"].column_name,)):
                 grouped.append((line_result, cells))
             else:
-                line_result.messages, line_result.state = [], State.UNCHANGED
+                line_result.messages = []
+                line_result.state = State.UNCHANGED
                 line_result.title = cells.get("person", "")[:250]
                 line_result.add_message(INFO, "Aucun groupe : la ligne est ignorée.")
         if grouped:

@@ -38,7 +38,10 @@ def merge_roles(sides: MergeSides) -> list[DropStep | ChangeStep | MoveStep | Co
 def merge_invitations(sides: MergeSides) -> list[DropStep | ChangeStep | MoveStep | ConflictNotice]:
     """Return the steps that merge two people's invitations, leaving one row per meeting."""
     survivor_by_meeting = {row.meeting_id: row for row in sides.survivor_rows}
-    drops, changes, moved, notices = [], [], [], []
+    drops = []
+    changes = []
+    moved = []
+    notices = []
     for row in sides.absorbed_rows:
         survivor_row = survivor_by_meeting.get(row.meeting_id)
         if survivor_row is None:

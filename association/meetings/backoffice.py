@@ -70,7 +70,9 @@ class RecipientListView(NotifyInviteesView):
 class BaseRemindView(RecipientListView):
     """The action that sends a reminder to the invitees who have not answered."""
 
-    slug, label, icon = "relancer", "Relancer", "mail"
+    slug = "relancer"
+    label = "Relancer"
+    icon = "mail"
     success_message = "la relance est enregistrée."
 
     @cached_property
@@ -88,7 +90,8 @@ class BaseRemindView(RecipientListView):
 class BaseCancelView(NotifyInviteesView):
     """The action that cancels a meeting and, unless it is a draft, e-mails the reason to the invitees."""
 
-    slug, icon = "annuler", "cross"
+    slug = "annuler"
+    icon = "cross"
     is_destructive = True
     form_class = CancelMeetingForm
 

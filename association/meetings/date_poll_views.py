@@ -48,7 +48,8 @@ class ProposeDatesForm(forms.Form):
         data = super().clean()
         if self.errors:
             return data
-        slots, times = [], None
+        slots = []
+        times = None
         for row in self.rows:
             day, begins, ends = (data[field.name] for field in row)
             if not day:
@@ -131,7 +132,8 @@ class DatePollMixin:
         if self.owner.date_poll:
             message = f"Le sondage est complété : {date_polls.add_dates(**arguments)}."
         else:
-            title, people = form.cleaned_data["title"], self.get_people()
+            title = form.cleaned_data["title"]
+            people = self.get_people()
             message = (
                 f"Le sondage est ouvert : {date_polls.open_poll(title=title, people=people, **arguments)}."
             )
@@ -140,7 +142,8 @@ class DatePollMixin:
 
     @transaction.atomic
     def choose_date(self, slot: str, place: str, link: str) -> str:
-        poll, modes = self.owner.date_poll, BaseMeeting.Mode
+        poll = self.owner.date_poll
+        modes = BaseMeeting.Mode
         chosen = next(proposed for proposed in poll.slots if proposed.key == slot)
         if chosen.starts_at <= timezone.now():
             raise BusinessRuleError("Cette date est déjà passée.")

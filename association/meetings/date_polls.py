@@ -68,7 +68,8 @@ class PollResults:
 
 
 def get_results(poll: DatePoll) -> PollResults:
-    invitees, slots = poll.invitees.select_related("person").prefetch_related("person__emails"), poll.slots
+    invitees = poll.invitees.select_related("person").prefetch_related("person__emails")
+    slots = poll.slots
 
     def get_people(answer: str, *dates: Slot) -> list[Person]:
         return [row.person for row in invitees if all(row.answers.get(day.key) == answer for day in dates)]
@@ -103,7 +104,9 @@ def open_poll(
         BusinessRuleError: A poll is already open, there are fewer than two dates, one has passed, or there is
             nobody to ask.
     """
-    owner, slots, people = _lock(owner), sorted(set(slots)), set(people)
+    owner = _lock(owner)
+    slots = sorted(set(slots))
+    people = set(people)
     if owner.date_poll_id:
         raise BusinessRuleError("Un sondage de dates est déjà en cours.")
     if len(slots) < 2:
@@ -162,7 +165,8 @@ def _change_dates(owner: DatePollOwner, poll: DatePoll, slots: list[Slot], user:
 @transaction.atomic
 def remind(*, owner: DatePollOwner) -> str:
     """E-mail the people who have not answered, at most once a day, and return a phrase as `open_poll()`."""
-    poll, today = _lock_poll(owner), timezone.localdate()
+    poll = _lock_poll(owner)
+    today = timezone.localdate()
     if not DatePoll.objects.filter(pk=poll.pk).exclude(reminded_on=today).update(reminded_on=today):
         raise BusinessRuleError("Une relance a déjà été envoyée aujourd’hui.")
     return _email_unanswered(poll, poll.slots, str(today), is_reminder=True)

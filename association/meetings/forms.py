@@ -42,7 +42,8 @@ class MeetingScheduleForm(forms.Form):
 
     @classmethod
     def get_initial_for(cls, meeting: BaseMeeting) -> dict[str, Any]:
-        start, end = timezone.localtime(meeting.starts_at), timezone.localtime(meeting.ends_at)
+        start = timezone.localtime(meeting.starts_at)
+        end = timezone.localtime(meeting.ends_at)
         hours = {"on": start.date(), "begins": start.time(), "ends": end.time()}
         return forms.model_to_dict(meeting, list(cls.base_fields)) | hours
 

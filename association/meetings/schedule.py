@@ -79,7 +79,8 @@ def format_meeting_time(meeting: BaseMeeting | Slot) -> str:
 
 def format_date_and_hours(meeting: BaseMeeting | Slot) -> str:
     """Format the date and times of a meeting in French: « jeudi 12 mars 2026, de 18 h à 20 h »."""
-    start, end = meeting.starts_at, meeting.ends_at
+    start = meeting.starts_at
+    end = meeting.ends_at
     if getattr(meeting, "is_consultation", False):  # Training sessions and events are formatted here too.
         return (
             f"vote clos le {format_long_date(end)}"  # It may have closed before its deadline.

@@ -48,7 +48,8 @@ def render_certificate(organisation: Organisation) -> bytes:
     membership = Membership.objects.active().with_college().filter(organisation=organisation).first()
     if membership is None:
         raise BusinessRuleError(f"« {organisation} » n’a pas d’adhésion active aujourd’hui.")
-    day, since = today(), format_start_date(membership.active_from)
+    day = today()
+    since = format_start_date(membership.active_from)
     paid = Due.objects.filter(membership=membership).in_state(DueState.PAID).order_by("year").last()
     numbers = {"SIRET": organisation.siret, "FINESS": organisation.finess}
     return pdf.compile(

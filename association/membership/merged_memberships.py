@@ -70,7 +70,8 @@ def describe_open_membership(organisation: Organisation) -> str:
 
 def plan_memberships_merge(sides: MergeSides) -> list:
     """Move the memberships to the surviving organisation. Two open ones are merged into the chosen one."""
-    first, second = _find_open_membership(sides.survivor_rows), _find_open_membership(sides.absorbed_rows)
+    first = _find_open_membership(sides.survivor_rows)
+    second = _find_open_membership(sides.absorbed_rows)
     if not (first and second):
         return move_all_rows(sides)
     survivor, other = (second, first) if sides.compared["membership"].taken == "absorbed" else (first, second)
@@ -101,7 +102,8 @@ def _plan_related_rows(relation: ForeignObjectRel, survivor: Membership, other: 
 
     Of two duplicates, the one that has a call or a proof is kept. If both have, the merge is blocked.
     """
-    model, changes = relation.related_model, {"membership_id": survivor.pk}
+    model = relation.related_model
+    changes = {"membership_id": survivor.pk}
     rows = list(model._base_manager.filter(membership__in=[survivor, other]).order_by("pk"))
     other_rows = [row for row in rows if row.membership_id == other.pk]
     if model in HISTORY_MODELS:

@@ -127,7 +127,8 @@ def plan_confirmations_merge(sides: MergeSides) -> list:
     If only one of two is answered, it is kept. Otherwise that of the surviving organisation is.
     """
     survivor_by_campaign = {row.campaign_id: row for row in sides.survivor_rows}
-    drops, moved = [], []
+    drops = []
+    moved = []
     for row in sides.absorbed_rows:
         duplicate = survivor_by_campaign.get(row.campaign_id)
         if duplicate and (duplicate.answered_at or not row.answered_at):

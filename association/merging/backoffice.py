@@ -168,7 +168,8 @@ def build_pair_rows(kind: registry.MergeableModel, duplicate_rows: Iterable[Poss
     """Return the template data for each possible duplicate, in a constant number of queries."""
     duplicate_rows = list(duplicate_rows)
     keys = {key for row in duplicate_rows for key in (row.first_id, row.second_id)}
-    records, summaries = kind.model._base_manager.in_bulk(keys), kind.summary(keys)
+    records = kind.model._base_manager.in_bulk(keys)
+    summaries = kind.summary(keys)
     pair_rows = []
     for row in duplicate_rows:
         survivor, absorbed = order_by_completeness(kind, records[row.first_id], records[row.second_id])

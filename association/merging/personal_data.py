@@ -20,7 +20,8 @@ PERSON_TYPE_FILTER = {"content_type__app_label": "people", "content_type__model"
 
 def get_merged_person_ids(person_id: int) -> set[int]:
     """Return a person's id and the ids of all the records merged into it."""
-    keys, size = {person_id}, 0
+    keys = {person_id}
+    size = 0
     while len(keys) > size:  # An absorbed record may itself have absorbed others.
         size = len(keys)
         chained = Merge.objects.filter(survivor_id__in=keys, undone_at=None, **PERSON_TYPE_FILTER)

@@ -106,7 +106,8 @@ def drop_duplicates(
 
     def plan(sides):
         taken = {key(row): row for row in sides.survivor_rows}
-        moved, steps = [], []
+        moved = []
+        steps = []
         for row in sides.absorbed_rows:
             if key(row) in taken:
                 steps.append(DropStep(row, into=taken[key(row)]))
@@ -147,7 +148,8 @@ def merge_periods(
     by_key = {}
     for row in [*sides.survivor_rows, *sides.absorbed_rows]:
         by_key.setdefault(key(row), []).append(row)
-    merged, survivor_ids = [], {row.pk for row in sides.survivor_rows}
+    merged = []
+    survivor_ids = {row.pk for row in sides.survivor_rows}
     for rows in by_key.values():
         for group in rules.group_overlapping_periods([(row.start_on, row.end_on) for row in rows]):
             overlapping = [rows[position] for position in group]

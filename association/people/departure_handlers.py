@@ -68,7 +68,8 @@ class InvitationDepartureHandler(DepartureHandler):
     """
 
     def __init__(self, code: str, get_invitations: Callable[[Person], QuerySet]) -> None:
-        self.code, self.get_invitations = code, get_invitations
+        self.code = code
+        self.get_invitations = get_invitations
 
     def describe(self, person):
         return [f"Invitation à « {row.meeting} »" for row in self.get_invitations(person)]
@@ -89,12 +90,10 @@ class TermDepartureHandler(DepartureHandler):
     def __init__(
         self, code: str, terms: TermService, vacancy_labels: Mapping[str, str], *, carries_vote: bool = False
     ) -> None:
-        self.code, self.terms, self.vacancy_labels, self.carries_vote = (
-            code,
-            terms,
-            vacancy_labels,
-            carries_vote,
-        )
+        self.code = code
+        self.terms = terms
+        self.vacancy_labels = vacancy_labels
+        self.carries_vote = carries_vote
 
     def describe(self, person):
         return [f"{self._role(row)}, {self._place(row)}" for row in self.terms.held_by(person)]

@@ -177,11 +177,9 @@ def plan_email_merge(sides: MergeSides) -> list:
     if lost_addresses and all(row in doubtful_rows or row.awaits_verification for row in all_rows):
         return [MergeObstacle(NO_EMAIL_LEFT_MESSAGE.format(lost_addresses))]
     has_preferred = any(row.preferred for row in sides.survivor_rows if row not in doubtful_rows)
-    drops, changes, moves = (
-        [],
-        [ChangeStep(row, pending_values) for row in sides.survivor_rows if row in doubtful_rows],
-        [],
-    )
+    drops = []
+    changes = [ChangeStep(row, pending_values) for row in sides.survivor_rows if row in doubtful_rows]
+    moves = []
     for row in sides.absorbed_rows:
         survivor_row = survivor_by_address.get(row.address.lower())
         if survivor_row is None and row in doubtful_rows:
@@ -268,10 +266,8 @@ def find_same_job_organisations(sides: MergeSides) -> set[int]:
 
     Both records are then taken to describe the same job.
     """
-    survivor_functions, absorbed_functions = (
-        group_functions_by_organisation(sides.survivor_rows),
-        group_functions_by_organisation(sides.absorbed_rows),
-    )
+    survivor_functions = group_functions_by_organisation(sides.survivor_rows)
+    absorbed_functions = group_functions_by_organisation(sides.absorbed_rows)
     return {
         organisation
         for organisation in survivor_functions.keys() & absorbed_functions.keys()
@@ -293,7 +289,8 @@ def describe_affiliation_merge(
     """Yield French notices about the affiliations that are combined, and about which one stays main."""
     for period in periods:
         if period.dropped:
-            start, end = period.value("start_on"), period.value("end_on")
+            start = period.value("start_on")
+            end = period.value("end_on")
             until = f" jusqu’au {french_date(end)}" if end else ""
             yield (
                 f"« {period.row} » est sur les deux fiches : un seul poste est conservé, "

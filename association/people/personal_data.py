@@ -61,11 +61,13 @@ def _get_hidden_protecting_relations() -> list[ManyToOneRel]:
 
 
 def anonymise_person(person: Person) -> None:
-    person.last_name, person.first_name = f"{Person.ERASED} n° {person.pk}", ""
+    person.last_name = f"{Person.ERASED} n° {person.pk}"
+    person.first_name = ""
     person.title = person.gender = person.phone = person.notes = ""
     person.rpps = person.user = person.profile_confirmed_on = person.departure_undo_data = None
     person.custom_values = {}
-    person.palliative_care, person.source = False, Person.ERASED
+    person.palliative_care = False
+    person.source = Person.ERASED
     person.save()
     person.professions.clear()
     person.specialties.clear()

@@ -54,7 +54,8 @@ class TermService(Generic[TermT, ParentT]):
     """
 
     model: type[TermT]
-    parent_field, role_field = "", "kind"
+    parent_field = ""
+    role_field = "kind"
     conflict_rules: ConflictRules = {}
     replaceable_role: str | None = None
     designate_action = end_action = correct_action = ""

@@ -18,7 +18,8 @@ from django.db.models import Q, QuerySet, TextChoices
 from cms.backoffice.filters import AsOfDateFilterSet
 from cms.core.dated import active_on_q, has_ended, today
 
-HOLDER, DEPUTY = "holder", "deputy"
+HOLDER = "holder"
+DEPUTY = "deputy"
 
 
 class TermConflict(TextChoices):

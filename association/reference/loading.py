@@ -134,7 +134,8 @@ class _VocabularyLoader:
         """Apply the newly shipped values that staff have not overridden, and count the rows in `result`."""
         changed = []
         for row in self.rows:
-            obj, shipped_now = self.existing[row["code"]], self.get_shipped_cells(row)
+            obj = self.existing[row["code"]]
+            shipped_now = self.get_shipped_cells(row)
             changed_fields = [
                 f
                 for f in self.fields

@@ -52,8 +52,11 @@ class CrashDrill:
     sender = ("manage.py", "send_mail")
 
     def __init__(self, folder: Path, environment: dict[str, str], using: str = "default") -> None:
-        self.folder, self.log, self.using = folder, folder / "taken.log", using
-        self.environment, self.senders = environment, []
+        self.folder = folder
+        self.log = folder / "taken.log"
+        self.using = using
+        self.environment = environment
+        self.senders = []
 
     def __enter__(self):
         port = self.folder / "port"
@@ -93,7 +96,8 @@ class CrashDrill:
 
     def run(self, *, kills: int, senders: int) -> DrillResult:
         """Kill and replace a sender up to `kills` times, then let the senders finish."""
-        total, done = self.waiting(), 0
+        total = self.waiting()
+        done = 0
         progress(f"Sending {total} e-mails on {connections[self.using].display_name}")
         for _ in range(senders):
             self._send()

@@ -18,10 +18,13 @@ SMTP_REPLIES = {b"DATA": b"354 go on\r\n", b"QUIT": b"221 bye\r\n"}
 
 
 class SmtpSession(asyncio.Protocol):
-    log, seconds = None, 0.0
+    log = None
+    seconds = 0.0
 
     def connection_made(self, transport):
-        self.transport, self.buffer, self.in_content = transport, bytearray(), False
+        self.transport = transport
+        self.buffer = bytearray()
+        self.in_content = False
         transport.write(b"220 ready\r\n")
 
     def data_received(self, data):
@@ -34,7 +37,8 @@ class SmtpSession(asyncio.Protocol):
         if self.in_content:
             if not self.buffer.endswith(b"\r\n.\r\n"):
                 return False
-            message, self.in_content = bytes(self.buffer), False
+            message = bytes(self.buffer)
+            self.in_content = False
             self.buffer.clear()
             self.accept_message(message)
             return False
@@ -51,7 +55,9 @@ class SmtpSession(asyncio.Protocol):
         if self.log is None:
             self.transport.write(b"250 taken\r\n")
             return
-        loop, before, after = asyncio.get_running_loop(), random.random(), random.random()
+        loop = asyncio.get_running_loop()
+        before = random.random()
+        after = random.random()
         loop.call_later(
             before * self.seconds / 2, os.write, self.log, MESSAGE_ID_PATTERN.search(message)[1] + b"\n"
         )

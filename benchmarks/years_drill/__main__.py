@@ -75,7 +75,8 @@ def create_site(folder: Path, database: str, original: Site | None = None) -> It
     if database == "sqlite":
         yield Site(folder, "")
         return
-    server, name = os.environ["DATABASE_URL"], f"drill_{uuid.uuid4().hex[:12]}"
+    server = os.environ["DATABASE_URL"]
+    name = f"drill_{uuid.uuid4().hex[:12]}"
     template = f" TEMPLATE {urlsplit(original.url).path[1:]}" if original else ""
     with closing(psycopg2.connect(urlsplit(server)._replace(path="/postgres").geturl())) as connection:
         connection.autocommit = True

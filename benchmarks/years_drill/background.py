@@ -70,7 +70,10 @@ class MailServer(transports.LocalTransport):
     """A connection to a mail server that adds each e-mail to a mailbox, unless a mishap awaits it."""
 
     def __init__(self, mailbox: list[Mail], mishaps: dict[str, Exception]) -> None:
-        self.mailbox, self.mishaps, self.recipient, self.content = mailbox, mishaps, "", b""
+        self.mailbox = mailbox
+        self.mishaps = mishaps
+        self.recipient = ""
+        self.content = b""
 
     def send_rcpt_to(self, recipient: str) -> None:  # type: ignore[override]
         self.recipient = recipient

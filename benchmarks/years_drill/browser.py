@@ -32,7 +32,9 @@ class Browser:
     """The browser of one person. With an `email`, it signs in and gives its password whenever asked."""
 
     def __init__(self, drill: "Drill", name: str, number: int) -> None:
-        self.drill, self.name, self.email = drill, name, ""
+        self.drill = drill
+        self.name = name
+        self.email = ""
         self.last_seen_at: datetime | None = None
         #: The view to which the last form redirected without doing anything, and the view of that form.
         self._led_to: dict[str, str] = {}
@@ -114,7 +116,9 @@ class Browser:
         if errors:
             self.drill.note(f"  refused: {' '.join(errors)}")
         page = self._follow(answer)
-        page.errors, page.field_errors, page.has_acted = errors, field_errors, has_acted
+        page.errors = errors
+        page.field_errors = field_errors
+        page.has_acted = has_acted
         self._count(answer, page)
         return page
 

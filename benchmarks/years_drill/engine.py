@@ -57,7 +57,10 @@ class Drill:
     """
 
     def __init__(self, *, seed: int, months: int, clock: Any, verbose: bool = False) -> None:
-        self.seed, self.months, self.clock, self.verbose = seed, months, clock, verbose
+        self.seed = seed
+        self.months = months
+        self.clock = clock
+        self.verbose = verbose
         self.random = random.Random(seed)
         self.values = Values(self.random)
         self.start = self.today

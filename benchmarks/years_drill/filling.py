@@ -50,7 +50,12 @@ FALLBACKS: list[Callable[[Values], object]] = [
     lambda values: "09:30",
 ]
 #: The days from today, first and last, between which a date is drawn.
-TODAY, RECENT, PAST, SOON, LATER, DISTANT = (0, 0), (-10, -1), (-400, -30), (1, 20), (21, 45), (60, 500)
+TODAY = (0, 0)
+RECENT = (-10, -1)
+PAST = (-400, -30)
+SOON = (1, 20)
+LATER = (21, 45)
+DISTANT = (60, 500)
 ENDING = re.compile(r"(^|[_-])(ends?|until|last|to|due|deadline|expires?|closes?|review|next)($|_)")
 HAPPENED = re.compile(r"(ed|paid|sent|held|done)_(on|at)$|since|birth")
 #: Fields that only a robot fills.
@@ -125,7 +130,10 @@ class Filler:
     """
 
     def __init__(self, values: Values, overrides: Mapping[str, Any], optional: float) -> None:
-        self.values, self.random, self.overrides, self.optional = values, values.random, overrides, optional
+        self.values = values
+        self.random = values.random
+        self.overrides = overrides
+        self.optional = optional
         self.invented: dict[str, Any] = {}
         #: The first values of the fields that were filled without need.
         self.extras: dict[str, list[str]] = {}
@@ -176,7 +184,8 @@ class Filler:
         """Change what the site may have refused in the form that it shows again. Return False if nothing."""
         self.attempt += 1
         self.errors = form.page.field_errors
-        before, controls = dict(self.invented), self._get_free_controls(form)
+        before = dict(self.invented)
+        controls = self._get_free_controls(form)
         blamed = [control for control in controls if self._get_error(control)]
         if self.attempt == 2 and self.extras:  # Optional fields often go together: leave them all alone.
             for control in controls:
@@ -261,7 +270,8 @@ class Filler:
             yield self.random.choice(options)
 
     def _propose_files(self, control: Control) -> Iterator[Upload]:
-        values, accepted = self.values, f"{control.element.get('accept')} {self._get_error(control)}".lower()
+        values = self.values
+        accepted = f"{control.element.get('accept')} {self._get_error(control)}".lower()
         makers = {
             "pdf": values.pdf,
             "docx": values.word_file,

@@ -26,7 +26,8 @@ class Outsiders:
     """
 
     def __init__(self, drill: Drill) -> None:
-        self.drill, self.random = drill, drill.random
+        self.drill = drill
+        self.random = drill.random
         self.urls: dict[str, list[str]] = defaultdict(list)
         self.visits: Counter[str] = Counter()
         self.read_count = 0

@@ -99,7 +99,8 @@ class Control:
         elif element.tag == "textarea":
             self.values.append((element.text or "").removeprefix("\n"))
         elif element.get("type") in ("checkbox", "radio"):
-            self.type, value = element.get("type"), element.get("value", "on")
+            self.type = element.get("type")
+            value = element.get("value", "on")
             labels = element.xpath("ancestor::label | ../label")
             self.options[value] = get_text(labels[0]) if labels else ""
             if "checked" in element.attrib:
@@ -121,7 +122,8 @@ class Form:
     """A form of a page, whose method is POST."""
 
     def __init__(self, page: "Page", element: HtmlElement) -> None:
-        self.page, self.element = page, element
+        self.page = page
+        self.element = element
         self.action = urljoin(page.url, element.get("action", "")).partition("#")[0]
 
     def _find(self, condition: str) -> list[HtmlElement]:
@@ -134,7 +136,8 @@ class Form:
     def _all_controls(self) -> dict[str, Control]:
         controls: dict[str, Control] = {}
         for element in self._find("@name and (self::input or self::select or self::textarea)"):
-            name, kind = element.get("name"), element.get("type", "text" if element.tag == "input" else None)
+            name = element.get("name")
+            kind = element.get("type", "text" if element.tag == "input" else None)
             if kind not in ("submit", "button"):
                 control = Control(name, kind or element.tag, element, self.page.bound_fields.get(name))
                 controls.setdefault(name, control).add(element)
@@ -195,7 +198,9 @@ class Page:
     """
 
     def __init__(self, url: str, response: Any, observation: Observation) -> None:
-        self.url, self.response, self.observation = url, response, observation
+        self.url = url
+        self.response = response
+        self.observation = observation
         self.status: int = response.status_code
         self.content: bytes = response.getvalue()
         self.messages: list[str] = []

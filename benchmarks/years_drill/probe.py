@@ -43,7 +43,8 @@ _observations: list[Observation] = []
 
 def install_probe() -> None:
     """Make Django's forms and messages known to the current observation."""
-    build_form, add_message = BaseForm.__init__, BaseStorage.add
+    build_form = BaseForm.__init__
+    add_message = BaseStorage.add
 
     def build(form: BaseForm, *args: Any, **kwargs: Any) -> None:
         build_form(form, *args, **kwargs)

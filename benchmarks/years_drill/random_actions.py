@@ -55,7 +55,8 @@ class Wanderer:
     """
 
     def __init__(self, drill: Drill) -> None:
-        self.drill, self.random = drill, drill.random
+        self.drill = drill
+        self.random = drill.random
         self.kinds = {name: kind for name, kind in drill.kinds.items() if name not in NEVER_DRAWN}
         self.seen_on: dict[str, deque[str]] = defaultdict(partial(deque, maxlen=4))
         self.places: dict[str, deque[str]] = defaultdict(partial(deque, maxlen=8))
@@ -342,7 +343,8 @@ def _get_page_url(kind: Kind, record: Model) -> str:
 
 def plan(drill: Drill, count: int) -> Wanderer:
     """Schedule `count` random actions a month, on a few working days, with the visits of outsiders."""
-    wanderer, outsiders = Wanderer(drill), Outsiders(drill)
+    wanderer = Wanderer(drill)
+    outsiders = Outsiders(drill)
     drill.explorers.append(wanderer.explore)
 
     def work(drill: Drill) -> None:

@@ -20,7 +20,10 @@ from cms.core.modules import Module
 from cms.ops.backup.services import back_up
 
 #: Each upheaval happens once in each period of this many months, and once in a shorter life.
-MERGE_MONTHS, ERASURE_MONTHS, MODULES_MONTHS, RESTORE_MONTHS = 3, 4, 8, 12
+MERGE_MONTHS = 3
+ERASURE_MONTHS = 4
+MODULES_MONTHS = 8
+RESTORE_MONTHS = 12
 
 
 def merge(drill: Drill, wanderer: Wanderer) -> None:
@@ -86,9 +89,7 @@ def plan(drill: Drill, wanderer: Wanderer) -> None:
     }
     for upheaval, months in periods.items():
         for first in range(0, drill.months, months):
-            start, end = (
-                add_months(drill.start, first),
-                min(add_months(drill.start, first + months), drill.end),
-            )
+            start = add_months(drill.start, first)
+            end = min(add_months(drill.start, first + months), drill.end)
             days = drill.random.randrange((end - start).days // 2, (end - start).days)
             drill.schedule(start + timedelta(days=days), partial(_watch, upheaval, wanderer))

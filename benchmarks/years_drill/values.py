@@ -41,7 +41,8 @@ class Values:
 
     def person(self) -> tuple[str, str, str]:
         """Return a first name, a last name and an e-mail address."""
-        first_name, last_name = self.first_name(), self.last_name()
+        first_name = self.first_name()
+        last_name = self.last_name()
         return first_name, last_name, f"{slugify(first_name)}.{last_name.lower()}@sante.invalid"
 
     def email(self) -> str:
@@ -82,7 +83,8 @@ class Values:
         return timezone.localdate() + timedelta(days=self.random.randint(first, last))
 
     def pdf(self) -> Upload:
-        writer, file = PdfWriter(), io.BytesIO()
+        writer = PdfWriter()
+        file = io.BytesIO()
         writer.add_blank_page(595, 842)
         writer.add_metadata({"/Title": self.title()})
         writer.write(file)
@@ -109,7 +111,8 @@ def _add_check_digit(digits: str) -> str:
 
 @cache
 def _build_word_file() -> bytes:
-    document, file = docx.Document(), io.BytesIO()
+    document = docx.Document()
+    file = io.BytesIO()
     for subject in SUBJECTS[:3]:
         document.add_heading(subject, level=1)
         document.add_paragraph("Ce texte est inventé.")

@@ -83,8 +83,11 @@ SESSION_ACTION_VIEWS = [
 
 
 class CorrectCentreView(TransitionView):
-    slug, label, icon = "corriger-3c", "Corriger le 3C du passé", "rotate"
-    service, service_argument = staticmethod(forget_former_centres), "board"
+    slug = "corriger-3c"
+    label = "Corriger le 3C du passé"
+    icon = "rotate"
+    service = staticmethod(forget_former_centres)
+    service_argument = "board"
     guard = staticmethod(check_has_former_centres)
     consequences = [
         "À faire seulement si le 3C précédent était une erreur de saisie : l’activité passée de cette RCP "
@@ -214,4 +217,5 @@ class BoardCodeViewSet(VocabularyViewSet):
     select_related = ("successor",)
 
 
-boards, codes = BoardViewSet(), BoardCodeViewSet()
+boards = BoardViewSet()
+codes = BoardCodeViewSet()

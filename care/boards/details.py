@@ -31,7 +31,8 @@ def get_board_details(board: TumorBoard, *, professional: bool) -> list[tuple[st
         professional: Whether to include the contact details reserved for professionals. This flag is their
             only protection on the board's page.
     """
-    coordinator, signed = board.public_coordinator, board.charter_signed_on
+    coordinator = board.public_coordinator
+    signed = board.charter_signed_on
     version = f", version {board.charter_version}" if board.charter_version else ""
     postal_address = (
         "" if board.modality == board.Modality.REMOTE else ", ".join(board.organisation.address_lines)

@@ -32,10 +32,8 @@ DEFAULT_QUORUM = [
 def get_allowed_organisers(user: User) -> QuerySet[Organisation]:
     """Return the organisations for which a user may add a board: their facilities, 3Cs and 3C facilities."""
     # The IDs are fetched first, because SQLite cannot parse subqueries nested this deeply.
-    managed_ids, attachments = (
-        [row["pk"] for row in get_managed_organisation_ids(user)],
-        CentreAttachment.objects.active(),
-    )
+    managed_ids = [row["pk"] for row in get_managed_organisation_ids(user)]
+    attachments = CentreAttachment.objects.active()
     own = Organisation.objects.filter(Q(pk__in=managed_ids) | Q(parent__in=managed_ids))
     return Organisation.objects.open().filter(
         Q(pk__in=own.authorised().values("pk"))

@@ -217,7 +217,8 @@ class BoardsFormat(EntriesFormat):
         "repris. Les nouvelles RCP et les modifications de l’offre sont soumises à l’autorité de tutelle."
     )
     icon = "group"
-    model, resource_class = TumorBoard, BoardResource
+    model = TumorBoard
+    resource_class = BoardResource
     singular_noun = plural_noun = "RCP"
     lookup_columns = (*EntriesFormat.lookup_columns, "frequency", "hour")
 
@@ -299,7 +300,8 @@ class BoardReader(EntryReader):
 
         A link written as the place is moved too, because the place is public.
         """
-        text, place = cells.get("video_url") or "", cells.get("place") or ""
+        text = cells.get("video_url") or ""
+        place = cells.get("place") or ""
         if link := LINK_PATTERN.search(f"{text} {place}"):
             cells["video_url"] = link[0]
         elif text:
@@ -317,7 +319,8 @@ class BoardReader(EntryReader):
 
         A coordinator may edit the board, so the user must confirm a person who has an account.
         """
-        name, heading = cells.pop("coordinator"), self.heading("coordinator")
+        name = cells.pop("coordinator")
+        heading = self.heading("coordinator")
         if reference := re.match(r"P([0-9]{5,9})\b", name):
             people = list(Person.objects.filter(pk=reference[1]))
         else:

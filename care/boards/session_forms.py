@@ -81,7 +81,8 @@ class SessionForm(forms.Form):
     @transaction.atomic
     def save(self, user: User) -> str:
         """Perform the action, notify the participants if asked, and return the French success message."""
-        notify, emails = self.cleaned_data.pop("notify"), self.cleaned_data.pop("participants")
+        notify = self.cleaned_data.pop("notify")
+        emails = self.cleaned_data.pop("participants")
         if not notify:
             return self.perform(user)
         before = sessions.get_announced_starts(self.board)
@@ -93,7 +94,8 @@ class SessionForm(forms.Form):
 
 
 class MoveSessionForm(SessionForm):
-    slug, label = "deplacer", "Déplacer une séance"
+    slug = "deplacer"
+    label = "Déplacer une séance"
     day = native_date_field("Nouvelle date")
     hour = forms.TimeField(label="Heure", widget=forms.TimeInput({"type": "time"}, "%H:%M"))
 
@@ -107,7 +109,8 @@ class MoveSessionForm(SessionForm):
 
 
 class AddSessionForm(MoveSessionForm):
-    slug, label = "ajouter", "Ajouter une séance"
+    slug = "ajouter"
+    label = "Ajouter une séance"
     session = None
     day = native_date_field("Date")
     field_order = ("day", "hour")
@@ -118,7 +121,8 @@ class AddSessionForm(MoveSessionForm):
 
 
 class CancelSessionsForm(SessionForm):
-    slug, label = "annuler", "Annuler ou rediriger"
+    slug = "annuler"
+    label = "Annuler ou rediriger"
     outcome = (
         PUBLISHED_AT_ONCE_NOTICE,
         "Si vous choisissez une RCP de remplacement, son secrétariat est prévenu par e-mail.",
@@ -159,7 +163,8 @@ class CancelSessionsForm(SessionForm):
 
 
 class RestoreSessionsForm(SessionForm):
-    slug, label = "retablir", "Rétablir une séance"
+    slug = "retablir"
+    label = "Rétablir une séance"
     until = native_date_field("Et les suivantes jusqu’au", required=False, help_text="Date incluse.")
     outcome = (
         "La séance retrouve son jour et son heure habituels. Une séance ajoutée est supprimée.",

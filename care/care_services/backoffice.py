@@ -39,7 +39,8 @@ if TYPE_CHECKING:
 
 # The « Ouvrir un annuaire de crise » action opens a directory during a crisis.
 
-CRISIS_ACTION_LABEL, CHANGE_SERVICE_PERMISSION = "Ouvrir un annuaire de crise", "care.change_careservice"
+CRISIS_ACTION_LABEL = "Ouvrir un annuaire de crise"
+CHANGE_SERVICE_PERMISSION = "care.change_careservice"
 
 
 class CrisisDirectoryForm(forms.Form):
@@ -61,7 +62,8 @@ class CrisisDirectoryForm(forms.Form):
     def __init__(self, *args, lines: QuerySet[CareService], **kwargs) -> None:
         super().__init__(*args, **kwargs)
         field = self.fields["services"]
-        field.queryset, self.initial["services"] = lines, list(lines)
+        field.queryset = lines
+        self.initial["services"] = list(lines)
         field.label_from_instance = lambda service: " · ".join(
             filter(
                 None,
@@ -77,7 +79,8 @@ class CrisisDirectoryForm(forms.Form):
 class CrisisDirectoryView(ActionView):
     """The action that opens, reconfirms or closes the crisis directory of the kind given in `?nature=`."""
 
-    label, button_label = CRISIS_ACTION_LABEL, "Ouvrir et confirmer"
+    label = CRISIS_ACTION_LABEL
+    button_label = "Ouvrir et confirmer"
     permission_required = "change"
     form_class = CrisisDirectoryForm
     template_name = "care/care_services/backoffice/crisis.html"
@@ -200,8 +203,11 @@ class AddServiceView(CreateEntryView):
 
 
 class RequestConfirmationView(TransitionView):
-    slug, label, icon = "ecrire", "Demander une confirmation", "mail"
-    service, service_argument = staticmethod(service_contacts.ask_to_confirm), "service"
+    slug = "ecrire"
+    label = "Demander une confirmation"
+    icon = "mail"
+    service = staticmethod(service_contacts.ask_to_confirm)
+    service_argument = "service"
     allows_bulk = True
     success_message = "l’e-mail est en cours d’envoi."
     consequences = (
@@ -211,8 +217,12 @@ class RequestConfirmationView(TransitionView):
 
 
 class RecordWithdrawalView(TransitionView):
-    slug, label, icon, is_destructive = "retirer", "Retirer de l’annuaire", "cross", True
-    service, service_argument = staticmethod(service_contacts.withdraw), "service"
+    slug = "retirer"
+    label = "Retirer de l’annuaire"
+    icon = "cross"
+    is_destructive = True
+    service = staticmethod(service_contacts.withdraw)
+    service_argument = "service"
     success_message = "la fiche est retirée."
     consequences = (
         "La fiche est immédiatement retirée du site, de la recherche, des données ouvertes et des "
@@ -244,7 +254,8 @@ class ServiceViewSet(EntryViewSet):
     icon = "help"
     add_label = "Ajouter une offre"
     entry_form = StaffServiceForm
-    add_view_class, inspect_view_class = AddServiceView, ServiceDetailView
+    add_view_class = AddServiceView
+    inspect_view_class = ServiceDetailView
     filterset_class = ServiceFilterSet
     search_fields = (*EntryViewSet.search_fields, "city", "trial_number")
     search_numbers = (Number.reference("S"), Number.stored_in("rpps"))

@@ -48,7 +48,8 @@ def get_kind_specific_details(service: CareService) -> list[tuple[str, str]]:
     details = []
     for name, label in service.kind_definition.fields.items():
         if name not in SPECIALLY_FORMATTED_FIELDS:
-            field, value = service._meta.get_field(name), getattr(service, name)
+            field = service._meta.get_field(name)
+            value = getattr(service, name)
             text = (
                 ", ".join(map(str, value.all()))
                 if field.many_to_many

@@ -93,7 +93,8 @@ class PractitionerApplicationForm(HoneypotForm, ServiceForm):
             "street": ("Rue", ""),
         }
         for name, (label, help_text) in texts.items():
-            self.fields[name].label, self.fields[name].help_text = label, help_text
+            self.fields[name].label = label
+            self.fields[name].help_text = help_text
         self.fields["cost"].help_text = "« 50 € la séance »."
 
     def clean_contact_email(self) -> str:

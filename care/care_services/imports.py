@@ -140,8 +140,10 @@ class ServicesFormat(EntriesFormat):
         "validation de l’autorité. Un professionnel de ville s’inscrit lui-même, sur le site."
     )
     icon = "help"
-    model, resource_class = CareService, ServiceResource
-    singular_noun, plural_noun = "offre", "offres"
+    model = CareService
+    resource_class = ServiceResource
+    singular_noun = "offre"
+    plural_noun = "offres"
 
     def get_reader(self, headings):
         return ServiceReader(self.entries(), ServiceResource(), headings)

@@ -29,7 +29,9 @@ class ServiceKind:
     is_for_patients: bool = True
 
 
-SUPPORT, HOME_CARE, TRIAL = "soins-de-support", "domicile", "essais"
+SUPPORT = "soins-de-support"
+HOME_CARE = "domicile"
+TRIAL = "essais"
 TREATMENT_STAGE_FIELDS = dict.fromkeys(("before_treatment", "during_treatment", "after_treatment"), "")
 AUDIENCE_FIELDS = {"open_to_all": "", "for_relatives": ""}
 

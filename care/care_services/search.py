@@ -119,7 +119,8 @@ class ServiceSearch(DirectorySearch):
 
     def __init__(self, query: Mapping[str, str], *, professional: bool = False) -> None:
         # A bookmark of the text field of version 1.0 (« besoin ») leads to the choice of a need.
-        self.professional, self.is_asked = professional, bool(query) and "besoin" not in query
+        self.professional = professional
+        self.is_asked = bool(query) and "besoin" not in query
         code = attrgetter("code")
         self.need = get_chosen("Besoin", query.get("pour"), self.needs, code)
         self.kind = get_chosen("Type", query.get("type"), SERVICE_KINDS_BY_CODE.values(), code)
@@ -132,7 +133,8 @@ class ServiceSearch(DirectorySearch):
                 if normalize_town_name(choice.name) == normalize_town_name(self.town_query)
             ]
         ):
-            self.department, self.town_query = matching_departments[0], ""
+            self.department = matching_departments[0]
+            self.town_query = ""
         kinds = [self.kind.code] if self.kind else self.need.kinds if self.need else ()
         is_by_site = any("sites" in SERVICE_KINDS_BY_CODE[kind].fields for kind in kinds)
         self.sites = (

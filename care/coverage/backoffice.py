@@ -61,10 +61,8 @@ class CoverageReport(reports.ReportView):
         return self.page_title, ["Soin", "Département", "Offres", "Habitants", *distance_headings], rows
 
     def findings(self):
-        needs_by_title, add_url = (
-            {need.title: need for need in documents.open_needs()},
-            reverse("regionalneed:add"),
-        )
+        needs_by_title = {need.title: need for need in documents.open_needs()}
+        add_url = reverse("regionalneed:add")
         return [
             (
                 measure,
@@ -130,7 +128,8 @@ class SendNeedsForm(forms.Form):
 
 
 class SendNeedsView(ActionView):
-    label, icon = "Envoyer à l’autorité", "mail"
+    label = "Envoyer à l’autorité"
+    icon = "mail"
     permission_required = "change"
     form_class = SendNeedsForm
     template_name = "care/coverage/backoffice/send_needs.html"
@@ -173,8 +172,11 @@ class AnswerNeedForm(forms.Form):
 
 
 class AnswerNeedView(TransitionView):
-    slug, label, icon = "repondre", "Répondre", "comment"
-    service, service_argument = staticmethod(answer_need), "need"
+    slug = "repondre"
+    label = "Répondre"
+    icon = "comment"
+    service = staticmethod(answer_need)
+    service_argument = "need"
     form_class = AnswerNeedForm
 
     @classmethod
@@ -198,8 +200,11 @@ class ForwardNeedForm(SendNeedsForm):
 
 
 class ForwardNeedView(TransitionView):
-    slug, label, icon = "transmettre", "Transmettre à l’INCa", "mail"
-    service, service_argument = staticmethod(forward_need_to_inca), "need"
+    slug = "transmettre"
+    label = "Transmettre à l’INCa"
+    icon = "mail"
+    service = staticmethod(forward_need_to_inca)
+    service_argument = "need"
     form_class = ForwardNeedForm
     consequences = ["L’e-mail contient le besoin, ses précisions et le nom du membre demandeur."]
     guard = staticmethod(check_can_forward)
@@ -228,7 +233,8 @@ class NeedViewSet(RecordViewSet):
     model = RegionalNeed
     icon = "clipboard-list"
     add_label = "Ajouter un besoin"
-    index_view_class, add_view_class = NeedIndexView, CreateNeedView
+    index_view_class = NeedIndexView
+    add_view_class = CreateNeedView
     edit_handler = ObjectList(
         list(map(FieldPanel, ("topic", "title", "description", "organisation", "noted_on"))),
         base_form_class=RegionalNeedForm,

@@ -73,7 +73,8 @@ def build_pdf(needs: Iterable[RegionalNeed]) -> AttachmentFile:
 
 def count_needs_by_year() -> list[list[str]]:
     """Return rows of [year, topic, needs recorded, of which closed], latest year first."""
-    noted, closed = Counter(), Counter()
+    noted = Counter()
+    closed = Counter()
     for need in RegionalNeed.objects.all():
         key = (-need.noted_on.year, need.get_topic_display())
         noted[key] += 1

@@ -26,7 +26,9 @@ class RegionalNeedForm(forms.ModelForm):
     def __init__(self, *args, organisations, **kwargs):
         super().__init__(*args, **kwargs)
         field = self.fields["organisation"]
-        field.queryset, field.required, field.empty_label = organisations, True, None
+        field.queryset = organisations
+        field.required = True
+        field.empty_label = None
 
 
 class RegionalNeedView(PersonalAreaMixin, ConcurrentEditsMixin, FormView):

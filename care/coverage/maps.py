@@ -19,7 +19,8 @@ def build_coverage_map(coverage: RegionalCoverage, measure: CoverageMeasure) -> 
         [point for ring in rings for point in ring] or [(0, 0)], WIDTH, MAP_MARGIN
     )
     dots = [project((town.longitude, town.latitude)) for town in coverage.towns]
-    near, within_reach = measure.reached[NEAR_KM], measure.reached[FAR_KM]
+    near = measure.reached[NEAR_KM]
+    within_reach = measure.reached[FAR_KM]
     beyond = set(range(len(dots))) - within_reach
     far = measure.population_beyond[FAR_KM]
     zones = (

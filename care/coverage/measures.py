@@ -25,7 +25,8 @@ if TYPE_CHECKING:
     from care.models import CareService
 
 
-NEAR_KM, FAR_KM = 30, 60
+NEAR_KM = 30
+FAR_KM = 60
 MEASURED_CARES = (SupportiveCare.Basket.CORE, SupportiveCare.Basket.COMPLEMENTARY)
 
 
@@ -55,7 +56,8 @@ class RegionalCoverage:
 
     def __init__(self):
         self.departments = list(network_departments())
-        self.towns, self.people = [], defaultdict(dict)
+        self.towns = []
+        self.people = defaultdict(dict)
         towns = [(town, item.code) for item in self.departments for town in get_department_towns(item.code)]
         for town, code in sorted(towns, key=lambda pair: pair[0].longitude):
             self.people[code][len(self.towns)] = town.population
@@ -78,7 +80,8 @@ class RegionalCoverage:
             served = {
                 index for index, town in enumerate(self.towns) if parts & areas.get_parts_covering(town)
             }
-            reached, places = dict.fromkeys((NEAR_KM, FAR_KM), served), set()
+            reached = dict.fromkeys((NEAR_KM, FAR_KM), served)
+            places = set()
         else:
             # Positions are rounded to about a kilometre, so that services in the same town count as one
             # place.

@@ -22,7 +22,8 @@ def find_towns_within(
         towns: Their positions, sorted from west to east. Only those in a band around the place are tried.
     """
     latitude, longitude = place
-    radius, longitude_scale = limit / KM_PER_DEGREE, cos(radians(latitude))
+    radius = limit / KM_PER_DEGREE
+    longitude_scale = cos(radians(latitude))
     first, end = (
         bisect(towns, longitude + side * radius / longitude_scale, key=itemgetter(1)) for side in (-1, 1)
     )

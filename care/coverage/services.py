@@ -75,7 +75,8 @@ def needs_followed_by(user: User) -> QuerySet[RegionalNeed]:
 def _set_state(need: RegionalNeed, state: str, outcome: str, user: User | None) -> None:
     changes = {"state": [need.state, state], "outcome": [need.outcome, outcome]}
     need.closed_on = None if state in RegionalNeed.OPEN_STATES else need.closed_on or today()
-    need.state, need.outcome = state, outcome
+    need.state = state
+    need.outcome = outcome
     need.save()
     audit.record(need, "care.answer_need", user=user, changes=changes)
 

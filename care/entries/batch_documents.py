@@ -64,8 +64,10 @@ def get_table_rows(batch: ValidationBatch, lines: list[Change]) -> list[list[str
 
 def make_download_response(batch: ValidationBatch, file_format: str) -> HttpResponseBase:
     """Return a response that downloads the batch in one of FILE_FORMATS."""
-    lines, name = get_batch_lines(batch), f"Offre de soins, lot du {batch.created_on:%Y-%m-%d}"
-    rows, summary_text = get_table_rows(batch, lines), format_summary(batch, lines)
+    lines = get_batch_lines(batch)
+    name = f"Offre de soins, lot du {batch.created_on:%Y-%m-%d}"
+    rows = get_table_rows(batch, lines)
+    summary_text = format_summary(batch, lines)
     if file_format == "xlsx":
         return exports.spreadsheet_response(file_format, name, COLUMN_HEADINGS, [*rows, [summary_text]])
     part = {"heading": "Modifications", "text": summary_text, "headings": COLUMN_HEADINGS, "rows": rows}

@@ -42,7 +42,9 @@ class EntryForm(forms.Form):
 
     def __init__(self, *args, entry, user, staff, **kwargs):
         super().__init__(*args, **kwargs)
-        self.entry, self.user, self.staff = entry, user, staff
+        self.entry = entry
+        self.user = user
+        self.staff = staff
         self.requested_values = (
             changes.get_requested_values(entry) if entry else get_entry_values(self.model())
         )
@@ -104,7 +106,8 @@ class EntryForm(forms.Form):
         return data
 
     def _check_suspension(self, data):
-        begins, ends = data.get("suspended_from"), data.get("suspended_until")
+        begins = data.get("suspended_from")
+        ends = data.get("suspended_until")
         if begins and not data.get("suspension_reason"):
             self.add_error("suspension_reason", "Indiquez le motif. Il sera affiché sur le site.")
         if ends and not (begins and begins < ends):
@@ -141,7 +144,8 @@ class EntryForm(forms.Form):
         Raises:
             BusinessRuleError: See create_entry() and propose() in services/changes.py.
         """
-        values, author = self.values(), {"checked": self.staff, "user": self.user}
+        values = self.values()
+        author = {"checked": self.staff, "user": self.user}
         if self.entry is None:
             return changes.create_entry(model=self.model, values=values, **author)
         # Only the edited fields are sent, because a colleague may be changing other fields at the same time.

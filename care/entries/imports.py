@@ -115,7 +115,9 @@ class EntriesFormat(ImportFormat):
         return find_stale_rows(batch, rows)
 
     def write(self, rows, audit_builder):
-        effects, logged, by_staff = [], [], {"checked": True, "user": audit_builder.user}
+        effects = []
+        logged = []
+        by_staff = {"checked": True, "user": audit_builder.user}
         for row in rows:
             before = None
             if row.state == State.CHANGED:
@@ -133,10 +135,12 @@ class EntriesFormat(ImportFormat):
     def get_undo_blockers(self, effects):
         entry_ids = [effect.object_id for effect in effects]
         lock_records(Entry, entry_ids)
-        recorded, messages = self.entries().in_bulk(entry_ids), []
+        recorded = self.entries().in_bulk(entry_ids)
+        messages = []
         by_hand = self.changed_by_hand(entry_ids)
         for effect in effects:
-            entry, line = recorded[effect.object_id], f"Ligne {effect.row.line} :"
+            entry = recorded[effect.object_id]
+            line = f"Ligne {effect.row.line} :"
             answered = effect.before is None and any(change.batch_id for change in entry.changes.all())
             if answered or any(change.state == Change.State.SENT for change in entry.changes.all()):
                 messages.append(f"{line} « {entry} » est dans un lot soumis à l’autorité.")
@@ -145,7 +149,8 @@ class EntriesFormat(ImportFormat):
         return messages
 
     def restore(self, effects, audit_builder):
-        recorded, logged = self.entries().in_bulk([effect.object_id for effect in effects]), []
+        recorded = self.entries().in_bulk([effect.object_id for effect in effects])
+        logged = []
         for effect in effects:
             entry = recorded[effect.object_id]
             logged.append(
@@ -167,16 +172,19 @@ class EntryReader(LineReader):
 
     def __init__(self, entries, *args):
         super().__init__(*args)
-        self.entries, self.empty = entries, get_entry_values(entries.model())
+        self.entries = entries
+        self.empty = get_entry_values(entries.model())
 
     def compare(self, line_results, cells_list):
         organisations = OrganisationMatcher(cells_list, self.columns)
-        entries, self.by_title = self.entries.in_bulk(), defaultdict(dict)
+        entries = self.entries.in_bulk()
+        self.by_title = defaultdict(dict)
         for entry in entries.values():
             if not entry.is_closed:
                 self.by_title[entry.organisation_id][normalize_for_search(entry.title)] = entry
         for line_result, cells in zip(line_results, cells_list, strict=True):
-            entry, title = entries.get(cells.get("entry")), cells.get("title") or ""
+            entry = entries.get(cells.get("entry"))
+            title = cells.get("title") or ""
             line_result.title = title
             if cells.get("entry") and entry is None:
                 line_result.add_error("Aucune fiche n’a cette référence.", self.heading("entry"))
@@ -210,7 +218,8 @@ class EntryReader(LineReader):
         line_result.keys = [
             f"record:{entry.pk}" if entry else f"entry:{owner.pk}:{normalize_for_search(title)}"
         ]
-        line_result.values, line_result.object_id = values | {"organisation": owner.pk}, entry and entry.pk
+        line_result.values = values | {"organisation": owner.pk}
+        line_result.object_id = entry and entry.pk
         if entry is None:
             line_result.state = State.NEW
             return

@@ -62,7 +62,8 @@ class ErrorReportView(VisitorFormView):
                 self.request, BoardsPage if hasattr(self.entry, "tumorboard") else HelpPage
             )
         elif kind == "etablissement":
-            self.entry, self.organisation = None, get_object_or_404(get_organisations_with_page(), slug=slug)
+            self.entry = None
+            self.organisation = get_object_or_404(get_organisations_with_page(), slug=slug)
             require_section_access(self.request, FacilitiesPage)
         else:
             raise Http404

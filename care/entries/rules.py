@@ -6,7 +6,9 @@ from dateutil.relativedelta import relativedelta
 
 #: Months after the last confirmation at which contacts are reminded, the public page shows « à vérifier »,
 #: and staff phone the facility.
-REMIND_AFTER_MONTHS, DOUBTFUL_AFTER_MONTHS, CALL_AFTER_MONTHS = 11, 12, 13
+REMIND_AFTER_MONTHS = 11
+DOUBTFUL_AFTER_MONTHS = 12
+CALL_AFTER_MONTHS = 13
 
 
 def have_months_elapsed(known_on: date, months: int, on: date) -> bool:

@@ -136,4 +136,5 @@ class DccViewSet(FacilityRecordViewSet):
 
 
 dcc_deployments = DccViewSet()
-associated_sites, declared_activities = AssociatedSiteViewSet(), DeclaredActivityViewSet()
+associated_sites = AssociatedSiteViewSet()
+declared_activities = DeclaredActivityViewSet()

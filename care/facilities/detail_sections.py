@@ -59,7 +59,8 @@ class FacilityRecordEditView(FacilityRecordFormMixin, RecordEditView):
 
 
 class FacilityRecordViewSet(RecordViewSet):
-    add_view_class, edit_view_class = FacilityRecordCreateView, FacilityRecordEditView
+    add_view_class = FacilityRecordCreateView
+    edit_view_class = FacilityRecordEditView
 
 
 def _add_creation_link(

@@ -23,7 +23,8 @@ from cms.core.query_filters import get_chosen
 
 def get_organisations_with_page() -> QuerySet[Organisation]:
     """Return the organisations that appear in any directory, and therefore have a public facility page."""
-    attachments, boards = CentreAttachment.objects.active(), TumorBoard.objects.public()
+    attachments = CentreAttachment.objects.active()
+    boards = TumorBoard.objects.public()
     id_querysets = (
         TreatmentLicence.objects.active().values("organisation"),
         AssociatedSite.objects.public().values("organisation"),
@@ -76,7 +77,9 @@ class FacilitySearch(DirectorySearch):
     An unknown town is reported to the visitor.
     """
 
-    treatments, organs, ages = tuple(Treatment), tuple(Organ), tuple(AgeGroup)
+    treatments = tuple(Treatment)
+    organs = tuple(Organ)
+    ages = tuple(AgeGroup)
 
     def __init__(self, query: Mapping[str, str]) -> None:
         self.treatment = get_chosen("Traitement", query.get("traitement"), Treatment)

@@ -82,7 +82,8 @@ LICENCES_BY_TREATMENT = {
 ADULT_DRUG_LICENCE = "ME042"
 #: The paediatric licences (« mention C »). The radiotherapy one also covers the same treatments for adults
 #: (CSP, R. 6123-88-1).
-PAEDIATRIC_LICENCES, PAEDIATRIC_ONLY_LICENCES = {"ME037", "ME040", "ME041", "ME044"}, {"ME037", "ME044"}
+PAEDIATRIC_LICENCES = {"ME037", "ME040", "ME041", "ME044"}
+PAEDIATRIC_ONLY_LICENCES = {"ME037", "ME044"}
 
 #: The minimum number of patients or operations per year, from the ministerial orders of 29 March 2007 and 26
 #: April 2022. The 2022 order sets more thresholds than these: staff enter the others.

@@ -31,7 +31,8 @@ from cms.site.pages.models import NetworkSettings
 from cms.site.pages.serving.cacheable import cacheable
 from cms.site.pages.syndication.feed_items import clean_xml_text
 
-FEED_MAX_AGE, MAX_FEED_ITEMS = timedelta(days=92), 100
+FEED_MAX_AGE = timedelta(days=92)
+MAX_FEED_ITEMS = 100
 
 
 def _cached_file_view(make: Callable[..., tuple[bytes, str, str]]) -> Callable[..., HttpResponse]:

@@ -100,7 +100,8 @@ def ask_again_if_list_changed(request, action_type, objects, action):
 
 def hash_selection(action: CheckedBulkAction) -> str:
     """Return a hash of the selected rows and, when publishing, of their latest revisions."""
-    rows, publishes = list(action.rows), action.action_type == "publish"
+    rows = list(action.rows)
+    publishes = action.action_type == "publish"
     if publishes:  # Draft descendants may be published along with the selected pages.
         rows += [draft for row in rows if row.numchild for draft in row.get_descendants().not_live()]
     keys = [
@@ -121,11 +122,14 @@ def get_listed_pks(request: HttpRequest, model: type[Model], parent_id: str | No
     except Resolver404:
         return []
     list_request = copy(request)
-    list_request.method, list_request.path, list_request.GET = "GET", path, request.GET.copy()
+    list_request.method = "GET"
+    list_request.path = path
+    list_request.GET = request.GET.copy()
     for name in BULK_ACTION_PARAMS:
         list_request.GET.pop(name, None)
     context = getattr(match.func(list_request, *match.args, **match.kwargs), "context_data", None) or {}
-    page, view = context.get("page_obj"), context.get("view")
+    page = context.get("page_obj")
+    view = context.get("view")
     if page is None or not issubclass(getattr(view, "model", None) or object, model):
         return []
     rows = page.paginator.object_list

@@ -74,7 +74,8 @@ def diff_values(record: Model, before: Mapping[str, Any], after: Mapping[str, An
             continue
         field = next((f for f in record._meta.concrete_fields if f.name == name), None)
         if field is not None and field.is_relation:
-            old, new = get_related_label(field, old), get_related_label(field, new)
+            old = get_related_label(field, old)
+            new = get_related_label(field, new)
         changes[name] = [old, new]
     return changes
 

@@ -40,7 +40,8 @@ class SlugPanel(FieldPanel):
 # The range of plausible dates. It rejects typos such as the year 0206 or 20261, and dates so extreme that
 # subtracting a day or adding a year would overflow in Python.
 
-MIN_PLAUSIBLE_DATE, MAX_PLAUSIBLE_DATE = date(1901, 1, 1), date(2200, 12, 31)
+MIN_PLAUSIBLE_DATE = date(1901, 1, 1)
+MAX_PLAUSIBLE_DATE = date(2200, 12, 31)
 IMPLAUSIBLE_DATE_MESSAGE = "Indiquez une date entre 1901 et 2200."
 
 

@@ -86,9 +86,11 @@ def detect_pdf_or_image(upload: File | BinaryIO) -> str | None:
 def count_occurrences(upload: File | BinaryIO, marker: bytes) -> int:
     """Count the occurrences of a byte sequence in a file, reading one megabyte at a time."""
     upload.seek(0)
-    count, overlap = 0, b""
+    count = 0
+    overlap = b""
     while block := upload.read(2**20):
-        count, overlap = count + (overlap + block).count(marker), block[1 - len(marker) :]
+        count = count + (overlap + block).count(marker)
+        overlap = block[1 - len(marker) :]
     upload.seek(0)
     return count
 

@@ -165,7 +165,8 @@ class RecordSource(Source):
 
     def describe(self, record: Model) -> list[str]:
         """Return the texts and dates of the record's row in the list that its title does not already give."""
-        title, details = str(record), []
+        title = str(record)
+        details = []
         for column in self.viewset.list_display[1 : 1 + self.viewset.search_detail_count]:
             value = column.get_value(record) if isinstance(column, Column) else None
             if value and isinstance(value, (str, Model, date)) and str(value) not in title:
@@ -315,9 +316,11 @@ class GlobalSearchView(TopLevelPageMixin, TemplateView):
         context = super().get_context_data(query=text, **kwargs)
         if len("".join(get_search_terms(text))) < MIN_QUERY_LENGTH:
             return context
-        sources, limit = get_sources(self.request), RESULTS_PER_GROUP
+        sources = get_sources(self.request)
+        limit = RESULTS_PER_GROUP
         if chosen := [source for source in sources if source.name == self.request.GET.get("type")]:
-            sources, limit = chosen, MAX_RESULTS
+            sources = chosen
+            limit = MAX_RESULTS
         groups = search_sources(sources, text, limit)
         if not groups and (corrected := correct_typos(sources, text)) != text:
             groups = search_sources(sources, corrected, limit)

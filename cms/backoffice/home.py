@@ -114,7 +114,8 @@ class AllTasksView(WagtailAdminTemplateMixin, TemplateView):
         return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]
 
     def get_context_data(self, **kwargs):
-        user, shows_team = self.request.user, "equipe" in self.request.GET
+        user = self.request.user
+        shows_team = "equipe" in self.request.GET
         own, team = roles.get_responsibilities(user)
         if shows_team:
             panels = list(dashboard.get_panels(user, own, team))

@@ -40,7 +40,8 @@ def can_open_url(url: str) -> bool:
     The result is True outside a request, and for a view that does not use `PermissionCheckedMixin`. It is
     always False for a view whose module is off.
     """
-    user, view = get_current_user(), resolve(urlsplit(url).path).func
+    user = get_current_user()
+    view = resolve(urlsplit(url).path).func
     if not is_enabled(*get_view_modules(view)):
         return False
     view_instance = getattr(view, "view_class", None)
@@ -48,7 +49,8 @@ def can_open_url(url: str) -> bool:
         return True
     view_instance = view_instance(**view.view_initkwargs)
     view_instance.request = SimpleNamespace(user=user)
-    permission, any_permissions = view_instance.permission_required, view_instance.any_permission_required
+    permission = view_instance.permission_required
+    any_permissions = view_instance.any_permission_required
     return (permission is None or view_instance.user_has_permission(permission)) and (
         any_permissions is None or view_instance.user_has_any_permission(any_permissions)
     )

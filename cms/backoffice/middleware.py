@@ -16,7 +16,9 @@ EXPORT_CONTENT_TYPES = ("text/csv", "application/json", "application/vnd.openxml
 #: but not their values.
 FREE_TEXT_PARAMS = ("q", "label", "name", "next")
 #: Limits on what is logged: characters per filter name or value, number of filters, and values per filter.
-MAX_FILTER_LENGTH, MAX_LOGGED_FILTERS, MAX_VALUES_PER_FILTER = 60, 20, 30
+MAX_FILTER_LENGTH = 60
+MAX_LOGGED_FILTERS = 20
+MAX_VALUES_PER_FILTER = 30
 
 
 class ExportLogMiddleware:

@@ -88,7 +88,9 @@ class ModulesView(TopLevelPageMixin, ActionView):
         if "confirmed" in self.request.POST or not self.consequences:
             return super().form_valid(form)
         names = format_list([f"« {module.label} »" for module in Module if module in going_off])
-        self.label, self.button_label, self.is_destructive = f"Désactiver {names}", "Désactiver", True
+        self.label = f"Désactiver {names}"
+        self.button_label = "Désactiver"
+        self.is_destructive = True
         return self.render_to_response(self.get_context_data(form=form))
 
     def perform(self, data: dict[str, Any]) -> None:

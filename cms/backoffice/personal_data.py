@@ -130,7 +130,8 @@ def find_import_batches(subject: Subject) -> QuerySet[ImportBatch]:
 
     Files are not scanned when the person is viewing their own data.
     """
-    mentions, analysed = Mentions(subject), ImportBatch.objects.exclude(status__in=IN_PROGRESS_STATUSES)
+    mentions = Mentions(subject)
+    analysed = ImportBatch.objects.exclude(status__in=IN_PROGRESS_STATUSES)
     mentioning = mentions.rows(analysed, "file_name", "notes", "error", "headings", "options")
     condition = Q(pk__in=find_import_rows(subject).values("batch")) | Q(pk__in=mentioning.values("pk"))
     if not subject.is_self_service:
@@ -160,9 +161,13 @@ def erase_import_files(rows: Collection[ImportBatch], subject: Subject | None = 
         if batch.file:
             batch.file.delete(save=False)
         batch.file_name = f"{ERASED_FILE_LABEL} (import n° {batch.pk})"
-        batch.notes, batch.headings, batch.options, batch.error = [], [], {}, ""
+        batch.notes = []
+        batch.headings = []
+        batch.options = {}
+        batch.error = ""
         if batch.status in (Status.MAPPING, Status.READY):
-            batch.status, batch.error = Status.ABANDONED, ERASED_BEFORE_IMPORT_MESSAGE
+            batch.status = Status.ABANDONED
+            batch.error = ERASED_BEFORE_IMPORT_MESSAGE
         batch.save()
     return len(rows)
 

@@ -204,7 +204,8 @@ def sync_roles() -> None:
             if name.startswith(COLLECTION_PREFIXES) or name in _collection_permissions
         }
         group.permissions.set({known[name] for name in wanted} - page_permissions - collection_permissions)
-        root, root_collection = Page.get_first_root_node(), Collection.get_first_root_node()
+        root = Page.get_first_root_node()
+        root_collection = Collection.get_first_root_node()
         subtree_grants = {
             (known[name].pk, page)
             for page_type, name in _subtree_grants[role]

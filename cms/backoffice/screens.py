@@ -72,7 +72,8 @@ class Screen:
 def make_settings_screen(label: str, model: str, keywords: str = "") -> Screen:
     """Return the screen of a Wagtail setting, whose model is written "app_label.model_name"."""
     app_label, model_name = model.split(".")
-    url_name, permission = "wagtailsettings:edit", f"{app_label}.change_{model_name}"
+    url_name = "wagtailsettings:edit"
+    permission = f"{app_label}.change_{model_name}"
     return Screen(label, url_name, permission, keywords, args=(app_label, model_name), redirects_to=url_name)
 
 

@@ -64,5 +64,6 @@ def _delete_replaced_file(sender, instance, **kwargs):
 def delete_file_on_commit(instance: Model, **kwargs) -> None:
     """Delete a row's file once the transaction has committed. This can be a `post_delete` receiver."""
     if instance.file:
-        storage, name = instance.file.storage, instance.file.name
+        storage = instance.file.storage
+        name = instance.file.name
         transaction.on_commit(lambda: storage.delete(name))

@@ -41,7 +41,8 @@ def apply_to_each(
     Returns:
         The records that succeeded, and a (record, error message) pair for each one that was refused.
     """
-    done, refused = [], []
+    done = []
+    refused = []
     for record in records:
         try:
             action(record)

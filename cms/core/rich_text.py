@@ -33,7 +33,8 @@ def format_script(text: str, tag: str) -> str:
     Args:
         tag: "sup" or "sub".
     """
-    content, characters = text.strip(), SCRIPT_CHARACTERS[tag]
+    content = text.strip()
+    characters = SCRIPT_CHARACTERS[tag]
     if all(character in characters for character in content):
         return text.translate(str.maketrans(characters))
     if tag == "sup" and BASELINE_SUPERSCRIPT_PATTERN.fullmatch(content):
@@ -43,9 +44,13 @@ def format_script(text: str, tag: str) -> str:
 
 def flatten_scripts(html: str) -> str:
     """Return the HTML with its superscripts and subscripts written as plain text, and its other tags kept."""
-    parts, script, position = [], None, 0
+    parts = []
+    script = None
+    position = 0
     for tag in HTML_TAG_PATTERN.finditer(html):
-        text, position, name = html[position : tag.start()], tag.end(), tag[2].lower()
+        text = html[position : tag.start()]
+        position = tag.end()
+        name = tag[2].lower()
         parts.append(format_script(text, script) if script else text)
         if name in SCRIPT_CHARACTERS:
             script = None if tag[1] else name
@@ -62,7 +67,9 @@ def html_to_text(html: str) -> str:
         SuspiciousOperation: Tags are nested inside tags, deeper than Django agrees to strip.
     """
     html = flatten_scripts(NUMBER_BOUNDARY_PATTERN.sub(" |", str(html)))
-    parts, struck_depth, position = [], 0, 0
+    parts = []
+    struck_depth = 0
+    position = 0
     for tag in HTML_TAG_PATTERN.finditer(html):
         name = tag[2].lower()
         if not struck_depth:

@@ -97,7 +97,8 @@ def get_edit_distance(first: str, second: str, max_distance: int) -> int:
     if abs(len(first) - len(second)) > max_distance:
         return max_distance + 1
     prefix_length = len(commonprefix([first, second]))
-    first, second = first[prefix_length:], second[prefix_length:]
+    first = first[prefix_length:]
+    second = second[prefix_length:]
     if not (first and second):
         return len(first) + len(second)
     if max_distance == 0:
@@ -116,7 +117,8 @@ def find_closest_word(word: str, candidates: Mapping[str, int]) -> str | None:
     Args:
         candidates: The number of entries that contain each candidate word.
     """
-    max_distance, letters = get_max_edit_distance(word), set(word)
+    max_distance = get_max_edit_distance(word)
+    letters = set(word)
     matches = []
     for candidate, entry_count in candidates.items():
         # Each letter missing from the candidate costs one edit. This cheap test rules out most candidates.

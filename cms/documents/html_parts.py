@@ -105,7 +105,8 @@ def _convert_marked_element(element: HtmlElement) -> list[str | dict]:
 
 
 def _convert_element(element: HtmlElement) -> list[str | dict]:
-    tag, classes = element.tag, element.get("class", "").split()
+    tag = element.tag
+    classes = element.get("class", "").split()
     if not isinstance(tag, str) or tag in SKIPPED_TAGS:
         return []
     if nodes := _convert_marked_element(element):

@@ -35,7 +35,8 @@ PLACEHOLDER_CHARACTER = "\u25a1"
 #: every amount would then lose its currency sign.
 FRENCH_CHARACTER_PATTERN = re.compile("[\x00-\xffŒœŸ’…–—\u202f€]")
 #: After this many attempts or seconds, every character but Latin letters and punctuation is replaced by "?".
-MAX_ATTEMPTS, MAX_RETRY_SECONDS = 12, 3
+MAX_ATTEMPTS = 12
+MAX_RETRY_SECONDS = 3
 NON_LATIN_CHARACTER_PATTERN = re.compile(r"[^\n -~\u00a0-\u024f\u2010-\u202f\u20ac]")
 
 

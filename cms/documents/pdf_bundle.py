@@ -19,7 +19,8 @@ if TYPE_CHECKING:
 EMBEDDABLE_EXTENSIONS = {"pdf", "png", "jpg"}
 #: Files are also left out beyond this total size, or this number of pages in one file. Bundling uses about
 #: six times their size in memory.
-MAX_TOTAL_BYTES, MAX_PAGES_PER_FILE = 60_000_000, 500
+MAX_TOTAL_BYTES = 60_000_000
+MAX_PAGES_PER_FILE = 500
 OUT_OF_RANGE_PAGE = 1_000_000
 PAGE_COUNT_HINT_PATTERN = re.compile(r"only has (\d+) page")
 
@@ -35,7 +36,8 @@ def build_bundle(template_name: str, data: dict, attachments: Iterable[dict]) ->
             for a file that is too large or cannot be embedded (a spreadsheet, or a damaged or locked PDF).
     """
     with pdf.temporary_template_folder() as folder:
-        entries, bytes_left = [], MAX_TOTAL_BYTES
+        entries = []
+        bytes_left = MAX_TOTAL_BYTES
         for number, attachment in enumerate(attachments):
             embedded = _copy_attachment(attachment["file"], folder, number, bytes_left)
             bytes_left -= attachment["file"].size if embedded["pages"] else 0

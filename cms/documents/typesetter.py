@@ -20,7 +20,8 @@ from subprocess import DEVNULL, PIPE
 from typing import IO, cast
 
 #: The limits for one document. The largest bundle that pdf_bundle.py allows needs about 400 MB.
-MAX_MEMORY_BYTES, MAX_SECONDS = 700_000_000, 30
+MAX_MEMORY_BYTES = 700_000_000
+MAX_SECONDS = 30
 #: How long a request waits for the subprocess to be free. It blocks a web server thread meanwhile.
 LOCK_TIMEOUT_SECONDS = 10
 #: Typst caches its results. Above this memory use, the subprocess is restarted to release them.
@@ -68,7 +69,8 @@ class Typesetter:
     def _run_job(self, arguments: dict) -> tuple[bytes | None, tuple[str, list[str]] | None]:
         """Send one job to the subprocess, and return (document, None) or (None, (message, hints))."""
         process = self.process if self.process and self.process.poll() is None else self.start()
-        stdin, stdout = cast(IO[bytes], process.stdin), cast(IO[bytes], process.stdout)
+        stdin = cast(IO[bytes], process.stdin)
+        stdout = cast(IO[bytes], process.stdout)
         resident_bytes = None
         try:
             _send((arguments, MAX_MEMORY_BYTES, MAX_SECONDS), stdin)

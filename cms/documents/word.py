@@ -36,7 +36,8 @@ FONT_ATTRIBUTES = {"strong": "bold", "emph": "italic", "sup": "superscript", "su
 LIST_STYLES = {"list": "List Bullet", "enum": "List Number"}
 #: The width of the text, in twentieths of a point, and the characters that a table shares between its
 #: columns. None is widened beyond its share, which leaves room for numbers, since they cannot wrap.
-TEXT_WIDTH, TABLE_CHARACTERS = 9411, 140
+TEXT_WIDTH = 9411
+TABLE_CHARACTERS = 140
 #: A cell that is aligned to the right: a number with its unit, or what stands for one.
 NUMBER_PATTERN = re.compile(
     r"[−+]?\d[\d\s,]*(%|€|jours?|points?|sur\s\d+)?\*?|–?|masqué|stable|non comparable.*|rupture de série"
@@ -75,7 +76,8 @@ def _create_document(title: str, reference: str, is_long: bool) -> Document:
     from docx.oxml.ns import qn
     from docx.shared import Mm
 
-    document, network = docx.Document(), identity.get_current_identity()
+    document = docx.Document()
+    network = identity.get_current_identity()
     document.core_properties.title = title
     document.core_properties.author = network.name
     document.core_properties.language = "fr-FR"
@@ -86,7 +88,8 @@ def _create_document(title: str, reference: str, is_long: bool) -> Document:
     for language in document.styles.element.iter(qn("w:lang")):  # This selects the spelling checker.
         language.set(qn("w:val"), "fr-FR")
     (page,) = document.sections
-    page.page_width, page.page_height = Mm(210), Mm(297)
+    page.page_width = Mm(210)
+    page.page_height = Mm(297)
     page.left_margin = page.right_margin = Mm(22)
     page.different_first_page_header_footer = is_long
     demo = "Démonstration : document fictif" if settings.DEMO else ""
@@ -100,7 +103,8 @@ def _create_document(title: str, reference: str, is_long: bool) -> Document:
 
 
 def _add_paragraphs(document: Document, block: Block) -> None:
-    style, lead = PARAGRAPH_STYLES[block.kind], block.lead
+    style = PARAGRAPH_STYLES[block.kind]
+    lead = block.lead
     lines = [line.strip() for line in block.text.split("\n") if line.strip()]
     if block.kind == "quote" or not lines:  # The lead is then a paragraph of its own.
         lines.insert(0, "")

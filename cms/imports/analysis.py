@@ -176,7 +176,9 @@ def _save_sample_rows(batch: ImportBatch, lines: list[FileLine]) -> None:
 
 
 def _save_file_summary(batch: ImportBatch, headings: list[str], rows_total: int, notes: list[str]) -> None:
-    batch.headings, batch.rows_total, batch.notes = headings, rows_total, notes
+    batch.headings = headings
+    batch.rows_total = rows_total
+    batch.notes = notes
     batch.save(update_fields=["headings", "rows_total", "notes", "options"])
 
 

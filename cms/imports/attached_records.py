@@ -32,7 +32,8 @@ def find_latest_references(
             referring_model = cast(type[Model], relation.through)
             name = relation.field.m2m_reverse_field_name()
         else:
-            referring_model, name = related_model, relation.field.name
+            referring_model = related_model
+            name = relation.field.name
         references = referring_model._base_manager.filter(**{f"{name}__in": pks})
         if referring_model is model:
             references = references.exclude(pk__in=pks)

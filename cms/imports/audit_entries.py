@@ -18,13 +18,11 @@ if TYPE_CHECKING:
     from cms.imports.models import ImportBatch
 
 
-CONFIRM, UNDO, CREATE, CHANGE, RESTORE = (
-    "backoffice.import",
-    "backoffice.import_undo",
-    "backoffice.import_create",
-    "backoffice.import_change",
-    "backoffice.import_restore",
-)
+CONFIRM = "backoffice.import"
+UNDO = "backoffice.import_undo"
+CREATE = "backoffice.import_create"
+CHANGE = "backoffice.import_change"
+RESTORE = "backoffice.import_restore"
 ACTIONS = {
     CONFIRM: "Import confirmé",
     UNDO: "Import annulé",

@@ -43,7 +43,8 @@ IMPORT_LIMITS = ResourceLimits(unzipped=50 * MEGABYTE, memory=600 * MEGABYTE, se
 PUBLIC_UPLOAD_LIMITS = ResourceLimits(unzipped=10 * MEGABYTE, memory=160 * MEGABYTE, seconds=8)
 
 #: Each web process reads at most two files at once, so that its other threads stay free for other requests.
-READER_SEMAPHORE, SEMAPHORE_TIMEOUT_SECONDS = threading.BoundedSemaphore(2), 1
+READER_SEMAPHORE = threading.BoundedSemaphore(2)
+SEMAPHORE_TIMEOUT_SECONDS = 1
 #: The wall-clock seconds allowed per CPU second, to allow for a busy machine.
 WALL_CLOCK_FACTOR = 4
 BUSY_MESSAGE = "D’autres fichiers sont en cours de lecture : envoyez le vôtre à nouveau dans un instant."

@@ -56,7 +56,8 @@ class ColumnMappingForm(forms.Form):
         **kwargs: Any,
     ) -> None:
         super().__init__(*args, **kwargs)
-        headings, mapping = batch.options.get("headings", []), batch.options.get("columns", {})
+        headings = batch.options.get("headings", [])
+        mapping = batch.options.get("columns", {})
         columns = {column.column_name: column for column in import_format.columns()}
         suggested = suggest_column_mapping(import_format, headings) | mapping
         samples = [row.raw for row in batch.rows.order_by("line")[:SAMPLE_ROW_COUNT]]
@@ -91,7 +92,8 @@ class ColumnMappingForm(forms.Form):
                 self._add(f"cell_{len(self.fields)}", name, cell_field, self.missing_columns)
 
     def _add(self, name: str, heading: str, field: forms.Field, names: dict[str, str]) -> None:
-        self.fields[name], names[name] = field, heading
+        self.fields[name] = field
+        names[name] = heading
 
     @property
     def mapping_fields(self) -> list[forms.BoundField]:
@@ -194,7 +196,8 @@ class RowCorrectionForm(forms.Form):
             self.absent_fields.add(name)
         if field.choices:
             field.widget.attrs["list"] = f"{name}-choices"
-        self.fields[name], self.headings[name] = field, heading
+        self.fields[name] = field
+        self.headings[name] = heading
 
     @property
     def main_fields(self) -> list[forms.BoundField]:

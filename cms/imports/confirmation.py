@@ -114,7 +114,8 @@ def _confirm(
     if not any(counts.values()) and not import_format.describe_refused_rows(batch):
         raise BusinessRuleError("Il n’y a rien à importer : aucune ligne nouvelle ou modifiée n’est retenue.")
     batch.status = Status.CONFIRMED
-    batch.confirmed_by, batch.confirmed_at = user, timezone.now()
+    batch.confirmed_by = user
+    batch.confirmed_at = timezone.now()
     batch.counts = {"created": counts[State.NEW], "changed": counts[State.CHANGED]}
     batch.save(update_fields=["status", "confirmed_by", "confirmed_at", "counts"])
     batch.delete_uploaded_file()

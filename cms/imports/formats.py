@@ -34,13 +34,17 @@ if TYPE_CHECKING:
     from cms.imports.reading import FileLine
 
 
-ERROR, QUESTION, WARNING, INFO = "error", "question", "warning", "info"
+ERROR = "error"
+QUESTION = "question"
+WARNING = "warning"
+INFO = "info"
 #: Prefix of a row key that is only a name. Two lines that share such a key may be different records.
 NAMESAKE_KEY_PREFIX = "namesake"
 #: A long number that a spreadsheet displayed, then saved to CSV, in scientific notation: « 3,11E+08 ».
 SCIENTIFIC_NOTATION_PATTERN = re.compile(r"\d(?:[.,]\d+)?E\+\d\d")
 #: CPU time allowed for cleaning one line, and the total by which slow lines may exceed it.
-MAX_SECONDS_PER_LINE, MAX_OVERRUN_SECONDS = 0.03, 5
+MAX_SECONDS_PER_LINE = 0.03
+MAX_OVERRUN_SECONDS = 5
 #: The formats in order of use. The others come last. A list offers the first format of its model.
 FORMAT_ORDER = (
     "memberships", "people", "organisations", "contacts", "registrations", "boards", "services",
@@ -183,7 +187,8 @@ class ImportFormat:
     compare_namesakes: Callable[[LineResult, dict, int], None] | None = None
     out_of_scope_label = ""
     undo_note = ""
-    singular_noun, plural_noun = "fiche", "fiches"
+    singular_noun = "fiche"
+    plural_noun = "fiches"
     is_noun_feminine = True
 
     def can_import(self, user: User) -> bool:
@@ -385,7 +390,8 @@ class LineReader:
             {name: value} if a stored answer gives a value, otherwise an empty dict.
         """
         column = self.columns[name]
-        heading, choices = column.column_name, ambiguity.choices
+        heading = column.column_name
+        choices = ambiguity.choices
         if self.is_optional_column(column):
             choices = [*choices, (SKIP_CELL_MARKER, "Aucune de ces valeurs : ne pas importer")]
         prefix = f"cellule:{normalise_label(heading)}/"

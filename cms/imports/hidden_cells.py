@@ -26,13 +26,15 @@ def find_hidden_rows_and_columns(content: bytes, sheet_index: int) -> tuple[set[
 
     def note(name: str, attributes: dict[str, str]) -> None:
         nonlocal number
-        name, hidden = local_name(name), attributes.get("hidden") in ("1", "true")
+        name = local_name(name)
+        hidden = attributes.get("hidden") in ("1", "true")
         if name == "row":
             number = int(attributes.get("r", number + 1))
             if hidden:
                 rows.add(number)
         elif name == "col" and hidden:
-            first, last = int(attributes["min"]), int(attributes["max"])
+            first = int(attributes["min"])
+            last = int(attributes["max"])
             columns.update(range(max(first, 1), min(last, MAX_COLUMNS) + 1))
 
     if b"hidden" in xml:

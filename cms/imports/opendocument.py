@@ -51,7 +51,8 @@ def measure_opendocument(content: bytes) -> WorkbookExtent:
     with ZipFile(BytesIO(content)) as archive:
         for name in READ_PARTS[1:]:
             parse_xml_part(read_part(archive, archive.getinfo(name)), lambda name, attributes: None)
-    workbook, extent = open_opendocument(content), WorkbookExtent()
+    workbook = open_opendocument(content)
+    extent = WorkbookExtent()
     for name in workbook.sheet_names:
         worksheet = workbook.get_sheet_by_name(name)
         if worksheet.end:
@@ -63,12 +64,14 @@ def measure_opendocument(content: bytes) -> WorkbookExtent:
 
 def read_opendocument_layout(content: bytes, sheet_name: str, last_cell: tuple[int, int]) -> SheetLayout:
     """Return the layout of a worksheet, as far as the (row, column) of its last cell, counted from 0."""
-    layout, is_wanted = SheetLayout(), False
+    layout = SheetLayout()
+    is_wanted = False
     row = column = declared_columns = 0
 
     def note(name: str, prefixed: dict[str, str]) -> None:
         nonlocal is_wanted, row, column, declared_columns
-        name, attributes = local_name(name), {local_name(key): value for key, value in prefixed.items()}
+        name = local_name(name)
+        attributes = {local_name(key): value for key, value in prefixed.items()}
         if name == "table":
             is_wanted = attributes.get("name") == sheet_name
         if not is_wanted:
@@ -76,11 +79,14 @@ def read_opendocument_layout(content: bytes, sheet_name: str, last_cell: tuple[i
         is_hidden = attributes.get("visibility") in ("collapse", "filter")
         count = int(attributes.get("number-rows-repeated") or attributes.get("number-columns-repeated") or 1)
         if name == "table-column":
-            first, declared_columns = declared_columns + 1, declared_columns + count
+            first = declared_columns + 1
+            declared_columns = declared_columns + count
             if is_hidden:
                 layout.hidden_columns.update(range(first, min(declared_columns, last_cell[1] + 1) + 1))
         elif name == "table-row":
-            first, row, column = row + 1, row + count, 0
+            first = row + 1
+            row = row + count
+            column = 0
             if is_hidden:
                 layout.hidden_rows.update(range(first, min(row, last_cell[0] + 1) + 1))
         elif name in ("table-cell", "covered-table-cell"):

@@ -159,7 +159,8 @@ class RecordFormat(ImportFormat):
         """Apply a row to its existing record or to a new one, without saving, and note the old values."""
         changed = row.state == State.CHANGED
         record = existing[cast(int, row.object_id)] if changed else self.model()
-        before, values = None, self.get_new_values(row)
+        before = None
+        values = self.get_new_values(row)
         if changed:
             before = {"updated_at": to_json_value(record.updated_at)}
             for name, (old, _) in row.changes.items():
@@ -228,7 +229,8 @@ class RecordFormat(ImportFormat):
         feminine_suffix = "" if self.record_noun.startswith("le ") else "e"
         reasons = []
         for effect, key, written_at in touched:
-            line, record = f"Ligne {effect.row.line} :", records.get(key)
+            line = f"Ligne {effect.row.line} :"
+            record = records.get(key)
             if record is None:
                 reasons.append(f"{line} {self.record_noun} a été supprimé{feminine_suffix} depuis.")
             elif record.updated_at != written_at:
@@ -257,14 +259,16 @@ class RecordFormat(ImportFormat):
             {effect.object_id for effect in effects}
             | {k for e in effects for k, *_ in _get_changes_to_other_records(e)}
         )
-        created_pks, entries = [], []
+        created_pks = []
+        entries = []
         old_values: dict[int, dict] = {}
         for effect in effects:
             for key, before in [
                 (effect.object_id, effect.before),
                 *((k, old) for k, _, old in _get_changes_to_other_records(effect)),
             ]:
-                record, line = records[key], effect.row.line
+                record = records[key]
+                line = effect.row.line
                 if before is None:
                     created_pks.append(key)
                     entries.append(audit_builder.build_entry(record, RESTORE, line=line, deleted=True))

@@ -15,7 +15,8 @@ REASON_HEADING = "motif"
 HELP_SHEET_NAME = "Aide"
 #: Limits for the file of rejected rows, which is written during the request. They amount to about three
 #: seconds.
-MAX_REJECTED_CELLS, MAX_REJECTED_TEXT_LENGTH = 300_000, 5_000_000
+MAX_REJECTED_CELLS = 300_000
+MAX_REJECTED_TEXT_LENGTH = 5_000_000
 
 
 def write_spreadsheet(kind: str, headings: Sequence[str], rows: Iterable[Sequence]) -> bytes:
@@ -69,7 +70,8 @@ def build_rejected_rows_file(batch: ImportBatch, kind: str) -> bytes:
     Beyond MAX_REJECTED_CELLS or MAX_REJECTED_TEXT_LENGTH, the file is cut short and its last line gives the
     number of omitted rows.
     """
-    extra, rows = [], []
+    extra = []
+    rows = []
     refused = batch.rows.filter(state__in=ImportRow.BLOCKED_STATES)
     max_rows = MAX_REJECTED_CELLS // (len(batch.headings) + MAX_EXTRA_CELLS)
     length = 0

@@ -57,7 +57,8 @@ def start_undo(*, batch: ImportBatch, user: User) -> ImportBatch:
         return undo(batch=batch, user=user)
     with transaction.atomic():
         batch, _ = prepare_undo(batch)
-        batch.status, batch.undone_by = Status.UNDOING, user
+        batch.status = Status.UNDOING
+        batch.undone_by = user
         batch.save(update_fields=["status", "undone_by"])
     undo_import.enqueue(batch.pk)
     return batch

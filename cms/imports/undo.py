@@ -68,9 +68,12 @@ def undo(*, batch: ImportBatch, user: User | None, status: str = Status.CONFIRME
     # Save the status first, so that code that reacts to changes (such as search indexing) knows that this is
     # a bulk change.
     batch.status = Status.UNDONE
-    batch.undone_by, batch.undone_at, batch.error = user, timezone.now(), ""
+    batch.undone_by = user
+    batch.undone_at = timezone.now()
+    batch.error = ""
     batch.save(update_fields=["status", "undone_by", "undone_at", "error"])
-    import_format, audit_builder = get_format(batch.format), ImportAuditBuilder(batch, user)
+    import_format = get_format(batch.format)
+    audit_builder = ImportAuditBuilder(batch, user)
     for effects in reversed(chunks):
         try:
             entries = import_format.restore(effects, audit_builder)

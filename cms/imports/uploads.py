@@ -122,7 +122,9 @@ def save_column_mapping(
             store_answer(get_heading_answer_key(import_format, heading), name)
         batch.rows.all().delete()
         batch.options |= {"columns": columns, "filled": filled}
-        batch.status, batch.rows_done, batch.error = Status.UPLOADED, 0, ""
+        batch.status = Status.UPLOADED
+        batch.rows_done = 0
+        batch.error = ""
         batch.save()
     return _start_analysis(batch, batch.rows_total <= ANALYSIS_CHUNK_SIZE)
 
@@ -140,7 +142,9 @@ def choose_sheet(*, batch: ImportBatch, name: str, user: User | None = None) -> 
         record_preview_edit(batch=batch, user=user)
         batch.rows.all().delete()
         batch.options = {"sheets": batch.sheet_choices, "sheet": name}
-        batch.status, batch.rows_done, batch.error = Status.UPLOADED, 0, ""
+        batch.status = Status.UPLOADED
+        batch.rows_done = 0
+        batch.error = ""
         batch.save()
     with batch.file.open("rb") as file:
         checked = check_file(batch.file.name or "", file.read(), accepts_ods=True)

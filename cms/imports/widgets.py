@@ -33,7 +33,8 @@ NUMBER_PATTERN = re.compile(r"[+-]?\d{1,12}(?:[.,]\d{1,20})?")
 #: The error for an unknown value lists the valid ones if there are no more than this.
 MAX_LISTED_LABELS = 12
 #: The longest text that is matched against known values, and how much of it is used to rank suggestions.
-MAX_MATCHED_LENGTH, SIMILARITY_PREFIX_LENGTH = 300, 60
+MAX_MATCHED_LENGTH = 300
+SIMILARITY_PREFIX_LENGTH = 60
 YES_WORDS = frozenset({"oui", "o", "ok", "vrai", "x", "1", "true", "yes"})
 CHECK_MARKS = frozenset("✓✔☑✅")
 NO_WORDS = frozenset({"non", "n", "faux", "0", "false", "no"})
@@ -322,7 +323,8 @@ class DecimalCellWidget(CellWidget):
     def __init__(self, places: int, minimum: int | Decimal, maximum: int | Decimal) -> None:
         super().__init__()
         self.step = Decimal(1).scaleb(-places)
-        self.minimum, self.maximum = minimum, maximum
+        self.minimum = minimum
+        self.maximum = maximum
 
     def clean(self, value: str, row: object = None, **kwargs: object) -> Decimal | None:
         if not value:
@@ -428,7 +430,8 @@ class MultipleLookupCellWidget(LookupCellWidget):
     """Several records of a small table, cleaned to a sorted list of primary keys."""
 
     def clean(self, value: str, row: object = None, **kwargs: object) -> list[int]:
-        names, pks = split_cell_values(value), set()
+        names = split_cell_values(value)
+        pks = set()
         for index, name in enumerate(names):
             try:
                 pks.add(self._require_pk(name))

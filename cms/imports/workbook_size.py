@@ -24,7 +24,10 @@ WORKBOOK_RELATIONSHIPS_PATH = "xl/_rels/workbook.xml.rels"
 DATA_MODEL_PART = "model/item.data"
 #: XML is parsed in chunks. After each one, the depth, the number of distinct names and the size of the
 #: unfinished tag are checked.
-XML_CHUNK_BYTES, MAX_XML_DEPTH, MAX_XML_NAMES, MAX_TAG_BYTES = 65_536, 100, 5_000, 1_000_000
+XML_CHUNK_BYTES = 65_536
+MAX_XML_DEPTH = 100
+MAX_XML_NAMES = 5_000
+MAX_TAG_BYTES = 1_000_000
 
 
 @dataclass
@@ -110,7 +113,8 @@ def parse_xml_part(
         ValueError: The XML is not well-formed, or could exhaust the parser's memory: it has a DOCTYPE (entity
             expansion), a huge tag, too many levels or too many distinct names.
     """
-    depth, names = 0, set()
+    depth = 0
+    names = set()
 
     def opens(name: str, attributes: dict[str, str]) -> None:
         nonlocal depth
@@ -127,7 +131,8 @@ def parse_xml_part(
 
     parser = expat.ParserCreate(intern=None)
     parser.buffer_text = True
-    parser.StartElementHandler, parser.EndElementHandler = opens, closes
+    parser.StartElementHandler = opens
+    parser.EndElementHandler = closes
     parser.CharacterDataHandler = text
     parser.StartDoctypeDeclHandler = _refuse_doctype
     try:
@@ -176,7 +181,8 @@ class _ExtentReader:
         if local == "c":
             self._cell(attributes.get("r"))
         elif local == "row":
-            self._row, self._column = int(attributes.get("r", self._row + 1)), 0
+            self._row = int(attributes.get("r", self._row + 1))
+            self._column = 0
         elif local == "Relationship" and self._must_be_xml:
             self._refuse_other_than_xml(attributes.get("Target", ""))
 

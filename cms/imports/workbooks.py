@@ -94,7 +94,8 @@ def _find_tables(workbook: CalamineWorkbook) -> list[str]:
     ]
     if not visible:
         raise BusinessRuleError("Ce classeur n’a pas de feuille visible.")
-    tables, cell_count = [], 0
+    tables = []
+    cell_count = 0
     for index in visible:
         worksheet = workbook.get_sheet_by_index(index)  # Load one at a time, as each may be very large.
         cell_count += worksheet.height * worksheet.width
@@ -109,7 +110,9 @@ def _find_tables(workbook: CalamineWorkbook) -> list[str]:
 
 
 def _iter_visible_cells(worksheet: CalamineSheet, layout: SheetLayout, notes: list[str]) -> Iterator[list]:
-    skipped_rows, width, hidden_columns = [], 0, layout.hidden_columns
+    skipped_rows = []
+    width = 0
+    hidden_columns = layout.hidden_columns
     for number, row in enumerate(expand_ditto_marks(_expand_merged_cells(worksheet, layout)), start=1):
         width = len(row)
         if number in layout.hidden_rows:
@@ -201,7 +204,8 @@ class _FormatReader:
         self._path: list[str] = []
         self._cell: dict[str, str] = {}
         self._properties: set[str] = set()
-        self._text, self._has_formatted_run = "", False
+        self._text = ""
+        self._has_formatted_run = False
 
     def read(self, xml: bytes) -> None:
         parse_xml_part(xml, self._start, self._end, self._add_text)
@@ -209,9 +213,11 @@ class _FormatReader:
     def _start(self, name: str, attributes: dict[str, str]) -> None:
         name = local_name(name)
         if name in ("font", "r", "si", "c"):
-            self._properties, self._text = set(), ""
+            self._properties = set()
+            self._text = ""
         if name in ("si", "c"):
-            self._cell, self._has_formatted_run = attributes, False
+            self._cell = attributes
+            self._has_formatted_run = False
         elif name == "xf" and self._path[-1:] == ["cellXfs"]:
             self.styles.append(_is_flagged(self.fonts, attributes.get("fontId", "")))
         elif _is_meaningful(name, attributes.get("val")):
@@ -222,7 +228,8 @@ class _FormatReader:
         self._text += text
 
     def _end(self, _: str) -> None:
-        name, text = self._path.pop(), self._text.strip()
+        name = self._path.pop()
+        text = self._text.strip()
         if name == "font" and self._path[-1:] == ["fonts"]:
             self.fonts.append(bool(self._properties))
         elif name == "r" and self._properties and text:

@@ -156,7 +156,9 @@ class PersonalLink(Generic[Target]):
         if target is None:
             return None
         link = cls(target)
-        link.issued_at, link.original_target_id, link.data = issued_at, target_id, data
+        link.issued_at = issued_at
+        link.original_target_id = target_id
+        link.data = data
         try:
             link.recipient = link._find_recipient(recipient_id)
         except LookupError:

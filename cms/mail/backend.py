@@ -15,7 +15,8 @@ from django.db import transaction
 from cms.mail.services import AttachmentFile, extract_email_address, queue_raw_email
 
 #: These headers pass options to the outbox, and are removed before sending.
-KIND_HEADER, KEY_HEADER = "X-Outbox-Kind", "X-Outbox-Key"
+KIND_HEADER = "X-Outbox-Kind"
+KEY_HEADER = "X-Outbox-Key"
 OUTBOX_HEADERS = (KIND_HEADER, KEY_HEADER)
 
 

@@ -38,7 +38,8 @@ logger = logging.getLogger(__name__)
 #: The time that Python takes to parse a header grows as the square of its length.
 MAX_HEADER_LENGTH = 2_000
 #: The limits of one reading, during which other jobs wait. The next reading takes what is left.
-MAX_MESSAGES, MAX_SECONDS = 500, 20
+MAX_MESSAGES = 500
+MAX_SECONDS = 20
 RETURN_ADDRESS_PATTERN = re.compile(r"\+([a-z]{1,20})\.(\d{1,18})\.([0-9a-f]{12})@")
 #: The header whose value each relay (NEWSLETTER_RELAY) includes in its notifications.
 RELAY_HEADERS = {"brevo": "X-Mailin-custom", "mailjet": "X-MJ-EventPayload", "mailgun": "X-Mailgun-Variables"}
@@ -113,7 +114,8 @@ def read_mailbox() -> tuple[int, int]:
                 logger.warning("A message that came back cannot be read (%s)", type(error).__name__)
                 is_bounce = False
             imap.uid("store", uid, "+FLAGS", r"(\Deleted)" if is_bounce else r"(\Seen)")
-            bounce_count, other_count = bounce_count + is_bounce, other_count + (not is_bounce)
+            bounce_count = bounce_count + is_bounce
+            other_count = other_count + (not is_bounce)
         imap.expunge()
     return bounce_count, other_count
 
@@ -133,7 +135,8 @@ def record_report(raw: bytes) -> bool:
 def _open_mailbox(url: str) -> Iterator[imaplib.IMAP4]:
     """Connect to imaps://name:password@host/Folder and select the folder. Parts may be percent-encoded."""
     parts = urlsplit(url)
-    host, timeout = parts.hostname or "", settings.SMTP_TIMEOUT
+    host = parts.hostname or ""
+    timeout = settings.SMTP_TIMEOUT
     imap: imaplib.IMAP4
     if parts.scheme == "imaps":
         imap = imaplib.IMAP4_SSL(
@@ -152,10 +155,12 @@ def _open_mailbox(url: str) -> Iterator[imaplib.IMAP4]:
 
 def _sign_in(imap: imaplib.IMAP4, url: SplitResult) -> None:
     """Sign in with the password or the OAuth application of the URL, or else with that of EMAIL_URL."""
-    user, secret = unquote(url.username or ""), unquote(url.password or "")
+    user = unquote(url.username or "")
+    secret = unquote(url.password or "")
     options = dict(parse_qsl(url.query))
     if not secret and uses_oauth():
-        secret, options = settings.SMTP_PASSWORD, settings.SMTP_OPTIONS
+        secret = settings.SMTP_PASSWORD
+        options = settings.SMTP_OPTIONS
     if not oauth.is_oauth(options):
         imap.login(user, secret)
         return

@@ -13,7 +13,8 @@ from pathlib import Path
 
 from django.conf import settings
 
-FINAL_DOT_SENT, ACCEPTED_BY_SERVER = "?", "="
+FINAL_DOT_SENT = "?"
+ACCEPTED_BY_SERVER = "="
 BOOT_ID_PATH = Path("/proc/sys/kernel/random/boot_id")
 
 

@@ -42,7 +42,8 @@ class _TextExtractor(HTMLParser):
         elif tag == "img":
             self.handle_data(dict(attributes).get("alt") or "")
         elif tag == "a":
-            self.link, self.link_text = dict(attributes).get("href"), ""
+            self.link = dict(attributes).get("href")
+            self.link_text = ""
 
     def handle_endtag(self, tag: str) -> None:
         if self.skipped_tag:

@@ -162,7 +162,9 @@ class MailQueue(ABC, Generic[Row]):
 
     def record(self, row: Row, state: str, code: int | None, reply: str) -> None:
         """Save the outcome of an attempt on a locked row, and end its lease."""
-        row.state, row.smtp_code, row.reply = state, code, reply[:300]
+        row.state = state
+        row.smtp_code = code
+        row.reply = reply[:300]
         row.settled_at = None if state == State.QUEUED else timezone.now()
         row.lease_until = None
         # An uncertain row keeps its owner, who may only be slow and still get the reply of the server.

@@ -41,7 +41,8 @@ logger = logging.getLogger(__name__)
 BATCH_SIZE = 12
 POLL_SECONDS = 1
 #: The pause after a failure doubles each time.
-MIN_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 5, 300
+MIN_PAUSE_SECONDS = 5
+MAX_PAUSE_SECONDS = 300
 HOUSEKEEPING_SECONDS = 60
 
 
@@ -110,7 +111,9 @@ class QueueSender:
         return total
 
     def _send_batches(self) -> int:
-        total, connection_count, last_housekeeping = 0, len(self.connections), time.monotonic()
+        total = 0
+        connection_count = len(self.connections)
+        last_housekeeping = time.monotonic()
         while not self.stop.is_set() and (
             rows := self.queue.claim(self.owner, BATCH_SIZE * connection_count)
         ):

@@ -199,7 +199,9 @@ def make_message_id() -> str:
 
 def reject_message(message: Message, reason: str) -> None:
     """Mark a message that cannot be sent as rejected, with the reason. The caller must hold its row lock."""
-    message.state, message.reply, message.settled_at = State.REJECTED, reason[:300], timezone.now()
+    message.state = State.REJECTED
+    message.reply = reason[:300]
+    message.settled_at = timezone.now()
     message.lease_owner = message.lease_until = None
     erase_secret_body(message)
     message.save()

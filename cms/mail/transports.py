@@ -39,7 +39,8 @@ class MessageRefusedError(Exception):
 
     def __init__(self, code: int, reply_text: str) -> None:
         super().__init__(f"{code} {reply_text}")
-        self.code, self.reply_text = code, reply_text
+        self.code = code
+        self.reply_text = reply_text
 
 
 class ConnectionInterruptedError(Exception):
@@ -201,7 +202,8 @@ class SmtpTransport:
         """Close the connection without sending QUIT."""
         if self.connection is not None:
             self.connection.close()
-        self.connection, self.sent_count = None, 0
+        self.connection = None
+        self.sent_count = 0
 
     def _drop_as_unreachable(self, error: Exception) -> ServerUnreachableError:
         self.drop()
@@ -213,7 +215,8 @@ class SmtpTransport:
     def _connect(self) -> None:
         uses_tls = settings.SMTP_USE_SSL or settings.SMTP_USE_TLS
         context = ssl.create_default_context() if uses_tls else None
-        hostname, timeout = _get_hostname(), settings.SMTP_TIMEOUT
+        hostname = _get_hostname()
+        timeout = settings.SMTP_TIMEOUT
         try:
             if settings.SMTP_USE_SSL:
                 self.connection = smtplib.SMTP_SSL(

@@ -30,17 +30,16 @@ logger = logging.getLogger(__name__)
 REDACTED_PLACEHOLDER = "[effacé]"
 #: The maximum nesting of JSON that is parsed. JSON encoded inside a JSON string counts as several levels,
 #: because each such layer doubles the backslashes when it is serialised again.
-MAX_JSON_DEPTH, ENCODED_JSON_DEPTH_COST = 45, 12
+MAX_JSON_DEPTH = 45
+ENCODED_JSON_DEPTH_COST = 12
 #: Rows are fetched in small chunks, because a user may have put 200,000 characters in each.
 SEARCH_CHUNK_SIZE = 20
 #: The characters searched in one table for a self-service export, which is more than the export shows. An
 #: erasure searches everything.
 MAX_SEARCHED_CHARACTERS = 600_000
 #: The accented Latin letters, including Vietnamese, and how many letters of a name the SQL regex matches.
-ACCENTED_LETTERS, MAX_REGEX_LETTERS = (
-    [chr(code) for code in (*range(0xC0, 0x250), *range(0x1E00, 0x1F00))],
-    12,
-)
+ACCENTED_LETTERS = [chr(code) for code in (*range(0xC0, 0x250), *range(0x1E00, 0x1F00))]
+MAX_REGEX_LETTERS = 12
 #: The markup that may separate the words of a name: in rich text, one of them may be bold or a link.
 INLINE_TAG_PATTERN = r"</?(?:a|b|i|em|strong|br)(?: [^<>]{0,200})?/?>"
 WORD_SEPARATOR = rf"(?:{INLINE_TAG_PATTERN}|&nbsp;|&#x27;|&#39;|%20|[\W_])++"
@@ -105,7 +104,8 @@ class Mentions:
         ends: list[int] = []  # For each character, the offset at which it ends in the folded text.
         for match in self.pattern.finditer(fold_characters(text)) if self.pattern else ():
             ends = ends or list(accumulate(map(len, map(_fold_character, text))))
-            start, end = bisect(ends, match.start()), bisect(ends, match.end() - 1) + 1
+            start = bisect(ends, match.start())
+            end = bisect(ends, match.end() - 1) + 1
             if "@" not in match[0] or canonical_email(text[start:end]) in self.addresses:
                 yield start, end
 
@@ -139,7 +139,8 @@ class Mentions:
         return value if redacted == parsed else json.dumps(redacted, ensure_ascii=False)
 
     def _redact_text(self, text: str) -> str:
-        pieces, position = [], 0
+        pieces = []
+        position = 0
         for start, end in self.find_spans(text):
             pieces += [
                 text[position:start],
@@ -156,7 +157,8 @@ class Mentions:
         candidates = (
             queryset.filter(self.get_candidate_filter(columns)).order_by().values_list("pk", *columns)
         )
-        pks, searched = [], 0
+        pks = []
+        searched = 0
         for pk, *values in candidates.iterator(chunk_size=SEARCH_CHUNK_SIZE):
             if self.occurs_in(*values, match_split_names=match_split_names):
                 pks.append(pk)

@@ -23,14 +23,16 @@ ONE_HOUR = timedelta(hours=1)
 ONE_DAY = timedelta(days=1)
 FAILURE_KINDS = (Kind.ACCESS_REFUSED, Kind.LOCKED_OUT, Kind.FACTOR_REFUSED)
 #: The numbers of failures in an hour that can no longer be explained by a forgotten password.
-ACCOUNT_FAILURE_THRESHOLD, IP_FAILURE_THRESHOLD = 10, 100
+ACCOUNT_FAILURE_THRESHOLD = 10
+IP_FAILURE_THRESHOLD = 100
 #: This many staff accounts with a failure in an hour suggests password spraying from many IP addresses.
 STAFF_ACCOUNT_THRESHOLD = 6
 #: How many recent failures are checked for belonging to the same IPv6 network.
 MAX_COMPARED_EVENTS = 300
 #: An export alert needs this many people in a day, and more than this multiple of the largest volume that was
 #: already reported.
-EXPORT_THRESHOLD, BASELINE_FACTOR = 200, 2
+EXPORT_THRESHOLD = 200
+BASELINE_FACTOR = 2
 BASELINE_PERIOD = timedelta(days=90)
 #: Exporting this many people in a day always raises an alert.
 ALWAYS_ALERT_THRESHOLD = 2000

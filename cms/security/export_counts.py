@@ -66,7 +66,8 @@ def count_exported(headings: Iterable[str], rows: Iterable[Iterable]) -> Iterato
 
 def count_people_in_source(headings: Iterable[str], rows: Iterable[Sequence]) -> None:
     """Count the people in complete rows, for an export that may omit the columns that identify them."""
-    source, name_indexes = ExportCounter(), find_name_columns(headings)
+    source = ExportCounter()
+    name_indexes = find_name_columns(headings)
     for row in rows:
         source.add(row, name_indexes)
     get_export_counter().min_people = source.people

@@ -319,9 +319,12 @@ EMAIL_BACKEND = "cms.mail.backend.EmailBackend"
 # The mail server. Django's own EMAIL_HOST and related settings are deprecated since 6.1.
 _smtp_url = env.str("EMAIL_URL", default="") or "smtp://localhost:25"
 _smtp = env.email_url_config(_smtp_url)
-SMTP_HOST, SMTP_PORT = _smtp["EMAIL_HOST"], _smtp["EMAIL_PORT"]
-SMTP_USER, SMTP_PASSWORD = _smtp["EMAIL_HOST_USER"], _smtp["EMAIL_HOST_PASSWORD"]
-SMTP_USE_TLS, SMTP_USE_SSL = _smtp.get("EMAIL_USE_TLS", False), _smtp.get("EMAIL_USE_SSL", False)
+SMTP_HOST = _smtp["EMAIL_HOST"]
+SMTP_PORT = _smtp["EMAIL_PORT"]
+SMTP_USER = _smtp["EMAIL_HOST_USER"]
+SMTP_PASSWORD = _smtp["EMAIL_HOST_PASSWORD"]
+SMTP_USE_TLS = _smtp.get("EMAIL_USE_TLS", False)
+SMTP_USE_SSL = _smtp.get("EMAIL_USE_SSL", False)
 # The options of the URL name an OAuth application (cms/mail/oauth.py).
 SMTP_OPTIONS = dict(parse_qsl(urlsplit(_smtp_url).query))
 SMTP_TIMEOUT = 60

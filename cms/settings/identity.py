@@ -9,7 +9,8 @@ from urllib.parse import urlsplit
 from django.core.exceptions import ImproperlyConfigured
 
 #: The names of the providers, in their URLs and in `SocialAccount.provider`.
-PSC_PROVIDER_ID, WORK_PROVIDER_ID = "psc", "equipe"
+PSC_PROVIDER_ID = "psc"
+WORK_PROVIDER_ID = "equipe"
 #: The Entra ID tenants that stand for any organisation, or for personal Microsoft accounts.
 SHARED_TENANTS = {"common", "organizations", "consumers", "9188040d-6c67-4c5b-b112-36a304b66dad"}
 

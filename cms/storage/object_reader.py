@@ -20,7 +20,9 @@ class ObjectReader(io.RawIOBase):
     """
 
     def __init__(self, stored: Any, failures: tuple[type[Exception], ...] = ()) -> None:
-        self.stored, self.size, self.failures = stored, stored.content_length, failures
+        self.stored = stored
+        self.size = stored.content_length
+        self.failures = failures
         self.position = 0
         self.body: BinaryIO | None = None
 

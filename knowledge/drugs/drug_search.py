@@ -18,7 +18,10 @@ if TYPE_CHECKING:
     from knowledge.drugs.models.drug_sheets import DrugSheetPage, DrugSheetQuerySet
 
 
-ROUTE, LOCALISATION, PUBLIC, INITIAL = "voie", "localisation", "public", "lettre"
+ROUTE = "voie"
+LOCALISATION = "localisation"
+PUBLIC = "public"
+INITIAL = "lettre"
 AUDIENCE_LABELS = {"patients": Audience.PATIENTS.label, "professionals": Audience.PROFESSIONALS.label}
 
 
@@ -68,7 +71,8 @@ class DrugSearch:
 
     @property
     def initials(self):
-        rows, chosen = self._facets.filter_rows(leaving=INITIAL), self._facets.selected.get(INITIAL, "")
+        rows = self._facets.filter_rows(leaving=INITIAL)
+        chosen = self._facets.selected.get(INITIAL, "")
         known = sorted({row.search_text[:1].upper() for row in rows} | ({chosen} & set(ascii_uppercase)))
         return self._facets.facet(INITIAL, "Lettre", "Toutes", {initial: initial for initial in known})
 

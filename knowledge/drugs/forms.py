@@ -40,7 +40,8 @@ class DrugSheetForm(PageForm):
 
     def clean(self):
         cleaned = super().clean()
-        drug, variant = cleaned.get("drug"), cleaned.get("variant")
+        drug = cleaned.get("drug")
+        variant = cleaned.get("variant")
         if drug and variant:
             duplicates = (
                 type(self.instance).objects.live_or_scheduled(drug, variant).exclude(pk=self.instance.pk)

@@ -140,7 +140,11 @@ def _run_union_query(page, number, group, author_rows):
         ),
         all=True,
     ).order_by()  # fmt: skip
-    authors, reviews, versions, groups_page, names = [], [], [], None, {}
+    authors = []
+    reviews = []
+    versions = []
+    groups_page = None
+    names = {}
     for kind, order, first, last, code, note, more, day in sorted(rows, key=lambda row: row[:2]):
         name = f"{first} {last}".strip()
         if kind == "author":

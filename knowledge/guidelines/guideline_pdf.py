@@ -47,7 +47,8 @@ def _get_warning(displayed: DisplayedText) -> str:
 
 def build_pdf(displayed: DisplayedText, request: HttpRequest, *, brief: bool) -> bytes:
     """Build the PDF of a published guideline, or of its one-page summary if `brief` is true."""
-    text, version = displayed.text, displayed.version
+    text = displayed.text
+    version = displayed.version
     pictures = [block.value["image"] for block in displayed.blocks if block.block_type in ("picture", "tree")]
     # Anyone can download the PDF, so restricted images are left out.
     images = {image.pk: image for image in pictures if not brief and image and is_unrestricted_image(image)}

@@ -78,7 +78,8 @@ def build_facets(rows: list[GuidelinePage], filters: dict[str, str]) -> list[Fac
     """Build the facets, counting the results of each value combined with the other active filters."""
     result = []
     for name, (label, values) in FACETS.items():
-        labels, counts = {}, {}
+        labels = {}
+        counts = {}
         for row in rows:
             labels |= values(row)
         for row in filter_guidelines(rows, filters, ignored_facet=name):

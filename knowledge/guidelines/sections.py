@@ -77,7 +77,8 @@ def get_headings(blocks: Iterable[dict]) -> list[Section]:
 def _set_anchors(sections: list[Section]) -> None:
     """Name each section after its title without its number, under its parent's name if the title recurs."""
     slugs = [slugify(HEADING_NUMBER_PATTERN.sub("", section.title))[:60] for section in sections]
-    uses, parents = Counter(slugs), {1: "s"}
+    uses = Counter(slugs)
+    parents = {1: "s"}
     taken: Counter[str] = Counter()
     for section, slug in zip(sections, slugs, strict=True):
         parents = {level: anchor for level, anchor in parents.items() if level < section.level}

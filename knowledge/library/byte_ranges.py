@@ -23,9 +23,11 @@ def parse_range_header(header: str, size: int) -> range | None:
     if match is None or not (match["first"] or match["last"]):
         return None
     if not match["first"]:
-        first, last = max(size - int(match["last"]), 0), size - 1
+        first = max(size - int(match["last"]), 0)
+        last = size - 1
     else:
-        first, last = int(match["first"]), int(match["last"] or size - 1)
+        first = int(match["first"])
+        last = int(match["last"] or size - 1)
         if match["last"] and last < first:
             return None
     if first >= size:

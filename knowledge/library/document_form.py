@@ -101,4 +101,5 @@ class DocumentForm(ValidatedFileFormMixin, BaseDocumentForm):
             self.original_file = current.file
         else:
             self.instance.file = self.original_file = current.file
-            self.instance.file_size, self.instance.file_hash = current.file_size, current.file_hash
+            self.instance.file_size = current.file_size
+            self.instance.file_hash = current.file_hash

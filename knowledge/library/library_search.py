@@ -12,7 +12,10 @@ from cms.site.pages.audiences import Audience
 from knowledge.facets import FacetedFilter
 from knowledge.library.models.resources import Resource
 
-KIND, THEME, PUBLIC, PUBLISHER = "nature", "theme", "public", "editeur"
+KIND = "nature"
+THEME = "theme"
+PUBLIC = "public"
+PUBLISHER = "editeur"
 AUDIENCE_LABELS = {
     Audience.PATIENTS.value: Audience.PATIENTS.label,
     Audience.PROFESSIONALS.value: Audience.PROFESSIONALS.label,
@@ -101,7 +104,8 @@ def _load_search_rows() -> tuple[list[SearchRow], dict[str, str]]:
         text = fold_text(" ".join((title, description, *publishers)))
         rows_by_id[pk] = SearchRow(pk, text, kind, audiences, publishers)
     theme_links = Resource.themes.through.objects.filter(resource__in=resources.order_by().values("pk"))
-    names, order = {}, ("theme__kind", "theme__order", "theme__name")
+    names = {}
+    order = ("theme__kind", "theme__order", "theme__name")
     for pk, slug, name in theme_links.order_by(*order).values_list("resource", "theme__slug", "theme__name"):
         rows_by_id[pk].themes.add(slug)
         names[slug] = name

@@ -71,7 +71,8 @@ class ResourceForm(WagtailAdminModelForm):
         elif self.instance.pk:
             del self.fields["existing"], self.fields["file"], self.fields["note"]
             self.fields["title"].initial = self.instance.link_title
-            self.fields["url"].label, self.fields["url"].required = "Lien ou DOI", True
+            self.fields["url"].label = "Lien ou DOI"
+            self.fields["url"].required = True
         else:
             self.fields["file"].help_text = get_upload_help_text()
             self.fields["title"].help_text = "Par défaut, le nom du fichier."

@@ -77,7 +77,8 @@ def get_replacement_file_name(document: AbstractDocument, filename: str) -> str:
     with the old file, which still exists. If the extension changes (a PDF replaced by a spreadsheet), the new
     file's own name is used instead.
     """
-    current, new = PurePosixPath(document.filename), PurePosixPath(filename)
+    current = PurePosixPath(document.filename)
+    new = PurePosixPath(filename)
     same_extension = current.suffix.lower() == new.suffix.lower()
     return f"{document.pk}-{get_random_string(8)}/{current.name if same_extension else new.name}"
 

@@ -49,7 +49,8 @@ def fetch_due_networks() -> int:
     """Fetch the sites that are due and return their number, or 0 if CHECK_EXTERNAL_LINKS is off."""
     if not settings.CHECK_EXTERNAL_LINKS:
         return 0
-    deadline, count = time.monotonic() + MAX_RUN_SECONDS, 0
+    deadline = time.monotonic() + MAX_RUN_SECONDS
+    count = 0
     for network in OtherNetwork.objects.filter(due_at__lte=timezone.now()).order_by("due_at", "pk"):
         if time.monotonic() > deadline:
             break
@@ -191,10 +192,12 @@ def import_as_draft(*, item: SharedItem, user: User) -> SharedItem:
             "La rubrique correspondante n’existe pas, ou vous n’avez pas le droit d’y ajouter une page."
         )
     page = _build_guideline_page(item) if is_guideline else _build_news_page(item)
-    page.live, page.owner = False, user
+    page.live = False
+    page.owner = user
     index.add_child(instance=page)
     page.save_revision(user=user, log_action=True)
-    item.page, item.is_seen = page, True
+    item.page = page
+    item.is_seen = True
     item.save(update_fields=["page", "is_seen"])
     audit.record(item, "knowledge.take_over", user=user)
     return item

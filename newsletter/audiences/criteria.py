@@ -287,7 +287,8 @@ MATCH_NOBODY = Q(pk__isnull=True)
 
 def build_segment_filter(tree: dict) -> Q:
     """Return the Q object that selects the people matching a segment's condition tree."""
-    match_all, match_any = _make_combiner(and_, ~MATCH_NOBODY), _make_combiner(or_, MATCH_NOBODY)
+    match_all = _make_combiner(and_, ~MATCH_NOBODY)
+    match_any = _make_combiner(or_, MATCH_NOBODY)
     return evaluate_tree(tree, _build_criterion_filter, match_all, match_any, negate=lambda q: ~q)
 
 

@@ -47,7 +47,8 @@ class ContactsFormat(KeyedFormat):
     model = Contact
     resource_class = ContactResource
     is_exportable = True
-    singular_noun, plural_noun = "contact", "contacts"
+    singular_noun = "contact"
+    plural_noun = "contacts"
     is_noun_feminine = False
     keys = {"address": "address"}
     derived_fields = ("search_text",)

@@ -17,7 +17,9 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime
 from typing import TypeVar
 
-AND, OR, EXCEPT = "and", "or", "except"
+AND = "and"
+OR = "or"
+EXCEPT = "except"
 Result = TypeVar("Result")
 
 

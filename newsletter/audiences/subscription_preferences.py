@@ -67,10 +67,8 @@ class SubscriptionPreferencesMixin:
         return get_subscriber_email(self.subscriber)
 
     def get_context_data(self, **kwargs):
-        suppression_reason, choices = (
-            get_suppression_reason(self.address),
-            self.choices(get_subscriber_preferences(self.subscriber)),
-        )
+        suppression_reason = get_suppression_reason(self.address)
+        choices = self.choices(get_subscriber_preferences(self.subscriber))
         # A suppressed address receives nothing. No box is ticked, so that an old choice is not resubmitted
         # as a new one.
         if suppression_reason and suppression_reason != HARD_BOUNCE:
@@ -92,10 +90,8 @@ class SubscriptionPreferencesMixin:
             )
             messages.success(request, "Votre choix est enregistré : vous ne recevrez plus aucune newsletter.")
             return self.get_success_response()
-        selected_ids, preferences = (
-            set(request.POST.getlist("newsletters")),
-            get_subscriber_preferences(self.subscriber),
-        )
+        selected_ids = set(request.POST.getlist("newsletters"))
+        preferences = get_subscriber_preferences(self.subscriber)
         suppression_reason = get_suppression_reason(self.address) if selected_ids else None
         if suppression_reason == HARD_BOUNCE:
             unsuppress(address=self.address)

@@ -141,7 +141,8 @@ class NewsletterInspectView(RecordInspectView):
 
     @property
     def header_buttons(self):
-        buttons, url = list(super().header_buttons), get_new_issue_url()
+        buttons = list(super().header_buttons)
+        url = get_new_issue_url()
         url = f"{url}?lettre={self.object.pk}" if url else get_add_page_url(IssuePage, self.request.user)
         if url and self.object.in_use:
             buttons.append(PrimaryButton("Écrire un numéro", url=url, icon_name="plus"))
@@ -252,7 +253,8 @@ class NewContentForm(forms.Form):
     def __init__(self, *args, new_content, **kwargs):
         super().__init__(*args, **kwargs)
         for name, model in (("pages", Page), ("courses", Course)):
-            rows, field = getattr(new_content, name), self.fields[name]
+            rows = getattr(new_content, name)
+            field = self.fields[name]
             field.pending_issues = new_content.pending_issues[name]
             field.queryset = model.objects.filter(pk__in=[row.pk for row in rows])
             drafts = {key for key, issue in field.pending_issues.items() if issue.first_published_at is None}
@@ -269,7 +271,8 @@ class NewContentView(IssueActionView):
     """
 
     model = IssuePage
-    label, icon = "Ajouter des contenus", "plus"
+    label = "Ajouter des contenus"
+    icon = "plus"
     button_label = "Ajouter les contenus cochés"
     form_class = NewContentForm
     template_name = "newsletter/issues/backoffice/new_content.html"
@@ -380,7 +383,8 @@ class CanAddIssueMixin:
 class CreateIssueView(CanAddIssueMixin, ActionView):
     """View that creates a draft issue. `?lettre=<pk>` preselects the newsletter."""
 
-    label, icon = "Écrire un numéro", "plus"
+    label = "Écrire un numéro"
+    icon = "plus"
     form_class = CreateIssueForm
     consequences = (
         "Un brouillon sera créé, avec le modèle de la newsletter si elle en a un. Vous pourrez y ajouter "
@@ -408,7 +412,8 @@ class CreateIssueView(CanAddIssueMixin, ActionView):
 
 
 class DuplicateIssueView(CanAddIssueMixin, IssueActionView):
-    label, icon = "Dupliquer", "copy"
+    label = "Dupliquer"
+    icon = "copy"
     form_class = DuplicateIssueForm
     consequences = (
         "Un brouillon reprend les textes, l’image et les blocs de ce numéro, sous le numéro suivant.",
@@ -427,7 +432,8 @@ class SaveAsTemplateView(IssueActionView):
 
     model = Newsletter
     permission_required = "change"
-    label, icon = "Enregistrer comme modèle", "clipboard-list"
+    label = "Enregistrer comme modèle"
+    icon = "clipboard-list"
     success_message = "le modèle est enregistré pour les prochains numéros."
 
     def get_consequences(self):

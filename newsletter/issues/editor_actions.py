@@ -42,7 +42,8 @@ class EditorActionsPanel(Panel):
             css = {"all": ["newsletter/backoffice.css"]}
 
         def get_context_data(self, parent_context=None):
-            issue, user = self.instance, self.request.user
+            issue = self.instance
+            user = self.request.user
             actions = [
                 (action, reverse(action.url_name, args=[issue.pk]))
                 for action in EDITOR_ACTIONS

@@ -19,7 +19,8 @@ def get_issue_feed_items(request: HttpRequest, index: NewsletterIndexPage) -> li
 def _make_feed_item(request, issue):
     url = issue.get_full_url(request)
     tags = (clean_xml_text(issue.newsletter.name),)
-    title, text = clean_xml_text(issue.title), clean_xml_text(issue.metadata_description)
+    title = clean_xml_text(issue.title)
+    text = clean_xml_text(issue.metadata_description)
     return FeedItem(url, url, title, text, issue.first_published_at, tags)
 
 

@@ -210,7 +210,8 @@ def _build_directories_section(value, now):
 def _format_dates(dated):
     """Format the date and times of an agenda entry or a course session, for each of its days."""
     if getattr(dated, "all_day", False):
-        first, last = format_long_date(dated.starts_at), format_long_date(dated.ends_at)
+        first = format_long_date(dated.starts_at)
+        last = format_long_date(dated.ends_at)
         return first if first == last else f"du {first} au {last}"
     return format_list([format_meeting_time(sitting) for sitting in dated.sittings or (dated,)])
 
@@ -243,7 +244,8 @@ def _build_people_section(value, now):
 
 
 def _build_button_section(value, now):
-    page, label = value["page"], value["label"] or "Bouton"
+    page = value["page"]
+    label = value["label"] or "Bouton"
     if page and page.pk not in get_public_page_ids([page]):
         return IssueSection("button", items=(SectionItem(label, error="Cette page n’est pas publique."),))
     url = page.get_url() if page else value["url"]
@@ -269,7 +271,8 @@ SECTION_BUILDERS: dict[str, Callable] = {
 
 def get_featured_ids(body: StreamValue) -> tuple[set[int], set[int]]:
     """Return the IDs of the pages and the IDs of the courses that an issue features."""
-    pages, courses = set(), set()
+    pages = set()
+    courses = set()
     for block in body:
         if block.block_type == "picks":
             pages |= {pick["page"].pk for pick in block.value["picks"] if pick["page"]}

@@ -42,7 +42,8 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-NAME, SLUG = "Alertes du réseau", "alertes"
+NAME = "Alertes du réseau"
+SLUG = "alertes"
 STOPPED_STATE_LABELS = {
     Campaign.State.CANCELLED: ", arrêté",
     Campaign.State.PAUSED: ", en pause : demandez à la personne chargée des newsletters de reprendre l’envoi",

@@ -90,7 +90,8 @@ class NewsletterQueue(MailQueue[Delivery]):
     def record(self, row, state, code, reply):
         """Also cancel a retry if the mailing was cancelled, and slow down if the provider asks for it."""
         if state == State.QUEUED and row.campaign.state == Campaign.State.CANCELLED:
-            state, row.not_before = State.CANCELLED, None
+            state = State.CANCELLED
+            row.not_before = None
         super().record(row, state, code, reply)
         if code:
             throttling.slow_down(row.domain, code, reply)

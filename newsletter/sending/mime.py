@@ -45,7 +45,8 @@ class EncodedTemplate:
 
     def render_for(self, values: Mapping[str, str]) -> bytes:
         """Return the encoded body with one recipient's values."""
-        chunks, encoded_values = [self.fixed[0]], {}
+        chunks = [self.fixed[0]]
+        encoded_values = {}
         for name, after in zip(self.names, self.fixed[1:], strict=True):
             if name not in encoded_values:
                 value = values.get(name) or PERSONAL_TAGS.get(name, ("", ""))[1]

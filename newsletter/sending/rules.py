@@ -131,7 +131,8 @@ def _parse_tags(text: str) -> dict[str, str]:
 
 # Office hours, to which a newsletter may restrict its sending.
 
-OFFICE_OPENING, OFFICE_CLOSING = time(8), time(19)
+OFFICE_OPENING = time(8)
+OFFICE_CLOSING = time(19)
 
 
 def is_office_time(moment: datetime) -> bool:
@@ -252,7 +253,8 @@ MAX_FAILURE_RATE = 0.05
 MAX_FAILURE_RATE_IN_CRISIS = 0.5
 
 #: A large campaign first goes to one recipient in FIRST_BATCH_STEP, so that few people see a mistake.
-MIN_SIZE_FOR_FIRST_BATCH, FIRST_BATCH_STEP = 500, 100
+MIN_SIZE_FOR_FIRST_BATCH = 500
+FIRST_BATCH_STEP = 100
 
 
 #: An enhanced status code of 4.7.x is a temporary rejection for policy reasons (RFC 3463).

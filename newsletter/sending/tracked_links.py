@@ -38,7 +38,8 @@ def store_links(campaign: Campaign) -> None:
         return
     labels: dict[str, str] = {}
     for match in LINK_PATTERN.finditer(campaign.html):
-        url, content = unescape(match["url"]), campaign.html[match.end() :].partition("</a>")[0]
+        url = unescape(match["url"])
+        content = campaign.html[match.end() :].partition("</a>")[0]
         labels[url] = labels.get(url) or fill_merge_tags(unescape(strip_tags(content)).strip(), {})
     # The key is derived, not random, so that a campaign released again after a restore has the same links.
     TrackedLink.objects.bulk_create(

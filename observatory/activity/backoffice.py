@@ -41,10 +41,13 @@ class ExplainAlertForm(forms.Form):
 
 
 class ExplainAlertView(TransitionView):
-    slug, label, icon = "expliquer", "Expliquer", "edit"
+    slug = "expliquer"
+    label = "Expliquer"
+    icon = "edit"
     button_label = "Enregistrer l’explication"
     form_class = ExplainAlertForm
-    service, service_argument = staticmethod(explain_alert), "alert"
+    service = staticmethod(explain_alert)
+    service_argument = "alert"
     consequences = [
         "L’alerte pourra ensuite être transmise à l’ARS ou à l’INCa. Rien n’est envoyé à cette étape."
     ]
@@ -91,7 +94,8 @@ class AlertDetailView(RecordInspectView):
 
 def build_boards_to_call_section(alert: Alert) -> TableSection:
     """List 15 boards in an alert's scope, largest loss of cases first, according to the current counts."""
-    series, rows = FortnightlySeries(alert.fortnight), []
+    series = FortnightlySeries(alert.fortnight)
+    rows = []
     if scope := series.scopes.get(alert.scope):
         now = series.get_counts(scope, alert.fortnight)
         before = series.get_counts(scope, rules.get_reference_fortnight(alert.fortnight, series.excluded))
@@ -148,7 +152,8 @@ alerts = AlertViewSet()
 class PublishBulletinView(ActionView):
     """The action that publishes a bulletin ahead of schedule, or one that corrects the last."""
 
-    label, icon = "Publier les chiffres", "globe"
+    label = "Publier les chiffres"
+    icon = "globe"
     permission_required = "add"
     success_message = "le bulletin est publié."
 

@@ -45,7 +45,8 @@ def get_meetings_with_centre() -> BoardMeetingQuerySet:
 
 def load_centre_histories(boards: Iterable[TumorBoard]) -> dict[int, CentreHistory]:
     """Return the history of each board, by id. It reads their `organisation` and `centre`."""
-    centres, left = Organisation.objects.order_by(), defaultdict(list)
+    centres = Organisation.objects.order_by()
+    left = defaultdict(list)
     by_facility = centres.filter(attached_facilities__end_on__isnull=False).annotate(
         left_on=F("attached_facilities__end_on"), change=Value(0), key=F("attached_facilities__facility")
     )

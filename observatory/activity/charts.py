@@ -50,5 +50,6 @@ def _format_total(total: int | None) -> str:
 
 def _format_year_label(last: int) -> str:
     """Label the twelve months that end with a fortnight: « 2026 », or « 2025-26 » across two years."""
-    first, end = last_day(last - FORTNIGHTS_PER_YEAR + 1).year, first_day(last).year
+    first = last_day(last - FORTNIGHTS_PER_YEAR + 1).year
+    end = first_day(last).year
     return str(end) if first == end else f"{first}-{end % 100:02}"

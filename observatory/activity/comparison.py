@@ -58,11 +58,14 @@ class PeriodActivity:
     """
 
     def __init__(self, first: date, last: date) -> None:
-        self.first, self.last, self.days = first, last, (last - first).days + 1
+        self.first = first
+        self.last = last
+        self.days = (last - first).days + 1
         self.label = rules.format_period(first, last)
         self.working_days = sum(is_working_day(first + timedelta(offset)) for offset in range(self.days))
         self.mask = (1 << self.days) - 1
-        self.meetings, self.submitted = defaultdict(list), defaultdict(int)
+        self.meetings = defaultdict(list)
+        self.submitted = defaultdict(int)
         self.spans = defaultdict(list)
         self.is_whole_months = first.day == (last + timedelta(1)).day == 1
         totals = FortnightTotal.objects.current().filter(
@@ -71,10 +74,8 @@ class PeriodActivity:
         for board, number, days, is_complete in totals.values_list(
             "board", "fortnight", "days", "is_complete"
         ):
-            days, offset = (
-                WHOLE_FORTNIGHT_MASK if is_complete else days,
-                (rules.first_day(number) - first).days,
-            )
+            days = WHOLE_FORTNIGHT_MASK if is_complete else days
+            offset = (rules.first_day(number) - first).days
             self.submitted[board] |= (days << offset if offset > 0 else days >> -offset) & self.mask
         rows = MeetingCount.objects.current().overlapping(first, last)
         for row in rows.values_list("board", "on", "until", *Counts._fields, named=True):
@@ -119,7 +120,8 @@ class PeriodComparison:
         self.surplus = 0 if is_uncut else period.mask ^ reference.mask
         self.missing = {}
         for board in period.submitted.keys() & reference.submitted.keys():
-            now, before = period.submitted[board], reference.submitted[board]
+            now = period.submitted[board]
+            before = reference.submitted[board]
             missing = (period.mask ^ now) | (reference.mask ^ before) | self.surplus
             spans = period.spans[board] + reference.spans[board]
             while split := next((span for span in spans if span & missing and span & ~missing), 0):

@@ -107,9 +107,12 @@ def format_fortnight(fortnight: int) -> str:
 # own thresholds, because no national regulation gives any.
 
 #: Growth is measured over this many fortnights, and clamped so that a slow decline does not become the norm.
-HISTORY_FORTNIGHTS, MIN_GROWTH, MAX_GROWTH = 8, 0.95, 1.20
+HISTORY_FORTNIGHTS = 8
+MIN_GROWTH = 0.95
+MAX_GROWTH = 1.20
 #: A fortnight is not assessed below this coverage (0 to 1) or this expected count.
-MIN_COVERAGE, MIN_EXPECTED_COUNT = 0.9, 20
+MIN_COVERAGE = 0.9
+MIN_EXPECTED_COUNT = 20
 #: This factor makes a median absolute deviation comparable to a standard deviation.
 MAD_SCALE = 1.4826
 
@@ -364,7 +367,8 @@ def describe_evolution(comparison: FortnightComparison) -> PercentChange | None:
     """Compare the boards counted at both dates, or return None if they had nothing to compare with."""
     if not comparison.common_total_before:
         return None
-    now, before = format_thousands(comparison.common_total), format_thousands(comparison.common_total_before)
+    now = format_thousands(comparison.common_total)
+    before = format_thousands(comparison.common_total_before)
     compared = f"{now} contre {before} en {last_day(comparison.reference).year}"
     if (comparison.total, comparison.total_before) != (
         comparison.common_total,

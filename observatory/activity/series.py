@@ -27,7 +27,8 @@ if TYPE_CHECKING:
 
 #: The number of fortnights that screens and bulletins list individually.
 RECENT_FORTNIGHT_COUNT = 6
-REGION_SCOPE_KEY, OTHER_CENTRES_SCOPE_KEY = "region", "3c-autres"
+REGION_SCOPE_KEY = "region"
+OTHER_CENTRES_SCOPE_KEY = "3c-autres"
 SCOPE_KINDS = {
     "departement": "Par département",
     "3c": "Par 3C",
@@ -123,7 +124,8 @@ class FortnightlySeries:
     """
 
     def __init__(self, last: int, on: date | None = None) -> None:
-        self.last, self.settings = last, ObservatorySettings.current()
+        self.last = last
+        self.settings = ObservatorySettings.current()
         self.settled_until = rules.get_last_ended_fortnight(on or today(), self.settings.settling_days + 1)
         self.excluded = {
             number
@@ -184,7 +186,8 @@ class FortnightlySeries:
         return {key: board.organisation.department_id for key, board in self.boards.items()}
 
     def compare(self, scope: BoardScope, fortnight: int, reference: int) -> FortnightComparison:
-        now, before = self.get_counts(scope, fortnight), self.get_counts(scope, reference)
+        now = self.get_counts(scope, fortnight)
+        before = self.get_counts(scope, reference)
         closed = {board for board, day in self._closing_days.items() if day <= rules.last_day(fortnight)}
         return rules.compare_fortnights(fortnight, reference, now, before, closed, self._departments)
 

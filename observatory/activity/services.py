@@ -154,7 +154,8 @@ def _describe_fortnight(series: FortnightlySeries, compared: FortnightComparison
 
 
 def _describe_public_evolution(compared: FortnightComparison) -> dict | None:
-    now, before = compared.common_total, compared.common_total_before
+    now = compared.common_total
+    before = compared.common_total_before
     if any(
         is_too_small_to_publish(count)
         for count in (now, before, compared.total - now, compared.total_before - before)

@@ -83,13 +83,16 @@ def build_recent_section(last: int) -> TableSection:
     region, *parts = series.scopes.values()
     rows = []
     for rank, assessment in enumerate(series.get_assessments(region)):
-        number, comparison, level = last - rank, assessment.comparison, assessment.level
+        number = last - rank
+        comparison = assessment.comparison
+        level = assessment.level
         falling = [
             (get_comparison_url(part.key, number - 5, number), part.label)
             for part in parts
             if series.get_assessments(part)[rank].level in (rules.AlertLevel.WATCH, rules.AlertLevel.ALERT)
         ]
-        listed, is_settled = series.count_listed(number, comparison.boards), number <= series.settled_until
+        listed = series.count_listed(number, comparison.boards)
+        is_settled = number <= series.settled_until
         rows.append(
             [
                 link(
@@ -113,7 +116,8 @@ def get_monitoring_context(day: date) -> dict:
     last = get_latest_submitted_fortnight(
         min(rules.get_fortnight(day), rules.get_last_ended_fortnight(today()))
     )
-    due, bulletin = services.get_due_fortnight(), Bulletin.objects.first()
+    due = services.get_due_fortnight()
+    bulletin = Bulletin.objects.first()
     delay = ObservatorySettings.current().publishing_days
     moved = bulletin and services.describe_change_since(bulletin)
     return {
@@ -154,7 +158,8 @@ class ActivityView(reports.ReportView):
         data = self.form.cleaned_data
         days = [data[name] for name in ("du", "au", "reference_du", "reference_au")]
         self.scopes = build_scopes(self.boards.values(), SCOPE_KINDS, self.histories, days)
-        self.scope, self.measure = self.scopes[data["perimetre"]], MEASURES[data["mesure"]]
+        self.scope = self.scopes[data["perimetre"]]
+        self.measure = MEASURES[data["mesure"]]
         self.comparison = PeriodComparison(
             PeriodActivity(data["du"], data["au"]), PeriodActivity(data["reference_du"], data["reference_au"])
         )
@@ -224,8 +229,10 @@ class ActivityView(reports.ReportView):
         }
 
     def get_context_data(self, **kwargs):
-        comparison, boards = self.comparison, self.scope.boards
-        (period, reference), compared = comparison.periods, comparison.missing.keys() & boards
+        comparison = self.comparison
+        boards = self.scope.boards
+        (period, reference) = comparison.periods
+        compared = comparison.missing.keys() & boards
         results = {key: comparison.compare(measure, boards) for key, measure in MEASURES.items()}
         step, chart = comparison.build_chart(self.measure, results[self.form.cleaned_data["mesure"]].boards)
         headings = ["Période étudiée", "Référence"]

@@ -63,7 +63,8 @@ class AuditViewSet(RecordViewSet):
     model = PracticeAudit
     icon = "tasks"
     add_label = StartAuditView.label
-    add_view_class, inspect_view_class = StartAuditView, AuditDetailView
+    add_view_class = StartAuditView
+    inspect_view_class = AuditDetailView
     select_related = ("guideline",)
     search_fields = ("title",)
     panels = [

@@ -38,7 +38,9 @@ class ForwardToAuthorityForm(forms.Form):
 class ForwardToAuthorityView(TransitionView):
     """Base view that forwards a record to an authority. Subclasses define `subject` and `proposed_text()`."""
 
-    slug, label, icon = "transmettre", "Transmettre à l’ARS ou à l’INCa", "mail"
+    slug = "transmettre"
+    label = "Transmettre à l’ARS ou à l’INCa"
+    icon = "mail"
     button_label = "Transmettre"
     form_class = ForwardToAuthorityForm
     service = staticmethod(forward)

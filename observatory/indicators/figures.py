@@ -153,10 +153,8 @@ class YearMeasurements:
         return self._read[indicator.pk]
 
     def _compute_reading(self, indicator: Indicator) -> Measurement:
-        lines, definition = (
-            self.year.cached(get_recorded_lines)[indicator.pk],
-            indicator.get_definition(self.year.number),
-        )
+        lines = self.year.cached(get_recorded_lines)[indicator.pk]
+        definition = indicator.get_definition(self.year.number)
         source_name = definition.source if definition else ""
         if lines.get(None):
             return build_reading(lines[None])
@@ -252,7 +250,8 @@ class IndicatorFigure:
     @property
     def base(self) -> str:
         """What a ratio is computed on: « 154 sur 174 », or for a mean « Patients traités : 7 664 »."""
-        value, definition = self.reading.value, self.indicator.get_definition(self.year)
+        value = self.reading.value
+        definition = self.indicator.get_definition(self.year)
         if self.text and definition and is_mean(self.indicator):
             return f"{definition.denominator} : {rules.format_value(Value(value.denominator), Unit.COUNT)}"
         return "" if rules.has_small_base(value) else rules.format_terms(value, self.indicator.unit)
@@ -281,7 +280,9 @@ class IndicatorFigure:
     @cached_property
     def comparison(self) -> YearOnYearComparison | None:
         """The two values to compare, or None if the years have no period and perimeter in common."""
-        now, before, year = self.reading, self.earlier, self.current.year
+        now = self.reading
+        before = self.earlier
+        year = self.current.year
         if self.has_series_break or None in (self._number(now), self._number(before)):
             return None
         if now.parts.keys() & before.parts.keys():
@@ -339,7 +340,8 @@ class IndicatorFigure:
         """The values that the change comes from: « 110 contre 100, sur les mêmes trimestres »."""
         if self.move is None:
             return ""
-        unit, (now, before, basis) = self.indicator.unit, self.comparison
+        unit = self.indicator.unit
+        (now, before, basis) = self.comparison
         numbers = " contre ".join(
             rules.format_indicator_value(value.number(unit), unit) for value in (now, before)
         )
@@ -374,7 +376,9 @@ class YearlyFigures:
     """The figures of all indicators in use, for a year and the previous one."""
 
     def __init__(self, year: int) -> None:
-        self.year, self.now, self.before = year, YearMeasurements(year), YearMeasurements(year - 1)
+        self.year = year
+        self.now = YearMeasurements(year)
+        self.before = YearMeasurements(year - 1)
 
     @cached_property
     def indicators(self) -> list[Indicator]:

@@ -54,7 +54,8 @@ def get_export_rows(figures: YearlyFigures) -> list[list]:
     chosen = [figure for figure in figures.all() if figure.indicator.in_grid] or figures.all()
     rows = []
     for figure in chosen:
-        indicator, definition = figure.indicator, figure.indicator.get_definition(figure.year) or Definition()
+        indicator = figure.indicator
+        definition = figure.indicator.get_definition(figure.year) or Definition()
         number = None if figure.number is None else round_value(figure.number, indicator.unit)
         rows.append(
             [

@@ -38,7 +38,8 @@ def build_reading(lines: Sequence[IndicatorValue]) -> Measurement:
             provisional=line.status == IndicatorValue.Status.PROVISIONAL,
             parts={place: periods},
         )
-    total, has_gaps = rules.pool_values(list(periods.values())), len(periods) < 4
+    total = rules.pool_values(list(periods.values()))
+    has_gaps = len(periods) < 4
     text = f"{format_count(len(periods), 'trimestre')} sur 4"
     return Measurement(
         total,

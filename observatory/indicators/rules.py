@@ -104,7 +104,8 @@ def get_change(now: Decimal | None, before: Decimal | None, unit: str) -> Decima
     """
     if now is None or before is None:
         return None
-    now, before = round_value(now, unit), round_value(before, unit)
+    now = round_value(now, unit)
+    before = round_value(before, unit)
     if not before and unit != Unit.PERCENT:
         return None
     return round_value(now - before if unit == Unit.PERCENT else (now / before - 1) * 100, Unit.MEAN)
@@ -216,8 +217,10 @@ def describe_response_rate(expected: Sequence[ExpectedResponse]) -> str:
     """
     if not expected:
         return ""
-    asked, counted = len(expected), sum(response.counted for response in expected)
-    text, on_time = f"{format_count(counted, 'réponse')} sur {asked}", sum(item.on_time for item in expected)
+    asked = len(expected)
+    counted = sum(response.counted for response in expected)
+    text = f"{format_count(counted, 'réponse')} sur {asked}"
+    on_time = sum(item.on_time for item in expected)
     if asked < MIN_PERCENT_BASE:
         return f"{text}, {on_time} à temps"
     text += f" ({_format_percent(counted, asked)}), {_format_percent(on_time, asked)} à temps"

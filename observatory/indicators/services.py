@@ -142,7 +142,8 @@ def snapshot_year_end_values() -> None:
     """In the first week of January, record for the past year the figures that cannot be computed later."""
     if today().month > 1 or today().day > 7:
         return
-    now, year = ReportingYear(today().year), today().year - 1
+    now = ReportingYear(today().year)
+    year = today().year - 1
     for indicator in Indicator.objects.filter(code__in=SNAPSHOT_CODES):
         if not indicator.values.filter(year=year, organisation=None).exists():
             value = as_value(INDICATOR_SOURCES[indicator.code].read(now))

@@ -75,7 +75,8 @@ def _are_terms_hidden(indicator: Indicator, value: Value | None) -> bool:
 
 def serialize_figure(figure: IndicatorFigure) -> dict:
     """Return a figure as an edition stores it, with small patient counts masked."""
-    indicator, reading = figure.indicator, figure.reading
+    indicator = figure.indicator
+    reading = figure.reading
     # A rate on a small base is printed as its terms.
     is_masked, is_previous_masked = (
         _are_terms_hidden(indicator, value)
@@ -83,7 +84,8 @@ def serialize_figure(figure: IndicatorFigure) -> dict:
         else is_small_patient_count(indicator, value)
         for value in (reading.value, figure.earlier.value)
     )
-    known, hides_evolution = figure.number is not None and not is_masked, _is_evolution_hidden(figure)
+    known = figure.number is not None and not is_masked
+    hides_evolution = _is_evolution_hidden(figure)
     definition = indicator.get_definition(figure.year)
     move = None if hides_evolution else figure.move
     return {
@@ -158,7 +160,9 @@ class EditionContent:
     """The content that a year's report or dashboard would have if it were frozen now."""
 
     def __init__(self, kind: str, year: int) -> None:
-        self.kind, self.year, self.figures = kind, year, YearlyFigures(year)
+        self.kind = kind
+        self.year = year
+        self.figures = YearlyFigures(year)
 
     @cached_property
     def public(self) -> list[IndicatorFigure]:
@@ -350,7 +354,8 @@ class EditionContent:
         if (others := int(figure.number) - sum(counts.values())) < 0:
             return None
         if others:
-            counts[None], names[None] = others, "Autres structures"
+            counts[None] = others
+            names[None] = "Autres structures"
         hidden = get_suppressed_cells(counts)
         rows = [(name, MASKED_LABEL if key in hidden else counts[key]) for key, name in names.items()]
         return serialize_table(f"{indicator}, par 3C", ["3C", str(self.year)], rows)
@@ -411,7 +416,8 @@ def get_changes_since(edition: Edition, content: EditionContent) -> list[tuple[s
     frozen, current = map(_index_figures_and_tables, (edition.content, content.serialize()))
     changes = []
     for key in frozen | current:
-        before, after = frozen.get(key), current.get(key)
+        before = frozen.get(key)
+        after = current.get(key)
         if before == after:
             continue
         if key[0] == "table":

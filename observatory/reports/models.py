@@ -54,7 +54,8 @@ class Report(ClusterableModel):
 
     def describe_totals(self) -> list[str]:
         """Return two French sentences, on the budget and on the accounts: income, spending and result."""
-        lines, sentences = list(FinanceLine.objects.filter(report=self)), []
+        lines = list(FinanceLine.objects.filter(report=self))
+        sentences = []
         for name, label in (("budget", "Budget"), ("actual", "Réalisé")):
             income = sum(getattr(line, name) or 0 for line in lines if not line.is_spent)
             spending = sum(getattr(line, name) or 0 for line in lines if line.is_spent)

@@ -68,7 +68,8 @@ def get_figure_table(chapter: dict, year: int) -> dict:
     its own, with the two values compared. What these cover is said once, under the table, and so is each
     source that get_coverage_table() does not give.
     """
-    rows, unknown = [], [item for item in chapter["figures"] if not (item["value"] or item["before"])]
+    rows = []
+    unknown = [item for item in chapter["figures"] if not (item["value"] or item["before"])]
     marks: dict[str, str] = {}
     sources = dict.fromkeys(
         item["source"] for item in chapter["figures"] if item["value"] and not item["limit"]
@@ -108,7 +109,8 @@ def get_figure_table(chapter: dict, year: int) -> dict:
 
 def _describe_coverage(figure: dict) -> tuple[str, str]:
     """Say what a figure covers in its year, with its source, and in the year before."""
-    limit, before = figure["limit"], figure["limit_before"]
+    limit = figure["limit"]
+    before = figure["limit_before"]
     now = _join("" if limit.lower() in figure["source"].lower() else capfirst(limit), figure["source"])
     return (
         now if figure["value"] else UNKNOWN,
@@ -154,7 +156,8 @@ def _make_key_figures(figures: list[dict]) -> Block:
 
 
 def _make_table_blocks(table: dict, outlines: dict[str, list]) -> Iterator[Block]:
-    kind, rows = table["display"], table["rows"]
+    kind = table["display"]
+    rows = table["rows"]
     if table["title"]:
         yield Block("subheading", table["title"])
     if kind == "picture":
@@ -191,7 +194,8 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
         approval: The approving body and date. Without it, a line is left to fill in by hand.
     """
     outlines = {department.name: get_department_rings(department) for department in network_departments()}
-    chapters, year = content["chapters"], content["year"]
+    chapters = content["chapters"]
+    year = content["year"]
     blocks = [
         block
         for chapter in chapters

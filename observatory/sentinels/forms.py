@@ -23,7 +23,8 @@ class SurveyAnswerForm(forms.Form):
         reported = Difficulty.objects.filter(answer__cycle=cycle, answer__organisation=organisation)
         reported = {difficulty.theme: difficulty for difficulty in reported}
         for theme in Difficulty.Theme.values:
-            earlier, current = self.before.get(theme), reported.get(theme)
+            earlier = self.before.get(theme)
+            current = reported.get(theme)
             self.fields[theme] = forms.TypedChoiceField(
                 label="Toujours d’actualité ?" if earlier else "Gravité",
                 choices=Severity.choices if earlier else [*Severity.choices[1:], ("", "Aucune difficulté")],
@@ -42,7 +43,8 @@ class SurveyAnswerForm(forms.Form):
             )  # fmt: skip
 
     def _get_theme_context(self, theme: Difficulty.Theme) -> dict:
-        severity, text = self[theme.value], self[f"{theme.value}_text"]
+        severity = self[theme.value]
+        text = self[f"{theme.value}_text"]
         is_open = severity.value() not in (None, "") or bool(severity.errors or text.errors)
         return {"label": theme.label, "severity": severity, "text": text, "open": is_open}
 

@@ -13,7 +13,9 @@ from cms.core.french import format_count, format_list
 
 # The schedule of a cycle, counted from its opening: reminder, telephone calls and deadline.
 
-REMINDER, CALLS, CLOSING = timedelta(days=4), timedelta(days=7), timedelta(days=9)
+REMINDER = timedelta(days=4)
+CALLS = timedelta(days=7)
+CLOSING = timedelta(days=9)
 INTERVAL_BY_FREQUENCY: dict[str, timedelta | relativedelta] = {
     "fortnightly": timedelta(days=15),
     "monthly": relativedelta(months=1),
@@ -104,7 +106,9 @@ def _could_identify_facility(group: Sequence[AnswerSummary]) -> bool:
 
 
 def describe_participation(figures: dict) -> str:
-    asked, answers, troubled = figures["asked"], figures["answers"], figures["troubled"]
+    asked = figures["asked"]
+    answers = figures["answers"]
+    troubled = figures["troubled"]
     if not answers:
         return f"Aucune réponse, sur {format_count(asked, 'attendue')}."
     prefix = f"{format_count(answers, 'réponse')} sur {asked} ({format_percent(answers, asked)}) : "

@@ -72,7 +72,8 @@ def get_next_opening_date(on: date | None = None) -> date | None:
 
 def get_opening_error(on: date | None = None) -> str:
     """Return, in French, why no cycle can be opened on that date, or "" if one can."""
-    on, latest = on or today(), Cycle.objects.first()
+    on = on or today()
+    latest = Cycle.objects.first()
     if latest and (latest.opened_on >= on or (not latest.figures and on <= latest.closes_on)):
         return (
             f"L’{str(latest).lower()} "
@@ -437,7 +438,8 @@ def publish_synthesis(
     """
     ObservatorySettings.locked()
     cycle.refresh_from_db()
-    figures, first_time = get_cycle_figures(cycle), not cycle.figures
+    figures = get_cycle_figures(cycle)
+    first_time = not cycle.figures
     if not cycle.published_on:
         check_can_publish(Cycle.objects.with_counts().get(pk=cycle.pk))
     if displayed_version not in (None, figures):
@@ -445,7 +447,9 @@ def publish_synthesis(
     if reason := get_anonymity_error(cycle, text):
         raise BusinessRuleError(reason)
     changes = {"text": [cycle.text, text]}
-    cycle.text, cycle.figures, cycle.published_by = text, figures, user
+    cycle.text = text
+    cycle.figures = figures
+    cycle.published_by = user
     cycle.published_on = cycle.published_on or today()
     cycle.save()
     audit.record(cycle, "observatory.publish_synthesis", changes=changes, user=user)

@@ -85,10 +85,8 @@ class OpenCollectionView(ActionView):
 
     def get_initial(self):
         """Preselect the six quality criteria with `?autoevaluation`, else all other indicators."""
-        offered, criteria = (
-            OpenCollectionForm.base_fields["indicators"].queryset,
-            {"code__startswith": "criteres."},
-        )
+        offered = OpenCollectionForm.base_fields["indicators"].queryset
+        criteria = {"code__startswith": "criteres."}
         if "autoevaluation" in self.request.GET:
             return {"title": "Autoévaluation des six critères", "indicators": offered.filter(**criteria)}
         return {"indicators": offered.exclude(**criteria)}
@@ -115,7 +113,9 @@ class OpenCollectionView(ActionView):
 
 
 class CloseCollectionView(TransitionView):
-    slug, label, icon = "clore", "Clore la collecte", "lock"
+    slug = "clore"
+    label = "Clore la collecte"
+    icon = "lock"
     consequences = [
         "Les réponses et les relances sont arrêtées. Les totaux deviennent définitifs.",
         "Les données déjà transmises peuvent encore être validées.",
@@ -134,13 +134,18 @@ class CloseCollectionView(TransitionView):
 
 
 class ReopenCollectionView(CloseCollectionView):
-    slug, label, icon = "rouvrir", "Rouvrir la collecte", "lock-open"
+    slug = "rouvrir"
+    label = "Rouvrir la collecte"
+    icon = "lock-open"
     consequences = ["Les liens déjà envoyés permettent à nouveau de répondre. Personne n’est prévenu."]
     guard = staticmethod(services.check_is_closed)
 
 
 class DeleteCollectionView(TransitionView):
-    slug, label, icon, is_destructive = "supprimer", "Supprimer la collecte", "bin", True
+    slug = "supprimer"
+    label = "Supprimer la collecte"
+    icon = "bin"
+    is_destructive = True
     guard = staticmethod(services.check_is_unanswered)
     success_message = "la collecte est supprimée."
     consequences = [
@@ -293,7 +298,8 @@ class SubmissionReviewView(SubmissionMixin, ActionView):
         return self.submission.collection.get_backoffice_url()
 
     def get_context_data(self, **kwargs):
-        submission, rows = self.submission, []
+        submission = self.submission
+        rows = []
         if submission.state not in Submission.OPEN_STATES:
             rows = [
                 [
@@ -319,10 +325,8 @@ class SubmissionReviewView(SubmissionMixin, ActionView):
         }
 
     def perform(self, data):
-        action, arguments = (
-            self.request.POST.get("acte"),
-            {"submission": self.submission, "user": self.request.user},
-        )
+        action = self.request.POST.get("acte")
+        arguments = {"submission": self.submission, "user": self.request.user}
         if action == "valider" and not data["requested_corrections"]:
             services.validate_submission(revision=data["revision"], **arguments)
             self.success_message = f"les données de « {self.submission.organisation} » sont validées."
@@ -351,7 +355,8 @@ class CollectionViewSet(RecordViewSet):
     model = Collection
     icon = "form"
     add_label = OpenCollectionView.label
-    add_view_class, inspect_view_class = OpenCollectionView, CollectionDetailView
+    add_view_class = OpenCollectionView
+    inspect_view_class = CollectionDetailView
     index_view_class = CollectionIndexView
     edit_enabled = False
     transitions = (CloseCollectionView, ReopenCollectionView, DeleteCollectionView)

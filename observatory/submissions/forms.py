@@ -23,7 +23,8 @@ from observatory.texts import make_patient_free_text_field, validate_no_patient_
 if TYPE_CHECKING:
     from observatory.submissions.models import Submission
 
-MEETINGS_CODE, QUORUM_CODE = "rcp.seances", "rcp.quorum"
+MEETINGS_CODE = "rcp.seances"
+QUORUM_CODE = "rcp.quorum"
 
 
 def make_text_field(label: str, max_length: int) -> forms.CharField:
@@ -126,7 +127,8 @@ class SubmissionForm(forms.Form):
 
     def _share_totals(self) -> list[forms.BoundField]:
         """Give one field to the rates whose denominators have the same definition, and return these."""
-        totals, shared = {}, {}
+        totals = {}
+        shared = {}
         for line, fields in self.line_parts:
             definition = line.indicator.get_definition(line.year)
             if line.indicator.unit == Unit.PERCENT and definition and definition.denominator:

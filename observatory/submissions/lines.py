@@ -122,7 +122,9 @@ class SubmissionLine:
 
 def get_submission_lines(submission: Submission) -> list[SubmissionLine]:
     year = submission.collection.year
-    readings, previous_readings, lines = YearMeasurements(year), YearMeasurements(year - 1), []
+    readings = YearMeasurements(year)
+    previous_readings = YearMeasurements(year - 1)
+    lines = []
     for indicator in Indicator.objects.filter(pk__in=submission.indicator_ids).prefetch_related(
         "definitions"
     ):
@@ -133,10 +135,8 @@ def get_submission_lines(submission: Submission) -> list[SubmissionLine]:
             if (number := value.number(indicator.unit)) is not None
         ]
         earlier = previous_readings.get_complete_values(indicator).get(submission.organisation_id)
-        known, median = (
-            values_by_organisation.get(submission.organisation_id),
-            rules.anonymous_median(numbers),
-        )
+        known = values_by_organisation.get(submission.organisation_id)
+        median = rules.anonymous_median(numbers)
         partial = None if known else readings.by_organisation(indicator).get(submission.organisation_id)
         lines.append(
             SubmissionLine(

@@ -72,9 +72,11 @@ def record_reviews(submission: Submission) -> None:
 
     A board with a correction is not confirmed: its correction joins the errors that staff have to handle.
     """
-    common, accurate_ids = submission.cells.get(ALL_BOARDS, {}), []
+    common = submission.cells.get(ALL_BOARDS, {})
+    accurate_ids = []
     for review in get_reviews([submission], submission.collection.year):
-        board, answers = review.board, submission.cells[get_board_key(review.board_id)]
+        board = review.board
+        answers = submission.cells[get_board_key(review.board_id)]
         values = {
             name: answers.get(name) or common.get(name, "") for name in (*COMMON_QUESTIONS, "difficulties")
         }

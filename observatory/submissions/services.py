@@ -134,11 +134,9 @@ def open_collection(
         raise BusinessRuleError(
             f"La collecte « {title} {year} » existe déjà : poursuivez-la, ou rouvrez-la si elle est close."
         )
-    collection, previous_year, submissions = (
-        Collection.objects.create(title=title, year=year, due_on=due_on),
-        ReportingYear(year - 1),
-        [],
-    )
+    collection = Collection.objects.create(title=title, year=year, due_on=due_on)
+    previous_year = ReportingYear(year - 1)
+    submissions = []
     for kind, group_by in (
         (Indicator.Respondents.CENTRES, "centre"),
         (Indicator.Respondents.FACILITIES, "board__organisation"),
@@ -253,12 +251,15 @@ def save_submission(
         BusinessRuleError: The link was replaced since the submission was loaded, it is already submitted, or
             the collection is closed.
     """
-    address, submission = submission.address, _lock_submission(submission)
+    address = submission.address
+    submission = _lock_submission(submission)
     if address != submission.address:
         raise BusinessRuleError("Ce lien a été remplacé par un lien plus récent.")
     if not submission.is_open:
         raise BusinessRuleError(SUBMISSION_CLOSED_MESSAGE)
-    submission.cells, submission.comment, submission.report_url = cells, comment, report_url
+    submission.cells = cells
+    submission.comment = comment
+    submission.report_url = report_url
     submission.revision += 1
     if is_submitting:
         submission.state, submission.submitted_on = State.SUBMITTED, submission.submitted_on or today()
@@ -294,7 +295,9 @@ def validate_submission(*, submission: Submission, revision: int, user: User | N
             status=line.reason or IndicatorValue.Status.KNOWN, source=str(submission.collection),
             comment=line.reason_text, user=user,
         )  # fmt: skip
-    submission.state, submission.requested_corrections, submission.decided_by = State.VALIDATED, "", user
+    submission.state = State.VALIDATED
+    submission.requested_corrections = ""
+    submission.decided_by = user
     submission.save()
     audit.record(submission, "observatory.validate", user=user)
     send_submission_emails([submission], "validated", once=submission.revision)
@@ -319,11 +322,9 @@ def request_correction(
         raise BusinessRuleError(
             "Ces données sont déjà en cours de saisie par la structure, ou la collecte est close."
         )
-    submission.state, submission.requested_corrections, submission.decided_by = (
-        State.SENT_BACK,
-        requested_corrections,
-        user,
-    )
+    submission.state = State.SENT_BACK
+    submission.requested_corrections = requested_corrections
+    submission.decided_by = user
     submission.save()
     audit.record(submission, "observatory.send_back", user=user)
     send_submission_emails([submission], "sent_back", once=submission.revision)

@@ -54,9 +54,13 @@ class OfflineCounterView(StaffUploadMixin, views.BaseOfflineCounterView):
 
 
 class WithdrawExtractView(TransitionView):
-    slug, label, icon, is_destructive = "annuler", "Annuler cet import", "rotate", True
+    slug = "annuler"
+    label = "Annuler cet import"
+    icon = "rotate"
+    is_destructive = True
     permission_required = "add"
-    service, service_argument = staticmethod(services.withdraw_extract), "extract"
+    service = staticmethod(services.withdraw_extract)
+    service_argument = "extract"
     success_message = "l’import est annulé."
     consequences = [
         "Les chiffres de cet import sont supprimés et les précédents sont restaurés.",
@@ -96,7 +100,8 @@ class ExtractViewSet(RecordViewSet):
     model = Extract
     icon = "upload"
     add_enabled = edit_enabled = False
-    index_view_class, inspect_view_class = ExtractIndexView, ExtractDetailView
+    index_view_class = ExtractIndexView
+    inspect_view_class = ExtractDetailView
     transitions = (WithdrawExtractView,)
     list_display = [
         "__str__",
@@ -139,9 +144,12 @@ class QualityReport(reports.ReportView):
     template_name = "observatory/uploads/backoffice/quality.html"
 
     def get_export_table(self):
-        boards, due = TumorBoard.objects.validated(), get_due_fortnight()
-        delivered, status = defaultdict(list), get_submission_status(due, boards)
-        histories, end = load_centre_histories(status), rules.last_day(due)
+        boards = TumorBoard.objects.validated()
+        due = get_due_fortnight()
+        delivered = defaultdict(list)
+        status = get_submission_status(due, boards)
+        histories = load_centre_histories(status)
+        end = rules.last_day(due)
         for board, is_delivered in status.items():
             delivered[get_centre_on(histories[board.pk], end) or board.organisation].append(is_delivered)
         rows = [

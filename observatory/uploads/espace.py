@@ -50,7 +50,8 @@ class UploadActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
         return extracts.exclude(pk__in=links.exclude(tumorboard__in=boards).values("extract"))
 
     def get_context_data(self, **kwargs):
-        boards, due = self.get_allowed_boards(), get_due_fortnight()
+        boards = self.get_allowed_boards()
+        due = get_due_fortnight()
         status = get_submission_status(due, boards)
         extracts = list(self.extracts()[:6])
         last = next((item for item in extracts if not item.withdrawn_on), None)

@@ -41,7 +41,9 @@ class ImportOptionsForm(forms.Form):
         boards: Mapping[int, TumorBoard],
     ) -> None:
         super().__init__(data)
-        self.rows, self.boards, self.present = rows, boards, {row.board for row in rows}
+        self.rows = rows
+        self.boards = boards
+        self.present = {row.board for row in rows}
         self.fields["first_on"].initial, self.fields["last_on"].initial = self._get_default_period()
         self.fields["idle_board_ids"] = forms.BooleanField(
             label="Ces RCP ne se sont pas réunies à ces dates",
@@ -56,18 +58,21 @@ class ImportOptionsForm(forms.Form):
     def _get_default_period(self) -> tuple[date, date]:
         """Return the file's dates extended to whole weeks, unless that would include stored meetings."""
         rows = [row for row in self.rows if row.day <= today()] or self.rows
-        first, last = min(row.day for row in rows), min(max(row.until or row.day for row in rows), today())
+        first = min(row.day for row in rows)
+        last = min(max(row.until or row.day for row in rows), today())
         first = min(first, last)
         if any(rules.get_fortnight(row.until or row.day) != rules.get_fortnight(row.day) for row in rows):
             return first, last  # Such totals state their own dates.
-        monday, sunday = first - timedelta(days=first.weekday()), last + timedelta(days=6 - last.weekday())
+        monday = first - timedelta(days=first.weekday())
+        sunday = last + timedelta(days=6 - last.weekday())
         fortnightly = rules.get_overlapping_fortnights(monday, sunday)
         if (
             sunday - monday > timedelta(weeks=3)
             and len(fortnightly) * rules.FORTNIGHT_DAYS > (sunday - monday).days + 1
         ):
             # The file covers months rather than fortnights, so the adjacent days belong to another file.
-            monday, sunday = max(monday, first.replace(day=1)), min(sunday, last + relativedelta(day=31))
+            monday = max(monday, first.replace(day=1))
+            sunday = min(sunday, last + relativedelta(day=31))
         known = MeetingCount.objects.filter(board__in=self.present)
         if not known.overlapping(monday, first - timedelta(days=1)).exists():
             first = monday
@@ -81,7 +86,8 @@ class ImportOptionsForm(forms.Form):
     def clean(self):
         if self.errors:
             return
-        first_on, last_on = self.cleaned_data["first_on"], self.cleaned_data["last_on"]
+        first_on = self.cleaned_data["first_on"]
+        last_on = self.cleaned_data["last_on"]
         if not date(FIRST_YEAR, 1, 1) <= first_on <= last_on <= today():
             self.add_error(
                 "last_on",
@@ -91,9 +97,11 @@ class ImportOptionsForm(forms.Form):
     @cached_property
     def absent_boards(self) -> list[TumorBoard]:
         """The open boards of the same 3Cs that usually submit counts but have none for these dates."""
-        boards, present = self.boards, self.present
+        boards = self.boards
+        present = self.present
         suppliers = {get_submitter(boards[key]) for key in present}
-        first_on, last_on = self._get_submitted_value("first_on"), self._get_submitted_value("last_on")
+        first_on = self._get_submitted_value("first_on")
+        last_on = self._get_submitted_value("last_on")
         span = rules.get_overlapping_fortnights(first_on, last_on)
         totals = FortnightTotal.objects.current()
         usual = totals.filter(fortnight__range=(span[0] - RECENT_FORTNIGHT_COUNT, span[0]))

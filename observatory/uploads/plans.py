@@ -31,7 +31,8 @@ STRADDLING_WARNING = (
 MAX_IDLE_FORTNIGHTS = 2
 #: The first limit counts one board's meetings in a day, under all its names. The second counts the stored
 #: meetings that one file may be compared with.
-MAX_DAILY_MEETINGS, MAX_COMPARED_MEETINGS = 10, 2 * MAX_ROWS
+MAX_DAILY_MEETINGS = 10
+MAX_COMPARED_MEETINGS = 2 * MAX_ROWS
 #: A new meeting with the counts of a stored one, at most this far from it, may be the same meeting.
 MAX_MOVE = timedelta(days=7)
 
@@ -67,10 +68,12 @@ class ImportPlan:
     """
 
     def __init__(self, rows: list[CountsRow], choices: ImportOptions) -> None:
-        self.rows, self.choices = rows, choices
+        self.rows = rows
+        self.choices = choices
         self.row_warnings = defaultdict(list)
         #: The last day of each new or stored total by key, which is None for a single meeting.
-        self.ends, self._stored_ends = {}, {}
+        self.ends = {}
+        self._stored_ends = {}
         #: The (first day, last day) of the totals that the chosen dates cut in two, by board id.
         self._left_out = defaultdict(list)
         #: Maps (board id, day, rank within the day) to Counts.
@@ -104,9 +107,12 @@ class ImportPlan:
         return self.choices.moves.get(self._moved_keys.get(key, ""), False)
 
     def _read(self) -> dict[tuple[int, date, int], Counts]:
-        choices, meetings, ranks = self.choices, {}, Counter()
+        choices = self.choices
+        meetings = {}
+        ranks = Counter()
         for row in self.rows:
-            key, last_on = (row.board, row.day), row.until or row.day
+            key = (row.board, row.day)
+            last_on = row.until or row.day
             if last_on.year > row.day.year and (last_on - row.day).days >= rules.FORTNIGHT_DAYS:
                 raise BusinessRuleError(
                     f"Le total de la ligne {row.line} porte sur deux années : séparez-les."
@@ -121,7 +127,8 @@ class ImportPlan:
                 counts, warnings = build_counts(row.figures, is_meeting=row.until is None)
                 if rules.get_fortnight(last_on) != rules.get_fortnight(row.day):
                     warnings.append(STRADDLING_WARNING)
-                meetings[*key, ranks[key]], self.ends[*key, ranks[key]] = counts, row.until
+                meetings[*key, ranks[key]] = counts
+                self.ends[*key, ranks[key]] = row.until
                 ranks[key] += 1
             for warning in warnings:
                 self.row_warnings[warning].append(row.line)
@@ -151,9 +158,12 @@ class ImportPlan:
     @cached_property
     def _covered(self) -> dict[tuple[int, date, int], tuple[int, Counts]]:
         """The stored meetings within the chosen dates."""
-        covered, first, last = {}, self.choices.first_on, self.choices.last_on
+        covered = {}
+        first = self.choices.first_on
+        last = self.choices.last_on
         for key, row in self._stored.items():
-            day, end = key[1], self._stored_ends[key] or key[1]
+            day = key[1]
+            end = self._stored_ends[key] or key[1]
             if first <= day and end <= last:
                 covered[key] = row
             elif first <= end and day <= last:
@@ -242,7 +252,8 @@ class ImportPlan:
         unknown if it shares a total with another.
         """
         untouched = {key: counts for key, (_, counts) in self._stored.items() if key not in self.before}
-        grouped, first_fortnights = defaultdict(list), {}
+        grouped = defaultdict(list)
+        first_fortnights = {}
         ends = self._stored_ends | self.ends
         for (board, day, rank), counts in (untouched | self.meetings).items():
             numbers = rules.get_overlapping_fortnights(day, ends[board, day, rank] or day)

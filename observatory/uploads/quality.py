@@ -102,11 +102,13 @@ def get_submission_quality(
         sessions.values_list("board", "starts_at__date").annotate(Count("pk")).order_by()
     ):
         planned[board, rules.get_fortnight(day)] += count
-    deadline_days, by_group = ObservatorySettings.current().delivery_days, defaultdict(SubmissionQuality)
+    deadline_days = ObservatorySettings.current().delivery_days
+    by_group = defaultdict(SubmissionQuality)
     histories = load_centre_histories(boards := boards.select_related("organisation", "centre"))
     for board in boards:
         for number in fortnights:
-            key, day = (board.pk, number), rules.last_day(number)
+            key = (board.pk, number)
+            day = rules.last_day(number)
             if since.get(board.pk, last + 1) > number or (key not in totals and board.is_paused(day)):
                 continue
             quality = by_group[

@@ -71,7 +71,8 @@ class ReadingRequestForm(forms.Form):
 
 
 class RequestReadingView(ActionView):
-    label, button_label = "Demander la lecture d’un texte", "Envoyer la demande"
+    label = "Demander la lecture d’un texte"
+    button_label = "Envoyer la demande"
     permission_required = "add"
     form_class = ReadingRequestForm
     success_message = "la lecture est demandée."
@@ -92,7 +93,9 @@ class OpenRoundTransitionView(TransitionView):
 
 
 class AskNewcomersView(OpenRoundTransitionView):
-    slug, label, icon = "nouveaux", "Envoyer aux nouveaux arrivants", "mail"
+    slug = "nouveaux"
+    label = "Envoyer aux nouveaux arrivants"
+    icon = "mail"
     service = staticmethod(services.ask_newcomers)
 
     def get_consequences(self):
@@ -104,7 +107,9 @@ class AskNewcomersView(OpenRoundTransitionView):
 
 
 class RecordAcknowledgementsView(OpenRoundTransitionView):
-    slug, label, icon = "noter", "Enregistrer des lectures", "edit"
+    slug = "noter"
+    label = "Enregistrer des lectures"
+    icon = "edit"
     consequences = [
         "Pour les lectures confirmées en réunion ou sur papier. Votre nom sera indiqué sur la fiche."
     ]
@@ -135,7 +140,9 @@ class RecordAcknowledgementsView(OpenRoundTransitionView):
 
 
 class CloseReadingRoundView(OpenRoundTransitionView):
-    slug, label, icon = "clore", "Clore", "lock"
+    slug = "clore"
+    label = "Clore"
+    icon = "lock"
     service = staticmethod(services.close_reading_round)
     consequences = ["Les confirmations et les relances sont arrêtées. La liste est conservée."]
 
@@ -182,7 +189,8 @@ class RoundViewSet(RecordViewSet):
     model = AcknowledgementRound
     icon = "check"
     add_label = RequestReadingView.label
-    add_view_class, inspect_view_class = RequestReadingView, AcknowledgementRoundDetailView
+    add_view_class = RequestReadingView
+    inspect_view_class = AcknowledgementRoundDetailView
     edit_enabled = False
     search_fields = ("version__page__title", "founding_text__version", "group__name")
     ordering = ("-pk",)

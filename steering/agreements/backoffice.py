@@ -81,7 +81,9 @@ class RenewAgreementForm(forms.Form):
 
 
 class RenewAgreementView(TransitionView):
-    slug, label, icon = "renouveler", "Renouveler", "rotate"
+    slug = "renouveler"
+    label = "Renouveler"
+    icon = "rotate"
     form_class = RenewAgreementForm
     success_message = "le renouvellement est enregistré. Joignez le nouveau texte."
     consequences = [
@@ -118,8 +120,11 @@ class EndAgreementForm(forms.Form):
 
 
 class EndAgreementView(TransitionView):
-    slug, label, icon = "finir", "Mettre fin sans renouveler", "cross"
-    service, service_argument = staticmethod(services.end_agreement), "agreement"
+    slug = "finir"
+    label = "Mettre fin sans renouveler"
+    icon = "cross"
+    service = staticmethod(services.end_agreement)
+    service_argument = "agreement"
     form_class = EndAgreementForm
     consequences = [
         "Plus aucun rappel ne sera envoyé.",
@@ -136,7 +141,8 @@ class AgreementDetailView(child_tables.DetailViewWithChildTables):
         return f"{self.object.get_kind_display()} · {self.object.status_display}"
 
     def get_notices(self):
-        agreement, notices = self.object, []
+        agreement = self.object
+        notices = []
         if agreement.renewal_alert_level and not agreement.is_settled:
             notices.append(
                 Notice(
@@ -181,7 +187,8 @@ class AgreementViewSet(RecordViewSet):
     model = Agreement
     icon = "doc-full"
     add_label = "Ajouter une convention"
-    add_view_class, inspect_view_class = AgreementCreateView, AgreementDetailView
+    add_view_class = AgreementCreateView
+    inspect_view_class = AgreementDetailView
     delete_enabled = True
     filterset_class = AgreementFilterSet
     select_related = ("organisation", "person", "renewal")

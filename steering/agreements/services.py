@@ -35,7 +35,8 @@ def _set_last_day(agreement: Agreement, last_on: date, action: str, user: User |
             "ultérieure."
         )
     audit.record(agreement, action, user=user, changes={"last_on": [agreement.last_on, last_on]})
-    agreement.last_on, agreement.renews_tacitly = last_on, False
+    agreement.last_on = last_on
+    agreement.renews_tacitly = False
     agreement.save()
 
 
@@ -69,7 +70,8 @@ def renew_agreement(
         renewal.full_clean()
     except ValidationError as error:
         raise BusinessRuleError(" ".join(error.messages)) from None
-    day_before, agreement.not_renewed = start_on - timedelta(days=1), False
+    day_before = start_on - timedelta(days=1)
+    agreement.not_renewed = False
     _set_last_day(
         agreement,
         day_before if agreement.renews_tacitly else min(day_before, agreement.last_on or day_before),

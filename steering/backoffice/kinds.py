@@ -26,7 +26,9 @@ class KindDependentForm(OwnedRecordForm):
     """A form that removes, requires and relabels fields according to the kind of its instance."""
 
     #: Each of these is keyed by field name.
-    KINDS_SHOWING_FIELD, KINDS_REQUIRING_FIELD, FIELD_LABELS_BY_KIND = {}, {}, {}
+    KINDS_SHOWING_FIELD = {}
+    KINDS_REQUIRING_FIELD = {}
+    FIELD_LABELS_BY_KIND = {}
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)

@@ -101,7 +101,10 @@ class PublicationScheduleViewSet(RecordViewSet):
 
 
 class CreateNewsDraftView(TransitionView):
-    slug, label, icon, is_primary = "reprendre", "Créer une actualité", "doc-full", True
+    slug = "reprendre"
+    label = "Créer une actualité"
+    icon = "doc-full"
+    is_primary = True
     guard = staticmethod(services.check_not_reused)
     success_message = "le brouillon est créé."
     consequences = ["Un brouillon reprend le titre, le résumé et le lien. Rien n’est publié à cette étape."]
@@ -153,4 +156,5 @@ class WatchViewSet(RecordViewSet):
     ]
 
 
-schedules, watch = PublicationScheduleViewSet(), WatchViewSet()
+schedules = PublicationScheduleViewSet()
+watch = WatchViewSet()

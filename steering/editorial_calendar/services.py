@@ -53,7 +53,8 @@ def create_news_draft(*, item: WatchItem, user: User) -> NewsPage:
     Raises:
         BusinessRuleError: The item already has a news page, or the user cannot add one.
     """
-    item, index = lock_record(item), NewsIndexPage.objects.first()
+    item = lock_record(item)
+    index = NewsIndexPage.objects.first()
     check_not_reused(item)
     if not (index and index.permissions_for_user(user).can_add_subpage()):
         raise BusinessRuleError(

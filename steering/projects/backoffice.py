@@ -165,7 +165,8 @@ class ProjectViewSet(RecordViewSet):
     model = Project
     icon = "tasks"
     add_label = "Ajouter un projet"
-    add_view_class, inspect_view_class = KindCreateView, ProjectDetailView
+    add_view_class = KindCreateView
+    inspect_view_class = ProjectDetailView
     delete_enabled = True
     list_filter = ("kind", "public")
     select_related = ("lead",)
@@ -247,7 +248,8 @@ class CallViewSet(RecordViewSet):
     model = Call
     icon = "pick"
     add_label = "Ajouter un appel à projets"
-    add_view_class, inspect_view_class = CallCreateView, CallDetailView
+    add_view_class = CallCreateView
+    inspect_view_class = CallDetailView
     delete_enabled = True
     select_related = ("project",)
     search_fields = ("title", "funder")
@@ -298,4 +300,5 @@ class CallViewSet(RecordViewSet):
         return [child_tables.build_attachments_table()]
 
 
-projects, calls = ProjectViewSet(), CallViewSet()
+projects = ProjectViewSet()
+calls = CallViewSet()

@@ -72,7 +72,8 @@ def represent(person, organisation=None, **fields):
 
 def request_by(user):
     request = RequestFactory().get("/espace/")
-    request.user, request.session = user, {}
+    request.user = user
+    request.session = {}
     return request
 
 

@@ -19,7 +19,8 @@ from tests.training.registration.writing import without_a_worker
 
 PASSWORD = "un mot de passe de test"
 
-WIDE, NARROW = {"width": 1280, "height": 900}, {"width": 390, "height": 844}
+WIDE = {"width": 1280, "height": 900}
+NARROW = {"width": 390, "height": 844}
 #: Chromium only reads the last --disable-features flag, so Playwright's own list (chromiumSwitches.ts) is
 #: repeated here.
 DISABLED = (
@@ -98,7 +99,8 @@ def open_page(chromium, live_server):
 
     The menu and all the tabs of detail pages are open, unless `unfolded=False`.
     """
-    contexts, errors = [], []
+    contexts = []
+    errors = []
 
     def make(viewport=WIDE, javascript=True, unfolded=True, **options):
         context = chromium.new_context(
@@ -189,7 +191,8 @@ def defects_at_both_widths(defects):
     """
 
     def find(page, fits=False):
-        problems, initial_viewport = [], page.viewport_size
+        problems = []
+        initial_viewport = page.viewport_size
         for viewport in (NARROW, WIDE):
             page.set_viewport_size(viewport)
             page.evaluate(FROM_THE_TOP)

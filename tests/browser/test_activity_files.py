@@ -77,7 +77,8 @@ def submit_and_stay(page):
 
 
 def test_raw_export_is_counted_in_the_page_and_answers_are_remembered(centre, signed_in, sound):
-    digestive, breast = making.board("RCP digestive", centre), making.board("RCP sein", centre)
+    digestive = making.board("RCP digestive", centre)
+    breast = making.board("RCP sein", centre)
     page = signed_in(care.secretary(centre))
     page.goto("/espace/activite/")
     page.get_by_role("link", name="Transmettre l’activité des RCP").click()
@@ -224,7 +225,8 @@ def test_name_shared_by_two_facilities_is_never_given_to_one_in_silence(centre, 
 
 
 def test_grid_is_corrected_before_and_after_the_preview(centre, signed_in, sound):
-    digestive, breast = making.board("RCP digestive", centre), making.board("RCP sein", centre)
+    digestive = making.board("RCP digestive", centre)
+    breast = making.board("RCP sein", centre)
     page = signed_in(care.secretary(centre))
     page.goto("/espace/activite/deposer/")
     lines = [
@@ -360,7 +362,10 @@ def test_patient_data_never_leaves_the_browser(centre, enter, caplog, settings):
     settings.ACCOUNT_RATE_LIMITS = settings.ACCOUNT_RATE_LIMITS | {"observatory_deposit": "1000/h/user"}
     for title in files.TITLES:
         making.board(title, centre)
-    page, requests, received, answers = enter(Role.OBSERVATORY_MANAGER), [], [], []
+    page = enter(Role.OBSERVATORY_MANAGER)
+    requests = []
+    received = []
+    answers = []
     page.goto("/admin/extract/deposer/")
     page.on("request", lambda request: requests.append(unquote_plus(f"{request.url} {request.post_data}")))
     started_at = Path(settings.DATA_DIR).stat().st_mtime
@@ -386,7 +391,8 @@ def test_patient_data_never_leaves_the_browser(centre, enter, caplog, settings):
 
     page.evaluate("localStorage.clear()")
     page.reload()
-    valid_files, misread = [*islice(files.generate_valid_files(), 0, None, SAMPLE_STEP)], []
+    valid_files = [*islice(files.generate_valid_files(), 0, None, SAMPLE_STEP)]
+    misread = []
     for shape, file, total in valid_files:
         choose(page, *file)
         if (

@@ -20,7 +20,8 @@ def test_theme_is_accessible_in_any_colour(page, site, sound, theme):
     news = add_news(site, 3, image=picture())
     for colour, path in (("#f2c230", "/"), ("#000000", "/"), ("#f2c230", news.url)):
         network = NetworkSettings.load()
-        network.site_theme, network.accent = theme, colour
+        network.site_theme = theme
+        network.accent = colour
         network.save()
         page.goto(path)
         expect(page.locator("html")).to_have_attribute("data-theme", theme)

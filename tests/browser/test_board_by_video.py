@@ -55,7 +55,8 @@ def test_board_votes_by_video_from_personal_links(meeting, enter, open_page, sou
     phone.get_by_role("button", name="Voter").click()
     expect(phone.get_by_text("Votre vote est enregistré")).to_be_visible()
     for email in EMAILS[1:]:
-        voter, path = Client(), f"{link(email)}voter/"
+        voter = Client()
+        path = f"{link(email)}voter/"
         voter.post(path, vote_form_data(voter, "for", path))
 
     expect(secretary.get_by_text("Votes reçus : 3 sur 3")).to_be_visible(timeout=POLL_TIMEOUT_MS)

@@ -18,11 +18,13 @@ from tests.project.markup import find_markup_errors
 from tests.public_site import make_site
 
 pytestmark = pytest.mark.browser
-PHONE, DESKTOP = {"width": 320, "height": 640}, {"width": 1280, "height": 900}
+PHONE = {"width": 320, "height": 640}
+DESKTOP = {"width": 1280, "height": 900}
 FRAME = ("stylesheet", "script", "font")
 #: The compression settings of nginx.
 COMPRESSED = ("text/", "application/json", "application/geo+json", "image/svg+xml", "javascript")
-LEVEL, FROM = 5, 1000
+LEVEL = 5
+FROM = 1000
 
 
 @dataclass(frozen=True)
@@ -82,7 +84,8 @@ class Visit:
         def note(request):
             fetched.append(request)
 
-        self.page, self.path = page, path
+        self.page = page
+        self.path = path
         page.on("requestfinished", note)
         page.set_viewport_size(DESKTOP)
         response = page.goto(path)
@@ -131,7 +134,8 @@ class Visit:
 
 def get_transferred_bytes(request):
     """Return the size of a response with its headers, after compressing text."""
-    sizes, response = request.sizes(), request.response()
+    sizes = request.sizes()
+    response = request.response()
     size = sizes["responseBodySize"]
     kind = response.header_value("content-type") or ""
     if size >= FROM and any(text in kind for text in COMPRESSED):

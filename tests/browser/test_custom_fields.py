@@ -10,9 +10,11 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
 def test_field_and_tag_are_created_and_used(enter, sound):
-    hospital, _ = factories.OrganisationFactory(), factories.OrganisationFactory()
+    hospital = factories.OrganisationFactory()
+    _ = factories.OrganisationFactory()
     page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
-    main, save = page.locator("main"), page.get_by_role("button", name="Enregistrer", exact=True)
+    main = page.locator("main")
+    save = page.get_by_role("button", name="Enregistrer", exact=True)
     page.goto("/admin/customfield/new/")
     page.get_by_role("textbox", name="Nom").fill("GHT")
     page.get_by_role("combobox", name="Type").select_option(label="Liste de choix")

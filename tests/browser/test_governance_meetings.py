@@ -26,7 +26,8 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 def test_meeting_screens_are_accessible(enter, sound):
     draft = assembly(per_college=1, convened=False)
-    convened, held = create_draft_meeting(draft.body), create_draft_meeting(draft.body)
+    convened = create_draft_meeting(draft.body)
+    held = create_draft_meeting(draft.body)
     for meeting in (convened, held):
         convocation.convene(meeting=meeting)
     answers.record_answer(participant=get_participant(convened, "Hôpitaux 1"), kind="present", via="link")

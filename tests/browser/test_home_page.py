@@ -40,6 +40,7 @@ def test_hero_photo_is_not_cropped_twice_and_has_its_credit_below(site, page):
     page.goto("/")
     for viewport in (WIDE, NARROW):
         page.set_viewport_size(viewport)
-        photo, credit = page.locator(".hero__photo").bounding_box(), page.get_by_text("Crédit").bounding_box()
+        photo = page.locator(".hero__photo").bounding_box()
+        credit = page.get_by_text("Crédit").bounding_box()
         assert photo["width"] / photo["height"] == pytest.approx(4 / 3, abs=0.01)
         assert (credit["x"], credit["y"]) == pytest.approx((photo["x"], photo["y"] + photo["height"]), abs=1)

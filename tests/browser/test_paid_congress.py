@@ -36,10 +36,12 @@ from training.registration.services import notifications
 from training.registration.services.changes import notify_all_session_changes
 
 pytestmark = [pytest.mark.release, pytest.mark.browser, pytest.mark.django_db(transaction=True)]
-NURSE, OFFICE = "anne.martin@cabinet.invalid", "formation@parc.invalid"
+NURSE = "anne.martin@cabinet.invalid"
+OFFICE = "formation@parc.invalid"
 TEAM = ["Aubry", "Blanc", "Costes", "Delmas", "Escande", "Fabre", "Gayraud", "Hugon"]
 #: With the nurse and the office's team, these orders fill the 350 seats.
-ORDER_COUNT, ORDER_SIZE = 31, 11
+ORDER_COUNT = 31
+ORDER_SIZE = 11
 SYLLABLES = ("bar", "cous", "del", "fon", "gui", "mat", "vez")
 GUID = "0a1b2c3d-4e5f-6a7b-8c9d-0e1f2a3b4c5d"
 TEAMS_LINK = (
@@ -269,7 +271,9 @@ def test_congress_of_350(site, helloasso, open_page, enter, sound, monkeypatch, 
     without_a_worker(monkeypatch)
     configure_invoicing()
     publish(site.home, CataloguePage(title="Formations", slug="formations"))
-    manager, accountant, office = enter(Role.TRAINING_MANAGER), enter(Role.ACCOUNTANT), open_page(NARROW)
+    manager = enter(Role.TRAINING_MANAGER)
+    accountant = enter(Role.ACCOUNTANT)
+    office = open_page(NARROW)
 
     session = publish_congress(manager)
     sell_the_other_seats(session, helloasso)

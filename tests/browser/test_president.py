@@ -16,7 +16,8 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 def test_president_approves_agenda_and_signs_minutes_from_emails(open_page, sound):
     make_site()
-    meeting, page = create_board_meeting(), open_page(NARROW)
+    meeting = create_board_meeting()
+    page = open_page(NARROW)
     request_approval(meeting=meeting, subject="agenda")
     page.goto(link(PRESIDENT))
     page.get_by_text("Demander une modification").click()

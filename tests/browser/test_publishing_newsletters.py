@@ -49,7 +49,8 @@ def march(live_server, settings, sink):
 
 
 def test_next_issue_is_written_tested_and_scheduled_in_ten_clicks(march, enter, open_page, sink, sound):
-    page, clicks = enter(Role.NEWSLETTER_MANAGER), []
+    page = enter(Role.NEWSLETTER_MANAGER)
+    clicks = []
 
     def click(name, role="button"):
         clicks.append(name)
@@ -77,7 +78,8 @@ def test_next_issue_is_written_tested_and_scheduled_in_ten_clicks(march, enter, 
     expect(page.get_by_text("La dernière version enregistrée sera alors envoyée")).to_be_visible()
     assert len(clicks) <= MAX_CLICKS
 
-    april, visitor = IssuePage.objects.get(title="Avril"), open_page()
+    april = IssuePage.objects.get(title="Avril")
+    visitor = open_page()
     assert visitor.goto(april.url).status == 404
     page.get_by_label("Objet de l’e-mail").fill("Avril, corrigé")
     page.get_by_role("button", name="Enregistrer le brouillon").click()

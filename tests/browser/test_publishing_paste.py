@@ -226,7 +226,8 @@ def test_toolbar_has_superscript_and_subscript(news_editor):
 
 
 def test_plain_fields_keep_pasted_doses_and_dropped_superscript_is_refused(news_editor):
-    title, summary = news_editor.locator("#id_title"), news_editor.locator("textarea#id_summary")
+    title = news_editor.locator("#id_title")
+    summary = news_editor.locator("textarea#id_summary")
     for field, html, text, expected in [
         (
             title,

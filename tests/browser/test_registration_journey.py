@@ -35,7 +35,8 @@ def session(live_server, monkeypatch):
 
 
 def test_cancelled_seat_goes_to_first_on_waiting_list(session, signed_in, open_page, sound):
-    first, second = professional(1), professional(2)
+    first = professional(1)
+    second = professional(2)
     cancelling_page = signed_in(first.user, NARROW)
     cancelling_page.goto("/formations/")
     cancelling_page.get_by_role("link", name=TITLE).click()

@@ -29,7 +29,8 @@ def year(site):
 
 
 def test_3c_year_with_ten_boards_takes_two_clicks_and_can_be_sent_back(year, signed_in, enter, sound):
-    centre, hospital = care.centre(display_name="3C Sud"), care.facility("Hôpital des Essais")
+    centre = care.centre(display_name="3C Sud")
+    hospital = care.facility("Hôpital des Essais")
     for number in range(10):
         making.board(f"RCP {number}", centre, hospital)
     TumorBoard.objects.update(
@@ -78,7 +79,8 @@ def test_3c_year_with_ten_boards_takes_two_clicks_and_can_be_sent_back(year, sig
 
 
 def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in, page, sound):
-    clinic, account = factories.member().organisation, factories.UserFactory()
+    clinic = factories.member().organisation
+    account = factories.UserFactory()
     anne = factories.person(email="anne@clinique.invalid", user=account)
     representatives.designate(organisation=clinic, person=anne, kind="holder", start_on=factories.today())
     making.value("rcp.dossiers", year - 1, 50_000)

@@ -84,7 +84,8 @@ def test_bureau_is_prepared_held_and_minuted_in_twenty_clicks(signed_in, staff, 
             first_name=first_name, last_name=last_name, email=f"{last_name}@essais.invalid"
         )
         mandate(seat(board, office.label if office else f"Siège {last_name[0]}", office=office), person)
-    page, clicks = signed_in(staff(Role.GOVERNANCE_SECRETARY), unfolded=False), []
+    page = signed_in(staff(Role.GOVERNANCE_SECRETARY), unfolded=False)
+    clicks = []
 
     def click(name, role="button", within=page):
         clicks.append(name)

@@ -94,6 +94,7 @@ def test_suggestions_appear_directly_under_field(page, site):
         field.press_sequentially("centre de dep")
         suggestions = page.get_by_role("listbox")
         expect(suggestions, path).to_be_visible()
-        box, field_box = suggestions.bounding_box(), field.bounding_box()
+        box = suggestions.bounding_box()
+        field_box = field.bounding_box()
         assert 0 <= box["y"] - (field_box["y"] + field_box["height"]) < 20, path
         assert abs(box["x"] - field_box["x"]) < 20, path

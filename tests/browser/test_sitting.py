@@ -31,7 +31,8 @@ def meeting(live_server):
 
 def test_two_secretaries_see_each_others_check_ins(enter, meeting):
     create_deputy(get_participant(meeting, "Libéraux 1").organisation, "Renaud")
-    first, other = enter(SECRETARY), enter(SECRETARY, NARROW)
+    first = enter(SECRETARY)
+    other = enter(SECRETARY, NARROW)
     first.goto(console_url(meeting))
     other.goto(console_url(meeting))
     # The field has the focus, so typing and pressing Enter checks a member in.

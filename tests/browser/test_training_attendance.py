@@ -48,7 +48,8 @@ def test_tap_is_saved_in_place_or_reported_as_not_saved(session, open_page, soun
     expect(button("Présent", first)).to_have_attribute("aria-pressed", "false")
 
     phone.context.set_offline(False)
-    slot, user = session.slots.first(), factories.UserFactory()
+    slot = session.slots.first()
+    user = factories.UserFactory()
     attendance.record_attendance(registration=second, slot=slot, present=False, method="paper", user=user)
     button("Présent", second).click()
     expect(phone.get_by_text("a été enregistré entre-temps par le réseau")).to_be_visible()

@@ -71,7 +71,9 @@ def sign_up(page, congress, sound):
 
 
 def test_congress_from_sign_up_to_replay(congress, open_page, signed_in, staff, sound):
-    session, manager, visitor = congress.session, staff(Role.TRAINING_MANAGER), open_page(NARROW)
+    session = congress.session
+    manager = staff(Role.TRAINING_MANAGER)
+    visitor = open_page(NARROW)
     desk = signed_in(manager, NARROW)
     add_workshop(desk, congress)
     sign_up(visitor, congress, sound)

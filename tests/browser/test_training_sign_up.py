@@ -25,7 +25,9 @@ class MobileUser:
     """A page wrapper that counts taps and filled fields."""
 
     def __init__(self, page):
-        self.page, self.taps, self.fields = page, 0, 0
+        self.page = page
+        self.taps = 0
+        self.fields = 0
 
     def tap(self, role, name):
         self.taps += 1

@@ -26,7 +26,8 @@ def test_one_person_publishes_a_webinar_in_one_screen(site, signed_in, staff, so
     network = NetworkSettings.current()
     network.email = "contact@exemple.invalid"
     network.save()
-    speaker, manager = making.trainer(), staff(Role.TRAINING_MANAGER)
+    speaker = making.trainer()
+    manager = staff(Role.TRAINING_MANAGER)
     page = signed_in(manager, NARROW, unfolded=False)
 
     page.goto(reverse("wagtailadmin_home"))

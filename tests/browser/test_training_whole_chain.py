@@ -188,7 +188,8 @@ def record_attendance(session):
 
 
 def test_two_day_course_from_creation_to_paid_invoice(enter, signed_in, open_page, sound):
-    manager, trainer = enter(Role.TRAINING_MANAGER), open_page(NARROW)
+    manager = enter(Role.TRAINING_MANAGER)
+    trainer = open_page(NARROW)
     course = record_course(manager)
     put_online(manager, enter(Role.TRAINING_MANAGER), enter(Role.GOVERNANCE_SECRETARY), trainer, sound)
     session = add_two_days(manager, course, sound)

@@ -24,13 +24,11 @@ from tests.association.finance.factories import IBAN
 pytestmark = [pytest.mark.release, pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 NEW_IBAN = "FR14 2004 1010 0505 0001 3M02 606"
-DAX, AUCH, LAC, PINS, OCEANE = (
-    "CH de Dax",
-    "CH d’Auch",
-    "Clinique du Lac",
-    "Clinique des Pins",
-    "Clinique Océane",
-)
+DAX = "CH de Dax"
+AUCH = "CH d’Auch"
+LAC = "Clinique du Lac"
+PINS = "Clinique des Pins"
+OCEANE = "Clinique Océane"
 SPONSOR = "Laboratoire Exemple"
 MEMBERS = f"""Liste des adhérents
 
@@ -47,7 +45,8 @@ class Desk:
     """The browser of a member of staff, on the day that the story has reached."""
 
     def __init__(self, page, sound):
-        self.page, self.sound = page, sound
+        self.page = page
+        self.sound = sound
 
     def open(self, url_name, *args):
         assert self.page.goto(reverse(url_name, args=args)).ok
@@ -130,7 +129,8 @@ def import_members(desk):
         desk.open("college:add")
         desk.fill(name=name, short_name=name, slug=slug)
         desk.press("Enregistrer")
-    workbook, content = Workbook(), BytesIO()
+    workbook = Workbook()
+    content = BytesIO()
     workbook.active.title = "Adhérents 2025"
     rows = [[int(cell) if cell.isdigit() else cell for cell in row.split(";")] for row in MEMBERS.split("\n")]
     for sheet, count in ((workbook.active, 4), (workbook.create_sheet("Adhérents 2026"), None)):
@@ -271,7 +271,8 @@ def on(signed_in, sound):
 
 def test_closed_year_stays_the_same_through_the_next_one(on, staff):
     call_command("init_site", stdout=StringIO())
-    secretary, accountant = staff(Role.MEMBERSHIP_ADMINISTRATOR), staff(Role.ACCOUNTANT)
+    secretary = staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    accountant = staff(Role.ACCOUNTANT)
     set_up_network(on("2027-01-12", staff(Role.NETWORK_ADMINISTRATOR)))
     desk = on("2027-01-13", secretary)
     change_finance_settings(desk, iban=IBAN, siret="732 829 320 00074")
@@ -296,7 +297,8 @@ def test_closed_year_stays_the_same_through_the_next_one(on, staff):
     exported, journal = export_and_close(desk, 2027, debtors="4 750,00")
     assert exported == journal
     desk.check_screen()
-    debtors, old = read_debtors(desk), "91 jours à 1 an"
+    debtors = read_debtors(desk)
+    old = "91 jours à 1 an"
     assert [row for row in debtors if row[1] != "Non échu"] == sorted(
         [(AUCH, old, 500), (PINS, old, 350), (OCEANE, old, 350), (SPONSOR, old, 1200)]
     )

@@ -37,7 +37,8 @@ from tests.public_site import add, make_site
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 SECRETARY = Role.GOVERNANCE_SECRETARY
-STATUTES, ELECTION = "Modification des statuts", "Élection au conseil d’administration"
+STATUTES = "Modification des statuts"
+ELECTION = "Élection au conseil d’administration"
 HOSPITALS = [f"Hôpitaux {number}" for number in range(1, 5)]
 
 
@@ -49,7 +50,8 @@ def meeting(live_server):
     new_meeting = assembly(per_college=4, convened=False)
     agendas.add_item(meeting=new_meeting, title=STATUTES, kind=ItemKind.DECISION, regime="extraordinary")
     agendas.add_item(meeting=new_meeting, title=ELECTION, kind=ItemKind.ELECTION)
-    board, college = Body.objects.get(kind=Body.Kind.BOARD), College.objects.get(name="Hôpitaux")
+    board = Body.objects.get(kind=Body.Kind.BOARD)
+    college = College.objects.get(name="Hôpitaux")
     for number in (1, 2):
         seat(board, f"Siège {number}", college)
     convocation.convene(meeting=new_meeting)
@@ -60,7 +62,8 @@ def meeting(live_server):
 def test_an_assembly_votes_elects_and_seals_its_register(
     meeting, enter, signed_in, open_page, sound, defects, tmp_path
 ):
-    secretary, assessor = enter(SECRETARY), enter(SECRETARY)
+    secretary = enter(SECRETARY)
+    assessor = enter(SECRETARY)
     phone = signed_in(create_account_for(get_participant(meeting, HOSPITALS[0]).person), NARROW)
     election_url = set_up_election(secretary, meeting)
 

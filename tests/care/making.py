@@ -201,7 +201,8 @@ def batch_of_312():
 
     Strict mode is on, each board has six changes, and all boards share one secretary.
     """
-    organisation, rare_rhythm = facility(), "5e dimanche, 8 h"
+    organisation = facility()
+    rare_rhythm = "5e dimanche, 8 h"
     secretary(organisation)
     DirectorySettings.objects.create(requires_authority_approval=True)
     board_values = values(organisation=organisation, schedule=rare_rhythm)

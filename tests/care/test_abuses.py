@@ -53,7 +53,8 @@ def test_staff_edit_does_not_verify_draft_and_url_omits_initial_name():
 
 
 def test_handover_refuses_draft_limits_emails_and_hides_suspended_board(site, client):
-    board, other = making.board(), making.board("Voisine", schedule="mardi 8 h")
+    board = making.board()
+    other = making.board("Voisine", schedule="mardi 8 h")
     making.secretary(other.organisation)
     with pytest.raises(BusinessRuleError, match="publiée"):
         sessions.cancel_sessions(session=session(making.draft(), 2027, 3, 4), substitute_board=other)
@@ -68,7 +69,8 @@ def test_handover_refuses_draft_limits_emails_and_hides_suspended_board(site, cl
 
 def test_handovers_are_limited_per_account_per_day(site, set_rate_limit):
     set_rate_limit("board_handover", "1/d/key")
-    board, other = making.board(), making.board("Voisine", schedule="mardi 8 h")
+    board = making.board()
+    other = making.board("Voisine", schedule="mardi 8 h")
     handover = {"substitute_board": other, "user": factories.UserFactory()}
     sessions.cancel_sessions(session=session(board, 2027, 3, 4), **handover)
     with pytest.raises(BusinessRuleError, match="Réessayez demain"):
@@ -105,7 +107,8 @@ def test_rejecting_one_suspension_date_rejects_both():
 def test_3c_loses_boards_of_facility_that_left():
     hospital = making.facility()
     former = making.centre(hospital)
-    board, maryse = making.board(organisation=hospital, centre=former.pk), making.secretary(former)
+    board = making.board(organisation=hospital, centre=former.pk)
+    maryse = making.secretary(former)
     CentreAttachment.objects.update(end_on=factories.today())
     new = CentreAttachment.objects.create(facility=hospital, centre=making.centre()).centre
     update_board_centres()

@@ -133,7 +133,8 @@ def test_staff_cancel_session_on_behalf_of_secretary(board, staff_client):
 
 
 def test_new_contact_is_notified_once(board, staff_client):
-    staff, person = staff_client(Role.DIRECTORY_MANAGER), factories.person(email="neuve@3c.invalid")
+    staff = staff_client(Role.DIRECTORY_MANAGER)
+    person = factories.person(email="neuve@3c.invalid")
     send(staff, reverse("directorycontact:add"), person=person.pk, organisation=board.centre_id)
     send(
         staff, reverse("directorycontact:edit", args=[DirectoryContact.objects.get().pk]), end_on="2028-01-01"
@@ -290,7 +291,8 @@ def test_secretary_requests_previews_and_withdraws_schedule_change(maryse, board
 
 
 def test_rhythm_without_dates_is_published_as_text_only_on_request(site, board, staff_client, client):
-    staff, url = staff_client(Role.DIRECTORY_MANAGER), reverse("tumorboard:modifier", args=[board.pk])
+    staff = staff_client(Role.DIRECTORY_MANAGER)
+    url = reverse("tumorboard:modifier", args=[board.pk])
     assert "n’est pas reconnu" in shown(send(staff, url, schedule="variable"))
     send(staff, url, schedule="variable", accepts_text_schedule=True)
     assert making.fresh(board).schedule == "variable (dates auprès du secrétariat)"
@@ -368,7 +370,8 @@ def test_coordinator_of_active_board_is_not_a_former_contact(board):
 
 
 def test_merge_obstacle_names_the_module_that_is_off(switch_off):
-    survivor, absorbed = making.facility(), making.facility()
+    survivor = making.facility()
+    absorbed = making.facility()
     for facility in (survivor, absorbed):
         making.centre(facility)
     switch_off(Module.DIRECTORIES)

@@ -89,7 +89,8 @@ def test_backdated_closure_in_an_import_pauses_sessions(hospital, django_capture
 
 
 def test_closed_facility_is_absent_from_public_pages_and_calendars(client, site, hospital, update):
-    board, shared = making.board("RCP du Lac", hospital), making.board("RCP partagée")
+    board = making.board("RCP du Lac", hospital)
+    shared = making.board("RCP partagée")
     shared.co_organisers.add(hospital)
     centre = making.centre(hospital, shared.organisation)
     update(hospital, **CLOSED)
@@ -108,7 +109,8 @@ def test_closed_facility_is_absent_from_public_pages_and_calendars(client, site,
 
 
 def test_suspended_facility_is_announced_wherever_it_is_listed(client, site, hospital, update):
-    board, service = making.board(organisation=hospital), making.service(organisation=hospital)
+    board = making.board(organisation=hospital)
+    service = making.service(organisation=hospital)
     update(hospital, **SUSPENDED)
     for path in (
         f"/rcp/{board.slug}/",

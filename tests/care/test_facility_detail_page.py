@@ -33,16 +33,15 @@ def test_facility_lists_are_shown_to_directory_managers_only(staff_client):
 
 
 def test_add_links_preselect_the_facility(staff_client):
-    hospital, manager = (
-        making.facility("Hôpital du Lac", finess="310781406"),
-        staff_client(Role.DIRECTORY_MANAGER),
-    )
+    hospital = making.facility("Hôpital du Lac", finess="310781406")
+    manager = staff_client(Role.DIRECTORY_MANAGER)
     urls = [section.add_link[1] for section in get_sections(manager, hospital).values()]
     assert ["Hôpital du Lac" in manager.get(url).text for url in urls] == [True] * 4
 
 
 def test_forms_return_to_the_facility(staff_client):
-    hospital, manager = making.facility(), staff_client(Role.DIRECTORY_MANAGER)
+    hospital = making.facility()
+    manager = staff_client(Role.DIRECTORY_MANAGER)
     data = {"organisation": hospital.pk, "stage": "prevu", "trained_count": 0, "accounts": 0}
     added = manager.post(reverse("dccdeployment:add"), data)
     edited = manager.post(reverse("dccdeployment:edit", args=[DccDeployment.objects.get().pk]), data)

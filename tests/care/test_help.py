@@ -278,7 +278,8 @@ def test_only_embedded_list_can_be_framed_and_it_is_anonymous(client, admin_clie
 
 
 def test_changes_appear_in_page_feed_and_newsletter(client, clock):
-    old, board = making.service("Ancien"), making.board()
+    old = making.service("Ancien")
+    board = making.board()
     changes.propose(entry=old, values={"hours": "Lundi"}, checked=True)
     clock.shift(timedelta(days=60))
     making.service_draft("Neuf")
@@ -329,7 +330,8 @@ def test_documents_list_current_members_and_groups(client):
 
 def test_board_held_in_dcc_links_to_dcc(client):
     DirectorySettings.objects.create(dcc_url="https://dcc.invalid/")
-    with_dcc, without_dcc = making.board(uses_dcc=True), making.board()
+    with_dcc = making.board(uses_dcc=True)
+    without_dcc = making.board()
     assert client.get("/rcp/trouver/?localisation=digestif").text.count("dcc.invalid") == 1
     assert ["dcc.invalid" in client.get(f"/rcp/{board.slug}/").text for board in (with_dcc, without_dcc)] == [
         True,

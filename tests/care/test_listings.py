@@ -55,10 +55,8 @@ class TestBoards:
 
         ordinary = entry(sites=["digestif"])
         remote = entry(organisation=facility(**MENDE), sites=["thorax"], modality="visio", kind="recours")
-        elderly, young = (
-            entry(sites=["polyvalente"], code=code("220")),
-            entry(sites=["aja"], code=code("221")),
-        )
+        elderly = entry(sites=["polyvalente"], code=code("220"))
+        young = entry(sites=["aja"], code=code("221"))
         rare = entry(sites=["sarcome"], code=code("216"))
         ordinary.co_organisers.add(facility(**MENDE))
         rare.co_organisers.add(facility(**MENDE, closed_on=day(0)), facility())
@@ -106,7 +104,8 @@ class TestBoards:
         assert [offer.board for offer in search.get_additional_offers()] == [dedicated]
 
     def test_board_of_a_situation_that_names_organs_is_offered_only_for_them(self):
-        general, brain = entry(sites=["pediatrie"]), entry(sites=["pediatrie", "neurologie"])
+        general = entry(sites=["pediatrie"])
+        brain = entry(sites=["pediatrie", "neurologie"])
         both = entry(sites=["pediatrie", "neurologie", "polyvalente"])
         entry(sites=["cancers-rares", "sarcome"])
         for situation, site, boards in [
@@ -117,7 +116,9 @@ class TestBoards:
             assert set(BoardSearch({"situation": situation, "localisation": site}).boards()) == boards, site
 
     def test_closed_board_keeps_its_page_and_draft_has_none(self):
-        page, board, (draft, closed) = BoardsPage.objects.get(), entry(), unlisted_entries()
+        page = BoardsPage.objects.get()
+        board = entry()
+        (draft, closed) = unlisted_entries()
         shown = filter_found(lambda row: get_route_context(page, f"{row.slug}/"), [board, draft, closed])
         assert shown == {board, closed}
 
@@ -156,7 +157,8 @@ class TestBoards:
             text = serve_calendar(make_request(), *calendar).content.decode()
             return set(map(int, re.findall(r"UID:rcp-(\d+)@", text)))
 
-        own_centre, draft_centre = centre(), centre()
+        own_centre = centre()
+        draft_centre = centre()
         board = entry(sites=["digestif"], centre=own_centre)
         draft = entry(sites=["digestif"], centre=draft_centre, validated_on=None)
         listed = {add_session(board), add_session(board, state="cancelled")}
@@ -176,7 +178,8 @@ class TestServices:
         return {result.service for result in ServiceSearch(query, professional=professional).get_results()}
 
     def test_search_lists_the_public_services_that_match_each_filter(self):
-        free, pain = service(price="gratuit"), service(facility(**MENDE), "douleur", modality="domicile")
+        free = service(price="gratuit")
+        pain = service(facility(**MENDE), "douleur", modality="domicile")
         visiting = service(care="douleur", towns_served="12", title="Zébulon")
         for_professionals = entry(CareService, kind="tumorotheques", title="Zébulon")
         unlisted_services()
@@ -191,7 +194,8 @@ class TestServices:
             assert self.find(**query) == services, query
 
     def test_need_is_met_by_a_kind_of_service_as_well_as_by_a_type_of_care(self):
-        trial, _ = entry(CareService, kind="essais"), service()
+        trial = entry(CareService, kind="essais")
+        _ = service()
         assert self.find(pour="essai") == {trial}
 
     def test_trial_is_listed_for_its_tumour_sites_or_for_all_if_it_names_none(self):
@@ -208,7 +212,9 @@ class TestServices:
         assert self.find(pour="chimio-domicile", professional=True) == {authorised, trained}
 
     def test_closed_service_keeps_a_page_without_details_that_suggests_public_alternatives(self):
-        page, alternative, (draft, closed) = HelpPage.objects.get(), service(), unlisted_services()
+        page = HelpPage.objects.get()
+        alternative = service()
+        (draft, closed) = unlisted_services()
         service(care="douleur")
         service(kind="domicile")
         assert list(get_similar_services(closed)) == [alternative]
@@ -217,7 +223,8 @@ class TestServices:
         assert not filter_found(lambda row: get_route_context(page, f"{row.slug}/"), [draft])
 
     def test_embedded_list_holds_the_public_services_of_its_facility(self):
-        own, other = service(), service()
+        own = service()
+        other = service()
         unlisted = unlisted_services(own.organisation)
         text = embedded_list(make_request(), own.organisation.slug).content.decode()
         assert [row for row in (own, other, *unlisted) if row.slug in text] == [own]
@@ -266,8 +273,11 @@ class TestFacilities:
         assert find(age="enfants") == set()
 
     def test_organisation_has_a_page_only_while_a_directory_lists_it(self):
-        attached, detached, co_organiser = facility(), facility(), facility()
-        board, associated = entry(centre=centre()), entry(AssociatedSite, partner=facility())
+        attached = facility()
+        detached = facility()
+        co_organiser = facility()
+        board = entry(centre=centre())
+        associated = entry(AssociatedSite, partner=facility())
         board.co_organisers.add(co_organiser)
         listed = {
             licensed("ME030"), attached, centre(attached), board.organisation, board.centre, co_organiser,
@@ -281,12 +291,14 @@ class TestFacilities:
         assert set(get_organisations_with_page()) == listed
 
     def test_facility_page_lists_only_its_public_contacts_entries_and_open_attachments(self):
-        page, hospital = FacilitiesPage.objects.get(), facility()
+        page = FacilitiesPage.objects.get()
+        hospital = facility()
         contact, _ = (hospital.contacts.create(label="Accueil", public=flag) for flag in (True, False))
         hospital.save()
         own_centre = centre(hospital, facility(closed_on=day(0)))
         centre(facility())
-        board, own_service = entry(organisation=hospital), service(hospital)
+        board = entry(organisation=hospital)
+        own_service = service(hospital)
         associated = {
             entry(AssociatedSite, hospital, partner=facility()),
             entry(AssociatedSite, partner=hospital),
@@ -342,7 +354,8 @@ def test_site_search_and_open_data_hold_public_entries_while_their_directory_is_
         urls = get_directory_urls()
         return {row["name"] for row in open_data.get_rows(urls["careservice"], urls["tumorboard"])}
 
-    listed, not_asked = entry(model), entry(model)
+    listed = entry(model)
+    not_asked = entry(model)
     ids = [row.pk for row in (listed, *unlisted_entries(model))]
     assert [found.title for found in get_entries(ids)] == [str(listed)]
     assert get_exported() == {listed.title, not_asked.title}
@@ -352,7 +365,8 @@ def test_site_search_and_open_data_hold_public_entries_while_their_directory_is_
 
 
 def test_site_search_holds_listed_facilities_while_their_directory_is_public():
-    listed, _ = licensed("ME030"), licensed("ME030")
+    listed = licensed("ME030")
+    _ = licensed("ME030")
     ids = [listed.pk, licensed("ME030", end_on=day(0)).pk]
     assert [found.title for found in search.facility_entries(ids)] == [str(listed)]
     reserve(FacilitiesPage.objects.get())
@@ -364,7 +378,8 @@ def test_error_can_be_reported_only_about_a_page_that_the_visitor_can_read():
         kind = "fiche" if isinstance(row, Entry) else "etablissement"
         ErrorReportView(request=make_request()).load_object(kind, row.slug)
 
-    board, listed_service = entry(), service()
+    board = entry()
+    listed_service = service()
     readable = {BoardsPage: board, HelpPage: listed_service, FacilitiesPage: board.organisation}
     rows = [*readable.values(), entry(validated_on=None), service(withdrawn_on=day(0)), facility()]
     for page_type in (BoardsPage, HelpPage, FacilitiesPage):
@@ -381,7 +396,8 @@ class TestNews:
         return row
 
     def test_news_hold_accepted_public_changes_of_validated_boards_and_services_of_facilities(self):
-        board, changed_service = self.changed(entry(), days_ago=7), self.changed(service())
+        board = self.changed(entry(), days_ago=7)
+        changed_service = self.changed(service())
         self.changed(entry(), days_ago=8)
         self.changed(entry(), state="refused")
         self.changed(entry(), "video_url")
@@ -394,7 +410,8 @@ class TestNews:
         assert [news.entry.pk for news, _ in get_news_with_urls(day(-7))] == [changed_service.pk]
 
     def test_news_announce_the_validated_entries_whose_facility_closed_or_paused_in_the_period(self):
-        closing, pausing = facility(closed_on=day(-7)), facility(suspended_from=day(0))
+        closing = facility(closed_on=day(-7))
+        pausing = facility(suspended_from=day(0))
         announced = {entry(organisation=closing).pk: "Fermeture", service(pausing).pk: "Suspension"}
         entry(organisation=closing, validated_on=None)
         entry(AssociatedSite, closing, partner=facility())

@@ -46,7 +46,8 @@ def test_towns_within_reach_are_found_among_those_further_west_and_east():
 
 @given(st.floats(41, 51), st.floats(-1, 1), st.floats(-1, 1))
 def test_planar_distance_matches_spherical_distance(north, up, across):
-    place, town = (north, 3), (north + up, 3 + across)
+    place = (north, 3)
+    town = (north + up, 3 + across)
     distance = distance_km(place, town)
     assert bool(find_towns_within([town], place, 60)) == (distance <= 60) or abs(distance - 60) < 0.3
 

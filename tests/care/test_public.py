@@ -46,10 +46,8 @@ def test_finder_orders_boards_by_next_open_submission_deadline(client, clock):
 
 
 def test_finder_shows_replacement_board_and_widens_empty_search(client, clock):
-    board, other = (
-        making.board(organisation=making.facility(**RODEZ)),
-        making.board("RCP voisine", schedule="mardi 8 h"),
-    )
+    board = making.board(organisation=making.facility(**RODEZ))
+    other = making.board("RCP voisine", schedule="mardi 8 h")
     sessions.cancel_sessions(session=making.session(board, 2027, 3, 4), substitute_board=other)
     near = client.get(f"{FINDER}&departement=12")
     assert len(near.context["offers"]) == 1 and "dossiers redirigés vers" in shown(near)
@@ -183,10 +181,8 @@ def test_restricted_fields_are_absent_from_public_output(client):
         "professional_email": "direct@secret.invalid",
         "notes": "NOTE-INTERNE",
     }
-    hospital, associated_facility = (
-        making.facility(None, "ME026", cancer_status="authorised"),
-        making.facility(),
-    )
+    hospital = making.facility(None, "ME026", cancer_status="authorised")
+    associated_facility = making.facility()
     factories.member(hospital)
     centre = making.centre(hospital)
     doctor = factories.person(last_name="Discrète")

@@ -46,7 +46,8 @@ def test_entry_is_public_from_its_validation_until_it_or_its_facility_closes():
 
 
 def test_only_public_entry_without_pending_change_is_confirmable():
-    settled, pending = entry(), entry()
+    settled = entry()
+    pending = entry()
     settled.changes.create(field="place", state="accepted")
     pending.changes.create(field="place", state="proposed")
     unlisted_entries()
@@ -74,7 +75,8 @@ def test_associated_site_closes_with_either_facility_or_with_the_last_drug_licen
 
 
 def test_user_manages_the_organisations_of_which_they_are_contact_or_representative_today():
-    person, departed = account(), account(departed_on=day(0))
+    person = account()
+    departed = account(departed_on=day(0))
     managed = [
         contact(person, start_on=day(0)),
         contact(person, end_on=day(1)),
@@ -89,14 +91,16 @@ def test_user_manages_the_organisations_of_which_they_are_contact_or_representat
 
 
 def test_user_sees_the_boards_of_their_organisation_its_sites_and_3c_and_those_they_coordinate():
-    person, departed = account(), account(departed_on=day(0))
+    person = account()
+    departed = account(departed_on=day(0))
     hospital = contact(person)
     held = {
         entry(organisation=hospital, validated_on=None),
         entry(organisation=facility(kind="site", parent=hospital)),
         entry(centre=hospital),
     }
-    coordinated, shared = entry(coordinator=person), entry()
+    coordinated = entry(coordinator=person)
+    shared = entry()
     shared.co_organisers.add(hospital)
     entry(coordinator=account()).co_organisers.add(facility())
     entry(coordinator=departed)
@@ -124,7 +128,9 @@ def test_board_may_be_added_for_own_authorised_facilities_own_3c_and_its_open_fa
     person = account()
     hospital = contact(person, facility(None, "ME042"))
     hospital_site = facility(None, "ME042", kind="site", parent=hospital)
-    attached, left, own_attached = facility(), facility(), contact(person)
+    attached = facility()
+    left = facility()
+    own_attached = contact(person)
     own_centre = contact(person, centre(attached, left, facility(closed_on=day(0))))
     left.centre_attachments.update(end_on=day(0))
     centre(own_attached, facility(None, "ME042"))
@@ -152,7 +158,8 @@ def test_board_is_left_to_the_yearly_form_for_three_months_or_thirteen_once_answ
 
 
 def test_only_planned_session_that_is_not_suspended_is_held():
-    board, times = entry(), dict.fromkeys(("starts_at", "ends_at", "closes_at"), factories.now())
+    board = entry()
+    times = dict.fromkeys(("starts_at", "ends_at", "closes_at"), factories.now())
     held = board.sessions.create(**times)
     for reason in ({"state": "cancelled"}, {"state": "holiday"}, {"is_suspended": True}):
         board.sessions.create(**times, **reason)
@@ -174,8 +181,10 @@ def test_member_confirms_the_public_entries_of_its_organisation_and_of_its_sites
 
 def test_contact_follows_every_request_of_the_facility_and_coordinator_only_their_own():
     """A 3C's secretary can name herself coordinator, so that role must not expose the facility's requests."""
-    person, departed = account(), account(departed_on=day(0))
-    managed, coordinated = contact(person), entry(coordinator=person).organisation
+    person = account()
+    departed = account(departed_on=day(0))
+    managed = contact(person)
+    coordinated = entry(coordinator=person).organisation
     unlisted, _ = unlisted_entries(coordinator=person)
     entry(coordinator=departed)
     entry(coordinator=account())
@@ -196,7 +205,8 @@ def test_professional_is_a_verified_person_who_works_in_care_or_a_directory_mana
     professionals[0].professions.add(professionals[0].professions.model.objects.first())
     factories.affiliation(professionals[1])
     contact(professionals[2])
-    former, unverified = account(), account(to_confirm="identity")
+    former = account()
+    unverified = account(to_confirm="identity")
     departed = account(departed_on=day(0))
     factories.affiliation(former, end_on=day(0))
     contact(former, end_on=day(0))

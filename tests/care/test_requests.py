@@ -32,7 +32,8 @@ def get_answer_notifications():
 
 
 def test_answer_notifies_requester_once_or_facility_if_they_left(asking, staff_client):
-    need, manager_client = asking("rcp"), staff_client(Role.DIRECTORY_MANAGER)
+    need = asking("rcp")
+    manager_client = staff_client(Role.DIRECTORY_MANAGER)
     url = f"/admin/regionalneed/repondre/{need.pk}/"
     assert not open_needs().exists()
     for _ in range(2):
@@ -50,7 +51,8 @@ def test_member_can_withdraw_only_own_request(asking, client):
 
 
 def test_missing_recommendation_is_sent_to_inca_once(asking, staff_client):
-    need, manager_client = asking("national"), staff_client(Role.DIRECTORY_MANAGER)
+    need = asking("national")
+    manager_client = staff_client(Role.DIRECTORY_MANAGER)
     for _ in range(2):
         manager_client.post(f"/admin/regionalneed/transmettre/{need.pk}/", {"to": "inca@x.invalid"})
     assert "Hôpital des Essais" in Message.objects.get(address="inca@x.invalid").html
@@ -58,7 +60,8 @@ def test_missing_recommendation_is_sent_to_inca_once(asking, staff_client):
 
 def test_board_coordinator_sees_only_own_requests_for_the_facility(asking, client):
     """A 3C's secretary can name herself coordinator, so that role must not expose the facility's requests."""
-    facility_need, coordinator = asking("visio"), factories.person(user=factories.UserFactory())
+    facility_need = asking("visio")
+    coordinator = factories.person(user=factories.UserFactory())
     board = making.board(organisation=facility_need.organisation)
     type(board).objects.update(coordinator=coordinator)
     client.force_login(coordinator.user)

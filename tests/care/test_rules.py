@@ -170,10 +170,8 @@ def test_any_text_parses_as_rhythm_or_gives_error_message(text):
 def test_switched_rhythm_is_the_old_one_before_its_date_and_the_new_one_after(old, new, first):
     new = replace(new, first=None)
     schedule = switch_schedule(str(old), str(new), first)
-    before, after = (
-        (first - timedelta(days=60), first - timedelta(days=1)),
-        (first, first + timedelta(days=60)),
-    )
+    before = (first - timedelta(days=60), first - timedelta(days=1))
+    after = (first, first + timedelta(days=60))
     for clause, period in ((old, before), (new, after)):
         assert list(get_scheduled_days(get_clauses(schedule), *period)) == list(
             get_scheduled_days([clause], *period)
@@ -194,13 +192,15 @@ def test_rhythm_kept_as_text_is_valid_and_gives_no_date(text):
     assert (clean_schedule(schedule), get_clauses(schedule)) == (schedule, [])
 
 
-FIRST, LAST_DAY = date(2027, 3, 1), date(2027, 5, 30)
+FIRST = date(2027, 3, 1)
+LAST_DAY = date(2027, 5, 30)
 actions = st.tuples(st.sampled_from(["move", "cancel", "add"]), st.integers(0, 99), st.dates(FIRST, LAST_DAY))
 
 
 @given(st.lists(clauses | actions, min_size=1, max_size=12), clauses)
 def test_rhythm_change_never_loses_or_duplicates_sessions(story, clause):
-    sessions, keys = {}, iter(range(10**6))
+    sessions = {}
+    keys = iter(range(10**6))
     for step in [clause, *story]:
         if isinstance(step, ScheduleClause):
             clause = step
@@ -211,7 +211,8 @@ def test_rhythm_change_never_loses_or_duplicates_sessions(story, clause):
             day = previous.day if action == "cancel" else day
             if not any(other.day == day for other in sessions.values() if other.key != key):
                 sessions[key] = ExistingSession(key, previous.planned_on, day, is_manual=True)
-        before, days = dict(sessions), get_scheduled_days([clause], FIRST, LAST_DAY)
+        before = dict(sessions)
+        days = get_scheduled_days([clause], FIRST, LAST_DAY)
         new, removed = reconcile_sessions(list(sessions.values()), days)
         sessions = {key: planned_session for key, planned_session in sessions.items() if key not in removed}
         sessions |= {(key := next(keys)): ExistingSession(key, day, day, is_manual=False) for day in new}
@@ -257,7 +258,8 @@ def test_quorum_lists_missing_specialties(typed, required, lacking):
 
 
 def test_confirmation_is_due_again_on_its_anniversary():
-    confirmed, a_year_later = date(2026, 11, 20), date(2027, 11, 20)
+    confirmed = date(2026, 11, 20)
+    a_year_later = date(2027, 11, 20)
     assert rules.have_months_elapsed(confirmed, rules.DOUBTFUL_AFTER_MONTHS, a_year_later)
     assert not rules.have_months_elapsed(
         confirmed, rules.DOUBTFUL_AFTER_MONTHS, a_year_later - timedelta(days=1)

@@ -128,10 +128,8 @@ def test_withdrawal_removes_professional_at_once_and_keeps_date(client, django_c
 
 
 def test_erasure_withdraws_practice_and_keeps_managed_service():
-    own, managed_service = (
-        making.in_town(contact_email="cabinet@ville.invalid"),
-        making.service(contact_email="claire@ville.invalid"),
-    )
+    own = making.in_town(contact_email="cabinet@ville.invalid")
+    managed_service = making.service(contact_email="claire@ville.invalid")
     erase_person(
         person=factories.person(first_name="Claire", last_name="Fabre", email="claire@ville.invalid")
     )
@@ -173,7 +171,8 @@ def test_update_link_covers_only_entries_of_its_contact(client, clock):
 
 def test_stranger_cannot_replace_request_or_extend_old_link(client, clock):
     join(client)
-    genuine_request, link = CareService.objects.get(), link_in("care.join")
+    genuine_request = CareService.objects.get()
+    link = link_in("care.join")
     join(client, phone="04 65 71 00 66")
     stranger_request = CareService.objects.exclude(pk=genuine_request.pk).get()
     client.post(link, {"demande": genuine_request.pk})
@@ -207,7 +206,8 @@ def test_the_yearly_confirmation_of_a_member_shows_and_confirms_its_services(cli
 
 
 def test_facility_merge_combines_services_needs_and_dcc_row():
-    merge_target, twin = making.facility(), making.facility()
+    merge_target = making.facility()
+    twin = making.facility()
     service = making.service(organisation=twin)
     RegionalNeed.objects.create(topic="visio", title="Caméra", organisation=twin)
     for organisation, stage in ((merge_target, "en-service"), (twin, "prevu")):
@@ -273,11 +273,10 @@ def test_imported_service_awaits_validation_and_can_be_undone():
 
 def test_crisis_directory_opens_at_once_and_is_still_reviewed(office, client, site):
     form_data = {"kind": "fertilite", "waiting_time": "48 h", "crisis_access": "Urgences seulement"}
-    confirmed, unconfirmed = making.service("Connu", **form_data), making.service("Muet", **form_data)
-    accepted_draft, rejected_draft = (
-        making.service_draft("Bon", **form_data),
-        making.service_draft("Mauvais", **form_data),
-    )
+    confirmed = making.service("Connu", **form_data)
+    unconfirmed = making.service("Muet", **form_data)
+    accepted_draft = making.service_draft("Bon", **form_data)
+    rejected_draft = making.service_draft("Mauvais", **form_data)
     url = f"{reverse('careservice:crisis')}?nature=fertilite"
     assert "Aucune crise" in office.get(url, follow=True).text
     page = add(site.home, CrisisPage(title="Épidémie", slug="epidemie"))
@@ -321,7 +320,8 @@ def test_need_is_unmet_when_most_of_department_lives_far_away():
 
 
 def test_member_need_is_sent_to_authority_once(office, client):
-    url, hospital = reverse("regionalneed:send"), making.facility("Hôpital des Essais")
+    url = reverse("regionalneed:send")
+    hospital = making.facility("Hôpital des Essais")
     assert "Aucun besoin n’est en cours" in office.post(url, {"to": "ars@x.invalid"}).text
     client.force_login(making.secretary(hospital))
     for organisation in (hospital, hospital, making.facility()):

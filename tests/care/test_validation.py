@@ -165,7 +165,8 @@ def test_newer_change_replaces_change_from_withdrawn_batch():
 
 
 def test_staff_can_record_authority_answer(staff_client, clock):
-    board, client = making.draft(), staff_client(Role.DIRECTORY_MANAGER)
+    board = making.draft()
+    client = staff_client(Role.DIRECTORY_MANAGER)
     client.post(reverse("validationbatch:add"))
     batch = ValidationBatch.objects.get()
     clock.shift(timedelta(hours=1))
@@ -184,7 +185,9 @@ def test_staff_can_record_authority_answer(staff_client, clock):
 
 
 def test_facility_merged_during_review_resolves_to_merge_target():
-    board, merge_target, twin = making.board(), making.facility(), making.facility()
+    board = making.board()
+    merge_target = making.facility()
+    twin = making.facility()
     changes.propose(entry=board, values={"co_organisers": [twin.pk], "organisation": twin.pk}, checked=True)
     merge(model="organisations.Organisation", survivor_id=merge_target.pk, absorbed_id=twin.pk, user=None)
     making.validate()
@@ -193,7 +196,8 @@ def test_facility_merged_during_review_resolves_to_merge_target():
 
 def test_erased_person_is_removed_as_coordinator_and_anonymized():
     doctor = factories.person(first_name="Zoé", last_name="Vantard", email="zoe@ch.invalid")
-    board, other = making.board(), making.board()
+    board = making.board()
+    other = making.board()
     changes.propose(entry=board, values={"coordinator": doctor.pk, "email": "zoe@ch.invalid"}, checked=True)
     ask(other, coordinator=doctor.pk)
     erase_person(person=doctor, user=None)

@@ -20,7 +20,8 @@ def day(offset: int) -> date:
 
 @given(SCHEDULES, OFFSETS, st.none() | st.integers(1, 10).map(timedelta))
 def test_daily_job_sends_each_reminder_after_the_request_once_on_its_day(schedule, asked, max_delay):
-    last_sent, sent = day(asked), []
+    last_sent = day(asked)
+    sent = []
     for offset in range(asked, 60):
         reminder = get_due_reminder(schedule, DEADLINE, day(offset), last_sent=last_sent, max_delay=max_delay)
         if reminder is not None:

@@ -85,15 +85,18 @@ def _encode_images_quickly():
 @contextmanager
 def _use_database(name):
     """Point the default connection at another database on the same server."""
-    original_name, original_connection = connection.settings_dict["NAME"], connection.connection
-    connection.settings_dict["NAME"], connection.connection = name, None
+    original_name = connection.settings_dict["NAME"]
+    original_connection = connection.connection
+    connection.settings_dict["NAME"] = name
+    connection.connection = None
     shared_cache.clear()
     try:
         yield
     finally:
         if connection.connection is not None:
             connection.connection.close()
-        connection.settings_dict["NAME"], connection.connection = original_name, original_connection
+        connection.settings_dict["NAME"] = original_name
+        connection.connection = original_connection
         shared_cache.clear()
 
 

@@ -27,7 +27,8 @@ class Screens:
     """
 
     def __init__(self, client):
-        self.client, self.year = client, today().year
+        self.client = client
+        self.year = today().year
 
     def rows(self, address, dated="", query=None, **equal):
         """Return the rows of an export. `dated` names the column that must fall in the current year."""

@@ -52,13 +52,12 @@ def same_as_its_screen(code):
     def test(self):
         if code in OF_ALL_YEARS:
             years = [numbers for year in range(2019, today().year + 1) if (numbers := counted(code, year))]
-            reported, on_screen = (
-                tuple(map(sum, zip(*years, strict=True))),
-                of_all_fortnights(OF_ALL_YEARS[code]),
-            )
+            reported = tuple(map(sum, zip(*years, strict=True)))
+            on_screen = of_all_fortnights(OF_ALL_YEARS[code])
         else:
             self.client.force_login(User.objects.get(email="administration@demo.invalid"))
-            reported, on_screen = counted(code, today().year), OF_THIS_YEAR[code](Screens(self.client))
+            reported = counted(code, today().year)
+            on_screen = OF_THIS_YEAR[code](Screens(self.client))
         on_screen = on_screen if isinstance(on_screen, tuple) else (on_screen,)
         assert reported == on_screen or not (any(reported) or on_screen[0])
 

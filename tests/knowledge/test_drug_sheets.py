@@ -175,7 +175,8 @@ def scheduled(index, drug_record, slug, minutes, **fields):
 
 
 def test_conflicting_scheduled_drug_sheet_is_skipped_and_owner_notified(index, staff):
-    sheet_drug, owner = drug(), staff(Role.EDITOR_IN_CHIEF)
+    sheet_drug = drug()
+    owner = staff(Role.EDITOR_IN_CHIEF)
     first = scheduled(index, sheet_drug, "premiere", 3, owner=owner)
     second = scheduled(index, sheet_drug, "seconde", 2, owner=owner)
     other = scheduled(index, drug("Autrinib"), "autre", 1)
@@ -208,7 +209,8 @@ def complete(today, phone="0561000000"):
 
 
 def test_publishing_requires_contact_validator_and_validation_date(index, editor):
-    sheet_drug, today = drug(), timezone.localdate()
+    sheet_drug = drug()
+    today = timezone.localdate()
     url = reverse("wagtailadmin_pages:add", args=["knowledge", "drugsheetpage", index.pk])
     response = editor.post(url, get_form_data(sheet_drug))
     assert response.context["form"].errors.keys() == {
@@ -302,7 +304,8 @@ def test_callout_is_shown_as_text_and_not_as_its_markup(client, index):
 
 
 def test_search_leaves_out_the_file_of_a_sheet_that_has_its_own_text(index):
-    copy, whole = document("Copie"), document("Fiche entière")
+    copy = document("Copie")
+    whole = document("Fiche entière")
     sheet(index, drug(), pdf=copy)
     sheet(index, drug("Autre"), sections=[], pdf=whole)
     assert [pk for pk, row in get_document_metadata([copy.pk, whole.pk]).items() if row.has_page] == [copy.pk]

@@ -88,7 +88,8 @@ def test_pdf_headings_skip_no_level():
 
 
 def test_dispatch_reaches_general_practitioners_and_partners_once(site, editor):
-    status, general_practice = making.published(site), Specialty.objects.get(code="SM54")
+    status = making.published(site)
+    general_practice = Specialty.objects.get(code="SM54")
     doctors = [
         factories.person(email=f"{name}@ville.invalid") for name in ("membre", "autre", "refus", "stop")
     ]

@@ -119,7 +119,8 @@ def test_pdf_keeps_a_table_with_its_first_rows_and_a_caption_typed_above_it(site
 def test_large_picture_can_be_enlarged_except_on_paper(site, client):
     Image.new("RGB", (1000, 20)).save(file := BytesIO(), "PNG")
     image = get_image_model().objects.create(title="Courbe", file=ImageFile(file, "courbe.png"))
-    image.contextual_alt_text, image.decorative = "Survie", False
+    image.contextual_alt_text = "Survie"
+    image.decorative = False
     page = making.published(site, body=[("picture", {"image": image})]).page
     enlarged = image.renditions.get(filter_spec=ENLARGED_SPEC)
     assert f'href="{enlarged.url}">Voir l’image en grand' in client.get(page.url).text

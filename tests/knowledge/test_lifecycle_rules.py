@@ -28,7 +28,9 @@ ACTIONS = st.lists(st.sampled_from(GuidelineAction), max_size=40)
 @given(ACTIONS)
 def test_publication_requires_two_reviews_and_validation(actions):
     """In any sequence of actions, each publication follows its own reviews and its own validation."""
-    state, published, applied = State.DRAFTING, False, []
+    state = State.DRAFTING
+    published = False
+    applied = []
     for action in actions:
         new_state = next_state(state, action, published=published)
         assert (new_state is not None) == is_transition_allowed(state, action, published=published)
@@ -50,13 +52,15 @@ def test_publication_requires_two_reviews_and_validation(actions):
                 GuidelineAction.VALIDATE,
                 GuidelineAction.PUBLISH,
             ]
-            published, applied = True, []
+            published = True
+            applied = []
         state = new_state
 
 
 @given(ACTIONS)
 def test_published_guideline_never_returns_to_first_draft(actions):
-    state, published = State.DRAFTING, False
+    state = State.DRAFTING
+    published = False
     for action in actions:
         new_state = next_state(state, action, published=published)
         if new_state is None:

@@ -54,7 +54,8 @@ def guideline(
 
 def add_hidden_guidelines(site):
     """Add an unpublished guideline, a restricted one, and one that is live without a published version."""
-    unpublished, restricted = guideline(site, "Brouillon"), guideline(site, "Réservé")
+    unpublished = guideline(site, "Brouillon")
+    restricted = guideline(site, "Réservé")
     Page.objects.filter(pk=unpublished.pk).update(live=False)
     reserve(restricted)
     return [unpublished, restricted, guideline(site, "Sans version", has_version=False)]
@@ -78,7 +79,8 @@ def documents():
 
 class TestGuidelines:
     def test_index_lists_published_guidelines_and_withdrawn_ones_only_on_request(self, site):
-        colon, breast = guideline(site), guideline(site, "Sein", "senologie", review_due=day(-1))
+        colon = guideline(site)
+        breast = guideline(site, "Sein", "senologie", review_due=day(-1))
         withdrawn = guideline(site, "Retiré", withdrawn_on=day(0))
         add_hidden_guidelines(site)
         rows = guideline_search.get_published_guidelines(making.index(site))
@@ -137,7 +139,8 @@ class TestCancerPages:
         assert list(cancers.get_context(make_request())["cancers"]) == [public]
 
     def test_page_lists_the_public_sheets_and_guidelines_in_force_of_its_cancer(self, site, cancers, index):
-        listed_guideline, listed_sheet = guideline(site), sheet(index, drug(localisations=["digestif"]))
+        listed_guideline = guideline(site)
+        listed_sheet = sheet(index, drug(localisations=["digestif"]))
         guideline(site, localisation="thorax")
         guideline(site, withdrawn_on=day(0))
         add_hidden_guidelines(site)
@@ -165,7 +168,8 @@ class TestCancerPages:
 class TestDrugSheets:
     def test_index_lists_the_public_sheets_that_match_each_filter(self, index):
         oral = drug(brand_names="Démocta", cis_codes="60001234", localisations=["urologie"])
-        patients, professionals = sheet(index, oral), sheet(index, oral, "professionals")
+        patients = sheet(index, oral)
+        professionals = sheet(index, oral, "professionals")
         injected = sheet(index, drug("Épreuvine", ["thorax"], route="intravenous"))
         add_hidden_pages(index, DrugSheetPage, drug=injected.drug, variant="professionals")
         add_hidden_pages(index, DrugSheetPage, drug=drug("Cachimab", ["digestif"]), variant="patients")
@@ -250,7 +254,8 @@ def test_dossier_keeps_public_pages_and_documents_and_drops_sections_left_empty(
     def section(title, text="", pages=(), documents=()):
         return ("section", {"title": title, "text": text, "pages": list(pages), "documents": list(documents)})
 
-    hidden, deleted = add_hidden_pages(site.home, StandardPage), document("Parti")
+    hidden = add_hidden_pages(site.home, StandardPage)
+    deleted = document("Parti")
     sections = [
         section("Pages", pages=[*hidden, site.missions]),
         section("Documents", documents=[*documents, deleted]),

@@ -14,7 +14,8 @@ def absorb(survivor, absorbed):
 
 
 def test_merge_updates_author_in_page_drafts_and_versions(site, client):
-    survivor, absorbed = factories.person(last_name="Martin"), making.author(last_name="Marton")
+    survivor = factories.person(last_name="Martin")
+    absorbed = making.author(last_name="Marton")
     status = making.next_version(making.published(site, authors=[absorbed]))
     status.page.reviews.create(
         version=2, stage="external", person=absorbed, asked_on=factories.today(), answer="favourable",
@@ -33,7 +34,8 @@ def test_merge_updates_author_in_page_drafts_and_versions(site, client):
 
 
 def test_merge_creates_no_duplicate_author_or_reviewer(site):
-    survivor, absorbed = making.author(), making.author()
+    survivor = making.author()
+    absorbed = making.author()
     status = making.draft(site, authors=[survivor, absorbed])
     today = factories.today()
     for person in (survivor, absorbed):

@@ -170,7 +170,8 @@ def test_site_is_fetched_through_its_advertised_feed(db, other_sites):
 
 
 def test_unreadable_site_reports_the_reason(db, other_sites, settings):
-    missing, without_feed = follow("https://perdu.invalid/"), follow("https://muet.invalid/")
+    missing = follow("https://perdu.invalid/")
+    without_feed = follow("https://muet.invalid/")
     other_sites[without_feed.url] = b"<!DOCTYPE html><p>Bonjour</p>"
     settings.CHECK_EXTERNAL_LINKS = False
     assert fetch_due_networks() == 0

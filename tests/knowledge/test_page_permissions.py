@@ -88,7 +88,8 @@ def test_scheduled_publication_is_skipped_without_blocking_others(draft, site):
     revision = page.save_revision()
     Revision.objects.filter(pk=revision.pk).update(approved_go_live_at=page.go_live_at)
     other = site.missions
-    other.title, other.go_live_at = "Missions de demain", timezone.now() - timedelta(minutes=1)
+    other.title = "Missions de demain"
+    other.go_live_at = timezone.now() - timedelta(minutes=1)
     later = other.save_revision()
     Revision.objects.filter(pk=later.pk).update(approved_go_live_at=other.go_live_at)
     call_command("publish_scheduled", verbosity=0)

@@ -109,7 +109,8 @@ def test_decision_tree_opens_at_full_size(site, client):
     status = making.published(site, body=[("tree", making.TREE[1] | {"image": image})])
     page = client.get(status.page.url).text
     sizes = {row.filter_spec: row for row in image.renditions.all()}
-    inline, full = sizes["width-960|format-webp"], sizes["max-2400x2400|format-webp"]
+    inline = sizes["width-960|format-webp"]
+    full = sizes["max-2400x2400|format-webp"]
     assert (inline.width, full.width) == (960, 1400)
     assert f'<a class="decision-tree__full" href="{full.url}"><img' in page
     assert full.url.startswith("/")

@@ -99,7 +99,8 @@ def test_only_the_current_public_pdf_is_searched_as_the_guideline(
 
 
 def test_each_version_shows_its_pdf_and_none_is_generated(client, site):
-    old, new = document(), document()
+    old = document()
+    new = document()
     page = create(site, old).page
     publish_pdf(lifecycle=page.lifecycle, document=new, number=5, **VALIDATION)
     html = client.get(page.url).text
@@ -113,7 +114,9 @@ def test_each_version_shows_its_pdf_and_none_is_generated(client, site):
 
 def test_bulk_action_publishes_the_pdfs_once_every_row_is_valid(client, site, staff):
     index(site)
-    first, second, other = document("Sein"), document("Sein"), document(name="liste.xlsx")
+    first = document("Sein")
+    second = document("Sein")
+    other = document(name="liste.xlsx")
     url = reverse(
         "wagtail_bulk_action",
         args=["wagtaildocs", "document", "guidelines"],

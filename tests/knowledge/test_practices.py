@@ -98,7 +98,8 @@ def test_hospital_author_also_self_employed_represents_private_practice(db):
 
 
 def test_ended_post_and_patient_association_represent_no_practice(db):
-    author, patients = factories.person(), OrganisationType.objects.get(code="association-patients")
+    author = factories.person()
+    patients = OrganisationType.objects.get(code="association-patients")
     factories.affiliation(author, factories.OrganisationFactory(sector="private"), end_on=date(2023, 1, 1))
     factories.affiliation(author, factories.OrganisationFactory(sector="private", type=patients))
     assert get_warnings((author, "hospital")) == {NO_PRIVATE}

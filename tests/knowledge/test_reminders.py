@@ -62,7 +62,8 @@ def test_missed_reminders_are_caught_up_with_one_email(lifecycle):
 
 def test_reminders_are_atomic_when_worker_crashes(lifecycle, monkeypatch):
     day = lifecycle.current_version.review_due - relativedelta(months=6)
-    original, calls = reminders.queue_email, []
+    original = reminders.queue_email
+    calls = []
 
     def dies(**message):
         if calls:

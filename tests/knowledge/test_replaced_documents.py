@@ -21,7 +21,8 @@ from tests.knowledge.sheets import read
 from tests.public_site import public_document, restricted_collection
 from tests.shared_fixtures import shared_fixture
 
-OLD, NEW = b"%PDF-1.4 ancien", b"%PDF-1.4 nouveau"
+OLD = b"%PDF-1.4 ancien"
+NEW = b"%PDF-1.4 nouveau"
 
 
 @shared_fixture
@@ -37,7 +38,9 @@ def test_replacing_file_in_wagtail_edit_view_keeps_url_and_old_version(
     guide, staff_client, client, django_capture_on_commit_callbacks
 ):
     staff = staff_client(Role.COMMUNICATION_OFFICER)
-    url, etag, old_path = guide.url, get_etag(client, guide.url), guide.file.path
+    url = guide.url
+    etag = get_etag(client, guide.url)
+    old_path = guide.file.path
     with django_capture_on_commit_callbacks(execute=True):
         response = staff.post(
             reverse("wagtaildocs:edit", args=[guide.pk]),

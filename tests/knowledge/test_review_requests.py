@@ -170,7 +170,8 @@ class TestLinkExpiry:
         self.dead(client, url)
 
     def test_new_request_does_not_revive_old_link(self, review):
-        url, status = link(), making.get_guideline_status(review.page)
+        url = link()
+        status = making.get_guideline_status(review.page)
         review_requests.withdraw_request(lifecycle=status, review=review)
         asked(status, review.person)
         assert not is_valid(url)
@@ -243,7 +244,8 @@ class TestTheCoordinator:
         return client.post(reverse(f"guideline:{slug}", args=[lifecycle.pk]), data, follow=True)
 
     def test_detail_page_shows_pending_request_then_its_answer(self, site, client, staff_client):
-        status, person = submitted(site), reviewer()
+        status = submitted(site)
+        person = reviewer()
         officer = staff_client(Role.COMMUNICATION_OFFICER)
         data = {
             "stage": "internal",
@@ -263,7 +265,8 @@ class TestTheCoordinator:
         assert "Favorable" in page
 
     def test_resending_next_day_keeps_first_link_valid(self, review, officer):
-        first_url, officer = link(), officer
+        first_url = link()
+        officer = officer
         status = review.page.lifecycle
         page = self.post(officer, status, "ecrire-relecteur", review=review.pk).text
         assert "Un e-mail lui a déjà été envoyé aujourd’hui." in page
@@ -301,8 +304,10 @@ class TestTheCoordinator:
 class TestTheStages:
     def test_email_is_sent_when_review_stage_begins(self, site, client):
         status = making.draft(site)
-        internal, external = reviewer("dedans@exemple.invalid"), reviewer("dehors@exemple.invalid")
-        first, second = asked(status, internal), asked(status, external, "external")
+        internal = reviewer("dedans@exemple.invalid")
+        external = reviewer("dehors@exemple.invalid")
+        first = asked(status, internal)
+        second = asked(status, external, "external")
         assert not Message.objects.filter(**REQUESTS).exists()
         with pytest.raises(BusinessRuleError, match="Aucune relecture n’est en cours"):
             review_requests.resend_review_link(lifecycle=status, review=second)
@@ -349,7 +354,8 @@ class TestMerging:
         assert client.get(link()).status_code == 200
 
     def test_link_of_merged_reviewers_expires_when_its_email_is_deleted(self, review, client):
-        url, survivor = link(), reviewer("autre@exemple.invalid")
+        url = link()
+        survivor = reviewer("autre@exemple.invalid")
         asked(review.page.lifecycle, survivor)
         merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=review.person_id, user=None)
         assert client.get(url).status_code == 200
@@ -357,7 +363,8 @@ class TestMerging:
         assert client.get(url).status_code == 404
 
     def test_merge_keeps_the_active_request(self, review, client):
-        survivor, status = reviewer("autre@exemple.invalid"), review.page.lifecycle
+        survivor = reviewer("autre@exemple.invalid")
+        status = review.page.lifecycle
         other = asked(status, survivor)
         review_requests.withdraw_request(lifecycle=status, review=other)
         token = ReviewLink(again(review)).token

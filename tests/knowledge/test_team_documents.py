@@ -15,7 +15,8 @@ def test_officer_keeps_a_document_to_the_team(officer, media):
     prepare_collections()
     public, team = Collection.objects.all()
     assert (public.name, team.name) == ("Public", "Réservé à l’équipe")
-    note, visitor = public_document("Note"), Client()
+    note = public_document("Note")
+    visitor = Client()
     first = visitor.get(note.url)
     assert first.getvalue()
     assert first["Cache-Control"] == "private, no-cache"

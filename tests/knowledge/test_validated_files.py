@@ -54,10 +54,8 @@ def test_image_unused_by_validated_content_can_be_changed(site, editor):
 def test_changing_drug_sheet_file_requires_publish_permission(site, request, client_fixture, may):
     file = document("Démotinib", "demotinib.pdf", b"%PDF-1.4 ancien")
     sheets.sheet(sheets.drug_index(site), sheets.drug(), pdf=file, validated_on="2026-05-12")
-    client, new = (
-        request.getfixturevalue(client_fixture),
-        SimpleUploadedFile("neuf.pdf", b"%PDF-1.4 tout neuf"),
-    )
+    client = request.getfixturevalue(client_fixture)
+    new = SimpleUploadedFile("neuf.pdf", b"%PDF-1.4 tout neuf")
     page = replace(client, "wagtaildocs", file, new)
     assert ("Ce fichier est utilisé dans" in page.text) is not may
     assert (Document.objects.get().file_size == new.size) is may

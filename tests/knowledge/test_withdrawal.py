@@ -50,8 +50,11 @@ def test_report_does_not_count_it_while_it_is_rewritten(withdrawn):
 
 
 def test_links_to_a_replaced_or_withdrawn_pdf_lead_to_the_page(site, client):
-    lifecycle, first, second = making.draft(site), document("Côlon"), document("Côlon 2")
-    url, validation = lifecycle.page.url, {"validated_on": today(), "body": "Bureau"}
+    lifecycle = making.draft(site)
+    first = document("Côlon")
+    second = document("Côlon 2")
+    url = lifecycle.page.url
+    validation = {"validated_on": today(), "body": "Bureau"}
     for number, pdf in enumerate((first, second), start=1):
         publish_pdf(lifecycle=lifecycle, document=pdf, number=number, **validation)
     first.refresh_from_db()

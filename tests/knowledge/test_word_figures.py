@@ -95,7 +95,8 @@ def test_new_version_keeps_typed_descriptions_and_added_pictures(user):
     lifecycle, _ = import_word_file(file=upload(picture(), CHART, picture("JPEG"), picture()), user=user)
     draft = get_draft()
     body = list(draft.body.raw_data)
-    body[0]["value"]["image"]["alt_text"], body[2]["value"]["image"]["alt_text"] = "Coupe", "Ancienne"
+    body[0]["value"]["image"]["alt_text"] = "Coupe"
+    body[2]["value"]["image"]["alt_text"] = "Ancienne"
     body[3]["value"]["image"]["alt_text"] = "Rappel"
     chart = {"image": public_site.picture().pk, "alt_text": "Survie", "decorative": False}
     draft.body = [*body[:2], {"type": "picture", "value": {"image": chart, "caption": ""}}, *body[2:]]

@@ -386,7 +386,8 @@ def test_new_version_keeps_block_ids_pictures_and_what_word_cannot_give(user):
     def chapter(title, text):
         return paragraph(title, "Heading1") + paragraph(text)
 
-    summary, drugs = chapter("L’essentiel", "Opérer."), chapter("Traitement", "Donner 85 mg le matin.")
+    summary = chapter("L’essentiel", "Opérer.")
+    drugs = chapter("Traitement", "Donner 85 mg le matin.")
     lifecycle, _ = word_import.import_word_file(file=upload(summary, drugs, picture()), user=user)
     before = GuidelinePage.objects.get().get_latest_revision_as_object()
     before.body.insert(2, ("callout", {"tone": "warning", "title": "Vigilance", "text": "<p>Peser.</p>"}))
@@ -428,7 +429,8 @@ def test_any_title_gets_an_address(user, title, slug):
 
 
 def test_import_needs_the_permissions_on_pages(site, staff):
-    lifecycle, stranger = making.draft(site), staff("accountant")
+    lifecycle = making.draft(site)
+    stranger = staff("accountant")
     with pytest.raises(BusinessRuleError, match="ne pouvez pas ajouter"):
         word_import.import_word_file(file=upload(paragraph("Texte")), user=stranger)
     with pytest.raises(BusinessRuleError, match="pas le droit"):

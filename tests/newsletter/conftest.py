@@ -110,6 +110,7 @@ def sink(settings):
     """Start a local SMTP server and point the settings at it."""
     with listening() as server:
         settings.OUTBOX_TRANSPORT = "smtp"
-        settings.SMTP_HOST, settings.SMTP_PORT = "127.0.0.1", server.port
+        settings.SMTP_HOST = "127.0.0.1"
+        settings.SMTP_PORT = server.port
         settings.SMTP_TIMEOUT = settings.OUTBOX_REPLY_TIMEOUT = 2
         yield server

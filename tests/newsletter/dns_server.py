@@ -36,7 +36,8 @@ def resolver(records):
         thread = threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True)
         thread.start()
         dns_resolver = dns.resolver.Resolver(configure=False)
-        dns_resolver.nameservers, dns_resolver.port = ["127.0.0.1"], server.server_address[1]
+        dns_resolver.nameservers = ["127.0.0.1"]
+        dns_resolver.port = server.server_address[1]
         try:
             yield dns_resolver
         finally:

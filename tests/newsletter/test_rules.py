@@ -28,7 +28,9 @@ NOON = datetime(2026, 3, 2, 12, tzinfo=UTC)
     st.lists(st.tuples(st.floats(0, 90), st.integers(0, 500)), min_size=1, max_size=40),
 )
 def test_rate_limit_holds_over_any_period(per_minute, visits):
-    now, next_send_at, batches = NOON, None, []
+    now = NOON
+    next_send_at = None
+    batches = []
     for wait, requested in visits:
         now += timedelta(seconds=wait)
         number, next_send_at = apply_rate_limit(next_send_at, now, per_minute, requested)
@@ -44,10 +46,14 @@ def test_rate_limit_holds_over_any_period(per_minute, visits):
 
 @given(st.integers(1, 600), st.integers(1, 300))
 def test_all_queued_messages_are_eventually_sent(per_minute, asked):
-    now, next_send_at, minutes = NOON, None, 0
+    now = NOON
+    next_send_at = None
+    minutes = 0
     while asked > 0:
         number, next_send_at = apply_rate_limit(next_send_at, now, per_minute, asked)
-        asked, now, minutes = asked - number, now + timedelta(seconds=2), minutes + 1 / 30
+        asked = asked - number
+        now = now + timedelta(seconds=2)
+        minutes = minutes + 1 / 30
         assert minutes < 400
 
 

@@ -23,7 +23,8 @@ class Shape(NamedTuple):
 
 
 def write(sheets: dict[str, list], merged: tuple[str, ...] = ()) -> bytes:
-    book, content = Workbook(), BytesIO()
+    book = Workbook()
+    content = BytesIO()
     book.remove(book.active)
     for title, rows in sheets.items():
         sheet = book.create_sheet(title)
@@ -41,7 +42,8 @@ def get_shapes(monday: date) -> list[Shape]:
         (monday + timedelta(7 * (rank // 3) + rank % 3), files.TITLES[rank % 3], cases)
         for rank, cases in enumerate(CASES)
     ]
-    year, heading = monday.year, ["Date", "RCP", "Nb de dossiers"]
+    year = monday.year
+    heading = ["Date", "RCP", "Nb de dossiers"]
     two_years = [["Date", "RCP", f"Dossiers {year - 1}", f"Dossiers {year}"]]
     two_years += [[day, title, cases + 5, cases] for day, title, cases in meetings]
     statuses = [["Nom", "Prénom", "Date RCP", "RCP", "Statut de la fiche"]]

@@ -62,7 +62,8 @@ def as_csv(rows, separator=";", encoding="utf-8", day="%d/%m/%Y"):
 
 
 def as_xlsx(rows, change=lambda book: None, parts=None):
-    book, content = Workbook(), BytesIO()
+    book = Workbook()
+    content = BytesIO()
     for row in rows:
         book.active.append(row)
     change(book)
@@ -196,12 +197,14 @@ def _hidden_row(book, secret):
 
 
 def _hidden_column(book, secret):
-    book.active["H3"], book.active.column_dimensions["H"].hidden = secret, True
+    book.active["H3"] = secret
+    book.active.column_dimensions["H"].hidden = True
 
 
 def _merged_heading(book, secret):
     book.active.insert_rows(1)
-    book.active["G1"], book.active["G4"] = "Nombre de dossiers", secret
+    book.active["G1"] = "Nombre de dossiers"
+    book.active["G4"] = secret
     book.active.merge_cells("G1:H2")
 
 
@@ -230,7 +233,9 @@ PARTS = (
 
 def generate_patient_files():
     """Yield (hiding place, (name, bytes)) for more than 300 files that contain patient data."""
-    rows, forms, heads = meetings(), cycle(FORMS[:7]), cycle(HEADINGS)
+    rows = meetings()
+    forms = cycle(FORMS[:7])
+    heads = cycle(HEADINGS)
     for secret in secrets():
         for place, hide in IN_CELLS.items():
             yield place, next(forms)(hide(next(heads), rows, secret))

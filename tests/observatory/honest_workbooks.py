@@ -85,7 +85,8 @@ def _sheet(rows, title="Feuil1", book=None, top=1, left=1, heading=0, merge=()):
             if isinstance(value, date):
                 cell.number_format = "dd/mm/yyyy hh:mm" if isinstance(value, datetime) else "dd/mm/yyyy"
             if r == heading:
-                cell.font, cell.fill = Font(bold=True), PatternFill("solid", fgColor="DDEBF7")
+                cell.font = Font(bold=True)
+                cell.fill = PatternFill("solid", fgColor="DDEBF7")
     for cells in merge:
         sheet.merge_cells(cells)
     return sheet
@@ -99,7 +100,8 @@ def _compute(sheet, formula):
 
 def _xlsx(sheet):
     """Save the sheet's workbook, with the result of each formula stored as Excel would store it."""
-    raw, out = io.BytesIO(), io.BytesIO()
+    raw = io.BytesIO()
+    out = io.BytesIO()
     sheet.parent.save(raw)
     with zipfile.ZipFile(raw) as source, zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as target:
         for name in source.namelist():
@@ -128,11 +130,14 @@ def _ods_cell(value, count):
     if value is None:
         return start + "/>"
     if isinstance(value, date):
-        kind, text = f'"date" office:date-value="{value}"', f"{value:%d/%m/%y}"
+        kind = f'"date" office:date-value="{value}"'
+        text = f"{value:%d/%m/%y}"
     elif isinstance(value, int):
-        kind, text = f'"float" office:value="{value}"', value
+        kind = f'"float" office:value="{value}"'
+        text = value
     else:
-        kind, text = '"string"', escape(value)
+        kind = '"string"'
+        text = escape(value)
     return f"{start} office:value-type={kind}><text:p>{text}</text:p></table:table-cell>"
 
 
@@ -144,7 +149,8 @@ def _ods(rows):
         cells = "".join(_ods_cell(value, len(list(run))) for value, run in groupby(padded))
         repeat = f' table:number-rows-repeated="{count}"' if count > 1 else ""
         body += f"<table:table-row{repeat}>{cells}</table:table-row>"
-    urn, prolog = "urn:oasis:names:tc:opendocument:xmlns", '<?xml version="1.0" encoding="UTF-8"?>'
+    urn = "urn:oasis:names:tc:opendocument:xmlns"
+    prolog = '<?xml version="1.0" encoding="UTF-8"?>'
     spaces = " ".join(f'xmlns:{name}="{urn}:{name}:1.0"' for name in ("office", "table", "text"))
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
@@ -201,7 +207,8 @@ def _letterhead(meetings, monday, boards):
         ["Secrétariat 3C - poste 4127"],
     ]
     sheet = _sheet(rows, heading=4, merge=["B1:E1", "B2:E2"])
-    logo, png = Picture.new("RGB", (90, 50), "teal"), io.BytesIO()
+    logo = Picture.new("RGB", (90, 50), "teal")
+    png = io.BytesIO()
     ImageDraw.Draw(logo).text((38, 20), "3C")
     logo.save(png, "PNG")
     sheet.add_image(Image(png), "A1")
@@ -331,7 +338,8 @@ def _own_names(meetings, monday, boards):
         for b, room in zip(boards, "ABC", strict=True)
     }
     rows = [[names[m.board], m.day, m.doctors, m.files, m.new] for m in meetings]
-    rows[1][2], rows[4][4] = "NC", "?"
+    rows[1][2] = "NC"
+    rows[4][4] = "?"
     meetings[1], meetings[4] = meetings[1]._replace(doctors=None), meetings[4]._replace(new=None)
     sheet = _sheet([["Staff", "Le", "Praticiens", "Cas présentés", "1ères présentations"], *rows])
     return _xlsx(sheet), meetings, {name: board for board, name in names.items()}

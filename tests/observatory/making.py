@@ -96,7 +96,8 @@ def answer(cycle, sentinel, **reported):
 def every_page(home, text):
     """Publish a bulletin with one late board, a synthesis and a report, and return the public URLs."""
     page(home)
-    first, second = board(), board(centre=care.centre(display_name=f"3C {text[:140]}"))
+    first = board()
+    second = board(centre=care.centre(display_name=f"3C {text[:140]}"))
     last = rules.get_last_ended_fortnight(factories.today())
     deliver({number: {first: 40 + number % 7, second: 20} for number in range(last - 60, last)})
     deliver({last: {first: 41}})

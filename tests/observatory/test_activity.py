@@ -142,7 +142,8 @@ def test_count_below_five_is_not_published(site):
 
 
 def test_late_contributor_is_reminded_once(manager):
-    late_board, current_board = making.board(centre=care.centre(display_name="3C Sud")), making.board()
+    late_board = making.board(centre=care.centre(display_name="3C Sud"))
+    current_board = making.board()
     care.secretary(late_board.centre)
     making.deliver({NOW + 1: {late_board: 20}}, by_directory_contact=True)
     making.deliver({NOW + 1: {current_board: 20}, NOW + 2: {current_board: 20}})
@@ -150,7 +151,8 @@ def test_late_contributor_is_reminded_once(manager):
     assert not mails("late")
     for _ in range(2):
         activity_services.send_submission_reminders()
-    (staff_email,), (contact_email,) = mails("late"), mails("delivery")
+    (staff_email,) = mails("late")
+    (contact_email,) = mails("delivery")
     assert "3C Sud" in staff_email.text
     assert contact_email.address == "maryse@3c.invalid"
 

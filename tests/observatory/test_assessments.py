@@ -9,7 +9,8 @@ from hypothesis import strategies as st
 from observatory.activity import rules
 from observatory.activity.rules import AlertLevel, assess_fortnights, compare_fortnights, compute_deviation
 
-GROWING, FLAT = [1.04, 1.06, 1.03, 1.07, 1.05, 1.02, 1.05, 1.08], [1] * 8
+GROWING = [1.04, 1.06, 1.03, 1.07, 1.05, 1.02, 1.05, 1.08]
+FLAT = [1] * 8
 days = st.dates(date(2006, 1, 1), date(2100, 1, 1))
 
 

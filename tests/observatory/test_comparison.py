@@ -17,7 +17,8 @@ from tests.observatory.making import NOW
 from tests.observatory.test_activity import read
 
 #: Two periods of four weeks, each made of two fortnights.
-JANUARY_2026, JANUARY_2025 = (date(2026, 1, 12), date(2026, 2, 8)), (date(2025, 1, 13), date(2025, 2, 9))
+JANUARY_2026 = (date(2026, 1, 12), date(2026, 2, 8))
+JANUARY_2025 = (date(2025, 1, 13), date(2025, 2, 9))
 
 
 def submit(board, first, weeks, cases, physicians=None):

@@ -162,7 +162,8 @@ def test_report_page_dates_stored_figures_but_counts_the_accounts_at_once(manage
     report = making.report(2026)
     services.store_yearly_values()
     assert "Textes vérifiés avec les chiffres de" in read(manager, report.get_backoffice_url())
-    measurements, income = YearMeasurements(2026), Indicator.objects.get(code="finances.produits")
+    measurements = YearMeasurements(2026)
+    income = Indicator.objects.get(code="finances.produits")
     assert measurements.reuse_stored()
     with CaptureQueriesContext(connection) as queries:
         measurements.for_indicator(Indicator.objects.get(code="membres.nombre"))

@@ -133,7 +133,8 @@ def test_changed_definition_causes_series_break(manager, usual):
 
 
 def test_missing_submission_is_not_a_decrease(usual):
-    big, small = care.centre(), care.centre()
+    big = care.centre()
+    small = care.centre()
     for centre, year, number in ((big, 2025, 900), (small, 2025, 100), (small, 2026, 110)):
         making.value("pps.remis", year, number, organisation=centre)
     pps = figure("pps.remis")
@@ -142,7 +143,8 @@ def test_missing_submission_is_not_a_decrease(usual):
 
 def test_meetings_count_for_the_centre_of_their_year(usual):
     place = care.facility()
-    before, now = care.centre(place), care.centre()
+    before = care.centre(place)
+    now = care.centre()
     CentreAttachment.objects.update(end_on=date(2027, 1, 1))
     board = making.board(centre=now, organisation=place)
     meetings = [(board, date(2026, 12, 30), 12_100, 12_100), (board, date(2027, 1, 4), 4, 1)]
@@ -261,7 +263,8 @@ def test_concurrent_values_leave_one_active():
 
 
 def test_centre_submission_replaces_computed_value(usual):
-    submitting, counted = care.centre(display_name="3C A"), care.centre(display_name="3C B")
+    submitting = care.centre(display_name="3C A")
+    counted = care.centre(display_name="3C B")
     boards = [making.board(centre=item) for item in (submitting, counted, counted, None)]
     making.deliver_2026(dict(zip(boards, (12, 22, 3, 3), strict=True)))
     making.value("rcp.dossiers", 2026, 4000, organisation=submitting)

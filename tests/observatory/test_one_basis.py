@@ -26,7 +26,9 @@ from tests.observatory import making
 from tests.observatory.test_assessments import plain
 from tests.observatory.test_indicators import figure
 
-FIRST, LAST, MOVE = date(2024, 12, 30), date(2027, 1, 10), date(2026, 7, 1)
+FIRST = date(2024, 12, 30)
+LAST = date(2027, 1, 10)
+MOVE = date(2026, 7, 1)
 
 
 @pytest.fixture
@@ -37,7 +39,9 @@ def centres(site):
     """
     services.install_default_indicators()
     a, b, c = (care.centre(display_name=f"3C {letter}") for letter in "ABC")
-    stable, moved, alone = making.board(centre=a), making.board(centre=b), making.board()
+    stable = making.board(centre=a)
+    moved = making.board(centre=b)
+    alone = making.board()
     CentreAttachment.objects.create(
         facility=moved.organisation, centre=a, start_on=date(2026, 3, 1), end_on=MOVE
     )
@@ -53,7 +57,8 @@ def centres(site):
 
 def open_activity(url):
     """Return the context of the activity screen, and its export as a list of dictionaries."""
-    request, view = RequestFactory().get(url), ActivityView()
+    request = RequestFactory().get(url)
+    view = ActivityView()
     request.user = User(is_superuser=True)
     view.setup(request)
     context = view.get(request).context_data
@@ -75,7 +80,8 @@ def add_up(cells):
 def test_yearly_total_is_the_sum_of_every_table_and_export(centres, declared, quarter, expected):
     for rank, number in declared.items():
         making.value("rcp.dossiers", 2026, number, organisation=centres[rank], quarter=quarter)
-    cases, figures = figure("rcp.dossiers"), YearlyFigures(2026)
+    cases = figure("rcp.dossiers")
+    figures = YearlyFigures(2026)
     context, rows = open_activity(cases.source_url)
     parts = figures.now.by_organisation(cases.indicator)
     totals = {
@@ -139,7 +145,8 @@ def get_cases_by_centre(year):
 
 def test_board_given_to_another_centre_leaves_its_past_unless_staff_correct_it(centres, admin_client):
     a, b, c = centres
-    board, before = TumorBoard.objects.get(centre=b), [get_cases_by_centre(year) for year in (2025, 2026)]
+    board = TumorBoard.objects.get(centre=b)
+    before = [get_cases_by_centre(year) for year in (2025, 2026)]
     for centre in (c, a, c):
         propose(entry=board, values={"centre": centre.pk}, checked=True)
     Change.objects.update(decided_on=date(2027, 1, 1))

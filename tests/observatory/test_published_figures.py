@@ -107,7 +107,8 @@ def test_checker_warns_when_a_text_quotes_a_previous_total_that_is_not_comparabl
 
 
 def test_newly_counted_board_is_not_reported_as_increase():
-    first, joined = making.board(), making.board()
+    first = making.board()
+    joined = making.board()
     deliver_weekly(first, date(2024, 12, 30), date(2027, 1, 10), dict.fromkeys(range(2024, 2028), 10))
     assert printed("rcp.dossiers")["compared"] == "520 contre 520 en 2025"
     making.deliver_2026({joined: 520})
@@ -191,7 +192,8 @@ def test_compared_values_are_printed_unless_they_reveal_a_few_patients(newcomer,
 
 def test_partial_board_counts_are_not_used_as_centre_total():
     centre = care.centre(display_name="3C Sud")
-    counted, other = making.board("RCP A", centre), making.board("RCP B", centre)
+    counted = making.board("RCP A", centre)
+    other = making.board("RCP B", centre)
     making.deliver_2026({counted: 520})
     submission = making.collection("rcp.dossiers").submissions.get()
     (line,) = get_submission_lines(submission)
@@ -204,7 +206,8 @@ def test_partial_board_counts_are_not_used_as_centre_total():
 
 def test_secretary_is_not_up_to_date_while_a_board_was_never_counted(client):
     centre = care.centre()
-    counted, other = making.board("RCP A", centre), making.board("RCP B", centre)
+    counted = making.board("RCP A", centre)
+    other = making.board("RCP B", centre)
     client.force_login(care.secretary(centre))
     making.deliver({NOW + 2: {counted: 20}})
     assert "manquent pour 1 RCP sur 2" in read(client, reverse("espace_activity"))
@@ -219,7 +222,8 @@ def test_board_silent_for_months_is_still_late():
 
 
 def test_bulletin_headline_matches_table_row_of_last_complete_fortnight():
-    a, b = making.board(), making.board(centre=care.centre(display_name="3C Sud"))
+    a = making.board()
+    b = making.board(centre=care.centre(display_name="3C Sud"))
     making.board()
     making.deliver({number: {a: 600, b: 400} for number in range(NOW - 27, NOW - 23)})
     making.deliver({NOW - 1: {a: 621, b: 400}})

@@ -69,7 +69,9 @@ def test_edition_is_superseded_only_by_a_later_published_one_of_its_kind_and_yea
 
 def test_site_lists_and_serves_only_published_editions(site):
     page = ObservatoryPage.objects.get()
-    corrected, latest, draft = edition(), edition(number=2), edition(number=3, published=False)
+    corrected = edition()
+    latest = edition(number=2)
+    draft = edition(number=3, published=False)
     editions = [corrected, latest, draft]
     assert list(get_route_context(page)["editions"]) == [latest]
     assert set(get_route_context(page, "rapports/")["page_obj"]) == {corrected, latest}
@@ -127,7 +129,8 @@ def test_contact_sees_the_submissions_of_their_organisation_and_of_its_sites():
 
 
 def test_contact_uploads_for_their_own_validated_boards_and_staff_for_all_validated_boards():
-    own, other = care.entry(), care.entry()
+    own = care.entry()
+    other = care.entry()
     care.entry(organisation=own.organisation, validated_on=None)
     request = make_request(care.secretary(own.organisation))
     assert set(uploads_espace.UploadCountsView(request=request).get_allowed_boards()) == {own}
@@ -150,7 +153,8 @@ def test_sentinel_is_in_office_until_their_term_ends_they_leave_or_their_organis
             **fields,
         )
 
-    new, lasting = sentinel(start_on=day(0)), {sentinel(end_on=day(1)), sentinel(facility(closed_on=day(1)))}
+    new = sentinel(start_on=day(0))
+    lasting = {sentinel(end_on=day(1)), sentinel(facility(closed_on=day(1)))}
     until_yesterday = {sentinel(end_on=day(0)), sentinel(facility(closed_on=day(0)))}
     sentinel(person=factories.person(departed_on=day(-9)))
     assert set(Sentinel.objects.in_office()) == {new, *lasting}

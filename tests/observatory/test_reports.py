@@ -230,7 +230,8 @@ def test_repeated_report_request_is_emailed_once_and_logged(manager):
 
 def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff, clock):
     chapter, other, *_ = making.report(2026).chapters.all()
-    owner, client = staff(Role.TRAINING_MANAGER, email="louis@x.invalid"), Client()
+    owner = staff(Role.TRAINING_MANAGER, email="louis@x.invalid")
+    client = Client()
     data = {
         "text": typed(""),
         "owner": owner.pk,

@@ -43,7 +43,8 @@ def reply(sentinel, **reported):
 
 def test_cycle_emails_and_next_cycle_follow_the_fortnightly_schedule(manager):
     ObservatorySettings.objects.create(cadence="fortnightly")
-    anne, _ = making.sentinel(email="anne@x.invalid"), making.sentinel(email="bruno@x.invalid")
+    anne = making.sentinel(email="anne@x.invalid")
+    _ = making.sentinel(email="bruno@x.invalid")
     making.sentinel(_.organisation, "claire@x.invalid", "deputy")
     for day in (1, 1, 4):
         services.run_survey_schedule(on(day))
@@ -156,7 +157,8 @@ def test_staff_record_phone_answers_of_non_respondents(manager):
 
 
 def test_departing_sentinel_names_successor_for_staff_to_record(manager):
-    leaving, successor = making.sentinel(), factories.person(email="suivante@x.invalid")
+    leaving = making.sentinel()
+    successor = factories.person(email="suivante@x.invalid")
     services.open_cycle()
     link = making.link(leaving)
     Client().post(f"{link}relais/", {"name": "Inès Suivante", "email": "suivante@x.invalid"})
@@ -211,7 +213,8 @@ def test_synthesis_is_anonymous_and_closes_cycle(manager):
     sentinels = [
         making.sentinel(care.facility(f"Clinique {name}")) for name in ("Alpha", "Bêta", "Gamma", "Delta")
     ]
-    cycle, comment = services.open_cycle(), "le bloc est fermé le lundi et le jeudi depuis un mois"
+    cycle = services.open_cycle()
+    comment = "le bloc est fermé le lundi et le jeudi depuis un mois"
     reply(sentinels[0], chirurgie="2", chirurgie_text=comment)
     making.answer(cycle, sentinels[1])
     with pytest.raises(BusinessRuleError, match="moins de 3"):
@@ -258,7 +261,8 @@ def test_crisis_starts_survey_immediately_then_every_15_days(site):
 
 
 def test_merging_duplicate_organisation_keeps_its_answer(site):
-    survivor, absorbed = making.sentinel(), making.sentinel(role="deputy")
+    survivor = making.sentinel()
+    absorbed = making.sentinel(role="deputy")
     making.answer(services.open_cycle(), absorbed, chirurgie=1)
     merge(
         model="organisations.Organisation",
@@ -307,7 +311,8 @@ def test_concurrent_sentinel_appointments_are_serialized():
     ObservatorySettings.objects.create()
 
     def race():
-        facility, people = care.facility(department_id=None), [factories.person(), factories.person()]
+        facility = care.facility(department_id=None)
+        people = [factories.person(), factories.person()]
         actions = [
             lambda person=person: services.appoint_sentinel(
                 organisation=facility, person=person, role="holder"

@@ -305,7 +305,8 @@ def test_new_address_revokes_old_link_and_member_area_shows_own_link(manager, su
 
 
 def test_secretary_link_acts_in_her_name_and_expires_with_her_access(submission):
-    link, contact = making.get_submission_link(submission), submission.organisation.directory_contacts.get()
+    link = making.get_submission_link(submission)
+    contact = submission.organisation.directory_contacts.get()
     post(submission)
     Client().post(link, {"acte": "reprendre"})
     entries = AuditEntry.objects.filter(action__in=["observatory.submit", "observatory.take_back_return"])
@@ -323,7 +324,8 @@ def test_staff_submit_in_own_name_without_seeing_link(manager, submission):
 
 
 def test_merging_duplicate_centre_keeps_its_submission(manager):
-    survivor, absorbed = care.centre(), care.centre()
+    survivor = care.centre()
+    absorbed = care.centre()
     submission = making.collection(*ASKED).submissions.get(organisation=absorbed)
     post(submission)
     decide(manager, submission, "valider")
@@ -335,7 +337,8 @@ def test_merging_duplicate_centre_keeps_its_submission(manager):
 
 
 def test_merged_centre_is_asked_about_the_boards_of_both(manager):
-    survivor, absorbed = care.centre(), care.centre()
+    survivor = care.centre()
+    absorbed = care.centre()
     boards = [making.board(centre=centre).pk for centre in (survivor, absorbed)]
     making.collection(*ASKED, year=2027)
     merge(model="organisations.Organisation", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)

@@ -44,7 +44,8 @@ def send(client, meetings, name="extract:deposit", until=None):
 
 def confirm(client, preview, **answers):
     """Submit the form of a preview response with its current values, overridden by `answers`."""
-    form, plan = preview.context["form"], preview.context["plan"]
+    form = preview.context["form"]
+    plan = preview.context["plan"]
     data = {field.name: field.value() for field in form if field.value() is not None}
     data |= {"counts": preview.context["counts"], "displayed_version": plan.fingerprint if plan else ""}
     return client.post(preview.request["PATH_INFO"], data | answers)
@@ -181,7 +182,8 @@ def test_board_absent_from_file_is_either_idle_or_unreported(manager, board, idl
 
 
 def test_board_is_not_counted_years_before_its_first_row(site):
-    old, new = making.board(), making.board()
+    old = making.board()
+    new = making.board()
     making.deliver({making.NOW - 26: {old: 20}, making.NOW: {old: 20, new: 9}})
     assert not FortnightTotal.objects.filter(board=new, fortnight=making.NOW - 26).exists()
 
@@ -251,7 +253,8 @@ def test_list_and_report_query_counts_are_constant(manager):
 @pytest.mark.postgresql
 @pytest.mark.django_db(transaction=True)
 def test_concurrent_uploads_are_serialized():
-    board, day = making.board(organisation=care.facility(department_id=None)), date(2026, 1, 15)
+    board = making.board(organisation=care.facility(department_id=None))
+    day = date(2026, 1, 15)
     making.deposit([(board, day, 1)], day, day)
 
     def race(*counts):
@@ -287,7 +290,8 @@ def test_count_far_from_the_usual_is_saved_only_once_confirmed(manager, board, c
 def test_meeting_that_looks_moved_is_saved_only_with_an_answer(manager, board, answer, kept):
     making.deliver({making.NOW: {making.board("RCP sein", board.centre): 6}})
     deposit(manager, ["12/01/2027", "RCP digestive", 18, 7], ["21/01/2027", "RCP digestive", 16, 7])
-    before, preview = known(), send(manager, [["28/01/2027", "RCP digestive", 16, 7]])
+    before = known()
+    preview = send(manager, [["28/01/2027", "RCP digestive", 16, 7]])
     assert "la séance du 21/01/2027 a-t-elle été déplacée au 28/01/2027" in shown(preview)
     assert "16 dossiers en 1 séance, pour 1 RCP" in shown(preview)
     assert "Répondez aux questions" in shown(confirm(manager, preview))

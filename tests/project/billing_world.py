@@ -15,7 +15,8 @@ from training.registration.models import Certificate
 def build(canary):
     """Create an employer-paid sale with an accepted quote, a pending agreement and an invoice."""
     configure_invoicing()
-    registration, session = registration_world.first(), registration_world.session()
+    registration = registration_world.first()
+    session = registration_world.session()
     organisation = Organisation.objects.members().first()
     fee = {"payer": "employer", "billed_to": f"{canary} employeur\n81000 Albi"}
     Fee.objects.create(registration=registration, price=180, **fee)

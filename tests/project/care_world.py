@@ -25,7 +25,8 @@ from tests.care import making
 def build(canary):
     """Create a public board with a check request, and an associated site in a batch with a valid link."""
     making.pages(HomePage.objects.get())
-    hospital, small = making.facility("Hôpital des annuaires", "ME025"), making.facility()
+    hospital = making.facility("Hôpital des annuaires", "ME025")
+    small = making.facility()
     centre = making.centre(hospital)
     making.secretary(centre)
     secrets = {"notes": canary, "professional_email": f"{canary}@exemple.invalid"}

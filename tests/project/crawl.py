@@ -193,7 +193,8 @@ def get_as_each_visitor(visitors, url, label, table):
 
 def post_as_each_visitor(visitors, url, label, table):
     """POST as each visitor. Among those denied the page the same way, only the most privileged one posts."""
-    get_outcomes, groups = table.get((label, "GET"), {}), {}
+    get_outcomes = table.get((label, "GET"), {})
+    groups = {}
     for visitor in visitors:
         outcome = get_outcomes.get(visitor.name)
         groups.setdefault(outcome if outcome in (LOGIN, DENIED) else visitor, []).append(visitor)
@@ -236,7 +237,8 @@ def get_role_independent_results(visitors, method, line, table):
 @contextmanager
 def render_menu_once():
     """Render the admin menu only once per user, because it is the same on every page."""
-    render, seen_user_ids = admin_menu.render_component, set()
+    render = admin_menu.render_component
+    seen_user_ids = set()
 
     def once(request):
         if request.user.pk in seen_user_ids:
@@ -260,7 +262,8 @@ def crawl(visitors, method, tried, table):
         The outcomes, as {(label, method): {visitor: outcome}}, and the list of faults: forbidden reads,
         forbidden writes, and links to denied pages.
     """
-    outcomes, faults = {}, []
+    outcomes = {}
+    faults = []
     for target in tried:
         results = get_role_independent_results(visitors, method, target, table) or CRAWLERS_BY_METHOD[method](
             visitors, target.url, target.label, table

@@ -90,7 +90,8 @@ def bodies(canary):
 def meeting(body, state):
     """Create a meeting with everything its state implies. Invitees may read only its agenda."""
     starts_at = factories.now() + timedelta(days=20 if state in (State.DRAFT, State.CONVENED) else 0)
-    begun, over = state in (State.OPEN, *State.held()), state in State.held()
+    begun = state in (State.OPEN, *State.held())
+    over = state in State.held()
     new_meeting = Meeting.objects.create(
         body=body, title=f"Séance {state.value}", rule_set=body.rule_sets.in_force().first(), state=state,
         starts_at=starts_at, ends_at=starts_at + timedelta(hours=2), place="Salle Garonne",

@@ -32,7 +32,11 @@ ID_REFERENCE_ATTRIBUTES = ("for", "aria-labelledby", "aria-describedby", "aria-c
 class _MarkupChecker(HTMLParser):
     def __init__(self):
         super().__init__()
-        self.open, self.wrong, self.ids, self.pointed, self.levels = [], [], [], [], []
+        self.open = []
+        self.wrong = []
+        self.ids = []
+        self.pointed = []
+        self.levels = []
         self.seen = set()
 
     def handle_starttag(self, tag, attributes):

@@ -34,7 +34,8 @@ REPORTED = "signale-par-une-sentinelle"
 def build(canary):
     """Create a bulletin, later counts, an explained alert, a published survey cycle and an open one."""
     making.page(HomePage.objects.get())
-    board, last = TumorBoard.objects.get(), rules.get_last_ended_fortnight(factories.today())
+    board = TumorBoard.objects.get()
+    last = rules.get_last_ended_fortnight(factories.today())
     making.deliver({last - 27: {board: 30}, last - 1: {board: 30}})
     services.publish_bulletin()
     making.deliver({last: {board: 31}})

@@ -78,7 +78,8 @@ def test_convocation_replies_are_limited_except_for_staff(site, monkeypatch):
 def test_reply_limit_resets_when_member_links_are_revoked(site, monkeypatch):
     monkeypatch.setattr(answers, "MAX_ANSWERS", 1)
     meeting = assembly()
-    participant, other = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
+    participant = get_participant(meeting, "Hôpitaux 1")
+    other = get_participant(meeting, "Hôpitaux 2")
     answers.record_answer(participant=participant, kind="present", via="link")
     ConvocationLink.revoke(meeting, get_holders_and_deputies(meeting, [other])[0].everybody)
     with pytest.raises(BusinessRuleError, match="trop souvent"):

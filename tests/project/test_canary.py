@@ -74,7 +74,8 @@ def test_gate_tells_who_is_let_in(built_world, staff):
 
 
 def test_canary_change_is_detectable(built_world, staff):
-    table, targets = read_table(), list(iter_crawl_targets())
+    table = read_table()
+    targets = list(iter_crawl_targets())
     for role in (Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY):
         insider = Visitor("anonymous", staff(role))
         with skip_rendering():

@@ -64,13 +64,15 @@ def test_api_limits_number_of_tag_filters(client, site, kind):
 
 
 def test_file_type_detection_of_crafted_files_uses_little_memory():
-    picture, archive = BytesIO(b"\xff\xd8" + b"\xff\xe5\0\x02" * 500_000), BytesIO()
+    picture = BytesIO(b"\xff\xd8" + b"\xff\xe5\0\x02" * 500_000)
+    archive = BytesIO()
     with ZipFile(archive, "w") as parts:
         for name in ("[Content_Types].xml", "word/document.xml", *map(str, range(6 * MAX_ZIP_ENTRIES))):
             parts.writestr(name, "")
     tracemalloc.start()
     detect_pdf_or_image(picture)
-    detected_kind, peak = detect_office_format(archive), tracemalloc.get_traced_memory()[1]
+    detected_kind = detect_office_format(archive)
+    peak = tracemalloc.get_traced_memory()[1]
     tracemalloc.stop()
     assert detected_kind is None
     assert peak < 4_000_000
@@ -191,6 +193,7 @@ def test_affiliations_and_public_profile_consents_are_limited(client, site, monk
 @pytest.mark.parametrize(("by_oneself", "expected_count"), [(True, 1), (False, 3)])
 def test_own_data_search_is_capped_but_erasure_search_is_not(db, monkeypatch, by_oneself, expected_count):
     monkeypatch.setattr(mentions, "MAX_SEARCHED_CHARACTERS", 1)
-    meeting, subject = held("Abel"), Subject(emails=("moi@exemple.invalid",), is_self_service=by_oneself)
+    meeting = held("Abel")
+    subject = Subject(emails=("moi@exemple.invalid",), is_self_service=by_oneself)
     Decision.objects.bulk_create(Decision(meeting=meeting, text=subject.emails[0], order=n) for n in range(3))
     assert mentions.Mentions(subject).rows(Decision.objects.all(), "text").count() == expected_count

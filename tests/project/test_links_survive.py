@@ -60,7 +60,8 @@ pytestmark = pytest.mark.slow
 def get_sent_links():
     """Return {URL name: (token, recipient Person or None)}."""
     representative = members.Representative.objects.active().first()
-    representative_person, organisation = representative.person, representative.organisation
+    representative_person = representative.person
+    organisation = representative.organisation
     newsletter = Newsletter.objects.get()
     convened = governance_world.convened()
     invitee = GroupMeeting.objects.filter(state="convened").order_by("pk").first().invitees.get()
@@ -70,8 +71,11 @@ def get_sent_links():
     signing_link = members.SigningLink.objects.get()
     members.Confirmation.objects.update(organisation=organisation)
     confirmation = members.Confirmation.objects.get()
-    registration, opinion_request = registration_world.first(), FeedbackInvitation.objects.first()
-    speaker, reviewer, partner = training_world.interest(), asked_review(), PartnerOpinion.objects.get()
+    registration = registration_world.first()
+    opinion_request = FeedbackInvitation.objects.first()
+    speaker = training_world.interest()
+    reviewer = asked_review()
+    partner = PartnerOpinion.objects.get()
     polled = get_first_row("meetings.DatePollInvitee")
     convocation = ConvocationLink(convened, convened.person).token, convened.person
     application = ApplicationLink(members.Application.objects.get()).token, None
@@ -206,7 +210,8 @@ class LinksSurvive(TestCase):
 
     def test_only_unsubscribe_link_works_after_merge_and_email_removal(self):
         _, reader = self.known["newsletter_unsubscribe"]
-        addresses, duplicate = list(reader.emails.values_list("address", flat=True)), create_duplicate(reader)
+        addresses = list(reader.emails.values_list("address", flat=True))
+        duplicate = create_duplicate(reader)
         merged(reader, duplicate)
         duplicate.emails.filter(address__in=addresses).delete()
         assert self.closed() & {"newsletter_preferences", "newsletter_unsubscribe"} == {

@@ -128,7 +128,9 @@ def test_site_with_all_modules_off_has_no_broken_link(superuser, switch_off):
     switch_off(*Module)
     links = get_links(superuser, PUBLIC_URLS + PRIVATE_URLS)
     assert {reverse("modules"), reverse("membership:index"), reverse("espace_organisation")} <= links
-    queue, seen, broken = [(link, "") for link in sorted(links)], set(), []
+    queue = [(link, "") for link in sorted(links)]
+    seen = set()
+    broken = []
     with render_menu_once():
         for url, source in queue:
             path = urlsplit(url).path
@@ -235,7 +237,8 @@ def test_job_of_module_that_is_off_is_never_late(switch_off):
 
 
 def test_exports_and_erasure_cover_modules_that_are_off(site, switch_off):
-    person, diet = professional(), "Sans sarrasin"
+    person = professional()
+    diet = "Sans sarrasin"
     (registration,) = signed_up(making.session(making.published_course()), person)
     Registration.objects.filter(pk=registration.pk).update(diet=diet)
     switch_off(*Module)

@@ -25,7 +25,8 @@ def test_every_response_has_security_policy_even_https_redirect(settings, path):
 
 def test_cookies_are_host_only(settings, client):
     settings.SESSION_COOKIE_SECURE = settings.CSRF_COOKIE_SECURE = True
-    settings.SESSION_COOKIE_NAME, settings.CSRF_COOKIE_NAME = "__Host-sessionid", "__Host-csrftoken"
+    settings.SESSION_COOKIE_NAME = "__Host-sessionid"
+    settings.CSRF_COOKIE_NAME = "__Host-csrftoken"
     sign_in(client, UserFactory())
     client.post("/compte/logout/")  # This leaves a message for the next page.
     client.get("/compte/login/")

@@ -191,10 +191,8 @@ def log(monkeypatch, tmp_path):
     script = (
         "from cms.settings.production import LOGGING; print(LOGGING['loggers']['django.request']['level'])"
     )
-    request_logger, original_level = (
-        logging.getLogger("django.request"),
-        logging.getLogger("django.request").level,
-    )
+    request_logger = logging.getLogger("django.request")
+    original_level = logging.getLogger("django.request").level
     request_logger.setLevel(run("-c", script, folder=tmp_path, **GOOD).stdout.strip())
     stream = io.StringIO()
     (handler,) = (candidate for candidate in logging.getLogger().handlers if candidate.get_name() == "stderr")

@@ -13,7 +13,8 @@ import pytest
 from django.conf import settings
 
 ROOT = settings.BASE_DIR
-STATIC, VENDOR = ROOT / "static", ROOT / "static/vendor"
+STATIC = ROOT / "static"
+VENDOR = ROOT / "static/vendor"
 CODE = sorted(path for path in VENDOR.rglob("*") if path.suffix in (".js", ".mjs", ".css", ".wasm"))
 
 

@@ -18,7 +18,8 @@ from training.charter.services import funders, interests, received, texts
 from training.charter.services.interests import InterestsLink
 from training.charter.services.versions import open_version
 
-ONLINE, PREPARED = "Annoncer une maladie grave", "En préparation"
+ONLINE = "Annoncer une maladie grave"
+PREPARED = "En préparation"
 
 
 def build(canary):

@@ -17,7 +17,12 @@ from cms.backoffice.roles import Role
 from tests.factories import UserFactory
 
 # The values used in permissions.tsv.
-ALLOWED, LOGIN, DENIED, METHOD, MISSING, ERROR = "+", "login", "no", "-", "404", "ERROR"
+ALLOWED = "+"
+LOGIN = "login"
+DENIED = "no"
+METHOD = "-"
+MISSING = "404"
+ERROR = "ERROR"
 
 
 class Visitor:
@@ -56,7 +61,10 @@ def cache_authentication():
 
     Each request is rolled back, so they never change. Loading them took half of the crawl time.
     """
-    find_user, load, save, sessions = ModelBackend.get_user, SessionStore.load, SessionStore.save, {}
+    find_user = ModelBackend.get_user
+    load = SessionStore.load
+    save = SessionStore.save
+    sessions = {}
 
     @cache
     def user_with_rights(pk):

@@ -343,7 +343,8 @@ def duplicates():
     PossibleDuplicate.objects.create(
         content_type=content_type, first_id=first.pk, second_id=second.pk, score=85, reasons=["same_name"]
     )
-    survivor, absorbed = factories.person(), factories.person()
+    survivor = factories.person()
+    absorbed = factories.person()
     merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
 
 

@@ -102,7 +102,8 @@ def cancel_payments_without_entry(drill):
 
 def record_payment_twice(drill):
     payment = Payment.objects.earliest("pk")
-    payment.pk, payment.number = None, "P0"
+    payment.pk = None
+    payment.number = "P0"
     payment.save()
     return ledger.check_payments
 

@@ -87,10 +87,8 @@ def test_expired_agreement_stays_on_dashboard_until_decided(director):
 
 
 def test_appointment_requires_person_and_decision(director):
-    url, form_data = (
-        "/admin/agreement/new/?nature=nomination",
-        {"title": "Coordination", "start_on": day(0), "notice_months": 4},
-    )
+    url = "/admin/agreement/new/?nature=nomination"
+    form_data = {"title": "Coordination", "start_on": day(0), "notice_months": 4}
     assert set(director.post(url, form_data).context["form"].errors) == {"person", "decision"}
     director.post(
         url, form_data | {"person": factories.person().pk, "decided_by": "Le président", "public": "on"}

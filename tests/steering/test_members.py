@@ -32,7 +32,8 @@ def test_adopted_founding_texts_are_public(site, client, media):
 
 def test_seat_reserved_for_general_practitioner_rejects_others(director):
     board = governing.bodies()[Body.Kind.BOARD]
-    seat, doctor = governing.seat(board, for_general_practitioner=True), factories.person()
+    seat = governing.seat(board, for_general_practitioner=True)
+    doctor = factories.person()
     with pytest.raises(BusinessRuleError, match="réservé à un médecin généraliste"):
         governing.mandate(seat, doctor)
     doctor.specialties.add(Specialty.objects.get(code="SM26"))

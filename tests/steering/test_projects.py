@@ -47,7 +47,8 @@ def test_public_evaluation_shows_its_evaluator_and_recommendations(director, sit
 
 
 def test_step_assignee_is_notified_once_then_when_late_unless_project_ended(director):
-    review, anne = making.project(kind="relecture", title="Côlon"), factories.person(email="anne@chu.invalid")
+    review = making.project(kind="relecture", title="Côlon")
+    anne = factories.person(email="anne@chu.invalid")
     for _ in range(2):
         director.post(
             line(review, "steps"), {"title": "Chapitre 1", "responsible": anne.pk, "due_on": day(-1)}
@@ -64,7 +65,8 @@ def test_step_assignee_is_notified_once_then_when_late_unless_project_ended(dire
 
 
 def test_review_needs_a_correspondent_and_shows_on_her_record(director):
-    review, anne = making.project(kind="relecture", title="Côlon"), factories.person()
+    review = making.project(kind="relecture", title="Côlon")
+    anne = factories.person()
     form = director.get(line(review, "steps")).context["form"]
     assert form["title"].value() == "Côlon"
     assert set(director.post(line(review, "steps"), {"title": "Côlon"}).context["form"].errors) == {
@@ -77,7 +79,8 @@ def test_review_needs_a_correspondent_and_shows_on_her_record(director):
 
 
 def test_child_record_is_reachable_only_through_its_parent(director):
-    plan, other = making.project(), making.project()
+    plan = making.project()
+    other = making.project()
     step = other.steps.create(title="Ailleurs")
     for url in (line(plan, "steps", step), line(plan, "agreements")):
         assert director.post(url, {"title": "Volé"}).status_code == 404
@@ -96,10 +99,8 @@ def test_public_project_page_hides_people_and_private_attachments(director, site
         title="Appel", funder="Fonds", closes_on=day(0), granted_amount=900, project=project, agreement=grant
     )
     director.logout()
-    page, (summary_document, budget) = (
-        shown(director.get(f"/projets/{project.pk}/")),
-        Attachment.objects.all(),
-    )
+    page = shown(director.get(f"/projets/{project.pk}/"))
+    (summary_document, budget) = Attachment.objects.all()
     assert (
         "Fiche vierge" in page,
         page.count("900 €") + page.count("900,00 €"),
@@ -150,7 +151,8 @@ def test_concurrent_duplicate_submission_creates_one_row():
 
 
 def test_awarded_grant_counts_once_and_blocks_project_deletion(director):
-    project, grant = making.project(), making.agreement(kind="subvention", amount=900)
+    project = making.project()
+    grant = making.agreement(kind="subvention", amount=900)
     Call.objects.create(
         title="Appel", funder="Fonds", closes_on=day(0), granted_amount=900, project=project, agreement=grant
     )
@@ -168,7 +170,8 @@ def test_project_detail_hides_agreements_without_permission(director, staff_clie
 
 
 def test_attachment_form_does_not_expose_file_url(director, media):
-    project, file = making.project(), SimpleUploadedFile("a.pdf", making.PDF)
+    project = making.project()
+    file = SimpleUploadedFile("a.pdf", making.PDF)
     director.post(line(project, "attachments"), {"title": "Budget", "file": file})
     attachment = project.attachments.get()
     form = director.get(line(project, "attachments", attachment)).text

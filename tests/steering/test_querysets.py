@@ -36,7 +36,8 @@ def test_agreement_is_in_force_from_its_first_to_its_last_day_unless_it_renews_t
 
 
 def test_agreement_is_to_renew_from_its_notice_period_until_a_decision_is_made():
-    expired, ending = agreement(last_on=day(-1)), agreement(last_on=day(100))
+    expired = agreement(last_on=day(-1))
+    ending = agreement(last_on=day(100))
     agreement(last_on=day(130))
     agreement(last_on=day(0), not_renewed=True)
     agreement(renews=agreement(last_on=day(0)))
@@ -97,7 +98,8 @@ def test_publication_is_due_one_period_after_the_last_one_of_its_own_subject(sit
 
 
 def test_projects_page_lists_public_projects_and_public_units_in_force(site):
-    running, over = project(public=True), project_in_phase(("termine", 0), public=True)
+    running = project(public=True)
+    over = project_in_phase(("termine", 0), public=True)
     project()
     unit = {"kind": "unite", "public": True}
     linked = agreement(**unit)
@@ -113,7 +115,9 @@ def test_attachment_is_served_only_if_both_it_and_its_project_are_public(site, e
             title="Pièce", public=public, file=ContentFile(making.PDF, "piece.pdf")
         )
 
-    page, public, private = making.page(site.home), project(public=True), project()
+    page = making.page(site.home)
+    public = project(public=True)
+    private = project()
     shown = attach(public, True)
     hidden = [attach(public, False), attach(private, True), attach(agreement(public=True), True)]
     assert filter_found(lambda row: get_route_context(page, f"{row.pk}/"), [public, private]) == {public}
@@ -126,10 +130,8 @@ def test_attachment_is_served_only_if_both_it_and_its_project_are_public(site, e
 
 def test_funders_page_lists_only_public_funding_that_has_started(site):
     grant = {"kind": "subvention", "public": True, "amount": 1000}
-    small, unknown = (
-        agreement(**grant, last_on=day(0)),
-        agreement(**grant | {"amount": None}, start_on=day(0)),
-    )
+    small = agreement(**grant, last_on=day(0))
+    unknown = agreement(**grant | {"amount": None}, start_on=day(0))
     large = agreement(**grant | {"amount": 85_000}, last_on=day(-10), renews_tacitly=True)
     ended = agreement(**grant, last_on=day(-1))
     for reason in ({"public": False}, {"start_on": day(1)}, {"kind": "unite"}):

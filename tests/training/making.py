@@ -89,7 +89,8 @@ def change_of_hour():
 def two_days(course, **fields):
     """Create a session over a clock change: Saturday in Albi, Sunday in Rodez with its own trainer."""
     new_session = session(course, **{"place": "Salle Garonne", "city": "Albi"} | fields)
-    saturday, sunday = change_of_hour() - timedelta(days=1), change_of_hour()
+    saturday = change_of_hour() - timedelta(days=1)
+    sunday = change_of_hour()
     new_session.slots.all().delete()
     for start, end in ((time(9), time(12, 30)), (time(13, 30), time(17))):
         SessionSlot.objects.create(session=new_session, day=saturday, start=start, end=end)

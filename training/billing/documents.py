@@ -21,10 +21,8 @@ def get_billing_pdf(document: BillingDocument) -> bytes:
 
 def render_billing_pdf(document: BillingDocument) -> bytes:
     """Render a quote or an agreement. A self-funded trainee signs a contract (Code du travail, L6353-3)."""
-    is_self_funded, is_quote = (
-        document.content["payer_kind"] == "person",
-        document.kind == BillingDocumentKind.QUOTE,
-    )
+    is_self_funded = document.content["payer_kind"] == "person"
+    is_quote = document.kind == BillingDocumentKind.QUOTE
     title = document.label if is_quote else f"{document.label} de formation"
     return pdf.compile(
         "training/billing/documents/quote.typ" if is_quote else "training/billing/documents/agreement.typ",

@@ -142,7 +142,8 @@ class PayerFields(forms.Form):
     @staticmethod
     def has_employer_address(data: Mapping[str, Any]) -> bool:
         """Return whether a postal address is on file for the SIRET, or else the chosen organisation."""
-        siret, chosen = data["siret"], data.get("organisation")
+        siret = data["siret"]
+        chosen = data.get("organisation")
         employer = Organisation.objects.filter(siret=siret).first() if siret else chosen
         return isinstance(employer, Organisation) and bool(employer.address_lines)
 

@@ -34,7 +34,8 @@ class EventPolicy(ModelPermissionPolicy):
         self, model: type[Model], kind_lookup: str, actions: Collection[str] = ("add", "change", "view")
     ) -> None:
         super().__init__(model)
-        self.kind_lookup, self.actions = kind_lookup, actions
+        self.kind_lookup = kind_lookup
+        self.actions = actions
 
     def user_has_permission(self, user, action):
         return super().user_has_permission(user, action) or self.is_limited_to_events(user, action)

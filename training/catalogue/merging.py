@@ -17,7 +17,8 @@ def plan_trainer_merge(sides: MergeSides) -> list[MoveStep | ChangeStep | DropSt
         return []
     if not sides.survivor_rows:
         return [MoveStep(sides.absorbed_rows)]
-    survivor_trainer, absorbed_trainer = sides.survivor_rows[0], sides.absorbed_rows[0]
+    survivor_trainer = sides.survivor_rows[0]
+    absorbed_trainer = sides.absorbed_rows[0]
     survivor_roles = {
         (row.course_id, row.role): row for row in CourseTrainer.objects.filter(trainer=survivor_trainer)
     }

@@ -65,7 +65,8 @@ def get_theme_balances(
     by_slug[None] = ThemeBalance("Sans thème", None)
     need_totals = needs.order_by().values_list("theme__slug").annotate(Count("pk"), Sum("people"))
     for slug, number, people in need_totals:
-        by_slug[slug].needs, by_slug[slug].people = number, people
+        by_slug[slug].needs = number
+        by_slug[slug].people = people
     courses = offer.get_offered_courses(Course.objects.training(), now).values()
     offer.add_departments(courses)
     taught = defaultdict(list)
@@ -77,9 +78,7 @@ def get_theme_balances(
             taught[slug].append(dates)
     for slug, sessions_per_course in taught.items():
         if slug in by_slug:
-            by_slug[slug].courses, by_slug[slug].sessions = (
-                len(sessions_per_course),
-                sum(map(len, sessions_per_course)),
-            )
+            by_slug[slug].courses = len(sessions_per_course)
+            by_slug[slug].sessions = sum(map(len, sessions_per_course))
     relevant = [balance for balance in by_slug.values() if balance.needs or balance.courses]
     return sorted(relevant, key=lambda item: (not item.is_unmet, -item.people, item.theme))

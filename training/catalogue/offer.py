@@ -42,8 +42,12 @@ from training.catalogue.timetable import (
     group_into_sittings,
 )
 
-THEME, PROFESSION, PROVIDER = "theme", "profession", "organisme"
-DEPARTMENT, MODALITY, MONTH = "departement", "modalite", "mois"
+THEME = "theme"
+PROFESSION = "profession"
+PROVIDER = "organisme"
+DEPARTMENT = "departement"
+MODALITY = "modalite"
+MONTH = "mois"
 CATALOGUE_FACETS = (THEME, PROFESSION, DEPARTMENT, MODALITY, MONTH, PROVIDER)
 #: How long a course page goes on showing past sessions.
 PAST_SESSIONS_WINDOW = timedelta(days=365)

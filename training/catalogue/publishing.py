@@ -80,7 +80,8 @@ def create_course_with_session(
     if session.remote_link:
         has_venue = session.place or session.city
         session.modality = session.Modality.HYBRID if has_venue else session.Modality.REMOTE
-    session.course, session.slots = course, slots
+    session.course = course
+    session.slots = slots
     session.save()
     update_session_dates(session)
     for record in (course, session):

@@ -92,7 +92,8 @@ class _TextExtractor(HTMLParser):
 
 #: A session has « Quelques places » when the seats left are at most a fifth of its capacity, or at most
 #: three.
-FEW_SEATS_DIVISOR, MIN_FEW_SEATS_THRESHOLD = 5, 3
+FEW_SEATS_DIVISOR = 5
+MIN_FEW_SEATS_THRESHOLD = 3
 
 
 class SessionStatus(TextChoices):

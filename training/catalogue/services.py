@@ -46,7 +46,9 @@ def settle_need(
     if state == State.DECLINED and not answer.strip():
         raise BusinessRuleError("Indiquez le motif : il sera visible par la personne dans son espace.")
     changes = {"state": [need.get_state_display(), State(state).label]}
-    need.state, need.answer, need.settled_by = state, check_length(answer, 300), user
+    need.state = state
+    need.answer = check_length(answer, 300)
+    need.settled_by = user
     need.course = course if state == State.MET else None
     need.save()
     audit.record(need, "catalogue.settle_need", user=user, changes=changes)
@@ -93,7 +95,8 @@ def update_session_dates(session: CourseSession) -> CourseSession:
     starts_at = min((slot.starts_at for slot in slots), default=None)
     ends_at = max((slot.ends_at for slot in slots), default=None)
     if (starts_at, ends_at) != (session.starts_at, session.ends_at):
-        session.starts_at, session.ends_at = starts_at, ends_at
+        session.starts_at = starts_at
+        session.ends_at = ends_at
         session.save(update_fields=["starts_at", "ends_at", "updated_at"])
     update_funding_year(session.course_id)
     waiting_list.update(session)
@@ -130,7 +133,8 @@ def cancel_session(*, session: CourseSession, reason: str, user: User | None = N
         )
     if not reason.strip():
         raise BusinessRuleError("Indiquez le motif : il sera affiché sur la page de la formation.")
-    session.cancelled_on, session.cancellation_reason = today(), check_length(reason, 200)
+    session.cancelled_on = today()
+    session.cancellation_reason = check_length(reason, 200)
     session.save()
     changes = {"cancelled_on": [None, today()], "cancellation_reason": ["", session.cancellation_reason]}
     audit.record(session, "catalogue.cancel_session", user=user, changes=changes)

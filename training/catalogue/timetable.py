@@ -117,7 +117,8 @@ def build_timetable(
         allowed_names: The only trainer names that may be displayed. None allows all of them.
         with_time_zone: Whether a remote sitting names the time zone.
     """
-    place, days = get_common_place(sittings), []
+    place = get_common_place(sittings)
+    days = []
     for sitting in sittings:
         line = format_meeting_time(sitting) if with_time_zone else format_date_and_hours(sitting)
         if trainers := _get_displayed_trainers(sitting, allowed_names):

@@ -143,10 +143,12 @@ def get_company_seats(fees: QuerySet[Fee]) -> list[CompanySeat]:
         employer_siret=F("registration__organisation__siret"),
     )
     for fee in fees.values_list(*PAYER_COLUMNS, named=True):
-        company, is_employer = _identify_payer(fee, companies), fee.payer == Fee.Payer.EMPLOYER
+        company = _identify_payer(fee, companies)
+        is_employer = fee.payer == Fee.Payer.EMPLOYER
         if not company and fee.billing_email and (mailed := find_companies(fee.billing_email, companies)):
             # An agency pays, but the documents would go to the company.
-            company, is_employer = mailed[0], False
+            company = mailed[0]
+            is_employer = False
         if company:
             year = fee.starts_at and localdate(fee.starts_at).year
             is_declared = (fee.course_id, company, year) in declared

@@ -79,7 +79,8 @@ def format_budget_change(change: Sequence[str]) -> str:
 
 def format_interest(link: dict) -> str:
     """Format a declared interest, as in « Laboratoire X, conférence, formation, article (depuis 2024) »."""
-    since, until = link["since"], link["until"]
+    since = link["since"]
+    until = link["until"]
     years = f"depuis {since}" if until is None else str(since) if since == until else f"{since}–{until}"
     return f"{link['company']}, {link['nature'][:1].lower()}{link['nature'][1:]} ({years})"
 

@@ -30,7 +30,8 @@ if TYPE_CHECKING:
     from training.catalogue.models import Course
 
 
-YEAR, PAYER = "annee", "financeur"
+YEAR = "annee"
+PAYER = "financeur"
 MAX_CHART_BARS = 10
 
 
@@ -160,14 +161,16 @@ def get_dossiers(**filters: object) -> list[PublishedCharter]:
     columns = ("year", "course", "pk", "version", "published_at", "received", "content")
     results = []
     for _, versions in groupby(rows.values_list(*columns), key=lambda row: row[:2]):
-        funding, of_year = PublishedFunding({}, {}), []
+        funding = PublishedFunding({}, {})
+        of_year = []
         for year, course, key, version, published_at, received, content in versions:
             funding.add(content, received)
             day = timezone.localdate(published_at)
             lines = tuple(
                 _build_line(line, content, year, version, day, funding) for line in funding.lines.values()
             )
-            budget, nothing = Decimal(content["budget"]), content["nothing_received"]
+            budget = Decimal(content["budget"])
+            nothing = content["nothing_received"]
             title = content["title"]
             author = "" if content["reviewed_on"] else content["signature"][0]
             of_year.append(
@@ -248,7 +251,8 @@ def get_line_history(reference: str) -> tuple[PublishedCharter | None, list[Regi
     digits = reference.upper().removeprefix("FI")
     if not digits.isdecimal() or len(digits) > 18:
         return None, []
-    number, normalised = int(digits), f"FI{int(digits):05d}"
+    number = int(digits)
+    normalised = f"FI{int(digits):05d}"
     has_line = Q(lines=number) | Q(lines__origin=number)
     owner = FundingCharter.objects.in_public_register().filter(has_line).values("course", "year").first()
     if owner is None:
@@ -279,7 +283,8 @@ class RegisterSearch:
 
     def __init__(self, query: Mapping[str, str]) -> None:
         versions = get_dossiers()
-        self.all, self.corrected = latest_versions(versions), get_corrected_references(versions)
+        self.all = latest_versions(versions)
+        self.corrected = get_corrected_references(versions)
         years = {str(dossier.year) for dossier in self.all}
         payers = {fold_text(line.payer): line.payer for dossier in self.all for line in dossier.lines}
         self.year = get_chosen("Année", query.get(YEAR), years) or ""

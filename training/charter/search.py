@@ -28,7 +28,8 @@ def get_funder_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
             if payer := payers.get(int(line.reference.removeprefix("FI"))):
                 lines_by_payer[payer].append(line)
     for payer, lines in lines_by_payer.items():
-        last, courses = lines[0], sorted({line.course for line in lines})
+        last = lines[0]
+        courses = sorted({line.course for line in lines})
         yield registry.Entry(
             payer,
             PAYER_SEARCH_KIND,

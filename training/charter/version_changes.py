@@ -62,7 +62,8 @@ def _describe_funding_changes(before: list[dict], after: list[dict]) -> Iterator
             continue
         for key, name, formatter in COMPARED_LINE_FIELDS:
             if line[key] != old_lines[reference][key]:
-                old, new = formatter(old_lines[reference][key]), formatter(line[key])
+                old = formatter(old_lines[reference][key])
+                new = formatter(line[key])
                 yield f"{line['payer']}, {name} : {old or 'rien'} devient {new or 'rien'}."
     for reference, line in old_lines.items():
         if reference not in new_lines:

@@ -56,7 +56,9 @@ def answer_complaint(*, complaint: Complaint, answer: str, user: User | None = N
     """
     complaint = Complaint.objects.select_for_update(of=("self",)).get(pk=complaint.pk)
     check_unanswered(complaint)
-    complaint.answer, complaint.answered_on, complaint.answered_by = answer.strip(), today(), user
+    complaint.answer = answer.strip()
+    complaint.answered_on = today()
+    complaint.answered_by = user
     complaint.save()
     audit.record(complaint, "quality.answer_complaint", user=user)
     if email := complaint.person and complaint.person.preferred_email:
@@ -82,7 +84,8 @@ def finish_improvement(*, improvement: Improvement, effect: str, user: User | No
     """Mark an improvement action as done with its effect, or raise BusinessRuleError if it already is."""
     improvement = Improvement.objects.select_for_update(of=("self",)).get(pk=improvement.pk)
     check_not_done(improvement)
-    improvement.done_on, improvement.effect = today(), effect.strip()
+    improvement.done_on = today()
+    improvement.effect = effect.strip()
     improvement.save()
     audit.record(improvement, "quality.finish_improvement", user=user)
     return improvement
@@ -100,7 +103,9 @@ def reopen_improvement(*, improvement: Improvement, user: User | None = None) ->
     improvement = Improvement.objects.select_for_update(of=("self",)).get(pk=improvement.pk)
     check_done(improvement)
     old_effect = improvement.effect
-    improvement.done_on, improvement.effect, improvement.reminded_due_on = None, "", None
+    improvement.done_on = None
+    improvement.effect = ""
+    improvement.reminded_due_on = None
     improvement.save()
     audit.record(improvement, "quality.reopen_improvement", user=user, changes={"effect": [old_effect, ""]})
     return improvement
@@ -193,7 +198,9 @@ def answer_needs(*, registration: Registration, answer: str, user: User | None =
 
 #: How long after a session each group is asked, and how much longer the session stays eligible, so that the
 #: job catches up after an outage.
-TRAINERS_AFTER, EMPLOYERS_AFTER, CATCHES_UP = timedelta(days=1), timedelta(days=90), timedelta(days=30)
+TRAINERS_AFTER = timedelta(days=1)
+EMPLOYERS_AFTER = timedelta(days=90)
+CATCHES_UP = timedelta(days=30)
 
 
 def get_sessions_due_for_feedback(after: timedelta) -> QuerySet[CourseSession]:
@@ -276,7 +283,9 @@ def record_partner_opinion(*, opinion: PartnerOpinion, mark: int, comment: str) 
     opinion = PartnerOpinion.objects.select_for_update(of=("self",)).get(pk=opinion.pk)
     if opinion.answered_on:
         raise BusinessRuleError("Vous avez déjà répondu. Merci.")
-    opinion.mark, opinion.comment, opinion.answered_on = mark, comment, today()
+    opinion.mark = mark
+    opinion.comment = comment
+    opinion.answered_on = today()
     opinion.save()
     return opinion
 

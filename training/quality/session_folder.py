@@ -190,7 +190,8 @@ def _convocations(session: CourseSession) -> Iterator[dict]:
     text = _mention_attachment(session, SignedDocumentKind.CONVOCATIONS).strip()
     headings = ["Personne", "Convocation", "Dernier rappel", "Prix convenu"]
     yield _section("Personnes convoquées et dates d’envoi", text, headings, rows)
-    course, welcome_documents = session.course, WelcomeDocument.objects.filter(in_use=True)
+    course = session.course
+    welcome_documents = WelcomeDocument.objects.filter(in_use=True)
     email_rows = [
         ["Formation", course.public_title()],
         ["Jours, heures et lieux", "\n".join(session.timetable.lines)],

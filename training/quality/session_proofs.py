@@ -70,7 +70,8 @@ def get_past_year_proofs() -> list[SessionProofs]:
 
 def get_session_proofs(sessions: Sequence[CourseSession]) -> list[SessionProofs]:
     """Return the evidence of each session, in eleven queries however many sessions there are."""
-    evidence, trainers_by_session = defaultdict(SessionEvidence), _get_trainers_by_session(sessions)
+    evidence = defaultdict(SessionEvidence)
+    trainers_by_session = _get_trainers_by_session(sessions)
     for session in sessions:
         evidence[session.pk].unnamed_seats = session.external_seats_taken
         evidence[session.pk].trainers_without_documents = [
@@ -96,7 +97,8 @@ def get_session_proofs(sessions: Sequence[CourseSession]) -> list[SessionProofs]
 
 def _get_trainers_by_session(sessions: Sequence[CourseSession]) -> dict[int, list[Trainer]]:
     """Return each session's trainers: those of its half-days, or the course's team where none is named."""
-    team, trainer_ids = defaultdict(set), defaultdict(set)
+    team = defaultdict(set)
+    trainer_ids = defaultdict(set)
     members = CourseTrainer.objects.teaching().filter(course__sessions__in=sessions)
     for session, trainer in members.values_list("course__sessions", "trainer"):
         team[session].add(trainer)
@@ -133,7 +135,8 @@ def _count_evidence(sessions: Sequence[CourseSession]) -> Iterator[tuple[int, di
     }
     slots = SessionSlot.objects.filter(session__in=sessions)
     answers = FeedbackAnswer.objects.filter(session__in=sessions)
-    assessed, after = ~Q(objective_ratings={}), Q(stage=QuestionnaireStage.HOT)
+    assessed = ~Q(objective_ratings={})
+    after = Q(stage=QuestionnaireStage.HOT)
     for rows, session, counts in (
         (
             people,

@@ -176,7 +176,8 @@ def get_funder_revenue(
     year: int,
 ) -> tuple[dict[rules.RevenueSource, Decimal], list[tuple[register.PublishedCharter, register.RegisterLine]]]:
     """Return the euros received from funders by revenue line, and the lines not yet confirmed as received."""
-    received, promised = defaultdict(Decimal), []
+    received = defaultdict(Decimal)
+    promised = []
     event_ids = set(Course.objects.filter(kind=Course.Kind.EVENT).values_list("pk", flat=True))
     for dossier in register.latest_versions(register.get_dossiers()):
         if dossier.is_network_course and dossier.year == year and dossier.course not in event_ids:
@@ -205,7 +206,8 @@ def get_trainer_rows(year: int) -> list[TrainerRow]:
     """
     sessions = _get_sessions_of_year(year).not_cancelled().filter(registrations__state=State.ATTENDED)
     team = "course__team__trainer__person"
-    hours, people = defaultdict(Decimal), {}
+    hours = defaultdict(Decimal)
+    people = {}
     for session in sessions.distinct().prefetch_related("slots__trainers__person", team):
         course_team = {
             member.trainer.person

@@ -117,7 +117,9 @@ def read_log(
     grouped, unknown = _group_by_registration(report.lines, by_line, registrations, trainer_names)
     possible_matches, unmatched = _find_possible_matches(grouped, unknown, registrations, slot)
     unidentified = [connection for connections in unmatched.values() for connection in connections]
-    minutes, present, undecided = {}, {}, []
+    minutes = {}
+    present = {}
+    undecided = []
     for registration, own in grouped.items():
         minutes[registration] = count_minutes(own, slot.starts_at, slot.ends_at)[0]
         present[registration] = _get_presence(own, slot) if is_conclusive else None
@@ -184,7 +186,8 @@ def _group_by_registration(
     """
     by_email, by_name = _index_registrations(registrations)
     trainers = set(map(get_name_words, trainer_names))
-    grouped, unknown = {}, {}
+    grouped = {}
+    unknown = {}
     for line in lines:
         name = (line.name or line.email or "Sans nom")[:MAX_NAME_LENGTH]
         variants = get_name_variants(name)
@@ -208,7 +211,8 @@ def _find_possible_matches(
 ) -> tuple[dict[Registration, PossibleMatch], dict[str, list[Connection]]]:
     """Return the names to ask about for each person not known to be present, and the names left over."""
     people = {registration: registration.person for registration in registrations}
-    names_by_registration, unmatched = defaultdict(list), {}
+    names_by_registration = defaultdict(list)
+    unmatched = {}
     for name, connections in unknown.items():
         similar = [
             registration

@@ -74,7 +74,8 @@ def render_certificate(certificate: Certificate) -> bytes:
     The provider's current signatory and stamp are printed. If the signatory has changed since, the document
     is a duplicate dated today. A revoked certificate has no stamp.
     """
-    content, code = certificate.content, format_certificate_code(certificate.code)
+    content = certificate.content
+    code = format_certificate_code(certificate.code)
     check_url = f"{settings.SITE_URL}{reverse('certificate_check', args=[code])}"
     hours = Decimal(content["hours"])
     first, last = (date.fromisoformat(content[name]) for name in ("from", "to"))

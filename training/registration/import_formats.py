@@ -36,7 +36,8 @@ class RegistrationsFormat(RecordFormat):
     )
     model = Registration
     resource_class = RegistrationResource
-    singular_noun, plural_noun = "inscription", "inscriptions"
+    singular_noun = "inscription"
+    plural_noun = "inscriptions"
     is_noun_feminine = True
     icon = "tick-inverse"
 
@@ -60,7 +61,8 @@ class RegistrationsFormat(RecordFormat):
 
 class RegistrationReader(LineReader):
     def compare(self, line_results, cells_list):
-        known, sessions = RecordLookup(cells_list, self.columns), SessionLookup(cells_list)
+        known = RecordLookup(cells_list, self.columns)
+        sessions = SessionLookup(cells_list)
         for line_result, cells in zip(line_results, cells_list, strict=True):
             self._read(line_result, cells, known, sessions)
 
@@ -75,14 +77,16 @@ class RegistrationReader(LineReader):
         line_result.keys = [f"registration:{session.pk}/{person.pk}"]
         existing_id = sessions.people[session.pk].get(person.pk)
         if existing_id:
-            line_result.object_id, line_result.state = existing_id, State.UNCHANGED
+            line_result.object_id = existing_id
+            line_result.state = State.UNCHANGED
             return
         status = session.status()
         past = status == SessionStatus.PAST
         if not (status.accepts_registrations or past or status in OPEN_TO_STAFF_ONLY):
             line_result.add_error(CLOSED_SESSION_MESSAGES[status], SESSION_COLUMN_LABEL)
             return
-        needs, diet = cells.get("needs") or "", cells.get("diet") or ""
+        needs = cells.get("needs") or ""
+        diet = cells.get("diet") or ""
         line_result.values = {
             "session": session.pk,
             "person": person.pk,
@@ -124,7 +128,8 @@ class SessionLookup:
             ends_at__lte=timezone.now()
         )
         rows = CourseSession.objects.dated().filter(published_or_past, course__in=courses)
-        self.by_day, self.people = defaultdict(list), defaultdict(dict)
+        self.by_day = defaultdict(list)
+        self.people = defaultdict(dict)
         for session in rows.filter(course__provider__is_network=True).select_related("course"):
             self.by_day[session.course_id, localtime(session.starts_at).date()].append(session)
         session_ids = [candidate.pk for sessions in self.by_day.values() for candidate in sessions]

@@ -23,7 +23,8 @@ def merge_registrations(sides):
     survivor_by_session = {
         row.session_id: row for row in sides.survivor_rows if row.state not in State.withdrawn()
     }
-    moved, steps = [], []
+    moved = []
+    steps = []
     for row in sides.absorbed_rows:
         other = survivor_by_session.get(row.session_id) if row.state not in State.withdrawn() else None
         if other is None:

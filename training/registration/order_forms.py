@@ -89,7 +89,9 @@ class OrderForm(PayerFields, HoneypotForm):
     field_order = ("ordered_by", "orderer_email", "organisation")
 
     def __init__(self, data: MultiValueDict, *, session: CourseSession) -> None:
-        self.course, self.lines, taken = session.course, [], count_places_taken(session)
+        self.course = session.course
+        self.lines = []
+        taken = count_places_taken(session)
         is_new = "line_keys" not in data
         self.is_draft = is_new or "add" in data or "remove" in data
         keys = [key for key in data.getlist("line_keys") if re.fullmatch("[0-9]{1,4}", key)]
@@ -144,7 +146,8 @@ class OrderForm(PayerFields, HoneypotForm):
         return sum((line.price for line in self.lines), ZERO_EUROS)
 
     def clean(self) -> None:
-        price, addresses = self.course.get_price(self.employer), Counter[str]()
+        price = self.course.get_price(self.employer)
+        addresses = Counter[str]()
         for rank, line in enumerate(self.lines, 1):
             line.price = price + sum_prices(line.get_chosen_options())
             address = line.cleaned_data.get("email", "")

@@ -115,7 +115,8 @@ class RegistrationActionsMixin:
         The submitted one is bound. The general public is not asked for their needs, because the answers could
         reveal a patient's health.
         """
-        registration, session = self.registration, self.registration.session
+        registration = self.registration
+        session = self.registration.session
         data = {self.request.POST.get("operation"): self.request.POST}
         is_open = registration.state in State.upcoming()
         needs = ParticipantNeedsForm(
@@ -176,7 +177,8 @@ class RegistrationActionsMixin:
         return self.request.user if self.request.user.is_authenticated else None
 
     def perform(self, action: str, form: forms.Form) -> None:
-        registration, user = self.registration, self.account
+        registration = self.registration
+        user = self.account
         if action == "cancel":
             cancelling.cancel(registration=registration, reason=form.cleaned_data["reason"], user=user)
         elif action == "say":

@@ -43,7 +43,8 @@ def build_account_section(
         for row in write_offs
         if row.reversed_on
     ]
-    rows, balance = [], ZERO_EUROS
+    rows = []
+    balance = ZERO_EUROS
     for day, record, label, amount in sorted(entries, key=lambda entry: entry[0]):
         balance += amount
         rows.append([f"{day:%d/%m/%Y}", link_to_record(record), label, euros(amount), euros(balance)])

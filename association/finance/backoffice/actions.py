@@ -44,7 +44,8 @@ class QuestionedDateForm(forms.Form):
     issued_on = date(1900, 1, 1)
 
     def clean(self):
-        day, closed_year = self.cleaned_data.get(self.date_field), FinancialYear.get_last_closed()
+        day = self.cleaned_data.get(self.date_field)
+        closed_year = FinancialYear.get_last_closed()
         doubt = day and describe_date_doubt(
             day, issued_on=self.issued_on, closed_year=closed_year, today=today()
         )
@@ -114,7 +115,9 @@ class InvoiceTransition(TransitionView):
 
 
 class RecordPaymentView(InvoiceTransition):
-    slug, label, icon = "payer", "Enregistrer un paiement", "plus"
+    slug = "payer"
+    label = "Enregistrer un paiement"
+    icon = "plus"
     form_class = PaymentForm
     success_message = "le paiement est enregistré, son reçu est prêt."
     guard = staticmethod(payments.check_payable)
@@ -124,8 +127,10 @@ class RecordPaymentView(InvoiceTransition):
         return invoice.outstanding > 0
 
     def get_form(self, form_class=None):
-        form, invoice = super().get_form(form_class), self.object
-        form.fields["amount"].initial, form.issued_on = invoice.outstanding, invoice.issued_on
+        form = super().get_form(form_class)
+        invoice = self.object
+        form.fields["amount"].initial = invoice.outstanding
+        form.issued_on = invoice.issued_on
         form.fields["owed"] = seen_balance_field(invoice.outstanding)
         unpaid = Invoice.objects.for_staff(self.request.user).for_customer(invoice).unpaid()
         if others := unpaid.exclude(pk=invoice.pk):
@@ -149,7 +154,9 @@ class RecordPaymentView(InvoiceTransition):
 
 
 class RemindView(InvoiceTransition):
-    slug, label, icon = "relancer", "Relancer", "mail"
+    slug = "relancer"
+    label = "Relancer"
+    icon = "mail"
     service = staticmethod(sending.send_reminder)
     guard = staticmethod(sending.check_late)
     allows_bulk = True
@@ -161,7 +168,9 @@ class RemindView(InvoiceTransition):
 
 
 class ResendView(InvoiceTransition):
-    slug, label, icon = "envoyer", "Renvoyer par e-mail", "mail"
+    slug = "envoyer"
+    label = "Renvoyer par e-mail"
+    icon = "mail"
     service = staticmethod(sending.resend_invoice)
     form_class = ResendForm
     success_message = "le nouvel envoi est enregistré."
@@ -174,7 +183,9 @@ class ResendView(InvoiceTransition):
 
 
 class IssueCreditNoteView(InvoiceTransition):
-    slug, label, icon = "avoir", "Créer un avoir", "rotate"
+    slug = "avoir"
+    label = "Créer un avoir"
+    icon = "rotate"
     form_class = ReasonForm
     is_destructive = True
     success_message = "l’avoir est établi."
@@ -204,7 +215,9 @@ class IssueCreditNoteView(InvoiceTransition):
 
 
 class WriteOffView(InvoiceTransition):
-    slug, label, icon = "perte", "Passer en perte", "cross"
+    slug = "perte"
+    label = "Passer en perte"
+    icon = "cross"
     service = staticmethod(invoices.write_off)
     guard = staticmethod(invoices.check_unpaid)
     form_class = ReasonForm
@@ -219,7 +232,9 @@ class WriteOffView(InvoiceTransition):
 
 
 class ReverseWriteOffView(InvoiceTransition):
-    slug, label, icon = "retablir", "Annuler le passage en perte", "rotate"
+    slug = "retablir"
+    label = "Annuler le passage en perte"
+    icon = "rotate"
     service = staticmethod(invoices.reverse_write_off)
     guard = staticmethod(invoices.check_written_off)
     success_message = "le solde est de nouveau dû."
@@ -237,13 +252,16 @@ class PaymentTransition(TransitionView):
 
 
 class AllocateView(PaymentTransition):
-    slug, label, icon = "affecter", "Affecter à des factures", "link"
+    slug = "affecter"
+    label = "Affecter à des factures"
+    icon = "link"
     service = staticmethod(payments.allocate_payment)
     guard = staticmethod(payments.check_allocatable)
     success_message = "l’affectation est enregistrée."
 
     def get_form(self, form_class=None):
-        form, payment = super().get_form(form_class), self.object
+        form = super().get_form(form_class)
+        payment = self.object
         settled = list(payment.allocations.values_list("invoice", flat=True))
         allowed = Invoice.objects.for_staff(self.request.user)
         unpaid = list(allowed.for_customer(payment).unpaid().values_list("pk", flat=True))
@@ -263,7 +281,9 @@ class AllocateView(PaymentTransition):
 
 
 class RefundView(PaymentTransition):
-    slug, label, icon = "rembourser", "Enregistrer un remboursement", "rotate"
+    slug = "rembourser"
+    label = "Enregistrer un remboursement"
+    icon = "rotate"
     service = staticmethod(payments.refund_payment)
     guard = staticmethod(payments.check_refundable)
     form_class = RefundForm
@@ -284,7 +304,9 @@ class RefundView(PaymentTransition):
 
 
 class CancelPaymentView(PaymentTransition):
-    slug, label, icon = "annuler", "Annuler cette saisie", "cross"
+    slug = "annuler"
+    label = "Annuler cette saisie"
+    icon = "cross"
     service = staticmethod(payments.cancel_payment)
     guard = staticmethod(payments.check_not_cancelled)
     form_class = CancelPaymentForm

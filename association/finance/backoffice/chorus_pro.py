@@ -57,7 +57,8 @@ class DepositForm(forms.Form):
 
 
 class DepositListView(ActionView):
-    label, icon = "À déposer sur Chorus Pro", "upload"
+    label = "À déposer sur Chorus Pro"
+    icon = "upload"
     button_label = "Enregistrer le dépôt"
     permission_required = "manage"
     template_name = "association/finance/backoffice/chorus_pro.html"
@@ -139,7 +140,9 @@ class ReferencesForm(forms.Form):
 
 
 class CorrectReferencesView(InvoiceTransition):
-    slug, label, icon = "references", "Références du client", "edit"
+    slug = "references"
+    label = "Références du client"
+    icon = "edit"
     button_label = "Enregistrer"
     service = staticmethod(chorus_pro.correct_references)
     guard = staticmethod(chorus_pro.check_not_for_person)

@@ -181,8 +181,10 @@ class YearActionView(YearMixin, JournalActionView):
 
 
 class CloseYearView(YearActionView):
-    url_name, label = "finance_close_year", "Clôturer l’exercice"
-    service, guard = staticmethod(closing.close_year), staticmethod(closing.check_closable)
+    url_name = "finance_close_year"
+    label = "Clôturer l’exercice"
+    service = staticmethod(closing.close_year)
+    guard = staticmethod(closing.check_closable)
     reject_stale_preview = True
     success_message = "l’exercice est clôturé."
 
@@ -198,8 +200,10 @@ class CloseYearView(YearActionView):
 
 
 class ReopenYearView(YearActionView):
-    url_name, label = "finance_reopen_year", "Rouvrir l’exercice"
-    service, guard = staticmethod(closing.reopen_year), staticmethod(closing.check_reopenable)
+    url_name = "finance_reopen_year"
+    label = "Rouvrir l’exercice"
+    service = staticmethod(closing.reopen_year)
+    guard = staticmethod(closing.check_reopenable)
     form_class = ReasonForm
     is_destructive = True
     success_message = "l’exercice est rouvert."

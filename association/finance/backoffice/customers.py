@@ -68,7 +68,8 @@ class CustomerActionView(ActionView):
 
 
 class BillingDetailsView(CustomerActionView):
-    label, icon = "Coordonnées de facturation", "edit"
+    label = "Coordonnées de facturation"
+    icon = "edit"
     form_class = BillingDetailsForm
     success_message = "les coordonnées de facturation sont enregistrées."
     consequences = [
@@ -93,7 +94,8 @@ class BillingDetailsView(CustomerActionView):
 
 
 class SectorsView(CustomerActionView):
-    label, icon = "Préciser les secteurs", "edit"
+    label = "Préciser les secteurs"
+    icon = "edit"
     success_message = "les secteurs sont enregistrés."
     consequences = [
         "Les factures impayées des clients publics rejoindront la liste à déposer sur Chorus Pro."

@@ -70,7 +70,8 @@ class FreeInvoiceForm(forms.Form):
         super().__init__(*args, **kwargs)
         self.line_fields = []
         for rank in range(1, LINE_COUNT + 1):
-            label, total = f"label_{rank}", f"total_{rank}"
+            label = f"label_{rank}"
+            total = f"total_{rank}"
             self.fields[label] = forms.CharField(
                 label=f"Désignation {rank}", max_length=300, required=rank == 1
             )
@@ -115,7 +116,8 @@ class FreeInvoiceForm(forms.Form):
 class FreeInvoiceView(ActionView):
     """The form of a free invoice. It issues only what it has just shown as a preview, and only once."""
 
-    label, icon = "Créer une facture", "plus"
+    label = "Créer une facture"
+    icon = "plus"
     button_label = "Voir l’aperçu"
     permission_required = "audit"
     template_name = "association/finance/backoffice/free_invoice.html"
@@ -152,7 +154,8 @@ class FreeInvoiceView(ActionView):
         return response
 
     def build_preview(self, form: FreeInvoiceForm, digest: str) -> dict:
-        customer, recipient = form.customer, get_invoice_recipient(form.customer)
+        customer = form.customer
+        recipient = get_invoice_recipient(form.customer)
         return {
             "digest": digest,
             "amounts": get_amounts_data(form.lines, form.cleaned_data["vat_regime"]),

@@ -145,7 +145,8 @@ class UntilForm(forms.Form):
 
 class ExportNewEntriesView(JournalActionView):
     url_name = "finance_journal_new"
-    label, button_label = "Exporter depuis le dernier export", "Créer l’export"
+    label = "Exporter depuis le dernier export"
+    button_label = "Créer l’export"
     form_class = UntilForm
     success_message = "l’export est prêt : téléchargez-le ci-dessous."
     consequences = [

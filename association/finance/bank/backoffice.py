@@ -30,7 +30,9 @@ from cms.core.french import ZERO_EUROS, euros, format_count
 #: Each row is a form field, and Django accepts a thousand in a request.
 MAX_ROWS = 300
 GROUPS = ("return_rows", "sure_rows", "named_rows", "other_rows", "fee_rows")
-IGNORE, FEE, PAYOUT = "ignore", "fee", "payout"
+IGNORE = "ignore"
+FEE = "fee"
+PAYOUT = "payout"
 RETURN_CONSEQUENCES = [
     "Les paiements cochés sont annulés à la date du débit. Leurs factures sont de nouveau dues."
 ]
@@ -108,7 +110,8 @@ class Row:
 class ReconciliationView(StatementUploadView):
     """The upload of a statement and, in a second form, the decisions on the pending lines."""
 
-    label, button_label = "Rapprochement bancaire", "Importer le relevé"
+    label = "Rapprochement bancaire"
+    button_label = "Importer le relevé"
     permission_required = "manage"
     template_name = "association/finance/backoffice/reconciliation.html"
 
@@ -177,7 +180,9 @@ class BankLineTransition(TransitionView):
 
 
 class ChooseInvoicesView(BankLineTransition):
-    slug, label, button_label = "choose", "Choisir les factures", "Rapprocher"
+    slug = "choose"
+    label = "Choisir les factures"
+    button_label = "Rapprocher"
     success_message = "opération rapprochée."
     consequences = [
         "Un paiement est enregistré pour les factures cochées, en commençant par la plus ancienne échéance.",
@@ -186,16 +191,20 @@ class ChooseInvoicesView(BankLineTransition):
     guard = staticmethod(services.check_pending)
 
     def get_form(self, form_class=None):
-        form, line = super().get_form(form_class), self.object
+        form = super().get_form(form_class)
+        line = self.object
         if line.amount > 0:
-            items, describe = services.get_candidates([line]), describe_candidate
+            items = services.get_candidates([line])
+            describe = describe_candidate
             label = "Factures à régler, ou paiements déjà saisis"
             fee_help = (
                 "Si la banque ou le service de paiement a gardé une part de ce que les clients ont payé."
             )
         else:
-            self.label, self.consequences = "Choisir les paiements revenus impayés", RETURN_CONSEQUENCES
-            items, describe = services.get_origin_choices(line), describe_origin
+            self.label = "Choisir les paiements revenus impayés"
+            self.consequences = RETURN_CONSEQUENCES
+            items = services.get_origin_choices(line)
+            describe = describe_origin
             label = f"Paiements à annuler, reçus jusqu’au {line.booked_on:%d/%m/%Y}"
             fee_help = "Si ce débit comprend aussi des frais de rejet."
         candidates = {get_choice_value((item,)): item for item in items}
@@ -226,8 +235,11 @@ class ChooseInvoicesView(BankLineTransition):
 
 
 class ReopenLineView(BankLineTransition):
-    slug, label, icon = "reopen", "Remettre à rapprocher", "rotate"
-    service, service_argument = staticmethod(services.reopen_line), "line"
+    slug = "reopen"
+    label = "Remettre à rapprocher"
+    icon = "rotate"
+    service = staticmethod(services.reopen_line)
+    service_argument = "line"
     success_message = "opération remise à rapprocher."
     consequences = [
         "Ses paiements restent enregistrés. Si l’un d’eux est une erreur, annulez-le sur sa fiche.",
@@ -302,5 +314,6 @@ def pending_bank_lines(user):
 
 @dashboard.register(permission="finance.manage_bankline")
 def pending_returns(user):
-    count, url = BankLine.objects.returns().pending().count(), reverse("bankline:reconciliation")
+    count = BankLine.objects.returns().pending().count()
+    url = reverse("bankline:reconciliation")
     return dashboard.DashboardPanel("Impayés et retours bancaires à traiter", count, url, is_urgent=True)

@@ -95,7 +95,8 @@ def find_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Candi
     Those of another invoice than the debit quotes are left out, as are the implausible ones. The closest in
     words come first, then those of the same means, then payments before credits, then the latest.
     """
-    words, numbers = get_words(debit.label) - BANK_WORDS, find_invoice_numbers(debit.label)
+    words = get_words(debit.label) - BANK_WORDS
+    numbers = find_invoice_numbers(debit.label)
     same = [
         item
         for item in origins
@@ -160,7 +161,8 @@ def _is_mirror(debit: Transaction, origin: Candidate) -> bool:
     """
     if find_invoice_numbers(debit.label) & origin.invoice_numbers:
         return True
-    words, known = get_words(debit.label) - BANK_WORDS, _get_origin_words(origin)
+    words = get_words(debit.label) - BANK_WORDS
+    known = _get_origin_words(origin)
     names = {word for word in words if word.isalpha() and len(word) > 1}
     return names <= known if names else any(len(word) > 4 for word in words & known)
 

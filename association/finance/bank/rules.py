@@ -16,9 +16,11 @@ from cms.core.french import ZERO_EUROS
 from cms.core.words import STOP_WORDS, tokenize_text
 
 MAX_LABEL_LENGTH = 500
-MAX_SUGGESTIONS, MAX_OVERPAYMENT_FACTOR = 6, 5
+MAX_SUGGESTIONS = 6
+MAX_OVERPAYMENT_FACTOR = 5
 #: How many days from the bank's date a payment entered by hand is offered, and is taken to be the same.
-MAX_PAYMENT_GAP_DAYS, MAX_SURE_PAYMENT_GAP_DAYS = 45, 7
+MAX_PAYMENT_GAP_DAYS = 45
+MAX_SURE_PAYMENT_GAP_DAYS = 7
 #: Banks drop or replace the hyphen. « REF 20260012 » is the payer's own reference.
 NUMBER_PATTERN = re.compile(
     rf"((?<!RE){Series.INVOICE.value}|(?<![A-Z]){Series.IMPORTED.value})\W?(20\d\d)\W?(\d{{4,5}})(?!\d)",
@@ -54,7 +56,9 @@ COMMON_WORDS = {
 class Kind(StrEnum):
     """What a transaction is. A return undoes an earlier one: an unpaid cheque, a recalled transfer."""
 
-    ORDINARY, RETURN, FEE = "", "return", "fee"
+    ORDINARY = ""
+    RETURN = "return"
+    FEE = "fee"
 
 
 @dataclass(frozen=True)
@@ -213,7 +217,8 @@ def match_transactions(transactions: Iterable[Transaction], candidates: Sequence
 
 def _match(line: Transaction, candidates: Sequence[Candidate]) -> Match:
     """Match by reference, then by amount and name. A payment already entered comes before any invoice."""
-    numbers, words = find_invoice_numbers(line.label), get_words(line.label)
+    numbers = find_invoice_numbers(line.label)
+    words = get_words(line.label)
     gaps = {
         item: gap
         for item in candidates
@@ -232,7 +237,8 @@ def _match(line: Transaction, candidates: Sequence[Candidate]) -> Match:
         if item.invoice_numbers & numbers or (not numbers and item.is_named_in(words))
     ]
     if entered:
-        best, is_exact = entered, gaps[entered[0][0]] <= MAX_SURE_PAYMENT_GAP_DAYS
+        best = entered
+        is_exact = gaps[entered[0][0]] <= MAX_SURE_PAYMENT_GAP_DAYS
         # Without a number, the transfer may as well pay another invoice of the same amount.
         is_exact = is_exact and bool(numbers or all(item.amount != line.amount for item in named))
     elif quoted:

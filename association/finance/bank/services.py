@@ -182,7 +182,8 @@ def reconcile(
     """
     line = _lock_pending(line)
     check_not_future(line.booked_on)
-    expected, total = abs(line.remainder + fee), rules.get_total(candidates)
+    expected = abs(line.remainder + fee)
+    total = rules.get_total(candidates)
     if fee < 0 or (line.amount < 0 and fee > -line.amount):
         raise BusinessRuleError("Ces frais ne sont pas possibles sur cette opération.")
     if total != expected and (fee or line.amount < 0):

@@ -24,7 +24,8 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 #: The dates that raise no question: last year's in spring, and those that a bank books over a weekend.
-MAX_AGE, MAX_ADVANCE = timedelta(days=550), timedelta(days=4)
+MAX_AGE = timedelta(days=550)
+MAX_ADVANCE = timedelta(days=4)
 
 
 @dataclass(frozen=True)
@@ -58,7 +59,8 @@ def examine_statement(
     Raises:
         BusinessRuleError: The file is not a statement, or has no transaction.
     """
-    statement, iban = read_statement(content, columns), FinanceSettings.current().iban
+    statement = read_statement(content, columns)
+    iban = FinanceSettings.current().iban
     doubts = statement.problems[:10]
     if len(statement.problems) > len(doubts):
         doubts.append(f"En tout, {len(statement.problems)} lignes sont illisibles.")
@@ -101,7 +103,8 @@ def import_statement(
         raise BusinessRuleError(" ".join(doubts))
     if not (lines := [line for line in statement.transactions if line.amount]):
         return ImportCounts(unbooked=statement.pending_count)
-    days, margin = [line.booked_on for line in lines], timedelta(days=returns.MAX_CANCELLATION_GAP_DAYS)
+    days = [line.booked_on for line in lines]
+    margin = timedelta(days=returns.MAX_CANCELLATION_GAP_DAYS)
     with transaction.atomic():
         # The row of the settings serves as a lock, so that two uploads cannot both find a line new.
         FinanceSettings.objects.select_for_update().get(pk=FinanceSettings.load().pk)
@@ -132,7 +135,9 @@ def _classify(debits: Sequence[Transaction]) -> list[Transaction]:
     quoted = {number for line in debits for number in rules.find_invoice_numbers(line.label)}
     numbers = set(Invoice.objects.filter(number__in=quoted).values_list("number", flat=True))
     amounts = {-line.amount for line in debits}
-    origins, refunds, classified = get_origins(amount__in=amounts), get_refunds(amounts), []
+    origins = get_origins(amount__in=amounts)
+    refunds = get_refunds(amounts)
+    classified = []
     for line in debits:
         if refund := next((item for item in refunds if returns.is_own_refund(line, item)), None):
             refunds.remove(refund)  # It explains one debit only.

@@ -23,7 +23,9 @@ if TYPE_CHECKING:
 
 #: The ages of a debt, by the largest number of days that it may be overdue.
 AGES = {0: "Non échu", 30: "1 à 30 jours", 90: "31 à 90 jours", 365: "91 jours à 1 an"}
-OLDEST, OWED_REFUND, CREDIT = "Plus d’un an", "Remboursement à récupérer", "Trop-perçu ou avance"
+OLDEST = "Plus d’un an"
+OWED_REFUND = "Remboursement à récupérer"
+CREDIT = "Trop-perçu ou avance"
 
 
 @dataclass(frozen=True)
@@ -87,7 +89,8 @@ def export_new_entries(*, until: date, user: User | None = None) -> list[Journal
         BusinessRuleError: There is no such entry.
     """
     lock_journal()
-    entries, exports = JournalEntry.objects.to_export(until), []
+    entries = JournalEntry.objects.to_export(until)
+    exports = []
     for first_day in entries.dates("booked_on", "year"):
         exports.append(export := JournalExport.objects.create())
         entries.filter(booked_on__year=first_day.year).update(export=export)

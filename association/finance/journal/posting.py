@@ -86,7 +86,8 @@ def post_invoice(invoice: Invoice, income_year: int | None = None) -> None:
         transfer = deferred.filter(role="deferred_income", amount__gt=0).first()
         income_year = transfer.entry.booked_on.year if transfer else None
     is_deferred = not invoice.is_imported and (income_year or 0) > get_booking_date(invoice.issued_on).year
-    net, vat = invoice.sign(invoice.total - invoice.vat), invoice.sign(invoice.vat)
+    net = invoice.sign(invoice.total - invoice.vat)
+    vat = invoice.sign(invoice.vat)
     lines = _lines({"deferred_income" if is_deferred else invoice.source: -net, "vat": -vat})
     label = f"{invoice} ({invoice.subject})" if invoice.source == Source.DUES else str(invoice)
     journal = Journal.HISTORY if invoice.is_imported else Journal.SALES
@@ -134,11 +135,13 @@ def get_customer_code(record: Invoice | Payment) -> str:
 
 
 def _lines(debits: Mapping[str, Decimal]) -> list[JournalLine]:
-    settings, lines = FinanceSettings.current(), []
+    settings = FinanceSettings.current()
+    lines = []
     for role, amount in debits.items():
         if amount:
             label = str(getattr(FinanceSettings, f"{role}_account").field.verbose_name)
-            account, label = getattr(settings, f"{role}_account"), label[0].upper() + label[1:]
+            account = getattr(settings, f"{role}_account")
+            label = label[0].upper() + label[1:]
             lines.append(JournalLine(role=role, account=account, account_label=label, amount=amount))
     return lines
 
@@ -148,8 +151,10 @@ def _customer_line(item: Invoice | Payment, amount: Decimal) -> JournalLine:
     if first := JournalLine.objects.filter(item=item.number).first():
         return first.copy(amount)
     [line] = _lines({"customer": amount})
-    line.customer_code, line.customer_name = get_customer_code(item), item.customer_name
-    line.item, line.due_on = item.number, getattr(item, "due_on", None)
+    line.customer_code = get_customer_code(item)
+    line.customer_name = item.customer_name
+    line.item = item.number
+    line.due_on = getattr(item, "due_on", None)
     return line
 
 

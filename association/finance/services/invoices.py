@@ -98,7 +98,8 @@ def issue_invoice(
     Raises:
         BusinessRuleError: The due date is before the date of issue.
     """
-    on, settings = on or today(), FinanceSettings.current()
+    on = on or today()
+    settings = FinanceSettings.current()
     due_on = due_on or on + timedelta(days=settings.get_payment_days(source))
     if due_on < on:
         raise BusinessRuleError("L’échéance ne peut pas précéder la date d’émission.")
@@ -145,13 +146,17 @@ def _save_numbered(
 ) -> Invoice:
     posting.lock_journal()
     amounts = compute_vat([line.total for line in lines], invoice.vat_regime)
-    invoice.net, invoice.vat, invoice.total = amounts.net, amounts.vat, amounts.total
+    invoice.net = amounts.net
+    invoice.vat = amounts.vat
+    invoice.total = amounts.total
     # An imported call may have no known date: it is numbered in the year of its dues.
     numbered_on = date(income_year, 1, 1) if income_year and series == Series.IMPORTED else invoice.issued_on
-    invoice.number, invoice.issued_by = take_number(series, numbered_on), user
+    invoice.number = take_number(series, numbered_on)
+    invoice.issued_by = user
     invoice.save()
     for line, net in zip(lines, amounts.line_nets, strict=True):
-        line.invoice, line.net = invoice, net
+        line.invoice = invoice
+        line.net = net
     InvoiceLine.objects.bulk_create(lines)
     posting.post_invoice(invoice, income_year)
     audit.record(invoice, "finance.issue", user=user, changes={"total": [None, invoice.total]})

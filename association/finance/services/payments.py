@@ -97,8 +97,10 @@ def _save_numbered(payment: Payment, customer: Invoice | Payment, series: Series
     check_not_future(payment.received_on)
     posting.lock_journal()
     payment.source = customer.source
-    payment.organisation_id, payment.person_id = customer.organisation_id, customer.person_id
-    payment.customer_name, payment.recorded_by = customer.customer_name, user
+    payment.organisation_id = customer.organisation_id
+    payment.person_id = customer.person_id
+    payment.customer_name = customer.customer_name
+    payment.recorded_by = user
     payment.number = take_number(
         series, payment.received_on if series == Series.IMPORTED else payment.recorded_on
     )
@@ -209,7 +211,8 @@ def cancel_payment(
     on = max(on or today(), payment.received_on)
     check_not_future(on)
     posting.reverse_documents([payment.number], on, history_journal=Journal.BANK)
-    payment.cancelled_on, payment.cancellation_reason = on, reason.strip()
+    payment.cancelled_on = on
+    payment.cancellation_reason = reason.strip()
     payment.save(update_fields=["cancelled_on", "cancellation_reason"])
     audit.record(payment, "finance.cancel", user=user, changes={"reason": [None, reason]})
     audit.record_all(Invoice.objects.filter(allocations__payment=payment), "finance.cancel", user=user)

@@ -102,7 +102,8 @@ def send_reminder(*, invoice: Invoice, on: date | None = None, user: User | None
         BusinessRuleError: The invoice is not overdue, the last reminder is too recent, the network has not
             said how to pay, or no address is known.
     """
-    on, settings = on or today(), FinanceSettings.current()
+    on = on or today()
+    settings = FinanceSettings.current()
     Invoice.objects.select_for_update(of=("self",)).get(pk=invoice.pk)
     invoice = Invoice.objects.with_balance(on).get(pk=invoice.pk)
     check_late(invoice)

@@ -83,7 +83,8 @@ class ApprovalView(BaseApprovalView):
         return redirect(request.path)
 
     def get_context_data(self, **kwargs):
-        approval, meeting = self.approval, self.approval.meeting
+        approval = self.approval
+        meeting = self.approval.meeting
         context = {
             "approval": approval,
             "meeting": meeting,

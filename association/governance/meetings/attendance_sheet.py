@@ -65,7 +65,8 @@ def _format_votes(participant: Participant) -> str:
 
 
 def _get_badge_data(line: ParticipantLine) -> dict:
-    participant, person = line.participant, line.expected_attendee
+    participant = line.participant
+    person = line.expected_attendee
     code = make_badge_code(participant)
     return {
         "person": person.formal_name if person else "",

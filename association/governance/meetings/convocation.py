@@ -43,7 +43,9 @@ class Convocation:
     """
 
     def __init__(self, participant: Participant, person: Person) -> None:
-        self.participant, self.person, self.meeting = participant, person, participant.meeting
+        self.participant = participant
+        self.person = person
+        self.meeting = participant.meeting
 
     @cached_property
     def representatives(self) -> HolderAndDeputies:

@@ -59,7 +59,8 @@ class BaseConvocationView(TemplateView):
         return redirect(self.get_page_url())
 
     def get_context_data(self, **kwargs):
-        convocation, meeting = Convocation(self.participant, self.person), self.participant.meeting
+        convocation = Convocation(self.participant, self.person)
+        meeting = self.participant.meeting
         return (
             super().get_context_data(**kwargs)
             | convocation.context()

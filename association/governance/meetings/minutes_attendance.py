@@ -54,7 +54,8 @@ class AttendanceSummary:
         self.is_weighted = any(weight > 1 for weight in self.weights.values())
         ballots = Ballot.objects.filter(resolution__item__meeting=meeting).exclude(state=Ballot.State.VOID)
         self.vote_times = sorted(ballots.values_list("opened_at", flat=True))
-        self.written_voter_ids, self.entered_by_staff = set(), {}
+        self.written_voter_ids = set()
+        self.entered_by_staff = {}
         if meeting.takes_written_votes:
             # A vote that entered a ballot remains counted, even if the member then lost its right to vote.
             cast = ballots.filter(
@@ -65,7 +66,8 @@ class AttendanceSummary:
             )
             self.entered_by_staff = dict(votes.values_list("participant", "by_staff"))
             self.written_voter_ids = set(self.entered_by_staff)
-        self.opened, self.closed = meeting.opened_at, meeting.closed_at
+        self.opened = meeting.opened_at
+        self.closed = meeting.closed_at
         self.is_remote = meeting.mode == Meeting.Mode.REMOTE
         self.has_real_times = not meeting.is_opened_afterwards
         #: By giver: who held each proxy and when, and the proxies that never counted.
@@ -176,7 +178,8 @@ class AttendanceSummary:
 
     def get_name_blocks(self) -> Iterator[Block]:
         """Yield the attendance of a small body, as one paragraph of names for each situation."""
-        present, attendees = [], sorted(self._get_attendees(), key=self._get_rank)
+        present = []
+        attendees = sorted(self._get_attendees(), key=self._get_rank)
         for member, representative, times in map(self._get_attendee_row, attendees):
             present.append(
                 ", ".join(

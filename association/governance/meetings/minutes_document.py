@@ -69,7 +69,8 @@ def render_minutes_docx(meeting: Meeting) -> bytes:
 
 def build_minutes(meeting: Meeting, signatures: Sequence[Approval] = ()) -> BlockDocument:
     """Write the minutes of a meeting, in a constant number of queries."""
-    attendance, records = AttendanceSummary(meeting), list(meeting.quorum_records.all())
+    attendance = AttendanceSummary(meeting)
+    records = list(meeting.quorum_records.all())
     kind = "Procès-verbal de carence" if meeting.without_quorum else "Procès-verbal"
     title = f"{kind} {format_minutes_subject(meeting)}"
     reference = meeting.title + (
@@ -80,7 +81,8 @@ def build_minutes(meeting: Meeting, signatures: Sequence[Approval] = ()) -> Bloc
         return BlockDocument(
             title, reference, [*_get_consultation_blocks(meeting, attendance, records[0]), *closing]
         )
-    parts, quorums = get_agenda_parts(meeting), list(_describe_quorum_counts(records))
+    parts = get_agenda_parts(meeting)
+    quorums = list(_describe_quorum_counts(records))
     if meeting.is_opened_afterwards:
         # The opening was counted before attendance could be entered, so each vote states its own quorum.
         last = [record for record in records if record.item_id is None][-1]
@@ -211,7 +213,9 @@ class ProceedingsWriter:
     def __init__(
         self, meeting: Meeting, records: Sequence[QuorumRecord], attendance: AttendanceSummary
     ) -> None:
-        self.attendance, self.all_records, self.last_conditions = attendance, records, []
+        self.attendance = attendance
+        self.all_records = records
+        self.last_conditions = []
         self.resolutions = _get_resolutions_by_item(meeting)
         self.withdrawals = _get_withdrawals_by_item(meeting)
         self.unannounced = _get_unannounced_item_ids(meeting)
@@ -223,7 +227,9 @@ class ProceedingsWriter:
 
     def get_blocks(self, parts: list[tuple[str, list[AgendaItem]]]) -> Iterator[Block]:
         """Yield each item under its number on the agenda. An item with nothing to report gets no heading."""
-        numbers, undecided, silent = count(1), [], []
+        numbers = count(1)
+        undecided = []
+        silent = []
         for heading, items in parts:
             blocks = []
             for item in items:
@@ -254,7 +260,8 @@ class ProceedingsWriter:
 
     def get_item_blocks(self, item: AgendaItem) -> Iterator[Block]:
         """Yield the summary of an item's debates, then what became of each of its texts."""
-        resolutions, record = self.resolutions.get(item.pk, []), self.records.get(item.pk)
+        resolutions = self.resolutions.get(item.pk, [])
+        record = self.records.get(item.pk)
         paragraphs = [
             CONFIDENTIAL_NOTE if item.is_confidential else item.notes.strip(),
             UNANNOUNCED_VOTE_NOTE if item.pk in self.unannounced else "",

@@ -44,7 +44,8 @@ URGENT_WITHIN_DAYS = 30
 def get_declaration_panel() -> dashboard.DashboardPanel | None:
     if not (changes := get_pending_changes()):
         return None
-    url, due_on = reverse("prefecturedeclaration:add"), changes[0].due_on
+    url = reverse("prefecturedeclaration:add")
+    due_on = changes[0].due_on
     line = f"{describe_subject(changes)} : échéance le {french_date(due_on)}"
     is_urgent = (due_on - today()).days <= URGENT_WITHIN_DAYS
     return dashboard.DashboardPanel("Déclaration en préfecture", 1, url, [(line, url)], is_urgent)
@@ -63,14 +64,16 @@ class DeclareView(ActionView):
     """The page that lists what to declare, provides the documents, and records the declaration."""
 
     model = PrefectureDeclaration
-    label, button_label = "Déclarer un changement", "Enregistrer la déclaration"
+    label = "Déclarer un changement"
+    button_label = "Enregistrer la déclaration"
     permission_required = "add"
     form_class = DeclarationForm
     template_name = "association/governance/prefecture/backoffice/prefecture_declaration.html"
     success_message = "la déclaration est enregistrée."
 
     def get_context_data(self, **kwargs):
-        changes, officers = get_pending_changes(), get_officers()
+        changes = get_pending_changes()
+        officers = get_officers()
         return super().get_context_data(**kwargs) | {
             "changes": changes,
             "declaration_subject": describe_subject(changes),
@@ -91,7 +94,8 @@ class OfficerDetailsView(ActionView):
     """The details of the officer in `?personne=`, or else of the first whose details are incomplete."""
 
     model = PrefectureDeclaration
-    label, button_label = "Coordonnées des dirigeants", "Enregistrer et continuer"
+    label = "Coordonnées des dirigeants"
+    button_label = "Enregistrer et continuer"
     permission_required = "add"
     form_class = forms.modelform_factory(
         OfficerDetails,

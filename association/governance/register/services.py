@@ -109,11 +109,13 @@ def verify_register(body: Body) -> ChainFailure | None:
 
 def export_register(body: Body) -> bytes:
     """Return a body's register as a ZIP file of the index and the minutes, to be stored elsewhere."""
-    content, rows = BytesIO(), body.register.select_related("meeting", "body").order_by("position")
+    content = BytesIO()
+    rows = body.register.select_related("meeting", "body").order_by("position")
     with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as archive:
         index = []
         for row in rows:
-            link, name = _load_chain_entry(row), f"{row.year}-{row.number:03}.pdf"
+            link = _load_chain_entry(row)
+            name = f"{row.year}-{row.number:03}.pdf"
             index.append([link.name, link.position, link.record, link.seal, name])
             if link.file is not None:
                 archive.writestr(name, link.file)

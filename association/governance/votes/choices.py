@@ -52,7 +52,8 @@ def get_remaining_options(resolution: Resolution) -> list[BallotOption]:
     rows = resolution.candidates.filter(withdrawn=False, elected=False)
     candidates = list(rows.select_related("person", "organisation"))
     if any(candidate.seat_id for candidate in candidates):
-        open_seats, groups = count_open_seats(resolution), group_by_post(resolution, candidates)
+        open_seats = count_open_seats(resolution)
+        groups = group_by_post(resolution, candidates)
         beaten = {candidate for post, group in groups.items() if not open_seats[post] for candidate in group}
         candidates = [candidate for candidate in candidates if candidate not in beaten]
     return build_ballot_options(candidates)

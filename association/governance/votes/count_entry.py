@@ -56,7 +56,8 @@ class CountEntry:
 
     def fields(self, box_index: int) -> list[tuple[str, str, str]]:
         """Return the (name, label, submitted value) of each field of one ballot box."""
-        ballot, typed = self.ballot, self.data
+        ballot = self.ballot
+        typed = self.data
         if ballot.resolution.is_election:
             fields = [("bulletins", "Bulletins trouvés"), ("blancs", "Blancs"), ("nuls", "Nuls")]
             fields += [
@@ -95,7 +96,8 @@ class CountEntry:
 
     def parse_show_of_hands(self, box_index: int, left: int) -> Tally:
         """Parse a ballot box's show of hands. If « Pour » is empty, the remaining electors are in favour."""
-        against, abstained = self.number(f"{box_index}-{AGAINST}"), self.number(f"{box_index}-blancs")
+        against = self.number(f"{box_index}-{AGAINST}")
+        abstained = self.number(f"{box_index}-blancs")
         others = max(left - against - abstained, 0)
         for_ = self.number(f"{box_index}-{FOR}", others)
         return Tally(for_ + against + abstained, abstained, 0, {FOR: for_, AGAINST: against})
@@ -103,7 +105,8 @@ class CountEntry:
     def parse_paper_ballots(self, box_index: int) -> Tally:
         ballot = self.ballot
         votes = {option: self.number(f"{box_index}-{option}") for option in ballot.options}
-        blank, void = self.number(f"{box_index}-blancs"), self.number(f"{box_index}-nuls")
+        blank = self.number(f"{box_index}-blancs")
+        void = self.number(f"{box_index}-nuls")
         ballots_found = (
             self.number(f"{box_index}-bulletins")
             if ballot.resolution.is_election

@@ -88,7 +88,8 @@ def _describe_cancellation(ballot: Ballot) -> str:
 
 
 def _describe_amendment(resolution: Resolution) -> str:
-    meeting, at = resolution.item.meeting, resolution.amended_at
+    meeting = resolution.item.meeting
+    at = resolution.amended_at
     when = "en séance" if meeting.is_opened_afterwards else f"en séance à {french_time(at)}"
     if at < meeting.opened_at:
         when = f"le {french_date(at)}, après la convocation"
@@ -129,10 +130,12 @@ def _get_result_block(ballot: Ballot) -> Block:
 
 def _get_round_blocks(ballot: Ballot) -> Iterator[Block]:
     """Yield a round of an election: how it was held, then a table with every candidate's votes."""
-    result_sheet, withheld = ballot.result_sheet, are_figures_withheld(ballot.result_sheet)
+    result_sheet = ballot.result_sheet
+    withheld = are_figures_withheld(ballot.result_sheet)
     clauses = [describe_turnout(ballot), *describe_election_details(result_sheet, with_threshold=False)]
     name = ROUND_NAMES.get(ballot.round, f"Tour {ballot.round}")
-    names, is_list = result_sheet["options"], "method" in result_sheet
+    names = result_sheet["options"]
+    is_list = "method" in result_sheet
     clauses += [
         f"pour {format_count(seats, 'siège')}, {format_list([names[key] for key in keys])}"
         for seats, keys in result_sheet.get("contests", [])
@@ -154,7 +157,8 @@ def _get_round_blocks(ballot: Ballot) -> Iterator[Block]:
 
 def describe_ballot_incidents(ballot: Ballot, *, public: bool = False) -> str:
     """Say who counted a ballot, who chaired it or broke a tie, and if it was corrected or held again."""
-    result_sheet, sentences = ballot.result_sheet, []
+    result_sheet = ballot.result_sheet
+    sentences = []
     if not public and (paper_count := describe_paper_ballots(ballot)):
         sentences.append(f"Dépouillement : {paper_count}")
     if not public and (chair := result_sheet.get("chair")):
@@ -183,7 +187,8 @@ def describe_ballot_incidents(ballot: Ballot, *, public: bool = False) -> str:
 
 def _get_proclamation_blocks(resolution: Resolution) -> Iterator[Block]:
     """Yield the table of the people proclaimed elected, with their seat or office and their term."""
-    start, rows = french_date(resolution.item.meeting.starts_at), []
+    start = french_date(resolution.item.meeting.starts_at)
+    rows = []
     for candidate in resolution.candidates.all():
         if candidate.elected_to:
             term = f"À partir du {start}, sans date de fin"

@@ -36,7 +36,8 @@ def build_result_sheet(
         others: One per ballot box, for the votes not cast by phone.
         assessors: The names of those who counted the paper ballots.
     """
-    resolution, meeting = ballot.resolution, ballot.resolution.item.meeting
+    resolution = ballot.resolution
+    meeting = ballot.resolution.item.meeting
     boxes = (get_publishable_tallies if ballot.secret else zip)(ballot.boxes, tallies)
     return {
         "version": RESULT_FORMAT_VERSION,

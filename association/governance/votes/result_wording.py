@@ -134,7 +134,8 @@ def describe_vote_totals(result_sheet: dict) -> str:
 
 def _describe_blank_and_void(result_sheet: dict) -> list[str]:
     """Return the non-zero counts of blank and void votes, such as « 3 abstentions » and « 1 nul »."""
-    tally, blank = get_weighted_totals(result_sheet), "blanc" if result_sheet["secret"] else "abstention"
+    tally = get_weighted_totals(result_sheet)
+    blank = "blanc" if result_sheet["secret"] else "abstention"
     return [
         format_count(number, word) for number, word in ((tally.blank, blank), (tally.void, "nul")) if number
     ]
@@ -178,7 +179,8 @@ def describe_turnout(ballot: Ballot) -> str:
 
     Where the figures are withheld, only the electorate is given.
     """
-    sheet, electors = ballot.result_sheet, sum(box.elector_count for box in ballot.boxes)
+    sheet = ballot.result_sheet
+    electors = sum(box.elector_count for box in ballot.boxes)
     if are_figures_withheld(sheet):
         return f"{format_count(electors, 'membre')} ({ballot.total_weight} voix) pouvaient voter"
     votes = get_weighted_totals(sheet).ballots
@@ -200,10 +202,12 @@ def rank_options(result_sheet: dict) -> list[tuple[str, int, bool]]:
 
 def _describe_election_result(result_sheet: dict) -> str:
     """Describe who is elected, with every candidate's votes so that a loser can check the count."""
-    names, sitting = result_sheet["options"], result_sheet.get("sitting", {})
+    names = result_sheet["options"]
+    sitting = result_sheet.get("sitting", {})
     seated = {names[key]: f" ({format_list(members)})" for key, members in sitting.items() if members}
     reasons = {names[key]: f", {reason}" for key, reason in result_sheet.get("chosen", [])}
-    elected, others = [], []
+    elected = []
+    others = []
     for name, votes, is_elected in rank_options(result_sheet):
         reason = reasons.get(name, "") if is_elected else ""
         count = "" if are_figures_withheld(result_sheet) else f" avec {votes} voix"
@@ -217,7 +221,9 @@ def _describe_election_result(result_sheet: dict) -> str:
 
 def describe_election_details(result_sheet: dict, *, with_threshold: bool = True) -> list[str]:
     """Return clauses on the blank votes, the ties, the majority required and the seats left in a round."""
-    names, sitting, clauses = result_sheet["options"], result_sheet.get("sitting", {}), []
+    names = result_sheet["options"]
+    sitting = result_sheet.get("sitting", {})
+    clauses = []
     elected = [name for name, _, is_elected in rank_options(result_sheet) if is_elected]
     if without := _describe_blank_and_void(result_sheet):
         clauses.append(", ".join(without))

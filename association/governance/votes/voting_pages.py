@@ -236,7 +236,8 @@ class VotingPage(TemplateView):
 
     def result(self, ballot: Ballot) -> dict:
         """Return the template data for a result, including which of this phone's receipts were counted."""
-        counted, own = ballot.result_sheet.get("receipts", []), self.own_receipts(ballot)
+        counted = ballot.result_sheet.get("receipts", [])
+        own = self.own_receipts(ballot)
         return {
             "question": ballot.resolution,
             "description": describe_ballot_result(ballot),

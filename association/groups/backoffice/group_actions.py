@@ -131,7 +131,9 @@ class BaseStopGroupView(GroupTransitionView):
 
 
 class SuspendGroupView(BaseStopGroupView):
-    slug, label, icon = "suspendre", "Suspendre", "no-view"
+    slug = "suspendre"
+    label = "Suspendre"
+    icon = "no-view"
     transition = StatusAction.SUSPEND
     form_class = SuspendGroupForm
     service = staticmethod(groups.suspend)
@@ -146,7 +148,9 @@ class SuspendGroupView(BaseStopGroupView):
 
 
 class ResumeGroupView(GroupTransitionView):
-    slug, label, icon = "rouvrir", "Rouvrir", "view"
+    slug = "rouvrir"
+    label = "Rouvrir"
+    icon = "view"
     transition = StatusAction.RESUME
     service = staticmethod(groups.resume)
     success_message = "le groupe est de nouveau actif."
@@ -166,7 +170,9 @@ class ResumeGroupView(GroupTransitionView):
 
 
 class CloseGroupView(BaseStopGroupView):
-    slug, label, icon = "clore", "Clore", "circle-xmark"
+    slug = "clore"
+    label = "Clore"
+    icon = "circle-xmark"
     transition = StatusAction.CLOSE
     is_destructive = True
     form_class = CloseGroupForm
@@ -183,10 +189,13 @@ class CloseGroupView(BaseStopGroupView):
 
 
 class CorrectStartDateView(TransitionView):
-    slug, label, icon = "date-de-creation", "Corriger la date de création", "edit"
+    slug = "date-de-creation"
+    label = "Corriger la date de création"
+    icon = "edit"
     permission_required = "decide"
     form_class = StartDateForm
-    service, service_argument = staticmethod(groups.correct_start_date), "group"
+    service = staticmethod(groups.correct_start_date)
+    service_argument = "group"
     success_message = "la date de création est corrigée."
 
     def get_initial(self):

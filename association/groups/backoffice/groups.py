@@ -117,7 +117,8 @@ class GroupInspectView(RecordInspectView):
         return notices
 
     def get_action_buttons(self):
-        group, user = self.object, self.request.user
+        group = self.object
+        user = self.request.user
         buttons = []
         if group.last_status and user.has_perm("groups.add_grouprole"):
             buttons.append(
@@ -134,7 +135,8 @@ class GroupInspectView(RecordInspectView):
         return [*buttons, *super().get_action_buttons()]
 
     def get_sections(self):
-        group, user = self.object, self.request.user
+        group = self.object
+        user = self.request.user
         sections = [
             self.build_fields_section(
                 "Informations générales",
@@ -160,7 +162,8 @@ class GroupInspectView(RecordInspectView):
 
     def get_people_sections(self) -> list[TableSection | CollapsedTableSection]:
         """Return the section of current and future roles, then a collapsed section of the ended ones."""
-        day, rows = today(), get_group_roles(self.object)
+        day = today()
+        rows = get_group_roles(self.object)
         current = [row for row in rows if not has_ended(row, day)]
         ended = [row for row in rows if has_ended(row, day)]
         headings = ["Rôle", "Personne", "Organisation", "Depuis le", "Jusqu’au", "Désigné par"]

@@ -113,7 +113,9 @@ class BaseNotifyInviteesView(NotifyInviteesView, MeetingTransitionView):
 
 
 class ConveneMeetingView(RecipientListView, BaseNotifyInviteesView):
-    slug, label, icon = "convoquer", "Convoquer", "mail"
+    slug = "convoquer"
+    label = "Convoquer"
+    icon = "mail"
     transition = GroupMeetingAction.CONVENE
     service = staticmethod(meetings.convene)
     is_primary = True
@@ -145,7 +147,9 @@ class ConveneMeetingView(RecipientListView, BaseNotifyInviteesView):
 
 
 class EditMeetingView(BaseNotifyInviteesView):
-    slug, label, icon = "modifier", "Modifier la réunion", "edit"
+    slug = "modifier"
+    label = "Modifier la réunion"
+    icon = "edit"
     transition = GroupMeetingAction.CHANGE
     service = staticmethod(meetings.change)
     form_class = MeetingForm
@@ -166,7 +170,9 @@ class EditMeetingView(BaseNotifyInviteesView):
 
 
 class InvitePersonView(BaseNotifyInviteesView):
-    slug, label, icon = "inviter", "Inviter une personne", "user"
+    slug = "inviter"
+    label = "Inviter une personne"
+    icon = "user"
     transition = GroupMeetingAction.INVITE
     service = staticmethod(meetings.invite)
     form_class = InvitePersonForm
@@ -195,7 +201,9 @@ class CancelMeetingView(BaseCancelView, BaseNotifyInviteesView):
 
 
 class RecordAttendanceView(HeldMeetingView):
-    slug, label, icon = "emarger", "Émarger", "tick-inverse"
+    slug = "emarger"
+    label = "Émarger"
+    icon = "tick-inverse"
     transition = GroupMeetingAction.ATTENDANCE
     service = staticmethod(take_attendance)
     form_class = StaffAttendanceForm
@@ -219,7 +227,9 @@ class RecordAttendanceView(HeldMeetingView):
 
 
 class EditMeetingNotesView(HeldMeetingView):
-    slug, label, icon = "noter", "Décisions et compte rendu", "list-ol"
+    slug = "noter"
+    label = "Décisions et compte rendu"
+    icon = "list-ol"
     button_label = "Enregistrer"
     transition = GroupMeetingAction.NOTE
     form_class = NotesForm
@@ -244,7 +254,9 @@ class EditMeetingNotesView(HeldMeetingView):
 
 
 class PublishMinutesView(HeldMeetingView):
-    slug, label, icon = "publier", "Publier le compte rendu", "doc-full"
+    slug = "publier"
+    label = "Publier le compte rendu"
+    icon = "doc-full"
     transition = GroupMeetingAction.PUBLISH
     service = staticmethod(publish_minutes)
     form_class = PublishMinutesForm

@@ -61,7 +61,8 @@ class CorrectRoleForm(forms.Form):
 class AddRoleView(term_actions.BaseStartTermView):
     """The action that adds a person to a group, or gives a member another role."""
 
-    model, terms = GroupRole, roles
+    model = GroupRole
+    terms = roles
     label = "Ajouter une personne à un groupe"
     form_class = AddRoleForm
     success_message = "la personne est ajoutée au groupe."

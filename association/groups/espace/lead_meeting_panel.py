@@ -27,7 +27,9 @@ class LeadMeetingPanel:
     """
 
     def __init__(self, group: WorkingGroup, wanted: int | None = None) -> None:
-        self.group, self.wanted, self.at = group, wanted, timezone.now()
+        self.group = group
+        self.wanted = wanted
+        self.at = timezone.now()
 
     @cached_property
     def to_come(self) -> list[GroupMeeting]:

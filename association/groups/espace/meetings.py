@@ -15,7 +15,9 @@ class MeetingView(MeetingPage, TemplateView):
     template_name = "association/groups/espace/meeting.html"
 
     def get_context_data(self, **kwargs):
-        meeting, invitee, is_member = self.meeting, self.invitee, self.is_member
+        meeting = self.meeting
+        invitee = self.invitee
+        is_member = self.is_member
         return super().get_context_data(**kwargs) | {
             "page_title": meeting.title,
             "meeting": meeting,

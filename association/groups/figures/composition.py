@@ -98,7 +98,8 @@ def _load_role_data(
     roles: QuerySet[GroupRole],
 ) -> tuple[dict[int, tuple[bool, str]], dict[int, list[str | None]]]:
     """Return, by person id, (palliative care, gender), and the workplace if a role names an organisation."""
-    attributes, workplaces = {}, {}
+    attributes = {}
+    workplaces = {}
     columns = ("person__palliative_care", "person__gender", "organisation")
     rows = roles.order_by("start_on", "pk").values_list("person", *columns, *WORKPLACE_COLUMNS)
     for person, palliative_care, gender, organisation, *workplace in rows:

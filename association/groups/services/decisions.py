@@ -91,7 +91,8 @@ def save_summary(*, meeting: GroupMeeting, summary: str, user: User | None = Non
     """
     meeting = lock_group_meeting(meeting)
     check_action_allowed(meeting, GroupMeetingAction.NOTE)
-    before, meeting.summary = meeting.summary, summary.strip()
+    before = meeting.summary
+    meeting.summary = summary.strip()
     if before == meeting.summary:
         return meeting
     _save(meeting, "summary")

@@ -58,7 +58,9 @@ def deliver(
     if current.delivered_on:
         raise BusinessRuleError(f"Ce livrable est déjà livré depuis le {current.delivered_on:%d/%m/%Y}.")
     check_not_future(on, "Cette date")
-    current.delivered_on, current.link, current.is_public = on, link, is_public
+    current.delivered_on = on
+    current.link = link
+    current.is_public = is_public
     current.save(update_fields=["delivered_on", "link", "is_public", "updated_at"])
     changes: dict[str, list] = {
         "delivered_on": [None, on],

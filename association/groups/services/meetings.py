@@ -146,7 +146,8 @@ def convene(*, meeting: GroupMeeting, user: User | None = None) -> NotificationR
     if not everybody:
         raise BusinessRuleError("Le groupe n’a aucun membre ce jour-là : il n’y a personne à convoquer.")
     now = timezone.now()
-    meeting.state, meeting.convened_at = State.CONVENED, now
+    meeting.state = State.CONVENED
+    meeting.convened_at = now
     meeting.save(update_fields=["state", "convened_at", "updated_at"])
     listed_person_ids = set(meeting.invitees.values_list("person_id", flat=True))
     Invitee.objects.bulk_create(
@@ -257,7 +258,8 @@ def answer(*, invitee: Invitee, answer: str, user: User | None = None) -> Invite
             "Cette invitation est retirée : la personne ne fait plus partie du groupe ce jour-là."
         ) from None
     if invitee.answer != answer:
-        invitee.answer, invitee.answered_at = answer, timezone.now()
+        invitee.answer = answer
+        invitee.answered_at = timezone.now()
         invitee.save(update_fields=["answer", "answered_at"])
         _log(meeting, "groups.answer", user, data={"invitee": invitee.pk})
     return invitee

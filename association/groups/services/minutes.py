@@ -32,7 +32,8 @@ def publish_minutes(*, meeting: GroupMeeting, correction: str = "", user: User |
         BusinessRuleError: Attendance has not been taken, the meeting is cancelled, a required correction is
             missing, or the meeting changed while the PDF was being generated.
     """
-    correction, now = correction.strip(), timezone.now()
+    correction = correction.strip()
+    now = timezone.now()
     # The PDF is built before the transaction: it may take seconds, during which SQLite would block all other
     # writes.
     data = _prepare_next_version(
@@ -55,7 +56,8 @@ def _prepare_next_version(meeting: GroupMeeting, correction: str, at: datetime) 
             f"Un compte rendu est déjà publié (version {meeting.minutes_version}) : indiquez l’objet de la "
             "correction."
         )
-    before, meeting.minutes_published_at = meeting.minutes_published_at, at
+    before = meeting.minutes_published_at
+    meeting.minutes_published_at = at
     meeting.minutes_version += 1
     meeting.has_outdated_minutes = False
     prefetch_related_objects([meeting], *MINUTES_PREFETCHES)

@@ -32,11 +32,14 @@ class RoleService(TermService[GroupRole, WorkingGroup]):
     """
 
     model = GroupRole
-    parent_field, role_field = "group", "role"
+    parent_field = "group"
+    role_field = "role"
     conflict_rules = {
         TermConflict.TWICE: lambda term, other: (term.person, term.role) == (other.person, other.role)
     }
-    designate_action, end_action, correct_action = "groups.add_role", "groups.end_role", "groups.correct_role"
+    designate_action = "groups.add_role"
+    end_action = "groups.end_role"
+    correct_action = "groups.correct_role"
     logged_fields = ("group", "person")
     error_messages = {
         TermConflict.TWICE: "{row.person} a déjà ce rôle dans ce groupe ({role}), {since}.",

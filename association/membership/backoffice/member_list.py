@@ -114,7 +114,8 @@ class MemberListView(RecordIndexView):
 
     @cached_property
     def columns(self):
-        user, extra = self.request.user, []
+        user = self.request.user
+        extra = []
         if user.has_perm(VIEW_REPRESENTATIVES_PERMISSION):
             extra += [
                 Column("titulaire", label="Représentant", accessor=get_holder_name, classname="bo-wide"),
@@ -160,7 +161,8 @@ class WriteToMembersView(ListActionView):
     """The form that e-mails the members of the list's query string: its selection, or else all its pages."""
 
     model = Membership
-    label, button_label = "Écrire à ces adhérents", "Envoyer"
+    label = "Écrire à ces adhérents"
+    button_label = "Envoyer"
     form_class = MessageForm
     template_name = "association/membership/backoffice/write.html"
 

@@ -209,7 +209,9 @@ class ChangeCollegeView(MembershipTransition):
 
 
 class ChangeDirectorView(MembershipTransition):
-    slug, label, icon = "direction", "Changer de direction", "user"
+    slug = "direction"
+    label = "Changer de direction"
+    icon = "user"
     permission_required = "change"
     form_class = forms.DirectorForm
     service = staticmethod(life_events.change_director)
@@ -309,7 +311,8 @@ class RecordMergerView(BaseEndMembershipView):
         return super().get_initial() | {"close": self.object.organisation.sites.exists()}
 
     def get_consequences(self):
-        organisation, sentences = self.object.organisation, super().get_consequences()
+        organisation = self.object.organisation
+        sentences = super().get_consequences()
         if count := organisation.affiliations.filter(ends_after_q(today())).count():
             sentences.append(
                 f"{format_count(count, 'poste transféré')} à l’organisation absorbante, le lendemain."
@@ -324,7 +327,9 @@ class RecordMergerView(BaseEndMembershipView):
 class EntryNetworkView(MembershipTransition):
     """The form that records the local network through which a member joined."""
 
-    slug, label, icon = "reseau", "Indiquer le réseau d’entrée", "link"
+    slug = "reseau"
+    label = "Indiquer le réseau d’entrée"
+    icon = "link"
     service = staticmethod(memberships.set_territorial_network)
     form_class = forms.EntryNetworkForm
 

@@ -156,9 +156,11 @@ class DirectorForm(forms.Form):
         terms = organisation.representatives.active()
         people = Person.objects.filter(Q(pk__in=posts.values("person")) | Q(pk__in=terms.values("person")))
         functions = dict(posts.exclude(function="").values_list("person", "function"))
-        holder, director = life_events.get_holder(organisation), life_events.guess_director(organisation)
+        holder = life_events.get_holder(organisation)
+        director = life_events.guess_director(organisation)
         predecessor = self.fields["predecessor"]
-        predecessor.queryset, predecessor.initial = people, director
+        predecessor.queryset = people
+        predecessor.initial = director
         predecessor.label_from_instance = lambda person: ", ".join(
             filter(None, (str(person), functions.get(person.pk)))
         )

@@ -70,7 +70,8 @@ class MembershipRulesView(TopLevelPageMixin, ActionView):
     def get_consequences(self):
         if self.previewed is None:
             return []
-        joining, leaving = len(self.effects.joining), len(self.effects.leaving)
+        joining = len(self.effects.joining)
+        leaving = len(self.effects.leaving)
         sentences = ["Les modifications ne sont pas encore enregistrées."]
         if joining:
             sentences.append(

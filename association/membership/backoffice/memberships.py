@@ -114,11 +114,14 @@ class SignatureProofView(PermissionCheckedMixin, View):
 class DeleteMistakeView(TransitionView):
     """The deletion of a membership entered by mistake, under which nobody has signed, paid or voted."""
 
-    slug, label, icon = "supprimer", "Supprimer l’adhésion", "bin"
+    slug = "supprimer"
+    label = "Supprimer l’adhésion"
+    icon = "bin"
     permission_required = "decide"
     is_destructive = True
     success_message = "l’adhésion saisie par erreur est supprimée."
-    service, service_argument = staticmethod(deletion.delete_unused_membership), "membership"
+    service = staticmethod(deletion.delete_unused_membership)
+    service_argument = "membership"
     guard = staticmethod(deletion.check_unused)
 
     def get_consequences(self):

@@ -143,7 +143,8 @@ class MemberOrganisationInspectView(OrganisationInspectView):
 
     def get_action_buttons(self):
         """Return the actions of the membership, except those that a section offers. Tags are in the form."""
-        user, actions = self.request.user, []
+        user = self.request.user
+        actions = []
         if self.membership:
             in_sections = [view.label for view in SECTION_ACTIONS.values()]
             buttons = get_transition_buttons(membership_viewset, self.membership, user)
@@ -174,7 +175,8 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         return [button for record in records for button in get_detail_buttons(record, self.request.user)]
 
     def get_sections(self):
-        organisation, user = self.object, self.request.user
+        organisation = self.object
+        user = self.request.user
         sections = [self.build_situation_section()] if self.memberships else []
         if user.has_perm(VIEW_PERMISSION):
             sections.append(build_representatives_section(organisation, self.representatives, user))
@@ -193,7 +195,8 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         return [*sections, *super().get_sections(), *notes]
 
     def build_messages_section(self) -> TableSection:
-        user, messages = self.request.user, get_sent_messages(self.object.pk)
+        user = self.request.user
+        messages = get_sent_messages(self.object.pk)
         section = build_messages_section(messages, user, tab=REPRESENTATIVES_TAB, with_address=True)
         if self.membership and user.has_perm("membership.change_membership"):
             url = reverse("membership:write", query={SELECTION_PARAM: self.membership.pk})
@@ -242,7 +245,8 @@ class MemberHistoryView(RecordHistoryView):
     """The history of an organisation, with that of its memberships and representatives."""
 
     def get_base_queryset(self):
-        user, own = self.request.user, super().get_base_queryset()
+        user = self.request.user
+        own = super().get_base_queryset()
         condition = Q(pk__in=own.values("pk"))
         for rows in (self.object.memberships, self.object.representatives):
             if policy_registry.get_by_type(rows.model).user_has_any_permission(user, ["add", "change"]):

@@ -71,7 +71,8 @@ class DatedReportView(ReportView):
         return reverse(self.url_name, query={"le": self.day.isoformat(), "table": table, "export": kind})
 
 
-NO_COLLEGE, NO_DEPARTMENT = "Sans collège", "Sans département"
+NO_COLLEGE = "Sans collège"
+NO_DEPARTMENT = "Sans département"
 
 
 def get_member_snapshots(on: date) -> list[MemberSnapshot]:
@@ -147,7 +148,8 @@ class TerritoryReport(DatedReportView):
         return headings, rows
 
     def get_context_data(self, **kwargs):
-        colleges, departments = self.colleges(), self.departments()
+        colleges = self.colleges()
+        departments = self.departments()
         figure = self.comparison.count
         lines = [
             {
@@ -177,7 +179,8 @@ def _describe_member(member: MemberSnapshot) -> dict[str, str]:
     }
 
 
-COVERED, NOT_MEMBER = "Couvert par son entité juridique", "Non adhérent"
+COVERED = "Couvert par son entité juridique"
+NOT_MEMBER = "Non adhérent"
 
 
 def get_non_member_facilities(on: date) -> QuerySet[Organisation]:

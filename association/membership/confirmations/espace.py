@@ -227,7 +227,8 @@ class WithdrawProposalView(OrganisationPage, View):
 
 def add_blank_contact_form(data: QueryDict) -> ContactFormSet:
     """Return the contact formset as it was submitted, with one more blank form."""
-    data, name = data.copy(), "contacts-TOTAL_FORMS"
+    data = data.copy()
+    name = "contacts-TOTAL_FORMS"
     total = int(data[name][:4]) if data.get(name, "").isdecimal() else 0
     data[name] = min(total + 1, MAX_CONTACT_FORMS)
     contacts = ProposalContactFormSet(data, prefix="contacts")

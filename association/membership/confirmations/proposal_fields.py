@@ -57,7 +57,8 @@ def clean_proposed_values(values: Mapping[str, ProposedValue]) -> dict[str, str 
     Raises:
         ValidationError: Some values are invalid. The messages are keyed by field name.
     """
-    cleaned, errors = {}, {}
+    cleaned = {}
+    errors = {}
     for name, value in values.items():
         try:
             cleaned[name] = (
@@ -101,7 +102,8 @@ def _clean_contacts(rows: Iterable[dict]) -> list[dict]:
 
 def _clean_contact(row: dict) -> dict:
     label = " ".join((row.get("label") or "").split())
-    phone, email = (row.get("phone") or "").strip(), (row.get("email") or "").strip()
+    phone = (row.get("phone") or "").strip()
+    email = (row.get("email") or "").strip()
     if not label or not (phone or email):
         raise ValueError("Indiquez le nom du service à contacter, et un téléphone ou une adresse e-mail.")
     if len(label) > OrganisationContact._meta.get_field("label").max_length:

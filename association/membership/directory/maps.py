@@ -23,9 +23,11 @@ if TYPE_CHECKING:
 
 #: The size in pixels that every page reserves for the SVG map. The region is centred in it, whatever its
 #: shape.
-WIDTH, HEIGHT = 640, 520
+WIDTH = 640
+HEIGHT = 520
 MAP_MARGIN = 12
-LAND_COLOUR, BORDER_COLOUR = "#FFFFFF", "#C4BCAC"
+LAND_COLOUR = "#FFFFFF"
+BORDER_COLOUR = "#C4BCAC"
 
 
 def get_outlines_geojson(departments: Iterable[Department]) -> dict[str, object]:
@@ -102,7 +104,8 @@ def render_svg_map(places: Sequence[tuple[float, float]], highlight: str | None 
         highlight: The code of a department to highlight.
     """
     colours = get_colour_tokens(NetworkSettings.current().accent)
-    dot_colour, highlight_colour = colours["teal"], colours["teal-pale"]
+    dot_colour = colours["teal"]
+    highlight_colour = colours["teal-pale"]
     departments = list(network_departments())
     corners = [
         point for department in departments for ring in get_department_rings(department) for point in ring

@@ -45,7 +45,8 @@ if TYPE_CHECKING:
     from cms.imports.models import ImportEffect
 
 
-SETTLED, EXEMPT = "settled", "exempt"
+SETTLED = "settled"
+EXEMPT = "exempt"
 EXEMPT_PATTERN = re.compile(r"exo|(?:exonere|exempte?|dispense)e?|exoneration")
 EXEMPTION_REASON = "Exonération reprise d’un tableur"
 #: The words and abbreviations that spreadsheets commonly use for each payment method.
@@ -269,7 +270,8 @@ def write_to_ledger(due: Due, values: dict, user: User | None) -> dict[str, obje
     """Record the call and the payment that a staged row adds, and return their primary keys."""
     created = {"invoice": None, "payment": None}
     if values["called_on"] and due.invoice is None:
-        on, due_on = date.fromisoformat(values["called_on"]), date.fromisoformat(values["due_on"])
+        on = date.fromisoformat(values["called_on"])
+        due_on = date.fromisoformat(values["due_on"])
         created["invoice"] = issue_call(due, on=on, due_on=due_on, imported=True, user=user).pk
         Due.objects.filter(pk=due.pk).update(invoice=due.invoice)
     if values["received"]:
@@ -354,7 +356,8 @@ class DueReader(LineReader):
             return
         if line_result.is_rejected:
             return
-        due, college = dues.get((membership.pk, year)), periods[-1].college_id
+        due = dues.get((membership.pk, year))
+        college = periods[-1].college_id
         rate = self.rates.get((college, year))
         if is_assumed := due is None and self._is_assumed_called(cells, year):
             cells["called_on"] = min(max(date(year, 1, 1), membership.active_from), self.today)

@@ -22,7 +22,9 @@ from association.membership.models.memberships import Membership
 from association.organisations.models import Organisation
 from cms.core.french import ZERO_EUROS, euros, round_to_cents
 
-FIRST_YEAR, LAST_YEAR = 1901, 2200  # The French law on associations dates from 1901.
+# The French law on associations dates from 1901.
+FIRST_YEAR = 1901
+LAST_YEAR = 2200
 
 
 class DuesRate(models.Model):

@@ -114,7 +114,8 @@ def prorate(amount: Decimal, year: int, start_on: date | None, end_on: date | No
         start_on: The first day of membership, or None for a member from before that year.
         end_on: The first day after the membership, or None if it goes on.
     """
-    first, after = date(year, 1, 1), date(year + 1, 1, 1)
+    first = date(year, 1, 1)
+    after = date(year + 1, 1, 1)
     days = max((min(end_on or after, after) - max(start_on or first, first)).days, 0)
     length = (after - first).days
     reason = f"Au prorata de la durée d’adhésion : {format_count(days, 'jour')} sur {length}"
@@ -312,7 +313,8 @@ def _add_payment(
             f"{euros(already_paid)} ont déjà été reçus. Pour annuler un paiement, ouvrez sa fiche."
         )
         return
-    result.received, result.received_on = total - already_paid, imported.paid_on or today
+    result.received = total - already_paid
+    result.received_on = imported.paid_on or today
     if result.received_on > today:
         result.errors.append("La date du paiement ne peut pas être dans le futur.")
     if total > (limit := result.amount - (present.written_off if present else 0)):

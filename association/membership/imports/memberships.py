@@ -94,7 +94,8 @@ class MembershipsFormat(RecordFormat):
 
     def describe_conflict(self, values, earlier, line):
         """Report two rows for the same membership, or overlapping memberships of one organisation."""
-        plan, earlier_plan = MembershipPlan(**values), MembershipPlan(**earlier)
+        plan = MembershipPlan(**values)
+        earlier_plan = MembershipPlan(**earlier)
         if plan.membership and plan.membership == earlier_plan.membership:
             return f"Même adhésion qu’à la ligne {line}"
         if plan.membership or earlier_plan.membership or not plan.overlaps(earlier_plan):
@@ -121,7 +122,8 @@ class MembershipsFormat(RecordFormat):
     def write(self, rows, audit_builder):
         plans = [MembershipPlan(**row.values) for row in rows]
         written = write_memberships(plans, user=audit_builder.user)
-        effects, entries = [], []
+        effects = []
+        entries = []
         for row, result in zip(rows, written, strict=True):
             effects.append(
                 ImportEffect(

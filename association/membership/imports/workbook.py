@@ -85,7 +85,8 @@ class WorkbookFormat(ImportFormat):
     model = Membership
     resource_class = WorkbookResource
     is_exportable = True
-    singular_noun, plural_noun = "adhésion", "adhésions"
+    singular_noun = "adhésion"
+    plural_noun = "adhésions"
     icon = "tasks"
 
     def can_import(self, user):
@@ -100,7 +101,8 @@ class WorkbookFormat(ImportFormat):
 
     def suggest_columns(self, headings):
         """Read headings such as « Payé le (2025) » by their year. Only the latest two years are read."""
-        years, suggested = find_heading_years(headings) if is_available(DuesFormat) else {}, {}
+        years = find_heading_years(headings) if is_available(DuesFormat) else {}
+        suggested = {}
         for heading, year in years.items():
             words = YEAR_PATTERN.sub("", heading).strip() or "Montant"
             name = suggest_column_mapping(DUES, [words]).get(words, "")
@@ -243,7 +245,9 @@ class WorkbookRun:
             cells = {name: "" if cell in DASHES else cell for name, cell in cells.items()}
             self.lines.append(ChainedLine(line.number, cells))
             reader.check_line(line, self.lines[-1].result)
-        self.organisation_ids, self.membership_ids, self.entries = {}, {}, []
+        self.organisation_ids = {}
+        self.membership_ids = {}
+        self.entries = []
         self.has_dues_or_people = self._any_has_cells(
             "dues", "previous dues", *(("person", kind) for kind in ROLE_LABELS)
         )
@@ -280,7 +284,9 @@ class WorkbookRun:
 
     def _import_organisations(self, audit_builder: ImportAuditBuilder) -> None:
         """Match or create the organisations. A line that only names that of an earlier line shares it."""
-        parts, first_parts, part_by_line = [], {}, {}
+        parts = []
+        first_parts = {}
+        part_by_line = {}
         references = self._match_names()
         for line in self.lines:
             key = _get_organisation_key(line.cells)
@@ -328,7 +334,8 @@ class WorkbookRun:
             line for line in self.lines if line.cells.get(NAME) and not any(map(line.cells.get, IDENTIFIERS))
         ]
         names = [{"organisation": line.cells[NAME], "city": line.cells.get(TOWN)} for line in lines]
-        matcher, references = OrganisationMatcher(names, MEMBERSHIPS.resource_class.fields), {}
+        matcher = OrganisationMatcher(names, MEMBERSHIPS.resource_class.fields)
+        references = {}
         for line, cells in zip(lines, names, strict=True):
             result = LineResult()
             if organisation := matcher.find(cells, result):
@@ -351,7 +358,8 @@ class WorkbookRun:
                 line.result.add_error(NOT_A_MEMBER)
 
     def _import_memberships(self, audit_builder: ImportAuditBuilder | None) -> None:
-        parts, seen_keys = [], set()
+        parts = []
+        seen_keys = set()
         for line in self.lines:
             if self._has_cells(line, "membership") or line.result.keys[0] not in seen_keys:
                 parts.append(self._make_part(line, "membership", REFERENCE))
@@ -412,7 +420,8 @@ class WorkbookRun:
 
     def _conclude(self, line: ChainedLine) -> None:
         """Set the state and the values of a line. The formats' warnings about the file read these values."""
-        result, rows = line.result, line.rows
+        result = line.result
+        rows = line.rows
         result.values["description"] = [] if result.is_rejected else line.description
         if result.is_rejected:
             return

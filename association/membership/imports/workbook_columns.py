@@ -14,7 +14,10 @@ from association.people.imports.people_columns import PersonResource
 from cms.core.modules import is_available
 from cms.imports.columns import Column, normalise_label
 
-REFERENCE, NAME, TOWN, YEAR = "Référence", "Organisation", "Commune", "Année de cotisation"
+REFERENCE = "Référence"
+NAME = "Organisation"
+TOWN = "Commune"
+YEAR = "Année de cotisation"
 IDENTIFIERS = (REFERENCE, "N° FINESS", "N° SIRET", "N° RNA")
 #: Column of the organisations' format → column of the workbook, for those that identify an organisation.
 IDENTITY_HEADINGS = {"Raison sociale": NAME} | {heading: heading for heading in (*IDENTIFIERS, TOWN)}
@@ -67,7 +70,8 @@ class WorkbookResource(resources.Resource):
         return list(self.fields)
 
     def _add_representative(self, kind: str, label: str) -> None:
-        columns, is_holder = PersonResource.fields, kind == Representative.Kind.HOLDER
+        columns = PersonResource.fields
+        is_holder = kind == Representative.Kind.HOLDER
         for name, (ending, aliases) in PERSON_COLUMNS.items():
             options = {"aliases": aliases} if is_holder else {"aliases": (), "example": ""}
             self._add(("person", kind), columns[name], f"{label} : {ending}", required=False, **options)

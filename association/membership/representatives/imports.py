@@ -27,7 +27,8 @@ class RepresentativesFormat(TermFormat):
     """The part of the workbook that designates representatives. A new holder replaces the current one."""
 
     name = "representatives"
-    model, terms = Representative, representatives
+    model = Representative
+    terms = representatives
     resource_class = RepresentativeResource
     record_noun = "le représentant"
     prefetched_relations = ("organisation", "person")

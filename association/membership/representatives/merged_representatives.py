@@ -33,7 +33,11 @@ def merge_representatives(
         ):
             pieces[piece.key].append(piece)
     inherited_decisions = _get_inherited_decisions(terms, pieces, rows)
-    drops, shorter, longer, moves, adds = [DropStep(row) for row in discarded], [], [], [], []
+    drops = [DropStep(row) for row in discarded]
+    shorter = []
+    longer = []
+    moves = []
+    adds = []
     for key, row in rows.items():
         if not pieces[key]:
             scope = _get_scope(row, merging_people)

@@ -125,7 +125,8 @@ def compute_membership_state(
         on `on`.
     """
     events = list(events)
-    start, end = get_activation_date(events, signed, required), get_end_date(events)
+    start = get_activation_date(events, signed, required)
+    end = get_end_date(events)
     return MembershipState(_compute_status(events, start, on), start, end)
 
 

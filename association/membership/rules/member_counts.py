@@ -39,7 +39,8 @@ class MemberComparison:
     """The members on two dates, `now` and `before`, each given as one MemberSnapshot per member."""
 
     def __init__(self, now: Iterable[MemberSnapshot], before: Iterable[MemberSnapshot]) -> None:
-        self._now, self._before = list(now), list(before)
+        self._now = list(now)
+        self._before = list(before)
         self._counts = [
             Counter((member.college, member.department) for member in members)
             for members in self.member_lists

@@ -167,7 +167,9 @@ def _move_post(post: Affiliation, into: Organisation, on: date, user: User | Non
 
     The director of the absorbed organisation does not become that of the other: the function says so.
     """
-    start_on, person, function = max(on, post.start_on), post.person, post.function
+    start_on = max(on, post.start_on)
+    person = post.person
+    function = post.function
     posts_there = person.affiliations.filter(ends_after_q(start_on), organisation=into)
     if is_director(post):
         former = f"Ancienne direction – {post.organisation}"[:MAX_FUNCTION_LENGTH]

@@ -104,7 +104,8 @@ def write_memberships(plans: Sequence[MembershipPlan], *, user: User | None) -> 
     _change_colleges(plans, memberships, created, snapshots)
     _refresh_statuses(memberships, created, snapshots)
     _end_representatives(plans, memberships, snapshots, user)
-    child_ids, attached = _get_child_ids(memberships), _get_other_references([m.pk for m in memberships])
+    child_ids = _get_child_ids(memberships)
+    attached = _get_other_references([m.pk for m in memberships])
     return [
         WrittenMembership(
             membership,
@@ -349,7 +350,8 @@ def remove_additions(written: Sequence[tuple[int, dict, dict | None]]) -> list[t
     for name in ("signatures", "events", "periods"):
         rows = [row for _, created, _ in written for row in created[name]]
         CHILD_MODELS[name].objects.filter(pk__in=rows).delete()
-    reopened, restored = [], []
+    reopened = []
+    restored = []
     for pk, _, snapshot in written:
         if snapshot is None:
             continue

@@ -43,7 +43,8 @@ def change_rules(*, required_texts: list[str], user: User | None = None) -> Rule
     rules = MembershipRules.objects.select_for_update(of=("self",)).get(pk=MembershipRules.load().pk)
     # A concurrent signature or admission waits for these locks, and then reads the new rules.
     memberships = list(Membership.objects.select_for_update(of=("self",)).order_by("pk"))
-    before, after = format_text_kinds(rules.required_texts), format_text_kinds(required_texts)
+    before = format_text_kinds(rules.required_texts)
+    after = format_text_kinds(required_texts)
     rules.required_texts = required_texts
     rules.save()
     effects = _apply_required_texts(memberships, required_texts)

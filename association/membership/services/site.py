@@ -68,5 +68,6 @@ def _set_site_host(url: str) -> None:
     port = url_parts.port or (443 if url_parts.scheme == "https" else 80)
     site = Site.objects.filter(is_default_site=True).first()
     if site and not Site.objects.filter(hostname=hostname, port=port).exists():
-        site.hostname, site.port = hostname, port
+        site.hostname = hostname
+        site.port = port
         site.save()

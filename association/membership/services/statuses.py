@@ -40,7 +40,8 @@ def compute_statuses(memberships: Collection[Membership], *, required: Collectio
             () if instance.signatures_waived else required,
         )
         instance.status = state.status or Status.CANDIDATE
-        instance.active_from, instance.ended_on = state.active_from, state.ended_on
+        instance.active_from = state.active_from
+        instance.ended_on = state.ended_on
 
 
 def explain_not_member(organisation: Organisation, on: date) -> str:

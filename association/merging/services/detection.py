@@ -23,7 +23,8 @@ def scan(model_label: str) -> int:
     detected = {(pair.first, pair.second): pair for pair in mergeable.detect()}
     pairs = PossibleDuplicate.objects.filter(content_type=content_type)
     known = pairs.exclude(state=State.MERGED).select_for_update(of=("self",))
-    obsolete_ids, changed = [], []
+    obsolete_ids = []
+    changed = []
     existing_ids = set(mergeable.model._base_manager.values_list("pk", flat=True))
     merged = set(pairs.filter(state=State.MERGED).values_list("first_id", "second_id"))
     for duplicate in known:
@@ -32,7 +33,8 @@ def scan(model_label: str) -> int:
         if not {duplicate.first_id, duplicate.second_id} <= existing_ids or not (pair or dismissed):
             obsolete_ids.append(duplicate.pk)
         elif pair and (duplicate.score, duplicate.reasons) != (pair.score, list(pair.reasons)):
-            duplicate.score, duplicate.reasons = pair.score, list(pair.reasons)
+            duplicate.score = pair.score
+            duplicate.reasons = list(pair.reasons)
             changed.append(duplicate)
     for start in range(0, len(obsolete_ids), BATCH_SIZE):
         PossibleDuplicate.objects.filter(pk__in=obsolete_ids[start : start + BATCH_SIZE]).delete()

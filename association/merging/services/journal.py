@@ -12,7 +12,9 @@ from django.db.models import Model
 
 from association.merging.services.columns import deserialize_values, serialize_row, value_hashes
 
-CHANGE, DROP, ADD = "change", "drop", "add"
+CHANGE = "change"
+DROP = "drop"
+ADD = "add"
 
 
 class UndoJournal:
@@ -57,7 +59,8 @@ class UndoJournal:
 
     def get_row_hashes(self) -> list[list]:
         """Return [model label, pk, {column: hash}] for each watched row, as it is now in the database."""
-        hashes, watched = [], self._watched | dict.fromkeys(self._covering)
+        hashes = []
+        watched = self._watched | dict.fromkeys(self._covering)
         for label, keys in groupby(sorted(watched), lambda row_key: row_key[0]):
             rows = apps.get_model(label)._base_manager.in_bulk([key for _, key in keys])
             hashes += [

@@ -36,7 +36,8 @@ def resolve_merged_pk(model: type[Model], key: int | str) -> int | None:
         return None
     mergeable_models = [mergeable.model for mergeable in get_mergeables()]
     get_next_pk = _get_absorbing_pk if model in mergeable_models else _get_replacing_pk
-    current, seen = None, set()
+    current = None
+    seen = set()
     while next_pk := get_next_pk(model, current or int(key)):
         if next_pk in seen:
             return None

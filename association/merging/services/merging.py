@@ -59,7 +59,8 @@ def merge(
     plan = plan_merge(mergeable, survivor, absorbed, chosen)
     if plan.obstacles:
         raise BusinessRuleError(" ".join(plan.obstacles))
-    changes, snapshot = get_final_values(plan), mergeable.snapshot(survivor, absorbed)
+    changes = get_final_values(plan)
+    snapshot = mergeable.snapshot(survivor, absorbed)
     merge_row = Merge.objects.create(
         content_type=ContentType.objects.get_for_model(mergeable.model),
         survivor_id=survivor.pk,

@@ -17,7 +17,9 @@ from association.merging.steps import ConflictNotice, MergeObstacle, MergeSides,
 from cms.backoffice.display import display_value
 from cms.core.modules import describe_modules_to_enable
 
-SURVIVOR, ABSORBED, BOTH = "survivor", "absorbed", "both"
+SURVIVOR = "survivor"
+ABSORBED = "absorbed"
+BOTH = "both"
 
 
 @dataclass
@@ -90,10 +92,8 @@ def plan_merge(
             value of the better verified record, or else the more complete value.
     """
     chosen = chosen or {}
-    survivor_rank, absorbed_rank = (
-        mergeable.verification_rank(survivor),
-        mergeable.verification_rank(absorbed),
-    )
+    survivor_rank = mergeable.verification_rank(survivor)
+    absorbed_rank = mergeable.verification_rank(absorbed)
     rank_difference = (absorbed_rank > survivor_rank) - (absorbed_rank < survivor_rank)
     custom_fields = CustomFieldSet(mergeable.model).all
     compared = [
@@ -159,10 +159,8 @@ def compare_field(
         rank_difference: 1 if the absorbed record is better verified than the surviving one, -1 if it is less
             so, else 0.
     """
-    survivor_values, absorbed_values = (
-        get_field_values(merge_field, survivor),
-        get_field_values(merge_field, absorbed),
-    )
+    survivor_values = get_field_values(merge_field, survivor)
+    absorbed_values = get_field_values(merge_field, absorbed)
     is_conflict = (
         survivor_values != absorbed_values and not is_empty(survivor_values) and not is_empty(absorbed_values)
     )
@@ -228,7 +226,8 @@ def load_sides(
     """Load the rows of a relation's table for both records."""
     rows = relation.model_class._base_manager.select_related(*relation.related).order_by("pk")
     if relation.content_type_field:
-        prefix, meta = relation.content_type_field, mergeable.model._meta
+        prefix = relation.content_type_field
+        meta = mergeable.model._meta
         rows = rows.filter(**{f"{prefix}__app_label": meta.app_label, f"{prefix}__model": meta.model_name})
     if relation.watched is not None and relation.plan is move_all_rows:
         rows = rows.only("pk", relation.field, *relation.watched)
@@ -243,7 +242,8 @@ def load_sides(
 
 def get_final_values(plan: MergePlan) -> dict[str, object]:
     """Return {column: value} for the columns of the surviving record that the merge changes."""
-    mergeable, survivor = plan.mergeable, plan.survivor
+    mergeable = plan.mergeable
+    survivor = plan.survivor
     record = mergeable.model(pk=survivor.pk)
     for column in get_columns(mergeable.model):
         setattr(record, column.attname, plan.values.get(column.attname, getattr(survivor, column.attname)))

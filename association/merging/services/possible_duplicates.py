@@ -73,10 +73,13 @@ def update_after_merge(merge: Merge, user: AbstractUser | None) -> list[list]:
             for key in (duplicate.first_id, duplicate.second_id)
         )
         if first == second:
-            duplicate.state, duplicate.decided_by, duplicate.decided_at = State.MERGED, user, timezone.now()
+            duplicate.state = State.MERGED
+            duplicate.decided_by = user
+            duplicate.decided_at = timezone.now()
             duplicate.save()
         elif duplicate.state == State.DISMISSED and (first, second) not in known:
-            duplicate.first_id, duplicate.second_id = first, second
+            duplicate.first_id = first
+            duplicate.second_id = second
             known.add((first, second))
             duplicate.save()
         elif duplicate.state != State.MERGED:

@@ -112,7 +112,9 @@ def undo(*, merge: Merge, user: AbstractUser) -> Model:
     except IntegrityError:
         raise UndoBlockedError([ROW_CONFLICT_MESSAGE]) from None
     possible_duplicates.restore_pairs(journal["possible_duplicates"])
-    merge.journal, merge.undone_by, merge.undone_at = None, user, timezone.now()
+    merge.journal = None
+    merge.undone_by = user
+    merge.undone_at = timezone.now()
     merge.save(update_fields=["journal", "undone_by", "undone_at"])
     survivor = mergeable.model._base_manager.get(pk=merge.survivor_id)
     absorbed = mergeable.model._base_manager.get(pk=merge.absorbed_id)
@@ -252,7 +254,8 @@ def find_missing_references(entries: list[dict], merge: Merge) -> tuple[list[str
             if column.remote_field and value is not None:
                 needed.setdefault(column.remote_field.model, {}).setdefault(value, []).append((model, column))
     restored = {(entry["model"], entry["pk"]) for entry in entries if entry["action"] == DROP}
-    messages, missing = [], set()
+    messages = []
+    missing = set()
     for target, values in needed.items():
         present = set(target._base_manager.filter(pk__in=list(values)).values_list("pk", flat=True))
         for value, references in values.items():

@@ -26,9 +26,12 @@ class NoteForm(forms.Form):
 
 
 class AddNoteView(TransitionView):
-    slug, label, icon = "note", "Ajouter une note", "comment"
+    slug = "note"
+    label = "Ajouter une note"
+    icon = "comment"
     form_class = NoteForm
-    service, service_argument = staticmethod(notes.add_note), "organisation"
+    service = staticmethod(notes.add_note)
+    service_argument = "organisation"
     success_message = "la note est ajoutée."
 
 

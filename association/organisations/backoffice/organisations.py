@@ -47,7 +47,9 @@ if TYPE_CHECKING:
 
 
 class DeleteMistakeView(TransitionView):
-    slug, label, icon = "supprimer", "Supprimer", "bin"
+    slug = "supprimer"
+    label = "Supprimer"
+    icon = "bin"
     permission_required = "add"
     is_destructive = True
     consequences = [
@@ -56,7 +58,8 @@ class DeleteMistakeView(TransitionView):
         "Aucun autre élément n’y est rattaché.",
     ]
     success_message = "la fiche est supprimée."
-    service, service_argument = staticmethod(deletion.delete_unused_organisation), "organisation"
+    service = staticmethod(deletion.delete_unused_organisation)
+    service_argument = "organisation"
     guard = staticmethod(deletion.check_unused)
 
     def get_detail_url(self, record):
@@ -183,7 +186,8 @@ def format_position(organisation: Organisation) -> str:
     """Format the coordinates as French text, or say that the map falls back on the town centre."""
     if not organisation.has_position:
         return "Centre de la commune (position approximative)" if organisation.map_position else ""
-    latitude, longitude = organisation.latitude, organisation.longitude
+    latitude = organisation.latitude
+    longitude = organisation.longitude
     north = "nord" if latitude >= 0 else "sud"
     east = "est" if longitude >= 0 else "ouest"
     return f"{abs(latitude):.5f}° {north}, {abs(longitude):.5f}° {east}".replace(".", ",")

@@ -129,7 +129,8 @@ class FacilitiesFormat(BaseOrganisationFormat):
         """Accept a FINESS number with a restored leading zero only if its prefix matches the postcode."""
         if not values.get("finess") or len(received) != 8:
             return
-        restored, postcode = values["finess"], values.get("postcode") or ""
+        restored = values["finess"]
+        postcode = values.get("postcode") or ""
         if restored[:2] == postcode[:2]:
             line_result.add_message(INFO, f"Zéro de tête du n° FINESS rétabli : {restored}.", "id", received)
         else:
@@ -153,7 +154,8 @@ class FacilitiesFormat(BaseOrganisationFormat):
         outline = reader.outlines.get(code)
         if not outline or values.get("latitude") is None or values.get("longitude") is None:
             return
-        latitude, longitude = values["latitude"], values["longitude"]
+        latitude = values["latitude"]
+        longitude = values["longitude"]
         if not is_within_outline(float(longitude), float(latitude), outline):
             reader.report_position_outside(line_result, code, "lat, lon", latitude, longitude)
             del values["latitude"], values["longitude"]

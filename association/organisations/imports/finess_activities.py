@@ -36,7 +36,8 @@ if TYPE_CHECKING:
 
 ACTIVITIES_SOURCE = "FINESS+, activités (Agence du numérique en santé)"
 #: The codes for « Traitement du cancer » under the regulations of 2022 (nature AMM) and of 2007 (nature AMF).
-CANCER_ACTIVITY_CODE, FORMER_CANCER_ACTIVITY_CODE = "QA018", "18"
+CANCER_ACTIVITY_CODE = "QA018"
+FORMER_CANCER_ACTIVITY_CODE = "18"
 #: Modality of 2007 (ANS table TRE_R275) → code in cancer_activities.csv. Nuclear medicine (71) is not listed.
 FORMER_MODALITIES = {
     "67": "2007-chimiotherapie",
@@ -71,9 +72,12 @@ class FinessActivitiesStream:
     headings = [column.column_name for column in LicenceResource.fields.values()]
 
     def __init__(self, file: File, options: dict) -> None:
-        self._file, self._filter = file, FinessSiteFilter(options)
+        self._file = file
+        self._filter = FinessSiteFilter(options)
         self._day = read_generation_date(file, WRONG_FILE_MESSAGE) or today().isoformat()
-        site_count, numbers, covers_departments = 0, set(), False
+        site_count = 0
+        numbers = set()
+        covers_departments = False
         for _, entity in iter_legal_entities(file, WRONG_FILE_MESSAGE):
             if not any(key in entity for key in ("numFiness", "ege", "activitesAutorisees")):
                 raise BusinessRuleError(WRONG_FILE_MESSAGE)
@@ -188,7 +192,8 @@ def get_site_licences(
 def _get_cancer_activity_code(activity: JsonNode) -> str:
     """Return the most specific code (practice, mention, then modality) of a cancer activity, or ""."""
     specific = activity.node("nature").node("caracteristiquesSpecifiques")
-    kind, former = specific.node("typeActiviteAMM"), specific.node("typeActiviteAMF")
+    kind = specific.node("typeActiviteAMM")
+    former = specific.node("typeActiviteAMF")
     if former.text("activiteAMF") == FORMER_CANCER_ACTIVITY_CODE:
         modality = former.text("modaliteActivite")
         return FORMER_MODALITIES.get(modality, f"AMF-{FORMER_CANCER_ACTIVITY_CODE}-{modality}")

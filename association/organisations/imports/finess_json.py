@@ -76,7 +76,10 @@ class LimitedJsonReader(LimitedGzipReader):
 
     def __init__(self, file, too_long):
         super().__init__(file, too_long)
-        self._depth, self._in_text, self._text_length, self._held = 0, 0, 0, b""
+        self._depth = 0
+        self._in_text = 0
+        self._text_length = 0
+        self._held = b""
         self._punctuation = 0
 
     def entry_done(self):

@@ -29,7 +29,8 @@ if TYPE_CHECKING:
 
 #: The usage code of the physical address. The other addresses are the head office or a mailing address.
 PHYSICAL_ADDRESS_CODE = "03"
-LEGAL_ENTITY_CELL, INACTIVE_CELL = "entité juridique", "inactif"
+LEGAL_ENTITY_CELL = "entité juridique"
+INACTIVE_CELL = "inactif"
 WRONG_FILE_MESSAGE = (
     "Ce fichier JSON n’est pas celui des structures de FINESS+ (« finess-structures ») : aucune entité "
     "juridique n’y est décrite comme attendu."
@@ -42,9 +43,12 @@ class FinessStructuresStream:
     headings = [column.column_name for column in FinessStructuresResource.fields.values()]
 
     def __init__(self, file: File, options: dict) -> None:
-        self._file, self._filter = file, FinessSiteFilter(options)
+        self._file = file
+        self._filter = FinessSiteFilter(options)
         self._day = read_generation_date(file, WRONG_FILE_MESSAGE)
-        sirets, self.rows, site_count = Counter(), 0, 0
+        sirets = Counter()
+        self.rows = 0
+        site_count = 0
         for _, entity in iter_legal_entities(file, WRONG_FILE_MESSAGE):
             if "informationsGeneralesPMEJ" not in entity:
                 raise BusinessRuleError(WRONG_FILE_MESSAGE)
@@ -130,7 +134,8 @@ class FinessSite:
     def department(self) -> str:
         if self.address is None:
             return get_finess_department(self.finess)
-        town, postcode = self.address.text("cogCommune"), self.address.text("codePostal")
+        town = self.address.text("cogCommune")
+        postcode = self.address.text("codePostal")
         return get_town_department(town) if len(town) == 5 else get_postcode_department(postcode)
 
     def is_selected(self, site_filter: FinessSiteFilter) -> bool:
@@ -160,10 +165,13 @@ class FinessSite:
     def _address_cells(self, address: JsonNode) -> dict[str, str]:
         coordinates = address.node("coordonneesGeographique")
         # Despite their names, the « directions » are the degrees, and overseas the only usable position.
-        x, y = coordinates.text("directionLongitude"), coordinates.text("directionLatitude")
+        x = coordinates.text("directionLongitude")
+        y = coordinates.text("directionLatitude")
         if not (x.strip("0.") and y.strip("0.")):
-            x, y = coordinates.text("coordonneeX"), coordinates.text("coordonneeY")
-        postcode, line = address.text("codePostal"), address.text("ligneAcheminement")
+            x = coordinates.text("coordonneeX")
+            y = coordinates.text("coordonneeY")
+        postcode = address.text("codePostal")
+        line = address.text("ligneAcheminement")
         return {
             "number": address.text("numeroVoie"),
             "street_type": address.text("typeVoie"),

@@ -36,7 +36,8 @@ STREET_TYPES = {
     "SQ": "SQUARE",
 }
 #: The two states (etatObjet) of a structure or an activity: ANS table TRE_R386.
-ACTIVE_STATE, INACTIVE_STATE = "A", "I"
+ACTIVE_STATE = "A"
+INACTIVE_STATE = "I"
 POSTAL_LINE_PATTERN = re.compile(r"([0-9]{5})\s+(.+)")
 CEDEX_PATTERN = re.compile(r"\sCEDEX(\s+[0-9]{1,2})?$", re.IGNORECASE)
 

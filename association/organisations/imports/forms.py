@@ -6,7 +6,8 @@ from association.organisations.models import Department
 from association.organisations.territory import department_codes
 from cms.imports.forms import ImportUploadForm
 
-SCOPE_FACILITIES, SCOPE_EXISTING_SITES = "facilities", "known"
+SCOPE_FACILITIES = "facilities"
+SCOPE_EXISTING_SITES = "known"
 
 
 class DepartmentsUploadForm(ImportUploadForm):

@@ -166,7 +166,8 @@ class LicenceReader(KeyedReader):
 
     def _changes(self, values, record):
         changes = super()._changes({k: v for k, v in values.items() if k != "licences"}, record)
-        before, after = record.licence_lines, values["licences"]
+        before = record.licence_lines
+        after = values["licences"]
         if {(*get_licence_identity(line), line[3]) for line in before} != {
             (*get_licence_identity(line), line[3]) for line in after
         }:

@@ -46,7 +46,8 @@ class OrganisationMatcher:
             records = ORGANISATIONS_WITH_PARENT.filter(**{f"{field}__in": identifiers}) if identifiers else ()
             self._numbered[key] = {getattr(record, field): record for record in records}
         self._by_names = "city" in columns
-        self._found, self._answers = {}, {}
+        self._found = {}
+        self._answers = {}
         if names := {_get_name_and_town(cells) for cells in cells_list if self._has_only_name(cells)}:
             self._find_names(names)
 
@@ -58,7 +59,8 @@ class OrganisationMatcher:
 
     def _find_names(self, names: set[tuple[str, str]]) -> None:
         """Resolve (name, town) pairs in bulk. A stored answer takes precedence over an exact name match."""
-        self._known, self._answers = OrganisationNameIndex(), get_answered_organisations(names)
+        self._known = OrganisationNameIndex()
+        self._answers = get_answered_organisations(names)
         pks = {
             name_and_town: self._known.find_exact(
                 build_features_from_input(name=name_and_town[0], city=name_and_town[1])

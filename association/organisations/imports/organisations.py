@@ -243,7 +243,8 @@ class BaseOrganisationFormat(KeyedFormat):
 
     model = Organisation
     record_resource_class = OrganisationResource
-    singular_noun, plural_noun = "organisation", "organisations"
+    singular_noun = "organisation"
+    plural_noun = "organisations"
     is_noun_feminine = True
     icon = "group"
     derived_fields = ("display_name", "search_text")

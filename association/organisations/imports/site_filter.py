@@ -20,7 +20,10 @@ class FinessSiteFilter:
             raise BusinessRuleError("Choisissez au moins un département.")
         self.only_known = options.get("scope") == SCOPE_EXISTING_SITES
         self.categories = frozenset(FinessCategory.objects.values_list("code", flat=True))
-        self.sites, self.entities, self.sirets, self.open_sites = set(), set(), set(), set()
+        self.sites = set()
+        self.entities = set()
+        self.sirets = set()
+        self.open_sites = set()
         rows = Organisation.objects.values_list("finess", "siret", "kind", "department", "closed_on")
         for finess, siret, kind, department, closed_on in rows.iterator():
             if finess:

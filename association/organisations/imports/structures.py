@@ -98,7 +98,8 @@ class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
             )
             return
         values["department"] = code
-        x, y = _parse_coordinate(cells.get("x")), _parse_coordinate(cells.get("y"))
+        x = _parse_coordinate(cells.get("x"))
+        y = _parse_coordinate(cells.get("y"))
         if not x and not y:
             return
         position = resolve_coordinates(x or 0, y or 0)

@@ -71,7 +71,8 @@ oncologie professeur professionnels reseau syndicat union
 """)
 
 #: About 150 metres at the latitude of France, in degrees.
-MAX_LATITUDE_GAP, MAX_LONGITUDE_GAP = 0.0014, 0.002
+MAX_LATITUDE_GAP = 0.0014
+MAX_LONGITUDE_GAP = 0.002
 
 
 @dataclass(frozen=True)
@@ -202,7 +203,8 @@ def compare_names(first: OrganisationFeatures, second: OrganisationFeatures) -> 
     """Return the reason code "same_name" or "near_name", or None if the names are unrelated."""
     if first.names & second.names:
         return "same_name"
-    first_names, second_names = first.distinctive_names, second.distinctive_names
+    first_names = first.distinctive_names
+    second_names = second.distinctive_names
     return (
         "near_name"
         if any(are_similar_names(name, other) for name in first_names for other in second_names)
@@ -214,7 +216,8 @@ def are_similar_names(first: frozenset[str], second: frozenset[str]) -> bool:
     """Return whether two names have the same words, allowing a typo of a letter or two in each word."""
     if first == second:
         return True
-    only_in_first, only_in_second = sorted(first - second), sorted(second - first)
+    only_in_first = sorted(first - second)
+    only_in_second = sorted(second - first)
     return len(only_in_first) == len(only_in_second) and all(
         is_near_match(a, b) for a, b in zip(only_in_first, only_in_second, strict=True)
     )

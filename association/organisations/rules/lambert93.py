@@ -12,10 +12,12 @@ ECCENTRICITY = 0.08181919104281579
 #: The projection's exponent and constant, its false origin in metres, and its central meridian.
 PROJECTION_EXPONENT = 0.7256077650532670
 PROJECTION_CONSTANT = 11754255.426096
-XS, YS = 700000.0, 12655612.049876
+XS = 700000.0
+YS = 12655612.049876
 CENTRAL_MERIDIAN_RADIANS = radians(3)
 #: The bounds of metropolitan France, in metres. Values outside them are not Lambert-93 coordinates.
-X_RANGE, Y_RANGE = (-100_000, 1_350_000), (5_900_000, 7_250_000)
+X_RANGE = (-100_000, 1_350_000)
+Y_RANGE = (5_900_000, 7_250_000)
 
 
 def is_lambert93(x: float, y: float) -> bool:

@@ -45,7 +45,8 @@ def _is_inside_ring(x: float, y: float, ring: list[list[float]]) -> bool:
     for x2, y2 in ring:
         if (y1 > y) != (y2 > y) and x < (x2 - x1) * (y - y1) / (y2 - y1) + x1:
             inside = not inside
-        x1, y1 = x2, y2
+        x1 = x2
+        y1 = y2
     return inside
 
 
@@ -55,7 +56,8 @@ def _is_near_ring(x: float, y: float, ring: list[list[float]]) -> bool:
 
 def _distance_squared(x: float, y: float, x1: float, y1: float, x2: float, y2: float) -> float:
     """Return the squared distance from a point to a segment, in square degrees."""
-    dx, dy = x2 - x1, y2 - y1
+    dx = x2 - x1
+    dy = y2 - y1
     length_squared = dx * dx + dy * dy
     along = max(0, min(1, ((x - x1) * dx + (y - y1) * dy) / length_squared)) if length_squared else 0
     return (x - x1 - along * dx) ** 2 + (y - y1 - along * dy) ** 2

@@ -46,7 +46,9 @@ def sync_licences(imported: Mapping[Organisation, tuple[list[list], str, date]])
         The data for undo_licence_sync(): organisation id → {"added": [licence ids], "before": {licence id:
         former ISO end date or None}}.
     """
-    changes, to_create, to_update = {}, [], []
+    changes = {}
+    to_create = []
+    to_update = []
     for organisation, (lines, source, file_date) in imported.items():
         unmatched = {get_licence_identity(line): line for line in lines}
         former_end_dates = {}

@@ -32,16 +32,16 @@ class OrganisationNameIndex:
     """
 
     def __init__(self) -> None:
-        self._labels, self._features = {}, {}
-        self._by_exact_name, self._by_word, self._by_town = (
-            defaultdict(set),
-            defaultdict(set),
-            defaultdict(set),
-        )
+        self._labels = {}
+        self._features = {}
+        self._by_exact_name = defaultdict(set)
+        self._by_word = defaultdict(set)
+        self._by_town = defaultdict(set)
         former_names = _get_former_names()
         for values in Organisation.objects.values_list(*COMPARED_COLUMNS).order_by().iterator():
             row = dict(zip(COMPARED_COLUMNS, values, strict=True))
-            pk, features = row["pk"], build_features_from_row(row)
+            pk = row["pk"]
+            features = build_features_from_row(row)
             features = replace(features, names=features.names | former_names[pk])
             self._features[pk] = features
             self._labels[pk] = ", ".join(filter(None, (row["display_name"], row["city"])))

@@ -25,7 +25,8 @@ if TYPE_CHECKING:
 
 Kind = SecurityEvent.Kind
 #: Three codes in a million are valid at any time, so a year of guessing has about a 1 in 1,000 chance.
-MAX_WRONG_CODES, WRONG_CODE_WINDOW = 30, timedelta(days=30)
+MAX_WRONG_CODES = 30
+WRONG_CODE_WINDOW = timedelta(days=30)
 WRONG_CODES_PER_ALERT = 5
 
 
@@ -51,7 +52,8 @@ def separate_known_browser_limit(user: User | None) -> Iterator[None]:
     if user is None or _is_new_browser(user):
         yield
         return
-    request, limit_key = context.request, f"factor-of-known-browsers:{user.pk}"
+    request = context.request
+    limit_key = f"factor-of-known-browsers:{user.pk}"
     if not ratelimit.consume(request, action="login_failed", key=limit_key):
         raise get_adapter().validation_error("too_many_login_attempts")
     ratelimit.clear(request, action="login_failed", key=f"mfa-auth-user-{user.pk}")

@@ -66,7 +66,8 @@ REAUTHENTICATION_PATHS_PATTERN = re.compile(
 #: The maximum size in characters, headers included, of a form stored in the session during reauthentication.
 MAX_PENDING_FORM_LENGTH = 30_000
 
-SESSION_STARTED_KEY, LAST_ACTIVITY_KEY = "session_began", "session_seen"
+SESSION_STARTED_KEY = "session_began"
+LAST_ACTIVITY_KEY = "session_seen"
 #: Session key: set if the session is valid only while it is listed in « Mes sessions ».
 SESSION_LISTED_KEY = "session_listed"
 #: Session key: the account whose password or Pro Santé Connect check passed in this session, and when.
@@ -94,18 +95,18 @@ class SessionAgeMiddleware:
         if request.user.is_authenticated:
             now = int(time.time())
             session = request.session
-            started_at, last_seen_at = (
-                session.get(SESSION_STARTED_KEY, now),
-                session.get(LAST_ACTIVITY_KEY, now),
-            )
+            started_at = session.get(SESSION_STARTED_KEY, now)
+            last_seen_at = session.get(LAST_ACTIVITY_KEY, now)
             has_expired = self.has_expired(request.user, now - last_seen_at, now - started_at)
             if has_expired or not is_session_listed(request):
                 logout(request)
             elif LAST_ACTIVITY_KEY not in session or now - last_seen_at > ACTIVITY_UPDATE_SECONDS:
                 is_stamped = not session.modified
-                session[SESSION_STARTED_KEY], session[LAST_ACTIVITY_KEY] = started_at, now
+                session[SESSION_STARTED_KEY] = started_at
+                session[LAST_ACTIVITY_KEY] = now
                 session.modified = not is_stamped
-        former_key, partial_auth = request.session.session_key, get_partial_auth_values(request)
+        former_key = request.session.session_key
+        partial_auth = get_partial_auth_values(request)
         response = self.get_response(request)
         # Rotate the key (ASVS 7.2.4), or whoever copied the cookie from a shared computer would gain the new
         # proof too.
@@ -228,7 +229,8 @@ def is_session_listed(request: HttpRequest) -> bool:
     """
     if not request.session.get(SESSION_LISTED_KEY):
         return True
-    cookie_key, key = request.COOKIES.get(settings.SESSION_COOKIE_NAME), request.session.session_key
+    cookie_key = request.COOKIES.get(settings.SESSION_COOKIE_NAME)
+    key = request.session.session_key
     user_sessions = UserSession.objects.filter(session_key=cookie_key)
     return user_sessions.exists() if cookie_key == key else bool(user_sessions.update(session_key=key))
 

@@ -92,7 +92,8 @@ class CheckedProvider(OpenIDConnectProvider):
             ProviderException: The ID token or the userinfo is missing, they have different subjects (OpenID
                 Connect Core §5.3.2), or the token was issued to another client.
         """
-        userinfo, token = response.get("userinfo"), response.get("id_token")
+        userinfo = response.get("userinfo")
+        token = response.get("id_token")
         if not isinstance(userinfo, dict) or not isinstance(token, dict):
             raise ProviderException("No ID token or no userinfo.")
         if not token.get("sub") or userinfo.get("sub") != token["sub"]:

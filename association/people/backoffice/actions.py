@@ -76,9 +76,12 @@ class ConfirmIdentityForm(forms.Form):
 
 
 class ConfirmIdentityView(PersonActionView):
-    slug, label, icon = "reconnaitre", "Confirmer son identité", "check"
+    slug = "reconnaitre"
+    label = "Confirmer son identité"
+    icon = "check"
     is_primary = True
-    service, service_argument = staticmethod(public_profiles.confirm_identity), "person"
+    service = staticmethod(public_profiles.confirm_identity)
+    service_argument = "person"
     guard = staticmethod(public_profiles.check_awaits_confirmation)
     form_class = ConfirmIdentityForm
     success_message = "son identité est confirmée."
@@ -122,7 +125,9 @@ class ConfirmIdentityView(PersonActionView):
 
 
 class BeginAffiliationView(PersonActionView):
-    slug, label, icon = "affilier", "Ajouter un poste", "plus"
+    slug = "affilier"
+    label = "Ajouter un poste"
+    icon = "plus"
     form_class = StaffBeginAffiliationForm
     success_message = "le poste est enregistré."
 
@@ -131,7 +136,9 @@ class BeginAffiliationView(PersonActionView):
 
 
 class ChangeAffiliationView(PersonActionView):
-    slug, label, icon = "changer-de-fonction", "Changer de fonction", "edit"
+    slug = "changer-de-fonction"
+    label = "Changer de fonction"
+    icon = "edit"
     form_class = ChangeAffiliationForm
     success_message = "la nouvelle fonction est enregistrée."
     consequences = ["La nouvelle fonction commence ce jour-là. L’ancienne reste dans l’historique."]
@@ -145,7 +152,9 @@ class ChangeAffiliationView(PersonActionView):
 
 
 class EndAffiliationView(PersonActionView):
-    slug, label, icon = "terminer-affiliation", "Terminer un poste", "cross"
+    slug = "terminer-affiliation"
+    label = "Terminer un poste"
+    icon = "cross"
     form_class = StaffEndAffiliationForm
     is_destructive = True
     success_message = "le poste est terminé."
@@ -158,7 +167,9 @@ class EndAffiliationView(PersonActionView):
 
 
 class MainAffiliationView(PersonActionView):
-    slug, label, icon = "affiliation-principale", "Choisir le poste principal", "pick"
+    slug = "affiliation-principale"
+    label = "Choisir le poste principal"
+    icon = "pick"
     form_class = ChooseAffiliationForm
     success_message = "le poste principal est enregistré."
 
@@ -169,7 +180,9 @@ class MainAffiliationView(PersonActionView):
 
 
 class RecordConsentView(PersonActionView):
-    slug, label, icon = "consentement", "Enregistrer un consentement", "check"
+    slug = "consentement"
+    label = "Enregistrer un consentement"
+    icon = "check"
     form_class = ConsentForm
     success_message = "la réponse est enregistrée."
     consequences = [

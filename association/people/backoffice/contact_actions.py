@@ -36,7 +36,9 @@ class ConfirmProfileForm(forms.Form):
 
 
 class RemoveEmailView(PersonActionView):
-    slug, label, icon = "retirer-adresse", "Retirer une adresse e-mail", "cross"
+    slug = "retirer-adresse"
+    label = "Retirer une adresse e-mail"
+    icon = "cross"
     is_destructive = True
     form_class = RemoveAddressForm
     success_message = "l’adresse est retirée."
@@ -58,7 +60,9 @@ class RemoveEmailView(PersonActionView):
 
 
 class ConfirmProfileView(PersonActionView):
-    slug, label, icon = "confirmer", "Enregistrer une confirmation", "check"
+    slug = "confirmer"
+    label = "Enregistrer une confirmation"
+    icon = "check"
     form_class = ConfirmProfileForm
     success_message = "la confirmation est enregistrée."
     consequences = [

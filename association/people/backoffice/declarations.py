@@ -228,7 +228,9 @@ class SignedDeclarationForm(forms.Form):
 class EnterSignedDeclarationView(PersonActionView):
     """The action by which staff enter a declaration that the person signed on paper."""
 
-    slug, label, icon = "declaration", "Saisir une déclaration d’intérêts", "doc-full-inverse"
+    slug = "declaration"
+    label = "Saisir une déclaration d’intérêts"
+    icon = "doc-full-inverse"
     form_class = SignedDeclarationForm
     template_name = "association/people/backoffice/declarations/record.html"
     success_message = "la déclaration est enregistrée pour un an."

@@ -19,11 +19,14 @@ class DepartureForm(forms.Form):
 
 
 class RecordDepartureView(TransitionView):
-    slug, label, icon = "deces-ou-depart", "Enregistrer un décès ou un départ", "cross"
+    slug = "deces-ou-depart"
+    label = "Enregistrer un décès ou un départ"
+    icon = "cross"
     form_class = DepartureForm
     is_destructive = True
     guard = staticmethod(Person.check_not_departed)
-    service, service_argument = staticmethod(departures.record_departure), "person"
+    service = staticmethod(departures.record_departure)
+    service_argument = "person"
     success_message = "tout a pris fin."
     template_name = "association/people/backoffice/departure.html"
     consequences = [
@@ -43,7 +46,9 @@ class RecordDepartureView(TransitionView):
 
 
 class UndoDepartureView(TransitionView):
-    slug, label, icon = "annuler-le-depart", "Annuler le décès ou le départ", "rotate"
+    slug = "annuler-le-depart"
+    label = "Annuler le décès ou le départ"
+    icon = "rotate"
     guard = staticmethod(departures.check_departed)
     consequences = [
         (

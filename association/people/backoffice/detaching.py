@@ -31,19 +31,23 @@ class DetachAccountForm(forms.Form):
 
 
 class DetachAccountView(ReauthenticationRequiredMixin, PersonActionView):
-    slug, label, icon = "detacher-le-compte", "Détacher ce compte", "cross"
+    slug = "detacher-le-compte"
+    label = "Détacher ce compte"
+    icon = "cross"
     permission_required = "merge"
     is_destructive = True
     guard = staticmethod(account_detaching.check_detachable)
     form_class = DetachAccountForm
-    service, service_argument = staticmethod(account_detaching.detach_account), "person"
+    service = staticmethod(account_detaching.detach_account)
+    service_argument = "person"
     success_message = "le compte est détaché."
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"person": self.object}
 
     def get_consequences(self):
-        person, account = self.object, self.object.user
+        person = self.object
+        account = self.object.user
         removed_emails = account_detaching.get_emails_verified_by_account(person)
         sentences = [
             (

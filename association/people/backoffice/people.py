@@ -142,7 +142,8 @@ class PersonInspectView(RecordInspectView):
     history_permissions = PersonHistoryView.any_permission_required
 
     def get_summary(self):
-        professions, post = format_professions(self.object), format_main_affiliation(self.object)
+        professions = format_professions(self.object)
+        post = format_main_affiliation(self.object)
         return post if post.startswith(professions) else " · ".join(filter(None, (professions, post)))
 
     def get_notices(self):
@@ -347,7 +348,8 @@ class PersonEditView(RecordEditView):
         for form in forms:
             if "address" in form.changed_data:
                 # The source and the verification of the old address do not apply to the new one.
-                form.instance.source, form.instance.verified_at = "", None
+                form.instance.source = ""
+                form.instance.verified_at = None
         saved = super().save_instance()
         for address in {previous_email} | reliable_addresses - set(addresses):
             notify_former_address(saved, address)

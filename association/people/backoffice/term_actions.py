@@ -90,7 +90,8 @@ class UnfinishedTermActionView(TermActionView):
 
 
 class BaseReplaceTermView(UnfinishedTermActionView):
-    slug, icon = "remplacer", "resubmit"
+    slug = "remplacer"
+    icon = "resubmit"
     is_primary = True
 
     @classmethod
@@ -106,7 +107,9 @@ class BaseReplaceTermView(UnfinishedTermActionView):
 
 
 class BaseEndTermView(UnfinishedTermActionView):
-    slug, label, icon = "terminer", "Terminer", "cross"
+    slug = "terminer"
+    label = "Terminer"
+    icon = "cross"
     is_destructive = True
     success_message = "la fin est enregistrée."
 
@@ -121,7 +124,9 @@ class BaseCorrectTermView(TermActionView):
         instead: The end of a French sentence that says what to do for a real change.
     """
 
-    slug, label, icon = "corriger", "Corriger", "edit"
+    slug = "corriger"
+    label = "Corriger"
+    icon = "edit"
     success_message = "la correction est enregistrée."
     instead = ""
     edits_record = True

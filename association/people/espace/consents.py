@@ -26,7 +26,8 @@ class ConsentsView(PersonalAreaMixin, TemplateView):
 
     @locks_own_person
     def post(self, request, *args, **kwargs):
-        purpose, answer = request.POST.get("purpose"), request.POST.get("given")
+        purpose = request.POST.get("purpose")
+        answer = request.POST.get("given")
         if purpose not in ConsentPurpose.values or answer not in ("yes", "no"):
             return HttpResponseBadRequest("Réponse inconnue.")
         if answer == "yes" and is_rate_limited(request, "give_consent"):

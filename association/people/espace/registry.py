@@ -126,7 +126,8 @@ def get_navigation(request: HttpRequest) -> tuple[list[MenuLink], list[MenuLink]
         key=lambda entry: len(entry.url),
         default=None,
     )
-    menu, tabs = [], []
+    menu = []
+    tabs = []
     for section in Section:
         is_current = current is not None and current.section == section
         visible = (

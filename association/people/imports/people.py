@@ -55,7 +55,8 @@ class PeopleFormat(CustomFieldsFormatMixin, RecordFormat):
     resource_class = PersonResource
     is_exportable = True
     can_export_as_of_date = True
-    singular_noun, plural_noun = "personne ou poste", "personnes ou postes"
+    singular_noun = "personne ou poste"
+    plural_noun = "personnes ou postes"
     is_noun_feminine = False
     icon = "user"
 
@@ -89,7 +90,8 @@ class PeopleFormat(CustomFieldsFormatMixin, RecordFormat):
 
     def describe_conflict(self, values, earlier, line):
         """Require lines about the same person to give different affiliations and agree on all else."""
-        plan, earlier_plan = PersonPlan(**values), PersonPlan(**earlier)
+        plan = PersonPlan(**values)
+        earlier_plan = PersonPlan(**earlier)
         if plan.person != earlier_plan.person or not (
             plan.person or plan.identity == earlier_plan.identity != ""
         ):
@@ -103,7 +105,8 @@ class PeopleFormat(CustomFieldsFormatMixin, RecordFormat):
                 f"Sans doute la personne de la ligne {line}, sans référence, numéro ni adresse pour le "
                 "confirmer"
             )
-        changes, earlier_changes = plan.fields | plan.lists, earlier_plan.fields | earlier_plan.lists
+        changes = plan.fields | plan.lists
+        earlier_changes = earlier_plan.fields | earlier_plan.lists
         if differing := [
             name
             for name in changes
@@ -129,7 +132,8 @@ class PeopleFormat(CustomFieldsFormatMixin, RecordFormat):
         written = write_people(plans, created_people)
         related = snapshot_related_records({result.person.pk for result in written})
         _refresh_earlier_effects(audit_builder.batch, written, related)
-        effects, entries = [], []
+        effects = []
+        entries = []
         columns = self.record_columns()
         for row, plan, result in zip(rows, plans, written, strict=True):
             effects.append(

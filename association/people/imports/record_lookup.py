@@ -18,7 +18,9 @@ if TYPE_CHECKING:
     from cms.imports.formats import LineResult
 
 
-REFERENCE_COLUMN, RPPS_COLUMN, EMAIL_COLUMN = "Personne : référence", "N° RPPS", "Adresse e-mail"
+REFERENCE_COLUMN = "Personne : référence"
+RPPS_COLUMN = "N° RPPS"
+EMAIL_COLUMN = "Adresse e-mail"
 
 
 class RecordLookup:
@@ -35,15 +37,14 @@ class RecordLookup:
         self._find_people(cells_list)
 
     def _find_people(self, cells_list: list[dict]) -> None:
-        references, numbers = (
-            _get_column_values(cells_list, "person_reference"),
-            _get_column_values(cells_list, "rpps"),
-        )
+        references = _get_column_values(cells_list, "person_reference")
+        numbers = _get_column_values(cells_list, "rpps")
         addresses = {address.lower() for address in _get_column_values(cells_list, "email")}
         names = set(map(_get_name_key, cells_list)) - {""}
         self.by_reference = Person.objects.in_bulk(references)
         self.by_rpps = {person.rpps: person for person in Person.objects.filter(rpps__in=numbers)}
-        self.by_email, self.by_name = defaultdict(dict), defaultdict(list)
+        self.by_email = defaultdict(dict)
+        self.by_name = defaultdict(list)
         trusted_emails = PersonEmail.objects.trusted().filter(address__in=addresses)
         for email in trusted_emails.select_related("person"):
             self.by_email[email.address][email.person_id] = email.person
@@ -74,7 +75,8 @@ class RecordLookup:
         Args:
             organisation: The person's expected workplace, used to choose between namesakes.
         """
-        identifiers, name = [], _get_name_key(cells)
+        identifiers = []
+        name = _get_name_key(cells)
         if cells.get("person_reference"):
             match = self.by_reference.get(cells["person_reference"])
             identifiers.append((REFERENCE_COLUMN, match, f"P{cells['person_reference']:05d}"))

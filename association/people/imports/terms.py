@@ -128,7 +128,8 @@ class TermFormat(RecordFormat):
 
     def entries(self, write, columns, audit_builder):
         """Yield the same audit entries as the equivalent back-office actions."""
-        terms, row = self.terms, write.row
+        terms = self.terms
+        row = write.row
         if write.before is None:
             changes = {name: [None, row.values[name]] for name in (terms.role_field, "start_on")}
             yield audit_builder.build_entry(

@@ -13,7 +13,8 @@ from cms.core.words import get_edit_distance
 NAME_PARTICLES = frozenset(["d", "da", "de", "del", "des", "di", "du", "el", "la", "le", "les", "van", "von"])
 
 #: Limits on the part of a name that is compared: anybody can sign up with a name crafted to be slow.
-MAX_NAME_WORDS, MAX_WORD_LENGTH = 8, 30
+MAX_NAME_WORDS = 8
+MAX_WORD_LENGTH = 30
 
 #: Pairs that score less are not shown to staff.
 MIN_DUPLICATE_SCORE = 50
@@ -84,7 +85,8 @@ def compare_name_keys(first: str, second: str) -> str | None:
     """Return the REASON_LABELS code that describes how two name keys match, or None if they do not."""
     if first == second:
         return "same_name" if first else None
-    first_words, second_words = get_significant_name_words(first), get_significant_name_words(second)
+    first_words = get_significant_name_words(first)
+    second_words = get_significant_name_words(second)
     if not first_words or not second_words:
         return None
     if sorted(first_words) == sorted(second_words):
@@ -116,10 +118,8 @@ def has_same_characters(first_words: list[str], second_words: list[str]) -> bool
 
     This matches "Jean-Marc" with "Jeanmarc", and swapped characters within a word.
     """
-    first_characters, second_characters = (
-        "".join(sorted("".join(first_words))),
-        "".join(sorted("".join(second_words))),
-    )
+    first_characters = "".join(sorted("".join(first_words)))
+    second_characters = "".join(sorted("".join(second_words)))
     return first_characters == second_characters and set(first_words) & set(second_words) != set()
 
 
@@ -129,7 +129,8 @@ def is_same_name(first_key: str, second_key: str) -> bool:
     Typos, initials and a missing first name are allowed. One word in common is not enough, because relatives
     share a last name.
     """
-    first_words, second_words = set(first_key.split()), set(second_key.split())
+    first_words = set(first_key.split())
+    second_words = set(second_key.split())
     reason = compare_name_keys(first_key, second_key)
     if reason == "part_of_name":
         return first_words <= second_words or second_words <= first_words
@@ -142,7 +143,8 @@ def compare_word_by_word(shorter: list[str], longer: list[str]) -> str | None:
     Returns:
         A REASON_LABELS code, or None if the names do not match.
     """
-    unmatched, equal = list(longer), []
+    unmatched = list(longer)
+    equal = []
     for word in shorter:
         if word in unmatched:
             unmatched.remove(word)

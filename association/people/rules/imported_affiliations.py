@@ -114,7 +114,8 @@ def _collect_changes(
         else:
             outcome.changes["end_on"] = [None, imported.end_on]
     for name, label in FILLABLE_FIELDS.items():
-        before, after = getattr(target, name), getattr(imported, name)
+        before = getattr(target, name)
+        after = getattr(imported, name)
         if not after or after == before:
             continue
         if before:

@@ -62,5 +62,6 @@ def split_full_name(name: str) -> tuple[str, str, str]:
     last = [word for word in words if word.isupper() and len(word.strip(".")) > 1]
     first = [word for word in words if word not in last]
     if not last or not first or words not in (last + first, first + last):
-        last, first = words, []
+        last = words
+        first = []
     return title[1] if title else "", " ".join(last), " ".join(first)

@@ -55,7 +55,8 @@ def detach_account(*, person: Person, user: User, keep: Iterable[PersonEmail] | 
     removed_addresses = list(emails_to_remove.values_list("address", flat=True))
     changes: dict[str, list] = {"user": [account.email, None], "emails": [removed_addresses, None]}
     if person.rpps:
-        changes["rpps"], person.rpps = [person.rpps, None], None
+        changes["rpps"] = [person.rpps, None]
+        person.rpps = None
     emails_to_remove.delete()
     person.user = None
     person.save()

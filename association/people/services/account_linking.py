@@ -53,7 +53,8 @@ def _find_and_link(user: User) -> Person | None:
     if not user.is_active:
         return None
     number = get_psc_rpps(user)
-    linked_person, rpps_owner = _lock_linked_person(user), _claim_person_by_rpps(number, user)
+    linked_person = _lock_linked_person(user)
+    rpps_owner = _claim_person_by_rpps(number, user)
     if person := linked_person or rpps_owner:
         return _link(person, user, addresses, number, how="psc") if _can_link(person, user) else None
     if not addresses:

@@ -53,7 +53,8 @@ def record_departure(*, person: Person, reason: str, on: date, user: User | None
     ]
     # The departure is saved first, so that code which notifies the person of an ending finds no e-mail
     # address.
-    person.departed_on, person.departure_reason = on, reason
+    person.departed_on = on
+    person.departure_reason = reason
     person.save(update_fields=DEPARTURE_FIELDS)
     undo_data = {handler.code: handler.end(person, on, user) for handler in get_departure_handlers()}
     person.departure_undo_data = {code: rows for code, rows in undo_data.items() if rows} | {
@@ -91,8 +92,11 @@ def cancel_departure(*, person: Person, user: User | None = None) -> tuple[Perso
     """
     person = Person.objects.locked(person)
     check_departed(person)
-    undo_data, departed_on = person.departure_undo_data or {}, person.departed_on
-    person.departed_on, person.departure_reason, person.departure_undo_data = None, "", None
+    undo_data = person.departure_undo_data or {}
+    departed_on = person.departed_on
+    person.departed_on = None
+    person.departure_reason = ""
+    person.departure_undo_data = None
     person.save(update_fields=DEPARTURE_FIELDS)
     audit.record(person, "people.not_gone", user=user, changes={"departed_on": [departed_on, None]})
     warnings = [

@@ -93,7 +93,8 @@ def _build_shared_word_filter(name: str) -> Q:
 
 def load_person_features(people: QuerySet[Person]) -> dict[int, PersonFeatures]:
     """Return the features of each person by primary key, using three queries."""
-    emails, organisations = defaultdict(set), defaultdict(set)
+    emails = defaultdict(set)
+    organisations = defaultdict(set)
     person_ids = people.order_by().values("pk")
     addresses = PersonEmail.objects.trusted().filter(person__in=person_ids)
     for person, address in addresses.values_list("person", "address").order_by():
@@ -114,7 +115,9 @@ def iter_candidate_pairs(features_by_id: Mapping[int, PersonFeatures]) -> Iterat
     A pair shares a name, an e-mail address, or a name word within one organisation. A very common name is not
     enough on its own.
     """
-    by_name, by_email, by_organisation_and_word = defaultdict(list), defaultdict(list), defaultdict(list)
+    by_name = defaultdict(list)
+    by_email = defaultdict(list)
+    by_organisation_and_word = defaultdict(list)
     for pk, features in features_by_id.items():
         words = get_significant_name_words(features.name_key)
         by_name["".join(sorted("".join(words)))].append(pk)

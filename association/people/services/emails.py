@@ -89,7 +89,8 @@ def remove_email(*, email: PersonEmail, user: User | None = None) -> Person:
     if person.user_id and not email.awaits_verification and not others.exists():
         raise BusinessRuleError("C’est la seule adresse de cette personne : ajoutez-en une autre d’abord.")
     check_not_sign_in_address(person, email.address, user)
-    was_preferred, previous_email = email.preferred, person.preferred_email
+    was_preferred = email.preferred
+    previous_email = person.preferred_email
     by_another = user is None or user.pk != person.user_id
     # Notify a reliable address that somebody else removes, because it will no longer be warned when an
     # account is linked (account_linking.notify_account_linked).

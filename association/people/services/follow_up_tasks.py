@@ -29,7 +29,8 @@ def notify_responsible(task: FollowUpTask, overdue: bool = False) -> None:
         overdue: Send the reminder instead of the message that assigns the task.
     """
     owned_task = cast(HasResponsible, task)
-    person, kind = owned_task.responsible, task._meta.label_lower
+    person = owned_task.responsible
+    kind = task._meta.label_lower
     if person and person.preferred_email and not (task.done_on or person.departed_on):
         queue_email(
             kind=kind,

@@ -240,7 +240,8 @@ def _complete_invitation(invitation: Invitation, user: User) -> User:
     for role in invitation.roles:
         if role not in current_roles:
             staff.grant_role(user=user, role=role, by=inviter, end_on=invitation.roles_end_on)
-    invitation.accepted_at, invitation.accepted_by = timezone.now(), user
+    invitation.accepted_at = timezone.now()
+    invitation.accepted_by = user
     invitation.save(update_fields=["accepted_at", "accepted_by"])
     security_log.record(SecurityEvent.Kind.INVITATION_ACCEPTED, user=user, invitation=invitation.pk)
     account_linking.link_by_verified_address(user=user)

@@ -59,7 +59,8 @@ def edit_own_profile(
     if any(map(is_invalid_name, new_names)):
         raise BusinessRuleError(INVALID_NAME_MESSAGE)
     number = _validate_rpps(rpps) if rpps and not person.rpps else None
-    changes, previous_names = {}, _get_comparable_names(person)
+    changes = {}
+    previous_names = _get_comparable_names(person)
     for name in SELF_EDITABLE_FIELDS:
         if name in fields and getattr(person, name) != fields[name]:
             changes[name] = [getattr(person, name), fields[name]]
@@ -70,7 +71,8 @@ def edit_own_profile(
         raise BusinessRuleError("Pour modifier votre nom ou votre titre, contactez le réseau.")
     if number:  # This check is last, so that probing a number saves it unless another person has it.
         _check_rpps_is_unused(number)
-        person.rpps, changes["rpps"] = number, [None, number]
+        person.rpps = number
+        changes["rpps"] = [None, number]
     for name, selected in (("professions", professions), ("specialties", specialties)):
         before = set(getattr(person, name).all())
         if selected is None or before == set(selected):

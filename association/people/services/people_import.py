@@ -86,7 +86,8 @@ def _save_people(plans: Sequence[PersonPlan], known: dict[str, Person]) -> list[
     )
     timestamps = {pk: person.updated_at.isoformat() for pk, person in existing.items()}
     results: list[tuple[Person, dict | None]] = []
-    created, completed = [], {}
+    created = []
+    completed = {}
     for plan in plans:
         person = existing.get(plan.person) or (known.get(plan.identity) if plan.identity else None)
         if person is None:

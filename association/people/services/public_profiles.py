@@ -45,7 +45,8 @@ def set_public_profile(
     )
     for name in VISIBILITY_FIELDS:
         setattr(profile, name, bool(shown.get(name)))
-    profile.presentation, profile.published = presentation.strip(), published
+    profile.presentation = presentation.strip()
+    profile.published = published
     profile.save()
     if published or has_consented(person, ConsentPurpose.PUBLIC_PROFILE):
         record_consent(

@@ -30,7 +30,8 @@ def pending_action(context: template.Context) -> str:
     if "callback" in state:
         return "relier à ce compte une carte ou une application Pro Santé Connect"
     pending_request = json.loads(state["request"])
-    url_name, post_data = resolve(pending_request["path_info"]).url_name, QueryDict(pending_request["POST"])
+    url_name = resolve(pending_request["path_info"]).url_name
+    post_data = QueryDict(pending_request["POST"])
     if url_name == "account_email" and "action_add" in post_data:
         return f"ajouter à ce compte l’adresse {post_data.get('email', '')}"
     return ACTION_LABELS_BY_URL_NAME.get(url_name, "terminer l’action en cours")

@@ -50,7 +50,8 @@ if TYPE_CHECKING:
 
 CONFIRMATION_WORD = "EFFACER"
 HAS_LETTERS = RegexValidator(r"[^\W\d_]", "Le nom doit contenir des lettres.")
-WAITING, DONE = ErasureRequest.State.WAITING, ErasureRequest.State.DONE
+WAITING = ErasureRequest.State.WAITING
+DONE = ErasureRequest.State.DONE
 MANUAL_CORRECTION_NOTICE = (
     "Un texte que vous corrigez à la main reste dans son historique : quand tout est corrigé, "
     "terminez par « Effacer des historiques ». Un document remplacé garde son nom de fichier et "
@@ -174,7 +175,8 @@ class RequestInspectView(RecordInspectView):
         """Return the section that lists where the person was still mentioned after the erasure."""
         if self.object.remaining_mentions is None:
             return []
-        finder, rows = AdminURLFinder(self.request.user), []
+        finder = AdminURLFinder(self.request.user)
+        rows = []
         for mention in remaining_mentions.load_remaining_mentions(self.object.remaining_mentions):
             links = format_html_join(", ", "{}", ((format_record_link(row, finder),) for row in mention.rows))
             table_label = f"{capfirst(mention.model._meta.verbose_name_plural)} ({mention.number})"
@@ -217,7 +219,10 @@ class ErasePersonForm(forms.Form):
 
 
 class ErasePersonView(ReauthenticationRequiredMixin, ErasureDecisionView):
-    slug, label, icon, is_primary = "effacer", "Effacer les données de la personne", "bin", True
+    slug = "effacer"
+    label = "Effacer les données de la personne"
+    icon = "bin"
+    is_primary = True
     form_class = ErasePersonForm
     success_message = "les données sont effacées."
 
@@ -262,7 +267,9 @@ class ClearHistoriesForm(forms.Form):
 
 
 class ClearHistoriesView(ReauthenticationRequiredMixin, ErasureDecisionView):
-    slug, label, icon = "historiques", "Effacer des historiques", "history"
+    slug = "historiques"
+    label = "Effacer des historiques"
+    icon = "history"
     form_class = ClearHistoriesForm
     success_message = "les historiques sont effacés, et la recherche est refaite."
     guard = staticmethod(check_erased)
@@ -299,7 +306,9 @@ class RefuseErasureForm(forms.Form):
 
 
 class RefuseErasureView(ErasureDecisionView):
-    slug, label, icon = "refuser", "Refuser", "cross"
+    slug = "refuser"
+    label = "Refuser"
+    icon = "cross"
     form_class = RefuseErasureForm
     success_message = "le refus est enregistré."
     consequences = [
@@ -326,7 +335,9 @@ class RecordErasureRequestView(ActionView):
 
     model = ErasureRequest
     permission_required = "decide"
-    label, icon, header_icon = "Enregistrer une demande", "plus", "bin"
+    label = "Enregistrer une demande"
+    icon = "plus"
+    header_icon = "bin"
     form_class = RecordErasureRequestForm
     success_message = "la demande est enregistrée."
     index_url_name = "erasurerequest:index"

@@ -51,7 +51,9 @@ class RetentionLengthForm(forms.Form):
 class ChangePeriodView(ReauthenticationRequiredMixin, ActionView):
     model = RetentionPeriod
     permission_required = "change"
-    label, icon, header_icon = "Modifier la durée", "edit", "time"
+    label = "Modifier la durée"
+    icon = "edit"
+    header_icon = "time"
     form_class = RetentionLengthForm
     success_message = "La durée est modifiée."
     consequences = ["Dès la nuit prochaine, les données plus anciennes que cette durée seront effacées."]
@@ -90,7 +92,10 @@ class ChangePeriodView(ReauthenticationRequiredMixin, ActionView):
 class PurgeNowView(ReauthenticationRequiredMixin, ActionView):
     model = Purge
     permission_required = "run"
-    label, icon, header_icon, is_destructive = "Purger maintenant", "bin", "bin", True
+    label = "Purger maintenant"
+    icon = "bin"
+    header_icon = "bin"
+    is_destructive = True
     index_url_name = "retention_periods"
     inspect_url_name = "purge:inspect"
     success_message = "la purge est terminée."

@@ -26,9 +26,11 @@ if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
 
 
-FORMAT, VERSION = "maillage-mes-donnees", 1
+FORMAT = "maillage-mes-donnees"
+VERSION = 1
 #: These limits apply per table to self-service exports, because a user may have created rows in a loop.
-MAX_ROWS_PER_TABLE, MAX_CHARACTERS_PER_TABLE = 3000, 500_000
+MAX_ROWS_PER_TABLE = 3000
+MAX_CHARACTERS_PER_TABLE = 500_000
 #: These search fields are computed from other fields, and are not exported.
 DERIVED_FIELDS = ("search_text", "name_key")
 

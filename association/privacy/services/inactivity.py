@@ -75,7 +75,8 @@ def delete_accounts(rows: Iterable[User]) -> int:
 
 def warn_inactive_accounts() -> int:
     """Warn the accounts due for deletion, once per last sign-in, and return their number."""
-    now, length = timezone.now(), get_period_lengths()[RETENTION_RULE_CODE]
+    now = timezone.now()
+    length = get_period_lengths()[RETENTION_RULE_CODE]
     since = now - relativedelta(months=max(length - WARNING_LEAD_MONTHS, length // 2, 1))
     existing_warning = InactivityWarning.objects.filter(
         user=OuterRef("pk"), last_seen_at=OuterRef("last_seen_at")

@@ -48,7 +48,8 @@ def set_retention_period(*, code: str, length: int, by: User | None) -> Retentio
     period, _ = RetentionPeriod.objects.select_for_update().get_or_create(
         code=code, defaults={"length": rule.default}
     )
-    before, period.length = period.length, length
+    before = period.length
+    period.length = length
     period.save()
     if before != length:
         audit.record(period, "privacy.change_period", user=by, changes={"length": [before, length]})

@@ -64,7 +64,9 @@ def purge(*, by: User | None = None) -> Purge | None:
     Returns:
         The record of the run, or None if `by` is None and nothing was purged.
     """
-    counts, failures, purge_run = {}, [], None
+    counts = {}
+    failures = []
+    purge_run = None
     for expired in get_expired_rows():
         try:
             with transaction.atomic():

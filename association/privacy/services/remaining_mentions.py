@@ -109,7 +109,8 @@ def find_remaining_mentions(subject: Subject, numbers: tuple[str, ...] = ()) -> 
     for model in apps.get_models():
         if not (fields := _get_searchable_fields(model)):
             continue
-        keys, matching_fields = [], set()
+        keys = []
+        matching_fields = set()
         for key, *texts in _iter_candidate_rows(model, fields, mentions):
             if mentions.occurs_in(*texts, match_split_names=True):
                 keys.append(key)
@@ -131,7 +132,8 @@ def merge_search_results(first: dict[str, dict], second: dict[str, dict]) -> dic
     """Merge two results of `find_remaining_mentions`. Where keys are not listed, the larger count is kept."""
     merged = first | second
     for label in first.keys() & second.keys():
-        first_entry, second_entry = first[label], second[label]
+        first_entry = first[label]
+        second_entry = second[label]
         keys = sorted({*first_entry["keys"], *second_entry["keys"]})
         merged[label] = {
             "fields": list(dict.fromkeys(first_entry["fields"] + second_entry["fields"])),

@@ -122,7 +122,8 @@ def grant_request(*, request: ErasureRequest, by: User) -> ErasureRequest:
     outcome = erase_person(person=request.person, user=request.user)
     transaction.on_commit(rebuild_later.enqueue)
     request = ErasureRequest.objects.get(pk=request.pk)
-    request.outcome, request.remaining_mentions = outcome, find_remaining_mentions(subject, phone_numbers)
+    request.outcome = outcome
+    request.remaining_mentions = find_remaining_mentions(subject, phone_numbers)
     _close_request(request, ErasureRequest.State.DONE, "privacy.erase", by)
     if email:
         queue_email(
@@ -168,14 +169,17 @@ def _lock_pending_request(request: ErasureRequest) -> ErasureRequest:
 
 
 def _close_request(request: ErasureRequest, state: str, action: str, by: User) -> ErasureRequest:
-    request.state, request.decided_by, request.decided_at = state, by, timezone.now()
+    request.state = state
+    request.decided_by = by
+    request.decided_at = timezone.now()
     request.save()
     audit.record(request, action, user=by)
     return request
 
 
 def _get_requester_email(request: ErasureRequest) -> str | None:
-    person, user = request.person, request.user
+    person = request.person
+    user = request.user
     if person and person.departure_reason == Person.DepartureReason.DIED:
         return None
     return (person.preferred_email if person else None) or (user.email if user else None)

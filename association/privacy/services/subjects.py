@@ -28,7 +28,8 @@ def build_subject(*, person: Person | None = None, user: User | None = None) -> 
         person = Person.objects.filter(user=user).first()
     if user is None and person is not None and person.user_id:
         user = User.objects.get(pk=person.user_id)
-    addresses, names = set(), set()
+    addresses = set()
+    names = set()
     if person is not None:
         person_emails = PersonEmail.objects.excluding_pending().filter(person=person)
         addresses |= set(person_emails.values_list("address", flat=True))

@@ -47,7 +47,8 @@ def create_bodies(drill: Drill) -> None:
 def prepare_meeting(drill: Drill, kind: str, day: date) -> Meeting:
     """Plan a meeting, and add two texts to its usual agenda."""
     body = choose(drill, Body.objects.in_use().filter(kind=kind).order_by("pk")[:1], "such body")
-    secretary, title = _get_secretary(drill), f"{body.short_name} du {day:%d/%m/%Y}"
+    secretary = _get_secretary(drill)
+    title = f"{body.short_name} du {day:%d/%m/%Y}"
     schedule = {
         "on": day,
         "begins": f"{HOUR}:00",
@@ -151,7 +152,8 @@ def _match_convocations(drill: Drill, meeting: Meeting, since: datetime) -> dict
 def answer_convocations(drill: Drill, links: dict[Participant, str]) -> None:
     """Have the members answer: the last three stay away, and two of them give a proxy if they can."""
     members = list(links)
-    coming, giving = members[:-3], members[-3:-1]
+    coming = members[:-3]
+    giving = members[-3:-1]
     answers: dict[Participant, dict] = {member: {"kind": "present"} for member in coming}
     for giver in giving:
         if colleagues := [member for member in coming if member.college_id == giver.college_id]:
@@ -168,7 +170,8 @@ def answer_convocation(drill: Drill, link: str, answer: dict) -> None:
 
 def hold_assembly(drill: Drill, meeting: Meeting, links: dict[Participant, str]) -> None:
     """Check the members in, have them vote on their phones, and close the meeting."""
-    secretary, present = _get_secretary(drill), list(links)[:-3]
+    secretary = _get_secretary(drill)
+    present = list(links)[:-3]
     secretary.get(url("console:console", meeting))
     for member in present:
         take_step(drill, check_in, member)
@@ -217,7 +220,8 @@ def elect(drill: Drill, election: Resolution, phones: list[str]) -> None:
 
 
 def open_ballot(drill: Drill, resolution: Resolution, way: str) -> Ballot:
-    secretary, item = _get_secretary(drill), AgendaItem.objects.get(pk=resolution.item_id)
+    secretary = _get_secretary(drill)
+    item = AgendaItem.objects.get(pk=resolution.item_id)
     press(secretary, url("console:action", item.meeting_id), {"point": item})
     secretary.submit(url("console:open_vote", item.meeting_id, texte=resolution), {"comment": way})
     return resolution.ballots.latest("pk")
@@ -237,7 +241,8 @@ def _vote(drill: Drill, phone: str, choice: str) -> list[str]:
 
 
 def _close_ballot(drill: Drill, ballot: Ballot) -> None:
-    secretary, votes = _get_secretary(drill), url("console:votes", ballot.resolution.item.meeting_id)
+    secretary = _get_secretary(drill)
+    votes = url("console:votes", ballot.resolution.item.meeting_id)
     press(secretary, votes, {"clore": ballot})
     if Ballot.objects.get(pk=ballot.pk).running:
         press(secretary, votes, {"terminer": ballot})

@@ -14,7 +14,8 @@ from benchmarks.years_drill.pages import Upload
 from cms.backoffice.roles import Role
 
 #: The chance that an unpaid invoice is paid during a month, and that the payment is only half of it.
-PAYMENT_CHANCE, PART_PAYMENT_CHANCE = 0.3, 0.15
+PAYMENT_CHANCE = 0.3
+PART_PAYMENT_CHANCE = 0.15
 #: Each statement repeats this many lines of the previous one.
 OVERLAP = 1
 
@@ -62,7 +63,8 @@ def remind_debtor(drill: Drill, invoice: Invoice) -> None:
 
 def deposit_bad_cheque(drill: Drill) -> None:
     """Record a cheque and take it to the bank, which returns it after the next statement."""
-    invoice, number = choose(drill, _get_unpaid_invoices(), "unpaid invoice"), drill.values.digits(7)
+    invoice = choose(drill, _get_unpaid_invoices(), "unpaid invoice")
+    number = drill.values.digits(7)
     payment = {"amount": invoice.outstanding, "means": "cheque", "reference": number}
     drill.as_role(Role.ACCOUNTANT).submit(url("invoice:payer", invoice), payment)
     _book(drill, f"REMISE CHEQUE {number} {invoice.number}", invoice.outstanding)
@@ -87,7 +89,8 @@ def import_statement(drill: Drill, payment_chance: float = PAYMENT_CHANCE) -> No
             _book(drill, label, round(max(invoice.outstanding / share, Decimal("0.01")), 2))
     _book(drill, "FRAIS TENUE DE COMPTE", Decimal("-12.50"))
 
-    memory, accountant = get_memory(drill), drill.as_role(Role.ACCOUNTANT)
+    memory = get_memory(drill)
+    accountant = drill.as_role(Role.ACCOUNTANT)
     statement = _write_statement(memory.bank[max(memory.imported_count - OVERLAP, 0) :])
     page = accountant.submit(url("bankline:reconciliation"), {"file": statement}, fill=False)
     if not page.has_acted:  # The site has doubts, and shows what it read.

@@ -42,7 +42,8 @@ def open_site_sections(drill: Drill) -> None:
 
 def keep_for_the_team(drill: Drill) -> None:
     """Add a document to the team's collection, and reserve a published page to those who sign in."""
-    editor, slug = drill.as_role(Role.NETWORK_ADMINISTRATOR), drill.values.code()
+    editor = drill.as_role(Role.NETWORK_ADMINISTRATOR)
+    slug = drill.values.code()
     collection = choose(drill, Collection.objects.exclude(view_restrictions=None), "private collection")
     document = {"title": drill.values.title(), "file": drill.values.pdf(), "collection": collection}
     editor.submit(url("wagtaildocs:add"), document)
@@ -68,7 +69,8 @@ def adopt_founding_texts(drill: Drill) -> None:
 
 def admit_member(drill: Drill) -> None:
     """Record a facility, admit it, have it sign, and name its representative."""
-    secretary, name = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR), f"Clinique {drill.values.last_name()}"
+    secretary = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
+    name = f"Clinique {drill.values.last_name()}"
     college = choose(drill, College.objects.filter(slug__in=COLLEGES).order_by("pk"), "college")
     address = {"street": "2 rue Neuve", "postcode": "21000", "city": "Dijon", "notes": make_secret(drill)}
     billing = {"siret": drill.values.siret(), "sector": "private", "billing_email": drill.values.email()}
@@ -122,7 +124,9 @@ def get_representatives() -> QuerySet[Person]:
 
 def open_representative_account(drill: Drill) -> None:
     person = choose(drill, get_representatives().filter(user=None), "representative without an account")
-    visitor, email, since = drill.visitor(), person.preferred_email, drill.now
+    visitor = drill.visitor()
+    email = person.preferred_email
+    since = drill.now
     names = {"first_name": person.first_name, "last_name": person.last_name}
     visitor.submit(url("account_signup"), names | {"email": email, "password1": PASSWORD})
     visitor.submit(find_link(drill, "/compte/confirm-email/", since=since, to=email))

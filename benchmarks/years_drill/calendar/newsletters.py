@@ -29,7 +29,9 @@ def create_newsletter(drill: Drill) -> None:
 
 
 def subscribe(drill: Drill) -> None:
-    reader, email, since = drill.visitor(), drill.values.email(), drill.now
+    reader = drill.visitor()
+    email = drill.values.email()
+    since = drill.now
     reader.submit(url("newsletter_subscribe", Newsletter.objects.earliest("pk").slug), {"email": email})
     reader.submit(find_link(drill, "/lettre/confirmer/", since=since, to=email))
 
@@ -54,7 +56,8 @@ def send_issue(drill: Drill) -> None:
 
 def write_issue(drill: Drill) -> IssuePage:
     take_step(drill, publish_news)
-    manager, title = drill.as_role(Role.NEWSLETTER_MANAGER), drill.values.title()
+    manager = drill.as_role(Role.NEWSLETTER_MANAGER)
+    title = drill.values.title()
     editor = manager.submit(
         url("issue_create"), {"newsletter": Newsletter.objects.earliest("pk"), "title": title}
     )

@@ -60,10 +60,8 @@ def publish_report(drill: Drill, year: int) -> None:
     manager = drill.as_role(Role.NETWORK_ADMINISTRATOR)
     if not Report.objects.filter(year=year).exists():
         manager.submit(url("report:add"), {"year": year})
-    freeze, values = (
-        url("edition:freeze", "rapport", year),
-        {"accepted": True, "reason": "Chiffres complétés"},
-    )
+    freeze = url("edition:freeze", "rapport", year)
+    values = {"accepted": True, "reason": "Chiffres complétés"}
     try:
         manager.submit(freeze, values)
     except Refused:  # The first try brought the curves up to date, which the drill does only once a month.

@@ -69,7 +69,8 @@ def sign_up_from_espace(drill: Drill, session: CourseSession) -> None:
 
 def sign_up_as_guest(drill: Drill, session: CourseSession, links: dict[str, str]) -> None:
     """Sign up without an account, and add the page of the registration to `links`, by e-mail address."""
-    guest, since = drill.visitor(), drill.now
+    guest = drill.visitor()
+    since = drill.now
     first_name, last_name, email = drill.values.person()
     identity = {"first_name": first_name, "last_name": last_name, "email": email}
     payer = {"organisation": "Cabinet des Lices", "payer": "person", "billed_to": "3 rue Haute\n21000 Dijon"}

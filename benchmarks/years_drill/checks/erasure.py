@@ -48,7 +48,8 @@ def remember_people(drill: Drill) -> None:
     memory = get_memory(drill)
     people = Person.objects.in_bulk()
     for person_id, identifiers in _read_identifiers().items():
-        known, person = memory.identifiers.setdefault(person_id, set()), people[person_id]
+        known = memory.identifiers.setdefault(person_id, set())
+        person = people[person_id]
         name = {"first_name": person.first_name, "last_name": person.last_name}
         former = [name | {"email": word} for word in sorted(known - identifiers) if "@" in word]
         memory.retyped[person_id] = former or ([name] if person.has_unverified_identity else [])

@@ -40,7 +40,8 @@ def check_entries(drill: Drill) -> None:
 
     invoiced = _add(-row.total if row.corrected_invoice_id else row.total for row in Invoice.objects.all())
     lost = _add(WriteOff.objects.filter(reversed_on=None).values_list("amount", flat=True))
-    paid, balance = _add(map(_get_received, Payment.objects.all())), _get_balance("customer")
+    paid = _add(map(_get_received, Payment.objects.all()))
+    balance = _get_balance("customer")
     if balance != invoiced - lost - paid:
         detail = f"It shows {balance}, for {invoiced} invoiced, {lost} written off and {paid} paid."
         drill.report("customers' account is wrong", detail)
@@ -61,7 +62,8 @@ def check_bank(drill: Drill) -> None:
     at_bank = _add(operation.amount for operation in memory.bank[: memory.imported_count])
     to_match = _add(line.remainder for line in BankLine.objects.with_state())
     payments = Payment.objects.exclude(means="helloasso").prefetch_related("bank_lines")
-    unbanked, balance = _add(map(_get_unbanked, payments)), _get_balance("bank")
+    unbanked = _add(map(_get_unbanked, payments))
+    balance = _get_balance("bank")
     if balance != at_bank - to_match + unbanked:
         drill.report(
             "ledger differs from the bank",

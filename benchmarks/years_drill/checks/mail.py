@@ -27,7 +27,8 @@ REPEAT_INTERVAL = timedelta(days=6)
 #: A task that runs this soon after a form was queued by it.
 SENDING_DELAY = timedelta(minutes=10)
 #: Each month, this many links of each kind are opened among the new ones, and among the older ones.
-NEW_LINK_COUNT, OLD_LINK_COUNT = 2, 1
+NEW_LINK_COUNT = 2
+OLD_LINK_COUNT = 1
 #: What Django signs: a value, perhaps a time, and a signature.
 SIGNED_TOKEN = re.compile(r"(?<=[/=])([\w.-]+):(?:\w+:)?[\w-]{43}")
 
@@ -40,7 +41,8 @@ def get_list_id(mail: Mail) -> str:
 
 def _take_new_mail(drill: Drill, reader: str) -> list[Mail]:
     """Return the e-mails that this check has not seen yet."""
-    start, drill.notes[reader] = drill.notes.get(reader, 0), len(drill.mailbox)
+    start = drill.notes.get(reader, 0)
+    drill.notes[reader] = len(drill.mailbox)
     return drill.mailbox[start:]
 
 
@@ -135,7 +137,8 @@ def _find_steady_accounts(drill: Drill) -> set[str]:
         user.email: (user.is_superuser, sorted(group.pk for group in user.groups.all()))
         for user in User.objects.prefetch_related("groups")
     }
-    former, drill.notes["rights"] = drill.notes.get("rights", {}), rights
+    former = drill.notes.get("rights", {})
+    drill.notes["rights"] = rights
     return {email for email in rights if former.get(email) == rights[email]}
 
 

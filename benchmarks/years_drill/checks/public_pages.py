@@ -24,7 +24,8 @@ OTHER_PAGE_COUNT = 3
 #: How many drafts, restricted pages and private documents are asked for each month.
 PRIVATE_RECORD_COUNT = 2
 #: How many main pages, and how many others, are watched around work that may change any of them.
-WATCHED_MAIN_COUNT, WATCHED_OTHER_COUNT = 2, 1
+WATCHED_MAIN_COUNT = 2
+WATCHED_OTHER_COUNT = 1
 
 
 def compare_with_fresh_page(drill: Drill, path: str) -> None:
@@ -70,7 +71,8 @@ def _draw_others(drill: Drill, count: int) -> list[str]:
 
 def check_private_records(drill: Drill) -> None:
     """Look for private words in what a visitor can read."""
-    visitor, secrets = drill.visitor(), get_memory(drill).secrets
+    visitor = drill.visitor()
+    secrets = get_memory(drill).secrets
     private_words = [*secrets, *PersonEmail.objects.order_by("pk").values_list("address", flat=True)]
     sitemap = visitor.get(reverse("sitemap")).content.decode()
     paths = {urlsplit(url).path for url in re.findall("<loc>(.*?)</loc>", sitemap)}
@@ -100,7 +102,8 @@ def check_private_files(drill: Drill) -> None:
 def check_private_pages(drill: Drill) -> None:
     """Ask, as a visitor, for some drafts and some restricted pages, on the site and through its API."""
     closed = tuple(PageViewRestriction.objects.values_list("page__path", flat=True))
-    pages, visitor = list(Page.objects.order_by("pk")), drill.visitor()
+    pages = list(Page.objects.order_by("pk"))
+    visitor = drill.visitor()
     for kind, private_pages in {
         "draft": [page for page in pages if not page.live],
         "restricted page": [page for page in pages if page.live and page.path.startswith(closed)],

@@ -12,7 +12,8 @@ from training.catalogue.models import CourseSession
 
 SEATED_STATES = ("confirmed", "offered", "attended", "absent")
 #: The offices that a network has one of, on either of its boards.
-SINGLE_OFFICES, BOARDS = ("president", "secretary", "treasurer"), ("board", "executive")
+SINGLE_OFFICES = ("president", "secretary", "treasurer")
+BOARDS = ("board", "executive")
 
 
 def check_sessions(drill: Drill) -> None:
@@ -29,7 +30,8 @@ def check_offices(drill: Drill) -> None:
     """Report a seat that has had two holders on one day, and an office that has two today."""
     rivals: dict[str, list[Mandate]] = defaultdict(list)
     for mandate in Mandate.objects.filter(kind="holder").select_related("seat__body").order_by("pk"):
-        seat, body = mandate.seat, mandate.seat.body
+        seat = mandate.seat
+        body = mandate.seat.body
         rivals[f"seat {seat.pk}"].append(mandate)
         is_current = mandate.start_on <= drill.today < (mandate.end_on or date.max)
         if is_current and seat.office in SINGLE_OFFICES and body.in_use:

@@ -66,7 +66,8 @@ def serve_calendar(request: HttpRequest, kind: str, slug: str) -> HttpResponse:
         starts_at__range=(make_local_datetime(today() - PAST_PERIOD), make_local_datetime(today() + ahead)),
     ).exclude(state=BoardSession.State.HOLIDAY)
     if "seance" in request.GET:
-        name, sessions = "", [get_object_or_404(sessions, pk=parse_pk(request.GET["seance"]))]
+        name = ""
+        sessions = [get_object_or_404(sessions, pk=parse_pk(request.GET["seance"]))]
     url = page.get_url(request)
     entries = [_build_agenda_entry(session, boards[session.board_id], url) for session in sessions]
     return HttpResponse(build_icalendar(entries, name=name), content_type=MEDIA_TYPE)

@@ -103,7 +103,8 @@ def _load_sites() -> list[TumourSite]:
 class BoardSearch(DirectorySearch):
     """A visitor's filters: tumour site, situation, kind, town, department and videoconference."""
 
-    kinds, situations = tuple(TumorBoard.Kind), SITUATIONS
+    kinds = tuple(TumorBoard.Kind)
+    situations = SITUATIONS
 
     def __init__(self, query: Mapping[str, str]) -> None:
         sites = shared_cache.cached("care.choices", _load_sites)
@@ -223,7 +224,8 @@ class BoardAvailability:
     @property
     def last_day_to_call(self) -> date | None:
         """The last working day before a deadline that falls on a day off, or None if there is none left."""
-        today, deadline = timezone.localdate(), timezone.localdate(self.session.closes_at)
+        today = timezone.localdate()
+        deadline = timezone.localdate(self.session.closes_at)
         days = (deadline - timedelta(days=count) for count in range((deadline - today).days + 1))
         return None if is_working_day(deadline) else next(filter(is_working_day, days), None)
 

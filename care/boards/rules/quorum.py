@@ -16,7 +16,8 @@ from django.utils.text import slugify
 
 from cms.core.french import format_list
 
-PRESENT, WRITTEN = "present", "written"
+PRESENT = "present"
+WRITTEN = "written"
 MIN_SPECIALTIES = 3
 
 

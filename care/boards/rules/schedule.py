@@ -77,7 +77,8 @@ AMBIGUOUS_FREQUENCY = (
 )
 #: The period searched for overlaps. Two clauses that ever share a day do so within seven years of both having
 #: begun.
-OVERLAP_CHECK_START, OVERLAP_CHECK_PERIOD = date(2024, 1, 1), 7 * YEAR
+OVERLAP_CHECK_START = date(2024, 1, 1)
+OVERLAP_CHECK_PERIOD = 7 * YEAR
 
 
 @dataclass(frozen=True)
@@ -222,7 +223,8 @@ def switch_schedule(current: str, new: str, first: date) -> str:
     Raises:
         ValueError: The new schedule is kept as text or has dates of its own. The message is in French.
     """
-    clauses, eve = get_clauses(new), first - timedelta(days=1)
+    clauses = get_clauses(new)
+    eve = first - timedelta(days=1)
     if not clauses or any(clause.last or (clause.first and not clause.has_interval) for clause in clauses):
         raise ValueError("Avec cette date, indiquez seulement les nouveaux jours et l’heure dans « Rythme ».")
     ending = [
@@ -272,7 +274,8 @@ def suggest_fortnightly_schedule(text: str, on: date) -> str:
     year = on.year if on.month == 12 else on.year - 1
     if on.month not in (12, 1) or date(year, 12, 28).isocalendar().week != 53:
         return ""
-    clauses, year_end = get_clauses(text), date.fromisocalendar(year, 53, 7)
+    clauses = get_clauses(text)
+    year_end = date.fromisocalendar(year, 53, 7)
     rewritten = []
     for clause in clauses:
         # The 14 days before December hold a session to count from.
@@ -325,7 +328,8 @@ def _parse_clause(text: str) -> ScheduleClause:
 
 def _parse_dated_clause(text: str) -> ScheduleClause:
     """Parse a clause together with its optional start and end dates."""
-    matches, rest = DATE_BOUND_PATTERN.findall(text), DATE_BOUND_PATTERN.sub(" ", text)
+    matches = DATE_BOUND_PATTERN.findall(text)
+    rest = DATE_BOUND_PATTERN.sub(" ", text)
     bounds = {"first" if begins else "last": _parse_date(*day) for begins, *day in matches}
     if len(bounds) < len(matches) or re.search(f"jusqu|{START_DATE_PREFIX}", rest):
         raise ValueError("Indiquez une date complète : « à partir du 01/09/2027 ».")
@@ -385,7 +389,9 @@ def _parse_days_and_times(text: str) -> ScheduleClause:
 
 def _parse_day_words(words: Iterable[str]) -> tuple[set[int], set[int], set[int]]:
     """Return the (weekdays, ranks, week parities) named by these words."""
-    weekdays, ranks, parities = set(), set(), set()
+    weekdays = set()
+    ranks = set()
+    parities = set()
     for word in words:
         singular = word.removesuffix("s")
         if singular in WEEKDAY_NAMES:

@@ -52,14 +52,17 @@ def plan_sessions(boards: Sequence[TumorBoard]) -> None:
 
     Sessions that have begun are never changed. The caller must have locked the boards' rows.
     """
-    now, first = timezone.now(), today()
+    now = timezone.now()
+    first = today()
     sessions_by_board = defaultdict(list)
     upcoming = Q(planned_on__gte=first - timedelta(days=first.weekday())) | Q(
         starts_at__gte=make_local_datetime(first)
     )
     for session in BoardSession.objects.filter(upcoming, board__in=boards):
         sessions_by_board[session.board_id].append(session)
-    new, changed, obsolete_ids = [], [], []
+    new = []
+    changed = []
+    obsolete_ids = []
     for board in boards:
         clauses = get_clauses(board.schedule)
         days = get_scheduled_days(clauses, first, first + PLANNING_HORIZON)
@@ -136,7 +139,8 @@ def _set_computed_fields(
 ) -> BoardSession:
     if not session.is_manual:
         day = cast(date, session.planned_on)  # Only a session added manually has no planned day.
-        clause, department = days[day], board.organisation.department_id if board.organisation else None
+        clause = days[day]
+        department = board.organisation.department_id if board.organisation else None
         session.starts_at = make_local_datetime(day, clause.begins)
         session.ends_at = (
             make_local_datetime(day, clause.ends)
@@ -160,7 +164,8 @@ def move_session(*, session: BoardSession, day: date, hour: time, user: User | N
     board, session = _lock_session(session)
     if session.state == State.CANCELLED:
         raise BusinessRuleError("Cette séance est annulée : rétablissez-la d’abord.")
-    before, length = str(session), session.ends_at - session.starts_at
+    before = str(session)
+    length = session.ends_at - session.starts_at
     _schedule_manually(board, session, make_local_datetime(day, hour), length)
     audit.record(board, "care.move_session", user=user, changes={"session": [before, str(session)]})
 
@@ -336,7 +341,9 @@ def _restore(board: TumorBoard, session: BoardSession, batch: list[BoardSession]
     if any(other.is_held or other.is_manual for other in conflicting):
         raise BusinessRuleError(f"Une autre séance est déjà prévue le {french_date(day)}.")
     audit.record(board, "care.restore_session", user=user, changes={"session": [str(session), day]})
-    session.is_manual, session.substitute_board, session.updated_at = False, None, timezone.now()
+    session.is_manual = False
+    session.substitute_board = None
+    session.updated_at = timezone.now()
     session.save()
 
 
@@ -350,8 +357,11 @@ def _schedule_manually(
         raise BusinessRuleError("La RCP est suspendue ou fermée ce jour-là.")
     if any(other.is_held for other in _get_other_sessions_on(board, session, day)):
         raise BusinessRuleError(f"Cette RCP a déjà une séance le {french_date(day)}.")
-    session.starts_at, session.ends_at = starts_at, starts_at + length
-    session.state, session.is_manual, session.updated_at = State.PLANNED, True, timezone.now()
+    session.starts_at = starts_at
+    session.ends_at = starts_at + length
+    session.state = State.PLANNED
+    session.is_manual = True
+    session.updated_at = timezone.now()
     _set_computed_fields(session, board, {}).save()
     plan_sessions([board])
 

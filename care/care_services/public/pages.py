@@ -128,7 +128,8 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
 
     @path("carte/lieux/", name="points")
     def points(self, request):
-        url, search = self.get_url(request), ServiceSearch(request.GET, professional=is_professional(request))
+        url = self.get_url(request)
+        search = ServiceSearch(request.GET, professional=is_professional(request))
         points = [
             maps.build_marker(
                 service, service.title, str(service.organisation or ""), f"{url}{service.slug}/"

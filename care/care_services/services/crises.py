@@ -54,7 +54,8 @@ def open_directory(
     services = [service for service in services if service.pk in eligible_ids]
     for service in services:
         if service.validated_on is None:
-            service.validated_on, service.is_provisional = today(), True
+            service.validated_on = today()
+            service.is_provisional = True
             service.save()
             audit.record(service, "care.publish_in_crisis", user=user)
     confirm_entries(entries=services, method=EntryConfirmation.Method.REPORTED_TO_STAFF, user=user)

@@ -104,10 +104,8 @@ def ask_to_join(*, values: dict[str, object]) -> None:
     Raises:
         BusinessRuleError: The mailbox is over its limit.
     """
-    email, values = (
-        values["contact_email"],
-        values | {"organisation": None, "awaits_email_verification": True},
-    )
+    email = values["contact_email"]
+    values = values | {"organisation": None, "awaits_email_verification": True}
     check_mailbox_limit(purpose="care.join", address=str(email))
     waiting = list(_lock_unverified_requests().filter(contact_email__iexact=email))
     verified = CareService.objects.filter(contact_email__iexact=email, awaits_email_verification=False)
@@ -160,7 +158,8 @@ def withdraw(*, service: CareService, user: User | None = None) -> None:
     for record in (service, *service.error_reports.all()):
         audit.erase_values(record)
     service.error_reports.all().delete()
-    email, service.withdrawn_on = service.contact_email, today()
+    email = service.contact_email
+    service.withdrawn_on = today()
     retained_values = {"kind": service.kind, "title": WITHDRAWN_TITLE, "closed_on": today().isoformat()}
     save_values(service, get_entry_values(CareService()) | retained_values)
     audit.record(service, "care.withdraw", user=user)

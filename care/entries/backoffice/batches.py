@@ -23,7 +23,8 @@ from cms.core.french import format_count
 
 
 class CreateBatchView(ActionView):
-    label, button_label = "Préparer un lot", "Préparer le lot"
+    label = "Préparer un lot"
+    button_label = "Préparer le lot"
     permission_required = "add"
     template_name = "care/entries/backoffice/make_batch.html"
     success_message = "il reste à l’envoyer à l’autorité."
@@ -65,7 +66,9 @@ class SendBatchForm(forms.Form):
 
 
 class SendBatchView(OpenBatchActionView):
-    slug, label, icon = "envoyer", "Envoyer le lien", "mail"
+    slug = "envoyer"
+    label = "Envoyer le lien"
+    icon = "mail"
     form_class = SendBatchForm
     success_message = "l’e-mail à l’autorité de tutelle est en cours d’envoi."
     service = staticmethod(batches.send_link)
@@ -90,7 +93,9 @@ class WrittenAnswerForm(ChangeReviewForm):
 
 
 class WrittenAnswerView(OpenBatchActionView):
-    slug, label, icon = "reponse", "Enregistrer une réponse écrite", "doc-full"
+    slug = "reponse"
+    label = "Enregistrer une réponse écrite"
+    icon = "doc-full"
     form_class = WrittenAnswerForm
     template_name = "care/entries/backoffice/change_review_form.html"
     consequences = (
@@ -112,7 +117,10 @@ class WrittenAnswerView(OpenBatchActionView):
 
 
 class WithdrawBatchView(OpenBatchActionView):
-    slug, label, icon, is_destructive = "retirer", "Retirer le lot", "cross", True
+    slug = "retirer"
+    label = "Retirer le lot"
+    icon = "cross"
+    is_destructive = True
     success_message = "le lot est retiré."
     consequences = (
         "Le lien du lot sera désactivé. Prévenez l’autorité de tutelle si elle l’a reçu.",
@@ -164,7 +172,8 @@ class BatchViewSet(RecordViewSet):
     model = ValidationBatch
     icon = "tasks"
     add_label = "Préparer un lot"
-    add_view_class, inspect_view_class = CreateBatchView, BatchDetailView
+    add_view_class = CreateBatchView
+    inspect_view_class = BatchDetailView
     edit_enabled = False
     list_display = [
         "__str__",

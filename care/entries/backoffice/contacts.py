@@ -65,4 +65,5 @@ class DirectoryContactViewSet(RecordViewSet):
         return contact
 
 
-attachments, directory_contacts = AttachmentViewSet(), DirectoryContactViewSet()
+attachments = AttachmentViewSet()
+directory_contacts = DirectoryContactViewSet()

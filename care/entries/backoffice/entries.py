@@ -70,7 +70,10 @@ class CreateEntryView(EntryFormMixin, ActionView):
 
 
 class EditEntryView(EntryFormMixin, TransitionView):
-    slug, label, icon, is_primary = "modifier", "Modifier", "edit", True
+    slug = "modifier"
+    label = "Modifier"
+    icon = "edit"
+    is_primary = True
     guard = staticmethod(changes.check_can_edit)
     edits_record = True
 
@@ -87,7 +90,10 @@ class CheckChangesForm(ChangeReviewForm):
 
 
 class CheckChangesView(TransitionView):
-    slug, label, icon, is_primary = "verifier", "Vérifier les modifications", "check", True
+    slug = "verifier"
+    label = "Vérifier les modifications"
+    icon = "check"
+    is_primary = True
     button_label = "Enregistrer la vérification"
     form_class = CheckChangesForm
     template_name = "care/entries/backoffice/change_review_form.html"
@@ -123,12 +129,15 @@ class CheckChangesView(TransitionView):
 
 
 class ConfirmEntryView(TransitionView):
-    slug, label, icon = "confirmer", "Enregistrer une confirmation", "clipboard-list"
+    slug = "confirmer"
+    label = "Enregistrer une confirmation"
+    icon = "clipboard-list"
     consequences = (
         "L’établissement vous a confirmé aujourd’hui, par téléphone ou par écrit, que la fiche est exacte.",
         "La date de confirmation apparaîtra sur le site d’ici un quart d’heure.",
     )
-    service, service_argument = staticmethod(record_reported_confirmation), "entry"
+    service = staticmethod(record_reported_confirmation)
+    service_argument = "entry"
     guard = staticmethod(check_can_confirm)
 
 
@@ -158,7 +167,8 @@ class EntryDetailView(RecordInspectView):
         return [Notice(message, "info")] if message else []
 
     def get_sections(self):
-        entry, current = self.object, open_changes(self.object)
+        entry = self.object
+        current = open_changes(self.object)
         past = [change for change in entry.changes.all() if change not in current][::-1]
         confirmed = entry.confirmations.first()
         dates = [

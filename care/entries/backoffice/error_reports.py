@@ -17,10 +17,14 @@ class AnswerErrorReportForm(forms.Form):
 
 
 class AnswerErrorReportView(TransitionView):
-    slug, label, icon, is_primary = "repondre", "Traiter le signalement", "mail", True
+    slug = "repondre"
+    label = "Traiter le signalement"
+    icon = "mail"
+    is_primary = True
     permission_required = "answer"
     form_class = AnswerErrorReportForm
-    service, service_argument = staticmethod(answer_report), "report"
+    service = staticmethod(answer_report)
+    service_argument = "report"
     guard = staticmethod(check_unanswered)
 
     def get_consequences(self):

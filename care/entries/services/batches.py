@@ -97,7 +97,8 @@ def make_batch(*, user: User | None = None) -> ValidationBatch:
         entry = entries[line.entry_id]
         # The old value may have changed since the request was made.
         changes.set_display_texts(line, entry, get_entry_values(entry))
-        line.state, line.batch = State.SENT, batch
+        line.state = State.SENT
+        line.batch = batch
     Change.objects.bulk_update(lines, ["state", "batch", "before", "after"], batch_size=100)
     audit.record(batch, "care.make_batch", user=user)
     return batch
@@ -113,7 +114,8 @@ def send_link(*, batch: ValidationBatch, to: str, user: User | None = None) -> N
     batch = _lock_open_batch(batch)
     audit_changes = {"sent_to": [batch.sent_to, to]}
     ValidationLink.revoke(batch)
-    batch.sent_to, batch.sent_on = to, today()
+    batch.sent_to = to
+    batch.sent_on = today()
     batch.save()
     audit.record(batch, "care.send_batch", user=user, changes=audit_changes)
     context = {"batch": batch, "count": batch.lines.count(), "until": today() + VALIDATION_LINK_MAX_AGE}
@@ -147,7 +149,9 @@ def record_answer(
         BusinessRuleError: The batch was answered or withdrawn, the link was replaced after the batch was
             loaded, or the date is not between the creation of the batch and today.
     """
-    sent_to, batch, on = batch.sent_to, _lock_open_batch(batch), on or today()
+    sent_to = batch.sent_to
+    batch = _lock_open_batch(batch)
+    on = on or today()
     if user is None and sent_to != batch.sent_to:
         raise BusinessRuleError("Ce lien a été remplacé par un lien plus récent.")
     if not batch.created_on <= on <= today():
@@ -167,7 +171,10 @@ def record_answer(
     Change.objects.bulk_update(lines, ["state", "reason", "decided_on"], batch_size=100)
     for entry_id, entry_lines in groupby(lines, lambda line: line.entry_id):
         changes.apply_decisions(entries[entry_id], list(entry_lines), on)
-    batch.decided_on, batch.signatory, batch.recorded_by, batch.file = on, signatory, user, file or ""
+    batch.decided_on = on
+    batch.signatory = signatory
+    batch.recorded_by = user
+    batch.file = file or ""
     batch.save()
     audit.record(batch, "care.answer_batch", user=user)
     notify_refused_changes([line for line in lines if line.reason], by="L’autorité de tutelle")

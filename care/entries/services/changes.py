@@ -155,7 +155,8 @@ def propose(*, entry: Entry, values: dict[str, object], checked: bool, user: Use
                 entry, checked and (last_opening is None or last_opening.state == State.CHECKED), user
             )
         return entry
-    base_values, immediate_values = get_entry_values(entry) | sent, {}
+    base_values = get_entry_values(entry) | sent
+    immediate_values = {}
     _drop_unsent(entry, values, by_staff=checked)
     for name, value in values.items():
         if name in entry.STAFF_FIELDS:
@@ -238,7 +239,9 @@ def check_proposals(
     immediate_values: dict[str, object] = {}
     for change in changes:
         if reason := refusal_reasons_by_change_id.get(change.pk):
-            change.state, change.reason, change.decided_on = State.REFUSED, reason, today()
+            change.state = State.REFUSED
+            change.reason = reason
+            change.decided_on = today()
         else:
             immediate_values |= _approve(change, entry, sent)
         change.save()
@@ -257,7 +260,8 @@ def apply_decisions(entry: Entry, lines: list[Change], on: date) -> None:
     accepted = [line for line in lines if line.state == State.ACCEPTED]
     is_refused = any(line.field == Change.OPENING and line not in accepted for line in lines)
     if accepted or (is_refused and entry.is_provisional):
-        entry.validated_on, entry.is_provisional = None if is_refused else on, False
+        entry.validated_on = None if is_refused else on
+        entry.is_provisional = False
         _save_entry(entry, {line.field: line.value for line in accepted if line.field})
     if entry.validated_on is None:
         apply_changes_to_draft(entry)
@@ -305,7 +309,8 @@ def _approve(change: Change, entry: Entry, sent_fields: Collection[str]) -> dict
     if needs_authority_validation(entry, change.field) or change.field in sent_fields:
         change.state = State.CHECKED
         return {}
-    change.state, change.decided_on = State.ACCEPTED, today()
+    change.state = State.ACCEPTED
+    change.decided_on = today()
     return {change.field: change.value}
 
 

@@ -46,10 +46,8 @@ def group_entries_by_contact(entries: Iterable[EntryT]) -> dict[str, tuple[Recip
     """
     entries = [cast(EntryT, entry.specific) for entry in entries]
     organisation_ids = set().union(*(entry.managing_organisation_ids for entry in entries))
-    secretaries, default_recipients = (
-        get_contact_recipients(organisation_ids),
-        get_organisation_recipients(organisation_ids),
-    )
+    secretaries = get_contact_recipients(organisation_ids)
+    default_recipients = get_organisation_recipients(organisation_ids)
     by_email: dict[str, tuple[Recipient, list[EntryT]]] = {}
     for entry in entries:
         if isinstance(entry, CareService):

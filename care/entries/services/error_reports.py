@@ -50,7 +50,9 @@ def answer_report(*, report: ErrorReport, answer: str, user: User | None = None)
     """
     report = ErrorReport.objects.select_for_update(of=("self",)).get(pk=report.pk)
     check_unanswered(report)
-    report.answer, report.answered_on, report.answered_by = answer, today(), user
+    report.answer = answer
+    report.answered_on = today()
+    report.answered_by = user
     if report.email:
         queue_email(
             kind="care.error_answered",

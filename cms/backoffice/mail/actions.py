@@ -21,7 +21,9 @@ class MessageActionView(TransitionView):
 
 
 class ResendView(MessageActionView):
-    slug, label, icon = "renvoyer", "Renvoyer", "resubmit"
+    slug = "renvoyer"
+    label = "Renvoyer"
+    icon = "resubmit"
     service = staticmethod(services.resend)
     guard = staticmethod(services.check_can_resend)
     is_primary = True
@@ -37,7 +39,9 @@ class ResendView(MessageActionView):
 
 
 class MarkDeliveredView(MessageActionView):
-    slug, label, icon = "marquer-remis", "Marquer comme délivré", "check"
+    slug = "marquer-remis"
+    label = "Marquer comme délivré"
+    icon = "check"
     service = staticmethod(services.mark_delivered)
     guard = staticmethod(services.check_uncertain)
     success_message = "l’e-mail est marqué comme délivré."
@@ -45,7 +49,9 @@ class MarkDeliveredView(MessageActionView):
 
 
 class CancelView(MessageActionView):
-    slug, label, icon = "annuler", "Annuler l’envoi", "cross"
+    slug = "annuler"
+    label = "Annuler l’envoi"
+    icon = "cross"
     service = staticmethod(services.cancel)
     guard = staticmethod(services.check_can_cancel)
     is_destructive = True

@@ -71,7 +71,8 @@ class MessageInspectView(RecordInspectView):
         return f"{self.object.get_state_display()} · {self.object.address}"
 
     def get_notices(self):
-        message, texts = self.object, []
+        message = self.object
+        texts = []
         if Message.objects.blocked().filter(pk=message.pk).exists():
             texts.append(
                 "Une erreur technique empêche l’envoi de cet e-mail. Prévenez la personne qui héberge le "

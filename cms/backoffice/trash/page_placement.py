@@ -16,7 +16,8 @@ if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
 
-PAGE_MODEL_LABEL, REVISION_MODEL_LABEL = "wagtailcore.page", "wagtailcore.revision"
+PAGE_MODEL_LABEL = "wagtailcore.page"
+REVISION_MODEL_LABEL = "wagtailcore.revision"
 NO_PARENT_MESSAGE = (
     "Cette page ne peut pas être restaurée : restaurez d’abord sa page parente, ou supprimez la page qui "
     "l’a remplacée."
@@ -51,16 +52,20 @@ def place_in_tree(
         raise BusinessRuleError(f"Vous ne pouvez pas ajouter de page dans « {parent} ».")
     pages = {row["pk"]: row["fields"] for row in rows if row["model"] == PAGE_MODEL_LABEL}
     page = pages[page_id]
-    path, url_path, depth = page["path"], page["url_path"], page["depth"]
+    path = page["path"]
+    url_path = page["url_path"]
+    depth = page["depth"]
     page["slug"] = find_free_slug(parent, page["slug"])
-    new_path, new_url_path = _find_available_path(parent, path), f"{parent.url_path}{page['slug']}/"
+    new_path = _find_available_path(parent, path)
+    new_url_path = f"{parent.url_path}{page['slug']}/"
     publishes = can_restore_as_live(parent, ancestor_ids, user, rows)
     for fields in pages.values():
         fields["path"] = new_path + fields["path"][len(path) :]
         fields["url_path"] = new_url_path + fields["url_path"][len(url_path) :]
         fields["depth"] += parent.depth + 1 - depth
         if fields["live"] and not publishes:
-            fields["live"], fields["has_unpublished_changes"] = False, True
+            fields["live"] = False
+            fields["has_unpublished_changes"] = True
     for row in rows:
         if row["model"] == REVISION_MODEL_LABEL and (
             not publishes or _is_past(row["fields"]["approved_go_live_at"])

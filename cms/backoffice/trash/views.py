@@ -62,12 +62,15 @@ def get_purge_time(record: DeletedRecord) -> datetime:
 
 
 class RestoreView(TransitionView):
-    slug, label, icon = "remettre", "Restaurer", "rotate"
+    slug = "remettre"
+    label = "Restaurer"
+    icon = "rotate"
     permission_required = "view"
     is_primary = True
     allows_bulk = True
     success_message = "restauration effectuée."
-    service, service_argument = staticmethod(services.restore), "record"
+    service = staticmethod(services.restore)
+    service_argument = "record"
 
     def perform(self, data):
         return self.service(record=self.object, user=self.request.user)
@@ -100,7 +103,9 @@ class RestoreView(TransitionView):
 
 
 class DeletePermanentlyView(TransitionView):
-    slug, label, icon = "oublier", "Supprimer définitivement", "bin"
+    slug = "oublier"
+    label = "Supprimer définitivement"
+    icon = "bin"
     permission_required = "delete"
     is_destructive = True
     consequences = [
@@ -109,7 +114,8 @@ class DeletePermanentlyView(TransitionView):
     ]
     allows_bulk = True
     success_message = "suppression définitive effectuée."
-    service, service_argument = staticmethod(services.delete_permanently), "record"
+    service = staticmethod(services.delete_permanently)
+    service_argument = "record"
 
     def get_detail_url(self, record):
         """Return the item's detail URL, or the URL of the trash once the item is deleted."""

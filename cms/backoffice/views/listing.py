@@ -222,7 +222,8 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
         if is_selection or "shown" in self.request.GET:
             count_people_in_source(headings, rows)
             table = self.get_table(queryset)
-            headings, rows = [str(column.label) for column in table.columns.values()], table.export_rows()
+            headings = [str(column.label) for column in table.columns.values()]
+            rows = table.export_rows()
         day = getattr(self.filters, "day", None)  # Only an AsOfDateFilterSet has this attribute.
         if day:
             headings.append("À la date du")

@@ -43,7 +43,8 @@ class RecordTable(Table):
         **kwargs: Any,
     ) -> None:
         super().__init__(*args, **kwargs)
-        self.get_url, self.get_buttons = get_url, get_buttons
+        self.get_url = get_url
+        self.get_buttons = get_buttons
 
     @cached_property
     def values(self) -> list[list[object]]:

@@ -178,7 +178,9 @@ class ArchiveWriter:
 
     def _add(self, name: str, size: int, reader: Any, mtime: float = 0) -> None:
         tar_info = tarfile.TarInfo(name)
-        tar_info.size, tar_info.mode, tar_info.mtime = size, 0o600, int(mtime)
+        tar_info.size = size
+        tar_info.mode = 0o600
+        tar_info.mtime = int(mtime)
         try:
             self.tar.addfile(tar_info, reader)
         except OSError as error:

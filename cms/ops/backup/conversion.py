@@ -24,8 +24,10 @@ from cms.ops.backup import postgresql, sqlite
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.restored_data import post_restore_statements
 
-MEMBERS, verify = sqlite.MEMBERS, sqlite.verify
-check_not_in_use, count_tables = postgresql.check_not_in_use, postgresql.count_tables
+MEMBERS = sqlite.MEMBERS
+verify = sqlite.verify
+check_not_in_use = postgresql.check_not_in_use
+count_tables = postgresql.count_tables
 
 #: Each database has its own format for the search index, so these tables are rebuilt instead of copied.
 SEARCH_INDEX_PREFIX = "wagtailsearch_indexentry"

@@ -103,7 +103,8 @@ def _get_upload_prefixes(fields: Iterable[FileField]) -> tuple[str, ...]:
 
 
 def _list_old_files(alias: str, prefixes: tuple[str, ...]) -> list[str]:
-    storage, cutoff = get_storage(alias), timezone.now() - MIN_ORPHAN_AGE
+    storage = get_storage(alias)
+    cutoff = timezone.now() - MIN_ORPHAN_AGE
     if folder := get_storage_folders()[alias]:
         names = [name for path in list_files(folder) if (name := path.as_posix()).startswith(prefixes)]
         return [name for name in names if _is_still_old(alias, name)]

@@ -61,7 +61,9 @@ def count_files(folder: Path) -> int:
 
 def roll_back_swap(folder: Path) -> None:
     """Put the previous files back, at whatever step a swap was interrupted."""
-    leaving, former, replaced = folder / LEAVING_FOLDER, folder / FORMER_FOLDER, folder / REPLACED_FOLDER
+    leaving = folder / LEAVING_FOLDER
+    former = folder / FORMER_FOLDER
+    replaced = folder / REPLACED_FOLDER
     if former.exists():
         _recreate_folder(replaced)
         _move_all(folder, replaced)

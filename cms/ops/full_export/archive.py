@@ -47,8 +47,11 @@ def write_export_archive(
         user: The user under whose name the security log records the export.
         progress: Called as `progress(done, total)` after each table and each page.
     """
-    tables, pages = get_exported_models(), list(get_exported_pages())
-    total, names, contents = len(tables) + len(pages), RecordNameCache(), []
+    tables = get_exported_models()
+    pages = list(get_exported_pages())
+    total = len(tables) + len(pages)
+    names = RecordNameCache()
+    contents = []
     tally = export_counts.ExportCounter()
     token = export_counts.export_counter.set(tally)
     try:
@@ -58,7 +61,8 @@ def write_export_archive(
             progress(done, total)
     finally:
         export_counts.export_counter.reset(token)
-    renderer, written_pages = StandalonePageRenderer(), []
+    renderer = StandalonePageRenderer()
+    written_pages = []
     for done, page in enumerate(pages, len(tables) + 1):
         written_pages += _write_page(archive, renderer, page)
         progress(done, total)
@@ -73,12 +77,14 @@ def _write_table(
     archive: ZipFile, table: ExportedTable, user: AbstractUser, tally: export_counts.ExportCounter
 ) -> tuple[str, str, int, int]:
     """Write a table and its files, and return (path in the archive, name, row count, file count)."""
-    name, options = get_table_name(table.model), table.model._meta
+    name = get_table_name(table.model)
+    options = table.model._meta
     folder = f"Tables/{options.app_config.verbose_name.removesuffix(' Wagtail')}"
     path = f"{folder}/{name}.xlsx"
     if path in archive.namelist():  # Two models may share a name, such as dues and their settings.
         path = f"{folder}/{name} ({options.model_name}).xlsx"
-    rows, people_before = tally.rows, tally.people
+    rows = tally.rows
+    people_before = tally.people
     archive.writestr(path, write_xlsx(list(table.headings()), table.rows()))
     rows = tally.rows - rows
     for file_path, content in table.files.items():

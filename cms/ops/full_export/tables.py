@@ -105,7 +105,8 @@ class ExportedTable:
     """
 
     def __init__(self, model: type[models.Model], names: RecordNameCache) -> None:
-        self.model, self.names = model, names
+        self.model = model
+        self.names = names
         self.fields = get_exported_fields(model)
         self.files = {}
 

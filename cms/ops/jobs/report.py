@@ -47,7 +47,8 @@ class JobsReportView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Template
 
 def get_job_rows(alive_worker_ids: Collection[UUID]) -> list[dict]:
     """Return one table row for each job of the modules that are on, sorted by label."""
-    job_states, now = get_job_states(), timezone.now()
+    job_states = get_job_states()
+    now = timezone.now()
     jobs = sorted(
         (job for job in registry.get_jobs() if is_available(job.function)), key=lambda job: job.label
     )

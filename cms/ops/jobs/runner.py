@@ -87,7 +87,8 @@ def _skip(job: registry.JobDefinition) -> None:
 
 
 def _run(job: registry.JobDefinition, worker: Worker) -> None:
-    started, monotonic_start = timezone.now(), time.monotonic()
+    started = timezone.now()
+    monotonic_start = time.monotonic()
     error = ""
     try:
         job.function()

@@ -137,8 +137,10 @@ def build_email(subject: str, text: str, recipients: list[str]) -> EmailMessage:
     host = urlsplit(settings.SITE_URL).hostname
     message = EmailMessage(SMTP.clone(cte_type="7bit"))
     message["Subject"] = f"[{host}] {subject}"
-    message["From"], message["To"] = settings.DEFAULT_FROM_EMAIL, ", ".join(recipients)
-    message["Date"], message["Message-ID"] = formatdate(), make_msgid(domain=host)
+    message["From"] = settings.DEFAULT_FROM_EMAIL
+    message["To"] = ", ".join(recipients)
+    message["Date"] = formatdate()
+    message["Message-ID"] = make_msgid(domain=host)
     message["Auto-Submitted"] = "auto-generated"
     message.set_content(text)
     return message

@@ -48,7 +48,8 @@ class CrisisPagePart(CrisisPart):
         page = crisis.page.get_live_or_draft() if crisis.page else build_crisis_page(announcement)
         apply_announcement(page, crisis, announcement)
         now = timezone.now()
-        page.first_published_at, page.last_published_at = page.first_published_at or now, now
+        page.first_published_at = page.first_published_at or now
+        page.last_published_at = now
         context = {
             "page": page,
             "alert_banner": build_crisis_banner(announcement.title, announcement.message, now, "#"),
@@ -68,7 +69,8 @@ class CrisisPagePart(CrisisPart):
     def announce(self, crisis: Crisis, announcement: Announcement, user: AbstractUser) -> None:
         if crisis.page is None:
             crisis.page = create_crisis_page(announcement, user)
-        page, current_version = crisis.page, crisis.page.get_live_or_draft()
+        page = crisis.page
+        current_version = crisis.page.get_live_or_draft()
         if page.get_ancestors().filter(depth__gt=2, first_published_at=None, live=False).exists():
             raise BusinessRuleError(
                 "La page parente de la page de crise est un brouillon : déplacez la page de crise, ou "

@@ -92,7 +92,8 @@ class CrisisPage(BasePage):
     @property
     def updated_at(self) -> datetime | None:
         """Return when the page was last republished, or None if it was published at most once."""
-        first, last = self.first_published_at, self.last_published_at
+        first = self.first_published_at
+        last = self.last_published_at
         return last if first and last and last > first else None
 
 

@@ -73,7 +73,9 @@ def start_crisis(*, crisis: Crisis, user: AbstractUser, announcement: Announceme
     check_prepared(crisis)
     if Crisis.objects.filter(state=Crisis.State.ON).exists():
         raise BusinessRuleError(OTHER_CRISIS_MESSAGE)
-    crisis.state, crisis.begun_at, crisis.begun_by = Crisis.State.ON, timezone.now(), user
+    crisis.state = Crisis.State.ON
+    crisis.begun_at = timezone.now()
+    crisis.begun_by = user
     try:
         with transaction.atomic():
             crisis.save(update_fields=["state", "begun_at", "begun_by"])
@@ -111,7 +113,9 @@ def update_crisis(
 def _announce(crisis: Crisis, announcement: Announcement, user: AbstractUser) -> None:
     for part in crisis_kit.get_parts():
         part.announce(crisis, announcement, user)
-    crisis.title, crisis.message, crisis.updated_at = announcement.title, announcement.message, timezone.now()
+    crisis.title = announcement.title
+    crisis.message = announcement.message
+    crisis.updated_at = timezone.now()
     crisis.save(update_fields=["title", "message", "updated_at", "page"])
 
 
@@ -124,7 +128,9 @@ def end_crisis(*, crisis: Crisis, user: AbstractUser) -> Crisis:
     """
     crisis = _lock_crisis(crisis)
     check_in_progress(crisis)
-    crisis.state, crisis.ended_at, crisis.ended_by = Crisis.State.OVER, timezone.now(), user
+    crisis.state = Crisis.State.OVER
+    crisis.ended_at = timezone.now()
+    crisis.ended_by = user
     crisis.save(update_fields=["state", "ended_at", "ended_by"])
     for part in crisis_kit.get_parts():
         part.switch_off(crisis)
@@ -293,7 +299,8 @@ def check_external_urls(pause: float = HOST_PAUSE_SECONDS, max_seconds: float = 
     """
     if not settings.CHECK_EXTERNAL_LINKS:
         return 0
-    deadline, checked_count = time.monotonic() + max_seconds, 0
+    deadline = time.monotonic() + max_seconds
+    checked_count = 0
     last_request_at: dict[str, float] = {}
     for address in ExternalURL.objects.filter(due_at__lte=timezone.now()).order_by("due_at", "digest"):
         if time.monotonic() > deadline:
@@ -336,7 +343,8 @@ def set_publishing_rules(*, reviewed_by: str, user: AbstractUser | None = None) 
         reviewed_by: A value of PublishingRules.Reviewer.
     """
     rules = PublishingRules.objects.select_for_update().get(pk=PublishingRules.load().pk)
-    before, rules.reviewed_by = rules.get_reviewed_by_display(), reviewed_by
+    before = rules.get_reviewed_by_display()
+    rules.reviewed_by = reviewed_by
     rules.save()
     changes = {"reviewed_by": [before, rules.get_reviewed_by_display()]}
     audit.record(rules, "editorial.say_who_publishes", user=user, changes=changes)

@@ -27,9 +27,11 @@ def execute_to_the_end(execute: Callable, sql: object, params: object, many: boo
     SQLite commits a statement that has a RETURNING clause, as every `create()` does, when its last row is
     fetched. So the rows are fetched here, and the cursor gives them before those of any later statement.
     """
-    result, cursor = execute(sql, params, many, context), context["cursor"]
+    result = execute(sql, params, many, context)
+    cursor = context["cursor"]
     if context["connection"].vendor == "sqlite" and cursor.description:
-        rows, driver_cursor = iter(cursor.fetchall()), cursor.cursor
+        rows = iter(cursor.fetchall())
+        driver_cursor = cursor.cursor
         cursor.fetchone = lambda: next(rows, None) or driver_cursor.fetchone()
         cursor.fetchall = lambda: [*rows, *driver_cursor.fetchall()]
     return result
@@ -41,8 +43,10 @@ class WriteWatcher:
     def __init__(self, connection: BaseDatabaseWrapper) -> None:
         self.connection = connection
         self.pending: set[str] = set()
-        self._commit, self._rollback = connection.commit, connection.rollback
-        connection.commit, connection.rollback = self.commit, self.rollback
+        self._commit = connection.commit
+        self._rollback = connection.rollback
+        connection.commit = self.commit
+        connection.rollback = self.rollback
 
     def __call__(self, execute, sql, params, many, context):
         dependencies.note_statement(sql)
@@ -57,7 +61,8 @@ class WriteWatcher:
     def commit(self) -> None:
         if not self.pending:
             return self._commit()
-        tables, self.pending = self.pending, set()
+        tables = self.pending
+        self.pending = set()
         return self.run_with_cache_suspended(tables, self._commit)
 
     def rollback(self) -> None:

@@ -40,7 +40,8 @@ class ProcessCache:
         """Return the cached value for a key, calling `compute` if there is no current one."""
         snapshot = database_writes.get_usable_snapshot()
         if snapshot[EVERYTHING] not in (None, self.version):
-            self.version, self.values = snapshot[EVERYTHING], {}
+            self.version = snapshot[EVERYTHING]
+            self.values = {}
         entry = self.values.get(key)
         if entry and entry[0].is_current(snapshot):
             dependencies.note_tables(entry[0].tables)

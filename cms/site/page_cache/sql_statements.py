@@ -110,7 +110,8 @@ def _get_table_of_write(sql: str, params: object) -> str | None:
     target = WRITE_STATEMENT_PATTERN.match(sql)
     if target is None:  # WITH… UPDATE, COPY, TRUNCATE…
         return EVERYTHING
-    table, verb = target["table"], target["verb"].upper()
+    table = target["table"]
+    verb = target["verb"].upper()
     if table == "django_cache":
         is_site_change = verb == "DELETE" and SITE_ROOT_PATHS_CACHE_KEY in str(params)
         return DERIVED_TABLES[table] if is_site_change else None
@@ -129,7 +130,8 @@ def get_read_tables(sql: str) -> frozenset[str]:
     The result includes UNTRACKED if the statement reads any other table, or a view.
     """
     text = sql.lower()
-    words, tracked = set(WORD_PATTERN.findall(text)), get_tracked_names()
+    words = set(WORD_PATTERN.findall(text))
+    tracked = get_tracked_names()
     tables = (words & tracked) | {source for table, source in DERIVED_TABLES.items() if table in words}
     relations = set(RELATION_PATTERN.findall(text)) - set(SUBQUERY_NAME_PATTERN.findall(text))
     if words & UNTRACKED_TABLES or relations.difference(tracked, DERIVED_TABLES):

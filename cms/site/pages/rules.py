@@ -22,9 +22,11 @@ def get_tick_step(span: Decimal, max_steps: int) -> Decimal:
 
 def get_axis_ticks(values: Collection[Decimal], max_steps: int = 5) -> list[Decimal]:
     """Return round tick values, in ascending order, for an axis that includes these values and zero."""
-    low, high = min([*values, Decimal(0)]), max([*values, Decimal(0)])
+    low = min([*values, Decimal(0)])
+    high = max([*values, Decimal(0)])
     step = get_tick_step(high - low, max_steps)
-    first, last = floor(low / step), ceil(high / step)
+    first = floor(low / step)
+    last = ceil(high / step)
     return [step * index for index in range(first, max(last, first + 1) + 1)]
 
 
@@ -32,7 +34,8 @@ def get_axis_ticks(values: Collection[Decimal], max_steps: int = 5) -> list[Deci
 
 #: The default accent colour.
 DEFAULT_ACCENT_COLOUR = "#0b6e6e"
-WHITE, BLACK = (255, 255, 255), (0, 0, 0)
+WHITE = (255, 255, 255)
+BLACK = (0, 0, 0)
 #: The darkest background on which the accent colour is used for text (--sand-deep).
 DARKEST_BACKGROUND_RGB = (242, 236, 223)
 #: The colour of text on a bright accent colour.
@@ -142,7 +145,8 @@ def make_projection(
     west, east = _widen_to_min_span(min(x for x, _ in points), max(x for x, _ in points))
     south, north = _widen_to_min_span(min(y for _, y in points), max(y for _, y in points))
     longitude_scale = cos(radians((south + north) / 2))
-    span_x, span_y = (east - west) * longitude_scale, north - south
+    span_x = (east - west) * longitude_scale
+    span_y = north - south
     scale = (width - 2 * margin) / max(span_x, span_y)
     left = (width - span_x * scale) / 2
 
@@ -167,7 +171,8 @@ def _widen_to_min_span(low: float, high: float) -> tuple[float, float]:
 
 # Parsing of a table pasted from a spreadsheet, with numbers in French format.
 
-MAX_TABLE_ROWS, MAX_TABLE_COLUMNS = 60, 10
+MAX_TABLE_ROWS = 60
+MAX_TABLE_COLUMNS = 10
 _NUMBER_PATTERN = re.compile(r"[-−+]?[0-9]+([.,][0-9]+)?")
 
 

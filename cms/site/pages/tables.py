@@ -21,7 +21,8 @@ from cms.site.pages.rules import parse_table
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
 
-MAX_ROWS, MAX_COLUMNS = 500, 30
+MAX_ROWS = 500
+MAX_COLUMNS = 30
 INLINE_TAGS = {"b": "b", "strong": "b", "i": "i", "em": "i", "sup": "sup", "sub": "sub"}
 CELL_TAGS = frozenset({"a", *INLINE_TAGS.values()})
 #: Line ends in the source are only spaces, and lxml refuses the other control characters.
@@ -66,7 +67,8 @@ def read_table(source: str, format_text: Callable[[str], str] = str) -> tuple[li
     elements = root.xpath("//tr[count(ancestor::table) = 1]")
     rows: list[list[Cell]] = [[] for _ in elements]
     free_from: dict[int, int] = {}  # For each column, the first row that no cell covers yet.
-    holes, header_rows = [], 0
+    holes = []
+    header_rows = 0
     for top, element in enumerate(elements):
         left = 0
         for child in element.iterchildren("td", "th"):

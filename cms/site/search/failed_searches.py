@@ -26,7 +26,8 @@ def clean_failed_search(text: str) -> str:
 
 def add_failed_searches(counts: Mapping[str, int]) -> None:
     """Add to the total of each cleaned text."""
-    texts, today = sorted(counts), timezone.localdate()
+    texts = sorted(counts)
+    today = timezone.localdate()
     FailedSearch.objects.bulk_create(
         [FailedSearch(text=text, last_searched_on=today) for text in texts], ignore_conflicts=True
     )

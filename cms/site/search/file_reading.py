@@ -14,7 +14,8 @@ from cms.site.search.french_words import is_french_word
 #: Separates the pages of a PDF. normalize_text() removes it from the text itself.
 PAGE_BREAK = "\f"
 #: Some 400 pages are searched, and fewer distinct words than a PostgreSQL tsvector holds.
-MAX_TEXT_LENGTH, MAX_DISTINCT_WORDS = 1_000_000, 20_000
+MAX_TEXT_LENGTH = 1_000_000
+MAX_DISTINCT_WORDS = 20_000
 #: A page with fewer characters is a picture, with at most a page number or a scanner's stamp.
 MIN_PAGE_LENGTH = 30
 SCANNED_MESSAGE = (

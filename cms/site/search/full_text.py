@@ -29,7 +29,8 @@ AND search_searchentry.id = CAST(wagtailsearch_indexentry.object_id AS INTEGER)"
 
 def search_entries(query: SearchQuery) -> QuerySet[SearchEntry]:
     """Return the entries that match a query: most relevant first."""
-    backend, entries = get_search_backend(), SearchEntry.objects.all()
+    backend = get_search_backend()
+    entries = SearchEntry.objects.all()
     if connection.vendor == "sqlite":
         return _search_sqlite(backend.query_compiler_class(entries, query))
     return backend.search(query, entries).get_queryset()
@@ -37,7 +38,8 @@ def search_entries(query: SearchQuery) -> QuerySet[SearchEntry]:
 
 def autocomplete_entries(text: str) -> QuerySet[SearchEntry]:
     """Return the entries whose title contains these words, the last of which may be incomplete."""
-    backend, entries = get_search_backend(), SearchEntry.objects.all()
+    backend = get_search_backend()
+    entries = SearchEntry.objects.all()
     if connection.vendor == "sqlite":
         return _search_sqlite(backend.autocomplete_query_compiler_class(entries, text))
     return backend.autocomplete(text, entries, order_by_relevance=False).get_queryset()

@@ -46,7 +46,8 @@ def refresh_entries(source: Source, ids: Iterable[int]) -> Counter[str]:
     Returns:
         The numbers of entries "added", "changed" and "removed".
     """
-    ids, counts = sorted(set(ids)), Counter()
+    ids = sorted(set(ids))
+    counts = Counter()
     for start in range(0, len(ids), BATCH_SIZE):
         counts += _refresh_or_remove(source, ids[start : start + BATCH_SIZE])
     return counts
@@ -133,7 +134,8 @@ def _write(
 
 def _build_search_entry(source: Source, entry: Entry, themes: Mapping[int, Theme]) -> SearchEntry:
     """Build the unsaved SearchEntry of an Entry, with a fingerprint to detect changes."""
-    title, text = normalize_text(entry.title)[:300], normalize_text(entry.text)[:MAX_INDEXED_TEXT_LENGTH]
+    title = normalize_text(entry.title)[:300]
+    text = normalize_text(entry.text)[:MAX_INDEXED_TEXT_LENGTH]
     if settings.DEMO:
         text = DEMO_NOTICE_PATTERN.sub("", text)
     theme_names = {themes[pk].slug: themes[pk].name for pk in entry.themes if pk in themes}

@@ -18,8 +18,10 @@ def get_passages(entry: SearchEntry) -> list[Passage]:
     """Return the sections of an entry, or the pages of its file. A Word file has no fixed pages."""
     if entry.file_text is None:
         return [Passage(*values) for values in entry.passages]
-    document, text = entry.file_text.document, entry.file_text.text
-    url, is_pdf = document.url, document.file_extension.lower() == "pdf"
+    document = entry.file_text.document
+    text = entry.file_text.text
+    url = document.url
+    is_pdf = document.file_extension.lower() == "pdf"
     return [
         Passage(f"{url}#page={number}", f"Page {number} du PDF", page) if is_pdf else Passage(url, "", page)
         for number, page in enumerate(text.split(PAGE_BREAK), 1)
@@ -38,7 +40,8 @@ def find_passage(entry: SearchEntry, interpretation: QueryInterpretation) -> Pas
 
     def score(passage: Passage) -> tuple[int, int, int]:
         matches = pattern.findall(passage.text.lower().replace("œ", "oe"))
-        in_text, in_heading = set(map(normalize_word, matches)), set(tokenize_text(passage.label))
+        in_text = set(map(normalize_word, matches))
+        in_heading = set(tokenize_text(passage.label))
         return (
             sum(group.get_score(in_text) for group in groups),
             sum(group.get_score(in_heading & in_text) for group in groups),

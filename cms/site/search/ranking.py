@@ -105,7 +105,8 @@ def run_search(parameters: SearchParameters, *, persons: bool = True) -> SearchR
     rows = _drop_loose_matches(rows, interpretation) or rows
     matches_all_terms = not interpretation.unknown
     if not rows and len(interpretation.groups) > 1:
-        rows, matches_all_terms = _fetch_rows(interpretation.query(Or), include_persons=persons), False
+        rows = _fetch_rows(interpretation.query(Or), include_persons=persons)
+        matches_all_terms = False
     results = SearchResults(
         parameters,
         interpretation,
@@ -150,7 +151,10 @@ def _apply_facets(results: SearchResults, rows: list[tuple]) -> SearchResults:
     parameters = results.parameters
     theme_names = {slug: name for row in rows for slug, name in row[3].items()}
     audiences = Audience(parameters.audience).includes if parameters.audience else None
-    matches, kind_counts, audience_counts, theme_counts = [], Counter(), Counter(), Counter()
+    matches = []
+    kind_counts = Counter()
+    audience_counts = Counter()
+    theme_counts = Counter()
     for row in rows:
         matches_kind = not parameters.kinds or row[1] in parameters.kinds
         matches_audience = audiences is None or row[2] in audiences
@@ -182,7 +186,8 @@ def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tu
     professionals, then the latest date if the title matches, and a title that starts with a term. Ties keep
     the order of relevance from the database.
     """
-    kinds, groups = registry.get_kinds(), interpretation.groups
+    kinds = registry.get_kinds()
+    groups = interpretation.groups
     kind_order = {slug: rank for rank, slug in enumerate(kinds)}
     featured = {slug for slug, kind in kinds.items() if kind.is_featured}
     archives = {slug for slug, kind in kinds.items() if kind.is_archive}

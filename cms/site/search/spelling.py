@@ -22,7 +22,8 @@ from cms.site.search.models import SearchSettings, SearchWord
 from cms.site.search.synonyms import Synonym, find_synonyms
 
 #: A word in at most this many entries may be a typo for a similar word that is this many times more frequent.
-MAX_RARE_WORD_ENTRIES, MIN_FREQUENCY_RATIO = 2, 10
+MAX_RARE_WORD_ENTRIES = 2
+MIN_FREQUENCY_RATIO = 10
 #: These words do not narrow a search on a cancer site. Next to other terms, they only break ties.
 OPTIONAL_WORDS = frozenset(
     tokenize_text("cancer cancers k tumeur tumeurs après chez près cherche trouver faire quoi quand combien")
@@ -144,7 +145,8 @@ def interpret_terms(terms: Sequence[str]) -> QueryInterpretation:
                 synonyms[term][expression] = rule.is_equivalent or synonyms[term].get(expression, False)
     missing = [term for term in terms if not present[term] and not synonyms[term]]
     similar_words = vocabulary.find_similar_words(missing) if missing else {}
-    groups, unknown = [], []
+    groups = []
+    unknown = []
     for term in terms:
         group = (
             _complete_or_correct(term, similar_words)

@@ -91,7 +91,8 @@ def build_result_items(ids: Sequence[int], interpretation: QueryInterpretation) 
 
 # Autocomplete suggestions. People are never suggested (see cms.site.search.persons).
 
-MAX_SUGGESTION_CANDIDATES, MAX_SUGGESTIONS = 50, 6
+MAX_SUGGESTION_CANDIDATES = 50
+MAX_SUGGESTIONS = 6
 MIN_AUTOCOMPLETE_LENGTH = 2
 
 
@@ -131,7 +132,8 @@ def _format_kind_label(kind: SearchKind, entry: SearchEntry) -> str:
 #: Splits a text into words (at odd indexes) and the separators between them.
 WORD_SPLITTER_PATTERN = re.compile(rf"({WORD_PATTERN.pattern})")
 #: The number of characters of an excerpt before the first matching word, and in total.
-EXCERPT_LEAD_LENGTH, EXCERPT_LENGTH = 90, 260
+EXCERPT_LEAD_LENGTH = 90
+EXCERPT_LENGTH = 260
 
 
 def highlight_words(text: str, words: Collection[str]) -> str:

@@ -82,7 +82,9 @@ def _lock_progress(path: Path) -> BufferFile | None:
 
 def count_lines(lines: Iterable[bytes]) -> None:
     """Add buffer lines to the counts. Malformed lines, non-public pages and unknown kinds are ignored."""
-    visits, downloads, searches = Counter(), Counter(), Counter()
+    visits = Counter()
+    downloads = Counter()
+    searches = Counter()
     for line in lines:
         if match := VISIT_LINE_PATTERN.fullmatch(line):
             visits[int(match[1]), match[2].decode()] += 1

@@ -17,7 +17,8 @@ from wagtail.models import Page
 from cms.site.traffic.downloads import LINK_KIND_CODE, get_download_kinds
 from cms.site.traffic.models import Downloads, HistoricalFigure, MonthlyVisitors, PageVisits
 
-DELETED_PAGES_LABEL, DELETED_FILE_LABEL = "Pages supprimées depuis", "supprimé depuis"
+DELETED_PAGES_LABEL = "Pages supprimées depuis"
+DELETED_FILE_LABEL = "supprimé depuis"
 
 
 @dataclass(frozen=True)
@@ -97,7 +98,8 @@ def get_monthly_totals(period: MonthRange) -> list[MonthTotals]:
         ),
     }
     entered = _get_entered_figures(period)
-    totals, month = [], period.start
+    totals = []
+    month = period.start
     while month < min(period.end, timezone.localdate().replace(day=1) + relativedelta(months=1)):
         values = {measure: counts.get(month) for measure, counts in counted.items()}
         fallbacks = {
@@ -167,7 +169,8 @@ def get_most_downloaded(period: MonthRange) -> list[RankedItem]:
         .annotate(total=Sum("count"))
         .order_by("-total", "kind", "object_id")
     )
-    download_kinds, ids_by_kind = get_download_kinds(), defaultdict(set)
+    download_kinds = get_download_kinds()
+    ids_by_kind = defaultdict(set)
     for kind, pk, _ in counts:
         ids_by_kind[kind].add(pk)
     titles = {
@@ -226,7 +229,8 @@ def _sum_by_month(rows: QuerySet, date_field: str) -> dict[date, int]:
 
 
 def _sum_by_year(model: type[Model], date_field: str) -> dict[int, tuple[int, str]]:
-    months, totals = _sum_by_month(_get_rows(model), date_field), {}
+    months = _sum_by_month(_get_rows(model), date_field)
+    totals = {}
     for number, (first, *others) in groupby(months, key=lambda month: month.year):
         partial_note = "" if totals or first.month == 1 else f"depuis {date_format(first, 'F')}"
         if number == timezone.localdate().year:

@@ -91,7 +91,8 @@ class HistoricalFiguresFormat(KeyedFormat):
     model = HistoricalFigure
     resource_class = HistoricalFigureResource
     is_exportable = True
-    singular_noun, plural_noun = "chiffre", "chiffres"
+    singular_noun = "chiffre"
+    plural_noun = "chiffres"
     is_noun_feminine = False
     keys = {"period": "year"}
 

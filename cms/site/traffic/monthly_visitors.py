@@ -26,7 +26,8 @@ from cms.site.traffic.rules import truncate_ip_address
 
 logger = logging.getLogger(__name__)
 
-SALT_SUFFIX, SKETCH_SUFFIX = ".salt", ".sketch"
+SALT_SUFFIX = ".salt"
+SKETCH_SUFFIX = ".sketch"
 
 
 def count_visitor(ip_address: str, user_agent: str) -> None:

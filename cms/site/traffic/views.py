@@ -40,7 +40,8 @@ def record_visit_beacon(request: HttpRequest) -> HttpResponse:
         match = None
     if not match:
         return HttpResponse(status=400)
-    user_agent, ip_address = request.headers.get("User-Agent", ""), get_visitor_ip(request)
+    user_agent = request.headers.get("User-Agent", "")
+    ip_address = get_visitor_ip(request)
     if _is_excluded(request, user_agent):
         return HttpResponse(status=204)
     if rate_limiter.is_exceeded_by(ip_address):

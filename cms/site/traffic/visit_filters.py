@@ -41,7 +41,9 @@ class VisitRateLimiter:
         self._reset(0)
 
     def _reset(self, minute: int) -> None:
-        self.minute, self.secret, self.counts = minute, secrets.randbits(64), {}
+        self.minute = minute
+        self.secret = secrets.randbits(64)
+        self.counts = {}
 
     def is_exceeded_by(self, ip_address: str) -> bool:
         """Count a visit and return whether it exceeds the limit."""

@@ -78,7 +78,8 @@ class YearlySeries:
 
 def get_yearly_series() -> list[YearlySeries]:
     """Return a series for each measure that has data. A counted year overrides an entered one."""
-    entered, counted = get_entered_years(), get_measured_years()
+    entered = get_entered_years()
+    counted = get_measured_years()
     series = []
     for measure in Measure:
         figures = entered.get(measure, {}) | {
@@ -95,7 +96,8 @@ def get_entered_years() -> dict[str, dict[int, tuple[int, str, str]]]:
 
     A whole-year figure is used if there is one. Otherwise the months are summed or averaged.
     """
-    years, months = defaultdict(dict), defaultdict(list)
+    years = defaultdict(dict)
+    months = defaultdict(list)
     for figure in HistoricalFigure.objects.all():
         if figure.month:
             months[figure.measure, figure.year].append(figure)
@@ -113,7 +115,8 @@ def get_entered_years() -> dict[str, dict[int, tuple[int, str, str]]]:
 
 
 def _build_years(figures: dict[int, tuple[int, str, str]]) -> list[YearFigure]:
-    baseline, complete_years = None, {}
+    baseline = None
+    complete_years = {}
     years = []
     for year in sorted(figures):
         count, source, partial_note = figures[year]
@@ -127,5 +130,6 @@ def _build_years(figures: dict[int, tuple[int, str, str]]) -> list[YearFigure]:
         )
         years.append(YearFigure(year, count, source, partial_note, *changes))
         if not partial_note:
-            baseline, complete_years[year] = (count if baseline is None else baseline), count
+            baseline = count if baseline is None else baseline
+            complete_years[year] = count
     return years

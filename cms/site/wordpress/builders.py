@@ -39,7 +39,8 @@ def render_module(
 
     `warn` is called for each attribute that looks like a sentence and is left out.
     """
-    values, items = defaultdict(list), []
+    values = defaultdict(list)
+    items = []
     for key, raw in attributes.items():
         value = re.sub(
             "|".join(re.escape(code) for code in ESCAPES), lambda match: ESCAPES[str(match[0])], str(raw)
@@ -70,7 +71,8 @@ def render_module(
 def _render_link(value: str, label: str) -> str:
     """Return a button, from a URL or from WPBakery's "url:https%3A…|title:Read%20more|target:_blank"."""
     parts = {part: unquote(text) for part, text in re.findall(r"(?:^|\|)(url|title):([^|]*)", value)}
-    url, label = parts.get("url", "" if "|" in value else value), label or parts.get("title", "")
+    url = parts.get("url", "" if "|" in value else value)
+    label = label or parts.get("title", "")
     link = f'<a href="{escape(url)}">{label or "En savoir plus"}</a>' if url.strip("#") else label
     return link and f'<div class="wp-block-button">{link}</div>'
 

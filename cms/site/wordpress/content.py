@@ -59,7 +59,8 @@ class Converter:
     """
 
     def __init__(self, resolve: Callable[[str], Target], warn: Callable[[str], None]) -> None:
-        self.resolve, self.warn = resolve, warn
+        self.resolve = resolve
+        self.warn = warn
         #: The pictures and media met inside a text. They become blocks after it.
         self.media: list[Block] = []
 
@@ -93,7 +94,9 @@ class Converter:
         yield from self.make_paragraph(line)
 
     def convert_element(self, element: HtmlElement) -> Iterator[Block]:
-        tag, classes, link = element.tag, set(element.classes), next(element.iter("a"), None)
+        tag = element.tag
+        classes = set(element.classes)
+        link = next(element.iter("a"), None)
         if tag in HEADING_TAGS:
             yield from self.make_paragraph(self.render_children(element), HEADING_TAGS[tag])
         elif tag in ("ul", "ol") and not classes & {"blocks-gallery-grid", "wp-block-gallery"}:
@@ -155,7 +158,9 @@ class Converter:
 
     def make_paragraph(self, html: str, tag: str = "p") -> Iterator[Block]:
         """Yield a text unless it is blank, then its media. A URL alone on its line is an embed."""
-        html, media, self.media = EDGE_SPACE_PATTERN.sub("", html), self.media, []
+        html = EDGE_SPACE_PATTERN.sub("", html)
+        media = self.media
+        self.media = []
         text = html_to_text(html)
         if "<a " not in html and re.fullmatch(r"https?://\S+", text):
             yield self.make_media(text)
@@ -240,7 +245,8 @@ class Converter:
         return "paragraph", f"<p>{self.render_link(self.resolve(url), escape(label))}</p>"
 
     def make_button(self, link: HtmlElement) -> Block:
-        target, label = self.resolve(link.get("href", "")), _get_text(link)
+        target = self.resolve(link.get("href", ""))
+        label = _get_text(link)
         if 0 < len(label) <= 80 and target.kind == "page":
             return "button", {"label": label, "page": target.pk, "url": ""}
         if 0 < len(label) <= 80 and re.match("https?://", target.url):

@@ -73,7 +73,9 @@ LEGAL_SLUGS = {
 
 class Importer:
     def __init__(self, batch: WordPressImport, plan: Plan, archive: zipfile.ZipFile) -> None:
-        self.batch, self.plan, self.archive = batch, plan, archive
+        self.batch = batch
+        self.plan = plan
+        self.archive = archive
         self.home = get_home_page()
         self.load_items()
         self.document_form = get_document_form(get_document_model(), fields=["file"])
@@ -132,8 +134,10 @@ class Importer:
         except ValidationError as error:
             self.plan.warn(file, f"Fichier refusé. {error.messages[0]}", Section.LEFT_OUT)
             return
-        record.title, record.uploaded_by_user = file.title, self.batch.created_by
-        record.file_size, record.file_hash = upload.size, hash_filelike(upload)
+        record.title = file.title
+        record.uploaded_by_user = self.batch.created_by
+        record.file_size = upload.size
+        record.file_hash = hash_filelike(upload)
         record.file.save(record.file.name, record.file.file, save=False)
         with transaction.atomic():
             record.save()
@@ -208,7 +212,8 @@ class Importer:
             self.plan.export.get_related(post, name) for name in ("_EventVenueID", "_EventOrganizerID")
         )
         venue, organiser = (record if record and record.is_public else None for record in related)
-        starts_at, url = read_date(post.get_meta("_EventStartDate")), post.get_meta("_EventURL")
+        starts_at = read_date(post.get_meta("_EventStartDate"))
+        url = post.get_meta("_EventURL")
         address = (
             "{}\n{} {}".format(*map(venue.get_meta, ("_VenueAddress", "_VenueZip", "_VenueCity")))
             if venue
@@ -232,7 +237,8 @@ class Importer:
         if post.key in self.items or self.replace_legal_page(post):
             return
         if post.type == "page":
-            parent, page = self.get_record(f"post:{post.parent_id}"), StandardPage()
+            parent = self.get_record(f"post:{post.parent_id}")
+            page = StandardPage()
             parent = parent if parent and parent.specific_class is StandardPage else self.home
         else:
             parent = self.get_index(post.type)
@@ -243,13 +249,16 @@ class Importer:
         page.slug = find_free_slug(
             parent, slugify(fold_text(post.slug or post.title))[:200] or f"page-{post.id}"
         )
-        page.title, page.owner, page.live = post.title, self.batch.created_by, False
+        page.title = post.title
+        page.owner = self.batch.created_by
+        page.live = False
         self.remember(post.key, parent.add_child(instance=page), post)
 
     def get_category(self, post: Post) -> NewsCategory | None:
         for slug, name in post.categories.items():
             if slug not in ("non-classe", "uncategorized"):
-                slug, name = slugify(slug)[:60] or "categorie", name[:60]
+                slug = slugify(slug)[:60] or "categorie"
+                name = name[:60]
                 category = NewsCategory.objects.filter(Q(slug=slug) | Q(name=name)).first()
                 if category is None and f"category:{slug}" not in self.items:
                     category = NewsCategory.objects.create(slug=slug, name=name)
@@ -287,20 +296,25 @@ class Importer:
             partial(warn, section=Section.MINOR),
         )
         if post.type == "post":
-            page.summary, page.image = excerpt, image
+            page.summary = excerpt
+            page.image = image
             page.image_caption = (
                 abridge(file.caption.partition("©")[0].strip(), 250, warn) if file and image else ""
             )
             page.published_on = post.date.date() if post.date and post.status != "draft" else None
         elif post.type == EVENT_TYPE:
-            page.share_image, page.summary = image, excerpt
+            page.share_image = image
+            page.summary = excerpt
         else:
-            page.share_image, page.introduction = image, excerpt
+            page.share_image = image
+            page.introduction = excerpt
         page.body = page.body.stream_block.to_python(body)
         page.search_description = post.get_meta("_yoast_wpseo_metadesc")
         revision = page.save_revision(user=self.batch.created_by, clean=False)
         if post.is_public:
-            page.live, page.live_revision, page.has_unpublished_changes = True, revision, False
+            page.live = True
+            page.live_revision = revision
+            page.has_unpublished_changes = False
             page.first_published_at = post.date or revision.created_at
             page.last_published_at = post.modified or page.first_published_at
         page.save(clean=False)
@@ -342,10 +356,12 @@ class Importer:
 
     def get_menu_link(self, item: Post) -> dict:
         """Return the link block for a menu item or a page. It is empty if it leads to nothing public."""
-        export, kind = self.plan.export, item.get_meta("_menu_item_type")
+        export = self.plan.export
+        kind = item.get_meta("_menu_item_type")
         source = {"": item, "post_type": export.get_related(item, "_menu_item_object_id")}.get(kind)
         url = self.plan.localize(source.link if source else item.get_meta("_menu_item_url") or "#", item)
-        source, slug = source or self.plan.find(url), url.strip("/").rpartition("/")[2]
+        source = source or self.plan.find(url)
+        slug = url.strip("/").rpartition("/")[2]
         page = self.get_record(source.key) if isinstance(source, Post) and source.is_public else None
         list_type = ARCHIVE_TYPES.get((kind, item.get_meta("_menu_item_object"))) or (
             url[:1] == "/" and LIST_SLUGS.get(slug)
@@ -366,7 +382,8 @@ class Importer:
     def get_archive_redirects(self) -> Iterator[tuple[str, str]]:
         """Yield the old and new paths of the feed and of the lists of articles and of events."""
         export = self.plan.export
-        root, types = urlsplit(export.url).path, {post.type for post in self.plan.posts if post.is_public}
+        root = urlsplit(export.url).path
+        types = {post.type for post in self.plan.posts if post.is_public}
         yield from (
             (f"{root}/{slug}", _get_path(self.get_index(kind)))
             for slug, kind in LIST_SLUGS.items()

@@ -26,7 +26,8 @@ def build_menu(plan: Plan, get_link: Callable[[Post], dict], lists: Collection[P
     branches: dict[str, list[dict]] = {}
     entries = []
     for item in _select_items(plan):
-        link, parent = get_link(item), item.get_meta("_menu_item_menu_item_parent") or str(item.parent_id)
+        link = get_link(item)
+        parent = item.get_meta("_menu_item_menu_item_parent") or str(item.parent_id)
         try:
             LinkBlock().child_blocks["url"].clean(link["url"])
         except ValidationError:  # WordPress accepts any address, but the form of the menu does not.

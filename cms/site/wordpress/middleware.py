@@ -59,7 +59,8 @@ def _redirect_to(request: HttpRequest, items: Iterable[ImportedItem]) -> HttpRes
 
     If several sites were imported, the one that had the requested host wins.
     """
-    items, host = list(items), request.get_host().removeprefix("www.")
+    items = list(items)
+    host = request.get_host().removeprefix("www.")
     items = [item for item in items if item.batch.site.partition("/")[0] == host] or items
     record = next((item.record for item in items if item.record), None)
     if isinstance(record, Page):

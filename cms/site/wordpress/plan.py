@@ -180,7 +180,8 @@ class Plan:
     def __init__(
         self, export: Export, members: Iterable[str], imported_keys: Mapping[str, datetime | None]
     ) -> None:
-        self.export, self.imported_keys = export, imported_keys
+        self.export = export
+        self.imported_keys = imported_keys
         self.notes: dict[Note, None] = {}
         self.posts = sorted(
             self._select_posts(), key=lambda post: (len(self._get_ancestors(post)), post.order, post.id)
@@ -326,7 +327,8 @@ class Plan:
                 )
         for post in self.export.posts.values():
             if post.type == "attachment":
-                url_path, stored = unquote(post.file_url), post.get_meta("_wp_attached_file")
+                url_path = unquote(post.file_url)
+                stored = post.get_meta("_wp_attached_file")
                 paths = [
                     url_path.partition(UPLOADS_PATH)[2],
                     stored,
@@ -369,7 +371,8 @@ class Plan:
         used = [thumbnail] if (thumbnail := self.get_thumbnail(post)) else []
         for url in map("".join, URL_ATTRIBUTE_PATTERN.findall(f">{html}")):
             local_url = self.localize(unescape(url), post)
-            file, paths = self.find(local_url), self._get_upload_paths(local_url)
+            file = self.find(local_url)
+            paths = self._get_upload_paths(local_url)
             if not file and (path := next((path for path in paths[::-1] if path in members_by_path), None)):
                 file = self.files[path] = self.files_by_url[path] = File(path, members_by_path[path])
             if isinstance(file, File):

@@ -174,7 +174,8 @@ def _import(batch: WordPressImport) -> None:
         importer = Importer(batch, plan, archive)
         importer.run()
     page_ids = {post.key: item.object_id for post in plan.posts if (item := importer.items.get(post.key))}
-    batch.status, batch.counts = Status.DONE, importer.get_counts()
+    batch.status = Status.DONE
+    batch.counts = importer.get_counts()
     batch.notes = _group_notes(plan.notes, page_ids)
     batch.save()
     newest_first = [page_id for key, page_id in reversed(page_ids.items()) if key not in keys]
@@ -211,7 +212,8 @@ def _undo(batch: WordPressImport) -> None:
     # In the reverse order of creation, a page comes before its parent, its category and its files.
     items = list(batch.items.order_by("-pk"))
     items.sort(key=lambda item: item.key.startswith("redirect:"))
-    notes, used = [], _find_used_records(batch)
+    notes = []
+    used = _find_used_records(batch)
     page_ids: dict[str, int] = {}
     for done, item in enumerate(items):
         with transaction.atomic():
@@ -224,7 +226,8 @@ def _undo(batch: WordPressImport) -> None:
                 page_ids |= {item.key: record.pk} if isinstance(record, Page) else {}
     if NetworkSettings.load().get_footer_page_ids() != legal_page_ids and (home := get_home_page()):
         create_legal_pages(home)  # The prefilled drafts that the import had replaced come back.
-    batch.status, batch.notes = Status.UNDONE, _group_notes(notes, page_ids)
+    batch.status = Status.UNDONE
+    batch.notes = _group_notes(notes, page_ids)
     batch.counts = [format_count(len(items) - batch.items.count(), "élément supprimé")]
     batch.save()
 

@@ -70,7 +70,8 @@ def _mark_line_breaks(html: str) -> str:
 
 
 def _expand_shortcodes(html: str, post: Post, export: Export, warn: Callable[[str], None]) -> str:
-    opened, closings = defaultdict(list), {}
+    opened = defaultdict(list)
+    closings = {}
     for match in SHORTCODE_PATTERN.finditer(html):
         if not match[1]:
             opened[match[2]].append(match)
@@ -79,7 +80,8 @@ def _expand_shortcodes(html: str, post: Post, export: Export, warn: Callable[[st
     endings: dict[int, str] = {}
 
     def expand(match: re.Match[str]) -> str:
-        name, closing = match[2], closings.get(match.start())
+        name = match[2]
+        closing = closings.get(match.start())
         attributes = {key: "".join(values) for key, *values in ATTRIBUTE_PATTERN.findall(match[3] or "")}
         is_shortcode = (
             name
@@ -96,10 +98,8 @@ def _expand_shortcodes(html: str, post: Post, export: Export, warn: Callable[[st
         content = re.sub("<input[^<>]*>", "", html[match.end() : closing]).strip() if closing else ""
         before, after = _render_shortcode(name, attributes, content, post, export, warn)
         if restrictions.find_restricting_key(attributes) or (content and _may_restrict(name, attributes)):
-            before, after = (
-                f"<p>{restrictions.HIDDEN_START}</p>{before}",
-                f"{after}<p>{restrictions.HIDDEN_END}</p>",
-            )
+            before = f"<p>{restrictions.HIDDEN_START}</p>{before}"
+            after = f"{after}<p>{restrictions.HIDDEN_END}</p>"
         endings[closing or -1] = after
         return before if closing else before + after
 

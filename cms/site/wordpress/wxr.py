@@ -148,7 +148,9 @@ def _read_post(item: etree._Element, restricted_terms: set[str]) -> Post:
     repaired = [element for element in item.iter(etree.Element) if REPAIR_MARK in (element.text or "")]
     for element in repaired:
         element.text = element.text.replace(REPAIR_MARK, "")
-    fields, meta, terms = defaultdict(str), defaultdict(list), defaultdict(dict)
+    fields = defaultdict(str)
+    meta = defaultdict(list)
+    terms = defaultdict(dict)
     for child in item.iterchildren(etree.Element):
         name = etree.QName(child).localname
         if name == "postmeta":

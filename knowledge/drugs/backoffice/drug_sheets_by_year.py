@@ -35,10 +35,14 @@ def count_drug_sheets_by_year(today: date) -> list[list[int]]:
     new = Counter((day.year, variant) for day, variant in sheets.values_list("issued", "variant"))
     first = min((year for year, _ in new), default=today.year)
     last = max([today.year, *(year for year, _ in new)])
-    rows, patients, professionals = [], 0, 0
+    rows = []
+    patients = 0
+    professionals = 0
     for year in range(first, last + 1):
-        for_patients, for_professionals = new[year, "patients"], new[year, "professionals"]
-        patients, professionals = patients + for_patients, professionals + for_professionals
+        for_patients = new[year, "patients"]
+        for_professionals = new[year, "professionals"]
+        patients = patients + for_patients
+        professionals = professionals + for_professionals
         rows.append(
             [
                 year, for_patients, for_professionals, for_patients + for_professionals,

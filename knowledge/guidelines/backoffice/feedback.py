@@ -29,7 +29,9 @@ class FeedbackFilterSet(WagtailFilterSet):
 
 
 class HandleFeedbackView(TransitionView):
-    slug, label, icon = "traiter", "Marquer comme traité", "check"
+    slug = "traiter"
+    label = "Marquer comme traité"
+    icon = "check"
     is_primary = True
     form_class = FeedbackOutcomeForm
     allows_bulk = True

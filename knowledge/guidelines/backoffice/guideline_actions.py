@@ -60,8 +60,11 @@ class GuidelineTransition(TransitionView):
 
 
 class SubmitGuidelineView(GuidelineTransition):
-    slug, label, icon = "soumettre", "Soumettre à la relecture", "comment"
-    transition, permission_required = GuidelineAction.SUBMIT, "submit"
+    slug = "soumettre"
+    label = "Soumettre à la relecture"
+    icon = "comment"
+    transition = GuidelineAction.SUBMIT
+    permission_required = "submit"
     is_primary = True
     service = staticmethod(reviews.submit)
     success_message = "le texte est en relecture interne."
@@ -72,7 +75,9 @@ class SubmitGuidelineView(GuidelineTransition):
 
 
 class RequestReviewView(GuidelineTransition):
-    slug, label, icon = "demander-relecture", "Demander une relecture", "user"
+    slug = "demander-relecture"
+    label = "Demander une relecture"
+    icon = "user"
     permission_required = "submit"
     form_class = forms.RequestReviewForm
     service = staticmethod(reviews.request_review)
@@ -99,7 +104,9 @@ class PendingReviewTransition(GuidelineTransition):
 
 
 class RecordReviewAnswerView(PendingReviewTransition):
-    slug, label, icon = "noter-avis", "Enregistrer l’avis d’un relecteur", "edit"
+    slug = "noter-avis"
+    label = "Enregistrer l’avis d’un relecteur"
+    icon = "edit"
     form_class = forms.ReviewAnswerForm
     service = staticmethod(reviews.record_review_answer)
     success_message = "l’avis est enregistré."
@@ -107,7 +114,9 @@ class RecordReviewAnswerView(PendingReviewTransition):
 
 
 class ResendReviewRequestView(PendingReviewTransition):
-    slug, label, icon = "ecrire-relecteur", "Relancer un relecteur", "mail"
+    slug = "ecrire-relecteur"
+    label = "Relancer un relecteur"
+    icon = "mail"
     form_class = forms.PendingReviewForm
     service = staticmethod(review_requests.resend_review_link)
     success_message = "l’e-mail est en cours d’envoi."
@@ -126,7 +135,9 @@ class ResendReviewRequestView(PendingReviewTransition):
 
 
 class WithdrawRequestView(PendingReviewTransition):
-    slug, label, icon = "retirer-demande", "Retirer une demande de relecture", "cross"
+    slug = "retirer-demande"
+    label = "Retirer une demande de relecture"
+    icon = "cross"
     form_class = forms.PendingReviewForm
     service = staticmethod(review_requests.withdraw_request)
     success_message = "la demande est retirée."
@@ -136,7 +147,9 @@ class WithdrawRequestView(PendingReviewTransition):
 
 
 class CloseReviewView(GuidelineTransition):
-    slug, label, icon = "clore-relecture", "Clore la relecture", "check"
+    slug = "clore-relecture"
+    label = "Clore la relecture"
+    icon = "check"
     is_primary = True
     service = staticmethod(reviews.close_review)
     success_message = "la relecture est close."
@@ -149,7 +162,9 @@ class CloseReviewView(GuidelineTransition):
 
 
 class SendBackView(GuidelineTransition):
-    slug, label, icon = "rendre", "Renvoyer aux auteurs", "resubmit"
+    slug = "rendre"
+    label = "Renvoyer aux auteurs"
+    icon = "resubmit"
     transition = GuidelineAction.SEND_BACK
     form_class = forms.ReasonForm
     service = staticmethod(reviews.send_back)
@@ -158,7 +173,9 @@ class SendBackView(GuidelineTransition):
 
 
 class ValidateGuidelineView(GuidelineTransition):
-    slug, label, icon = "valider", "Valider", "success"
+    slug = "valider"
+    label = "Valider"
+    icon = "success"
     is_primary = True
     form_class = forms.ValidateGuidelineForm
     service = staticmethod(publication.validate)
@@ -172,7 +189,9 @@ class ValidateGuidelineView(GuidelineTransition):
 
 
 class PublishGuidelineView(GuidelineTransition):
-    slug, label, icon = "publier", "Publier", "upload"
+    slug = "publier"
+    label = "Publier"
+    icon = "upload"
     transition = GuidelineAction.PUBLISH
     is_primary = True
     service = staticmethod(publication.publish)
@@ -189,8 +208,11 @@ class PublishGuidelineView(GuidelineTransition):
 
 
 class ReviseGuidelineView(GuidelineTransition):
-    slug, label, icon = "reviser", "Ouvrir une révision", "rotate"
-    transition, permission_required = GuidelineAction.REVISE, "submit"
+    slug = "reviser"
+    label = "Ouvrir une révision"
+    icon = "rotate"
+    transition = GuidelineAction.REVISE
+    permission_required = "submit"
     form_class = forms.ReviseGuidelineForm
     service = staticmethod(publication.revise)
     success_message = "la révision est ouverte."
@@ -201,7 +223,9 @@ class ReviseGuidelineView(GuidelineTransition):
 
 
 class WithdrawGuidelineView(GuidelineTransition):
-    slug, label, icon = "retirer", "Retirer", "no-view"
+    slug = "retirer"
+    label = "Retirer"
+    icon = "no-view"
     transition = GuidelineAction.WITHDRAW
     is_destructive = True
     form_class = forms.WithdrawGuidelineForm
@@ -214,7 +238,9 @@ class WithdrawGuidelineView(GuidelineTransition):
 
 
 class DispatchGuidelineView(GuidelineTransition):
-    slug, label, icon = "diffuser", "Diffuser", "mail"
+    slug = "diffuser"
+    label = "Diffuser"
+    icon = "mail"
     permission_required = "dispatch"
     service = staticmethod(dispatch.dispatch)
     guard = staticmethod(dispatch.check_can_dispatch)
@@ -259,7 +285,9 @@ class DispatchGuidelineView(GuidelineTransition):
 class DispatchRecipientsView(GuidelineTransition):
     """Read-only list of the e-mails that announced the published version, with their delivery status."""
 
-    slug, label, icon = "destinataires", "Voir les destinataires", "group"
+    slug = "destinataires"
+    label = "Voir les destinataires"
+    icon = "group"
     permission_required = "dispatch"
     template_name = "knowledge/guidelines/backoffice/dispatch_recipients.html"
     http_method_names = ["get", "head"]
@@ -312,7 +340,9 @@ class AskDeclarationsView(GuidelineTransition):
     already loaded the authors.
     """
 
-    slug, label, icon = "declarations", "Demander les déclarations d’intérêts", "mail"
+    slug = "declarations"
+    label = "Demander les déclarations d’intérêts"
+    icon = "mail"
     permission_required = "submit"
     success_message = "les déclarations sont demandées."
     guard = staticmethod(states.check_in_preparation)

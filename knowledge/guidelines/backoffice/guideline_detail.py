@@ -60,7 +60,8 @@ class GuidelineInspectView(RecordInspectView):
 
     @property
     def header_buttons(self):
-        page, user = self.object.page, self.request.user
+        page = self.object.page
+        user = self.request.user
         buttons = []
         if page.permissions_for_user(user).can_edit():
             url = reverse("wagtailadmin_pages:edit", args=[page.pk])
@@ -88,7 +89,8 @@ class GuidelineInspectView(RecordInspectView):
         return " · ".join(parts)
 
     def get_notices(self):
-        lifecycle, notices = self.object, []
+        lifecycle = self.object
+        notices = []
         if lifecycle.is_overdue_on(today()):
             notices.append(
                 Notice(
@@ -112,7 +114,8 @@ class GuidelineInspectView(RecordInspectView):
 
     def get_action_buttons(self):
         """Return the actions, starting with the request for declarations of interests if any is missing."""
-        actions, request_view = super().get_action_buttons(), AskDeclarationsView
+        actions = super().get_action_buttons()
+        request_view = AskDeclarationsView
         authors = validation_checks.get_authors_with_status([self.text])
         if not (
             request_view.is_available(self.request.user, self.object)
@@ -155,7 +158,8 @@ class GuidelineInspectView(RecordInspectView):
 
     def link_to_marks(self, sentence: str) -> str:
         """Follow a sentence of `get_draft_marks` with a link that opens the editor at the place it names."""
-        page, query = self.object.page, {"mention": sentence.partition("» – ")[0].strip("«\u00a0 ")}
+        page = self.object.page
+        query = {"mention": sentence.partition("» – ")[0].strip("«\u00a0 ")}
         return (
             format_html(
                 '{} <a href="{}">Ouvrir ce passage</a>',

@@ -59,7 +59,9 @@ class NewVersionForm(ValidatingBodyForm, VersionForm):
 
 
 class PublishPdfView(GuidelineTransition):
-    slug, label, icon = "publier-un-pdf", "Publier une version validée hors du site", "doc-full"
+    slug = "publier-un-pdf"
+    label = "Publier une version validée hors du site"
+    icon = "doc-full"
     button_label = "Publier"
     transition = GuidelineAction.PUBLISH_PDF
     form_class = NewVersionForm

@@ -20,7 +20,10 @@ class NewGuidelineForm(WordFileForm):
 
 
 class WordImportView(ActionView):
-    slug, label, icon, permission_required = "importer", "Importer un document Word", "upload", "submit"
+    slug = "importer"
+    label = "Importer un document Word"
+    icon = "upload"
+    permission_required = "submit"
     template_name = "knowledge/guidelines/backoffice/word_import.html"
     form_class = NewGuidelineForm
     success_message = "le brouillon est enregistré. Comparez-le au document Word."
@@ -35,6 +38,7 @@ class WordImportView(ActionView):
 
 
 class WordVersionImportView(WordImportView, TransitionView):
-    slug, label = "importer-version", "Importer une nouvelle version Word"
+    slug = "importer-version"
+    label = "Importer une nouvelle version Word"
     form_class = WordFileForm
     guard = staticmethod(word_import.check_can_import)

@@ -204,7 +204,8 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
             PermissionDenied: The page is live with a revision other than the validated and published one.
         """
         if self._state.adding:
-            self.live, self.has_unpublished_changes = False, True
+            self.live = False
+            self.has_unpublished_changes = True
         elif self.live and not self.can_be_live():
             raise PermissionDenied(DIRECT_PUBLISH_ERROR)
         super().save(*args, **kwargs)
@@ -274,7 +275,8 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         """Return the text of the published PDF, or else the sections of the recommendations."""
         if pdf_id := self.versions.values_list("pdf", flat=True).first():
             return {"file_text": get_current_texts().filter(pk=pdf_id).first()}
-        url, sections = self.get_url(), get_sections(self.body.raw_data)[1:]
+        url = self.get_url()
+        sections = get_sections(self.body.raw_data)[1:]
         return {
             "passages": tuple(
                 Passage(f"{url}#{row.anchor}", row.title, f"{row.title}. {hide_outline_syntax(row.text)}")

@@ -73,7 +73,9 @@ def mark_feedback_handled(
     """
     opinion = GuidelineFeedback.objects.select_for_update(of=("self",)).get(pk=opinion.pk)
     check_not_handled(opinion)
-    opinion.handled_at, opinion.handled_by, opinion.outcome = timezone.now(), user, outcome.strip()
+    opinion.handled_at = timezone.now()
+    opinion.handled_by = user
+    opinion.outcome = outcome.strip()
     opinion.save()
     audit.record(opinion, "knowledge.handle_feedback", user=user)
     return opinion

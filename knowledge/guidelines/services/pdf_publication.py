@@ -59,7 +59,8 @@ def publish_pdf(
             taken, the reason or the text is missing, or the draft has draft marks.
     """
     lifecycle = lock_guideline(lifecycle)
-    current, page = lifecycle.current_version, lifecycle.page.get_latest_revision_as_object()
+    current = lifecycle.current_version
+    page = lifecycle.page.get_latest_revision_as_object()
     is_correction = (
         current is not None
         and current.is_validated_outside

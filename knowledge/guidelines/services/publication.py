@@ -66,7 +66,8 @@ def validate(
             `body` is blank, the text changed after it was submitted, or it does not meet the requirements
             (which include a valid declaration of interests from every author).
     """
-    lifecycle, on = lock_guideline(lifecycle), on or today()
+    lifecycle = lock_guideline(lifecycle)
+    on = on or today()
     closed_on = check_can_validate(lifecycle)
     if on > today() or on < closed_on:
         raise BusinessRuleError(
@@ -86,8 +87,10 @@ def validate(
     # since would only be noticed at publication.
     if errors := get_validation_errors(revision.content, max(on, today())):
         raise BusinessRuleError("Ce référentiel ne peut pas être validé. " + " ".join(errors))
-    lifecycle.validated_on, lifecycle.review_due = on, review_due
-    lifecycle.validating_body, lifecycle.validated_revision = body.strip(), revision
+    lifecycle.validated_on = on
+    lifecycle.review_due = review_due
+    lifecycle.validating_body = body.strip()
+    lifecycle.validated_revision = revision
     changes: dict[str, list[str | date | None]] = {
         "validated_on": [None, on],
         "validating_body": ["", body],
@@ -114,7 +117,8 @@ def publish(*, lifecycle: GuidelineLifecycle, user: User | None = None) -> Guide
     if errors := get_validation_errors(revision.content):
         raise BusinessRuleError("Ce référentiel ne peut pas être publié. " + " ".join(errors))
     # validate() sets both dates together with the revision.
-    validated_on, review_due = cast(date, lifecycle.validated_on), cast(date, lifecycle.review_due)
+    validated_on = cast(date, lifecycle.validated_on)
+    review_due = cast(date, lifecycle.review_due)
     return publish_version(
         lifecycle,
         revision,
@@ -144,8 +148,10 @@ def publish_version(
         number=number,
         defaults={"published_at": timezone.now(), "content": revision.content, **fields},
     )
-    lifecycle.current_version, lifecycle.public_revision = version, revision
-    lifecycle.withdrawn_on, lifecycle.withdrawal_reason = None, ""
+    lifecycle.current_version = version
+    lifecycle.public_revision = revision
+    lifecycle.withdrawn_on = None
+    lifecycle.withdrawal_reason = ""
     _mark_pdfs(lifecycle)
     reset_validation(lifecycle)
     changes = {"reason": ["", version.outside_reason]} if version.outside_reason else None
@@ -210,7 +216,8 @@ def withdraw(
     page = lifecycle.page
     page.title = _mark_title(page.title, is_withdrawn=True)
     # With unpublished changes, the editor starts from the latest revision and not from the live page.
-    page.seo_title, page.has_unpublished_changes = "", True
+    page.seo_title = ""
+    page.has_unpublished_changes = True
     page.save(update_fields=["title", "seo_title", "has_unpublished_changes"], clean=False)
     reset_validation(lifecycle)
     apply_guideline_action(

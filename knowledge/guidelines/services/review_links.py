@@ -87,8 +87,10 @@ def send_review_link(review: GuidelineReview, lifecycle: GuidelineLifecycle) -> 
         raise BusinessRuleError(f"{review.person} n’a pas d’adresse e-mail : ajoutez-en une sur sa fiche.")
     if review.emails_sent and review.address != address.lower():
         ReviewLink.revoke(review)
-    review.address, review.is_requested_by_email = address.lower(), True
-    review.emails_sent, review.sent_at = review.emails_sent + 1, timezone.now()
+    review.address = address.lower()
+    review.is_requested_by_email = True
+    review.emails_sent = review.emails_sent + 1
+    review.sent_at = timezone.now()
     review.expires_on = today() + REVIEW_LINK_LIFETIME
     review.save()
     queue_email(

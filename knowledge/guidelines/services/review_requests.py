@@ -70,7 +70,8 @@ def withdraw_request(
     lifecycle = lock_guideline(lifecycle)
     review = _lock_pending_review(lifecycle, review)
     ReviewLink.revoke(review)
-    review.withdrawn_on, review.expires_on = today(), None
+    review.withdrawn_on = today()
+    review.expires_on = None
     review.save()
     data = {"person": review.person_id, "review": review.pk}
     audit.record(lifecycle, "knowledge.withdraw_review_request", user=user, data=data)

@@ -115,7 +115,9 @@ def request_review(
     if not created:
         if review.withdrawn_on is None:
             raise BusinessRuleError(f"Cette relecture est déjà demandée à {person}.")
-        review.asked_on, review.is_requested_by_email, review.withdrawn_on = on, is_requested_by_email, None
+        review.asked_on = on
+        review.is_requested_by_email = is_requested_by_email
+        review.withdrawn_on = None
         review.save()
     audit.record(
         lifecycle, "knowledge.ask_review", user=user, data={"person": person.pk, "review": review.pk}
@@ -141,7 +143,8 @@ def record_review_answer(
         BusinessRuleError: The request is for another version, is already answered or was withdrawn, or `on`
             is before the request date or in the future.
     """
-    lifecycle, on = lock_guideline(lifecycle), on or today()
+    lifecycle = lock_guideline(lifecycle)
+    on = on or today()
     check_in_preparation(lifecycle)
     locked = lifecycle.page.reviews.select_for_update(of=("self",)).filter(pk=review.pk).first()
     if locked is None or locked.version != lifecycle.next_number:
@@ -155,7 +158,9 @@ def record_review_answer(
         raise BusinessRuleError(
             "La date de la réponse doit être comprise entre la date de la demande et aujourd’hui."
         )
-    review.answer, review.comment, review.answered_on = answer, comment.strip(), on
+    review.answer = answer
+    review.comment = comment.strip()
+    review.answered_on = on
     review.save()
     data = {"person": review.person_id, "review": review.pk}
     audit.record(lifecycle, "knowledge.answer_review", user=user, data=data)

@@ -73,7 +73,8 @@ def apply_guideline_action(
     """
     before = lifecycle.state
     after = check_action_allowed(lifecycle, action)
-    lifecycle.state, lifecycle.state_since = after, on or today()
+    lifecycle.state = after
+    lifecycle.state_since = on or today()
     lifecycle.save()
     changes = {"state": [State(before).label, after.label]} | (changes or {})
     audit.record(lifecycle, AUDIT_ACTIONS[action], user=user, data=data, changes=changes)
@@ -83,7 +84,8 @@ def apply_guideline_action(
 def reset_validation(lifecycle: GuidelineLifecycle) -> None:
     """Clear the review and validation fields of the version in preparation, without saving."""
     lifecycle.reviews_closed_on = lifecycle.validated_on = lifecycle.review_due = None
-    lifecycle.validating_body, lifecycle.validated_revision = "", None
+    lifecycle.validating_body = ""
+    lifecycle.validated_revision = None
 
 
 def check_unchanged_since_submission(lifecycle: GuidelineLifecycle) -> None:

@@ -94,7 +94,8 @@ def import_word_file(
     with transaction.atomic():
         lifecycle = lock_guideline(lifecycle or _create_guideline(title or Path(file.name or "").stem, user))
         check_can_import(lifecycle)
-        page, lock = lifecycle.page.get_latest_revision_as_object(), lifecycle.page.get_lock()
+        page = lifecycle.page.get_latest_revision_as_object()
+        lock = lifecycle.page.get_lock()
         if not page.permissions_for_user(user).can_edit() or (lock and lock.for_user(user)):
             raise BusinessRuleError("Cette page est verrouillée, ou vous n’avez pas le droit de la modifier.")
         for picture in (block["value"] for block in blocks if block["type"] == "picture"):

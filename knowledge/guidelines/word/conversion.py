@@ -98,7 +98,8 @@ def convert(content: bytes) -> tuple[list[dict], list[bytes], list[str]]:
     Raises:
         Exception: Any error, if the file is not a sound Word document.
     """
-    document, pictures = Preparation(content), list[bytes]()
+    document = Preparation(content)
+    pictures = list[bytes]()
     html = mammoth.convert_to_html(
         document.file,
         style_map=STYLE_MAP,
@@ -150,11 +151,10 @@ def _arrange_lists(root: HtmlElement) -> None:
 def _arrange_pictures(root: HtmlElement) -> None:
     """Take the pictures out of the text, and give them and the tables their caption."""
     for picture in reversed(root.findall(".//img")):
-        outer, copy = (
-            picture.xpath("ancestor-or-self::*[parent::div]")[0],
-            etree.Element("img", picture.attrib),
-        )
-        picture.tag, picture.text = "span", make_mark("image placée sous le tableau") * (outer.tag == "table")
+        outer = picture.xpath("ancestor-or-self::*[parent::div]")[0]
+        copy = etree.Element("img", picture.attrib)
+        picture.tag = "span"
+        picture.text = make_mark("image placée sous le tableau") * (outer.tag == "table")
         outer.addnext(copy)
     etree.strip_tags(root, "span")
     for empty in root.xpath("*[not(self::img)][not(normalize-space())]"):
@@ -194,7 +194,9 @@ def _make_blocks(root: HtmlElement) -> Iterator[dict]:
             runs.append((kind, []))
         runs[-1][1].append(element)
     for kind, elements in runs:
-        html, first, caption = "".join(map(_to_html, elements)), elements[0], elements[0].get("title", "")
+        html = "".join(map(_to_html, elements))
+        first = elements[0]
+        caption = elements[0].get("title", "")
         if kind == "img":
             alt = first.get("alt") or caption or make_mark("description de l’image")
             image = {"image": int(first.get("src")), "alt_text": alt[:255], "decorative": False}

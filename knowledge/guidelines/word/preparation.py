@@ -166,11 +166,13 @@ class Preparation:
         own = read_properties(paragraph)
         properties = self.formats.get_style(own.get("pStyle")) | own
         runs = {run: self.rewrite_run(run, properties) for run in list(paragraph.iter(qn("w:r")))}
-        text, depth = "".join(find(paragraph, ".//w:t/text()")).strip(), int(properties.get("ilvl", 0))
+        text = "".join(find(paragraph, ".//w:t/text()")).strip()
+        depth = int(properties.get("ilvl", 0))
         marker, level = (
             self.formats.count_item(properties["numId"], depth) if "numId" in properties else ("", {})
         )
-        marker, is_bullet = translate_signs(marker, level.get("rFonts", "")), level.get("numFmt") == "bullet"
+        marker = translate_signs(marker, level.get("rFonts", ""))
+        is_bullet = level.get("numFmt") == "bullet"
         paragraph.style = f"bullet{depth}" if is_bullet else "text"
         # Some bullets have a meaning. In a table, an empty numbered paragraph is the number of its row.
         if (
@@ -185,7 +187,8 @@ class Preparation:
             outline < 9 or find(paragraph, "count(//w:p[normalize-space() = $text]) < 2", text=text)
         )
         if (is_title or (outline < 9 and 0 < len(text) < 250)) and not find(paragraph, "parent::w:tc"):
-            paragraph.style, self.is_in_references = f"level{outline % 9}", bool(is_title)
+            paragraph.style = f"level{outline % 9}"
+            self.is_in_references = bool(is_title)
         elif re.match(r"\[?\d{1,3}(?![\w-])", f"{marker} {text}".strip()) and (
             self.is_in_references or "bibliograph" in properties.get("name", "").lower()
         ):

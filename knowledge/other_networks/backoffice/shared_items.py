@@ -66,9 +66,13 @@ class SharedItemIndexView(RecordIndexView):
     def header_buttons(self):
         """Offer to add a network if there is none, or else to mark the new items as seen."""
         if not OtherNetwork.objects.exists():
-            label, url, icon = "Suivre un réseau", reverse("othernetwork:add"), "plus"
+            label = "Suivre un réseau"
+            url = reverse("othernetwork:add")
+            icon = "plus"
         elif SharedItem.objects.filter(is_seen=False).exists():
-            label, url, icon = MarkSeenView.label, reverse("shareditem:seen"), MarkSeenView.icon
+            label = MarkSeenView.label
+            url = reverse("shareditem:seen")
+            icon = MarkSeenView.icon
         else:
             return []
         return [HeaderButton(label, url=url, icon_name=icon)] if can_open_url(url) else []
@@ -91,7 +95,9 @@ class MarkSeenView(ActionView):
 
 
 class ImportAsDraftView(TransitionView):
-    slug, label, icon = "reprendre", "Reprendre dans un brouillon", "edit"
+    slug = "reprendre"
+    label = "Reprendre dans un brouillon"
+    icon = "edit"
     is_primary = True
     guard = staticmethod(services.check_can_import)
     success_message = "le brouillon est prêt, relisez-le avant de le publier."

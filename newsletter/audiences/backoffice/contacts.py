@@ -124,7 +124,8 @@ class SuppressEmailForm(forms.Form):
 
 
 class SuppressEmailView(ActionView):
-    label, icon = "Bloquer une adresse", "cross"
+    label = "Bloquer une adresse"
+    icon = "cross"
     permission_required = "add"
     is_destructive = True
     form_class = SuppressEmailForm
@@ -161,7 +162,8 @@ class SuppressionViewSet(RecordViewSet):
         ]
 
 
-contacts, suppressions = ContactViewSet(), SuppressionViewSet()
+contacts = ContactViewSet()
+suppressions = SuppressionViewSet()
 
 
 # The subscriptions and opt-outs below are shown with their proof on the detail page of a person or contact.

@@ -89,10 +89,8 @@ class SegmentFormView(PermissionCheckedMixin, EditLockMixin, WagtailAdminTemplat
         contacts = form.cleaned_data.get("contacts", [])
         if "save" not in request.POST:
             edited_lines = self.get_edited_lines(request.POST)
-            lines, conditions = (
-                ConditionFormSet(initial=edited_lines, prefix=FORMSET_PREFIX),
-                to_stored_lines(edited_lines),
-            )
+            lines = ConditionFormSet(initial=edited_lines, prefix=FORMSET_PREFIX)
+            conditions = to_stored_lines(edited_lines)
         elif valid and (conditions or contacts):
             return self.save(form, conditions, contacts)
         elif valid:
@@ -106,7 +104,8 @@ class SegmentFormView(PermissionCheckedMixin, EditLockMixin, WagtailAdminTemplat
 
     def get_edited_lines(self, data: QueryDict) -> list[dict]:
         """Return the submitted conditions, after adding or removing the line that the user asked for."""
-        lines, removed_index = get_submitted_lines(data, FORMSET_PREFIX), parse_pk(data.get("drop", ""))
+        lines = get_submitted_lines(data, FORMSET_PREFIX)
+        removed_index = parse_pk(data.get("drop", ""))
         if removed_index is not None:
             lines = lines[:removed_index] + lines[removed_index + 1 :]
         if "more" in data:
@@ -115,7 +114,9 @@ class SegmentFormView(PermissionCheckedMixin, EditLockMixin, WagtailAdminTemplat
 
     def save(self, form, lines, contacts):
         segment = form.save(commit=False)
-        segment.lines, segment.contacts, segment.changed_by = lines, contacts, self.request.user
+        segment.lines = lines
+        segment.contacts = contacts
+        segment.changed_by = self.request.user
         segment.save()
         messages.success(self.request, f"Le segment « {segment} » est enregistré.")
         return redirect(segment.get_backoffice_url())

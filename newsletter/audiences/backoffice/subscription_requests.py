@@ -50,7 +50,8 @@ class SubscriptionRequestView(ActionView):
 
     model = SubscriptionPreference
     permission_required = "add"
-    label, icon = "Abonner ou désabonner", "mail"
+    label = "Abonner ou désabonner"
+    icon = "mail"
     form_class = SubscriptionRequestForm
     success_message = "la demande est enregistrée."
     consequences = ["La personne pourra ensuite modifier ce choix elle-même."]

@@ -28,7 +28,8 @@ from newsletter.audiences.models import Contact, SubscriptionPreference, Suppres
 from newsletter.issues.models import Newsletter
 
 #: These salts are in links that were already sent, and must not change.
-RECIPIENT_SALT, SUBSCRIPTION_SALT = "letters.choose", "letters.ask"
+RECIPIENT_SALT = "letters.choose"
+SUBSCRIPTION_SALT = "letters.ask"
 TOKEN_PLACEHOLDER = "ANY"  # noqa: S105
 #: A subscription request expires if it is not confirmed within this time.
 CONFIRMATION_TIMEOUT = timedelta(days=3)

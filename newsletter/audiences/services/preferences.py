@@ -113,7 +113,8 @@ def get_subscriber_preferences(subscriber: Person | Contact) -> dict[int | None,
     The key None holds their preference for newsletters in general. Withdrawing consent to newsletters does
     not opt out of the crisis newsletter: only an opt-out from it or from everything does.
     """
-    latest, for_all = {}, None
+    latest = {}
+    for_all = None
     subscriber = resolve_subscriber(subscriber)
     rows = SubscriptionPreference.objects.all()
     rows = rows.for_person(subscriber) if isinstance(subscriber, Person) else rows.filter(contact=subscriber)
@@ -167,10 +168,8 @@ class NewsletterPreferences:
 
         A mailbox counts as one recipient, whichever records share it.
         """
-        opted_out_at, subscribed_at = (
-            self.opted_out_at_by_email.get(address),
-            self.subscribed_at_by_key.get(key),
-        )
+        opted_out_at = self.opted_out_at_by_email.get(address)
+        subscribed_at = self.subscribed_at_by_key.get(key)
         return opted_out_at is not None and (subscribed_at is None or opted_out_at > subscribed_at)
 
 

@@ -187,10 +187,8 @@ def add_recipient_details(candidates: Sequence[Recipient], *segments: Segment) -
     """Return the candidates with each person's name, workplace and reason for being selected."""
     people = _get_people_to_load([recipient.person for recipient in candidates if recipient.person])
     names = {person.pk: person.formal_name for person in people.only("title", "first_name", "last_name")}
-    workplaces, reasons = (
-        _get_workplaces(people.values("pk")),
-        _get_segment_reasons(segments, people.values("pk")),
-    )
+    workplaces = _get_workplaces(people.values("pk"))
+    reasons = _get_segment_reasons(segments, people.values("pk"))
     return [
         replace(
             recipient,
@@ -239,11 +237,10 @@ def _get_person_candidates(
     addresses = get_emails_by_person(_get_people_to_load(person_ids).values("pk"))
     unconfirmed = _get_unconfirmed_ids(newsletter, segments, _get_people_to_load(person_ids)) - owner_ids
     for person_id in person_ids:
-        is_subscribed, address = preferences.people.get(person_id), addresses.get(person_id, "")
-        email_opted_out, has_consented = (
-            preferences.has_email_opted_out((person_id, None), address),
-            person_id in preferences.consenting,
-        )
+        is_subscribed = preferences.people.get(person_id)
+        address = addresses.get(person_id, "")
+        email_opted_out = preferences.has_email_opted_out((person_id, None), address)
+        has_consented = person_id in preferences.consenting
         yield Recipient(
             "",
             address,
@@ -328,10 +325,8 @@ def _get_workplaces(people: QuerySet) -> dict[int, str]:
 def _get_segment_reasons(segments: Sequence[Segment], people: QuerySet) -> dict[int, str]:
     """Return, by person ID, why the segments select each person, as worded in the footer."""
     lines = [line for segment in segments for line in segment.lines]
-    value_labels, facts = (
-        get_criteria_labels(lines),
-        get_criteria_values(people, {line["is"] for line in lines}),
-    )
+    value_labels = get_criteria_labels(lines)
+    facts = get_criteria_values(people, {line["is"] for line in lines})
     return {
         person: format_footer_reason(_get_first_match(segments, person_facts), value_labels)
         for person, person_facts in facts.items()

@@ -48,7 +48,8 @@ def suppress(*, address: str, reason: str, evidence: str = "", user: User | None
     if (
         is_stronger := suppression.reason == hard_bounce and reason != hard_bounce
     ):  # A newsletter link can undo a hard bounce.
-        suppression.reason, suppression.evidence = reason, evidence[:300]
+        suppression.reason = reason
+        suppression.evidence = evidence[:300]
         suppression.save(update_fields=["reason", "evidence"])
     if created or is_stronger:
         audit.record(suppression, "audiences.suppress", user=user, data={"reason": str(reason)})

@@ -44,7 +44,9 @@ class CampaignActionView(TransitionView):
 class SendToRemainingView(CampaignActionView):
     """View that skips the delay after the first batch, once staff have checked the e-mail."""
 
-    slug, label, icon = "suite", "Envoyer aux autres maintenant", "mail"
+    slug = "suite"
+    label = "Envoyer aux autres maintenant"
+    icon = "mail"
     is_primary = True
     success_message = "l’envoi aux autres destinataires est lancé."
     guard = staticmethod(check_in_first_batch)
@@ -54,20 +56,29 @@ class SendToRemainingView(CampaignActionView):
 
 
 class PauseCampaignView(CampaignActionView):
-    slug, label, icon = "pause", "Mettre en pause", "time"
-    campaign_action, is_primary = CampaignAction.PAUSE, True
+    slug = "pause"
+    label = "Mettre en pause"
+    icon = "time"
+    campaign_action = CampaignAction.PAUSE
+    is_primary = True
     success_message = "plus rien ne part."
 
 
 class ResumeCampaignView(CampaignActionView):
-    slug, label, icon = "reprendre", "Reprendre", "resubmit"
-    campaign_action, is_primary = CampaignAction.RESUME, True
+    slug = "reprendre"
+    label = "Reprendre"
+    icon = "resubmit"
+    campaign_action = CampaignAction.RESUME
+    is_primary = True
     success_message = "l’envoi a repris."
 
 
 class CancelCampaignView(CampaignActionView):
-    slug, label, icon = "annuler", "Annuler l’envoi", "cross"
-    campaign_action, is_destructive = CampaignAction.CANCEL, True
+    slug = "annuler"
+    label = "Annuler l’envoi"
+    icon = "cross"
+    campaign_action = CampaignAction.CANCEL
+    is_destructive = True
     success_message = "l’envoi est annulé."
     consequences = [
         "Les e-mails en attente ne seront pas envoyés.",
@@ -87,7 +98,9 @@ class ResolveUncertainDeliveriesForm(forms.Form):
 
 
 class ResolveUncertainDeliveriesView(CampaignActionView):
-    slug, label, icon = "regler", "Traiter les e-mails à vérifier", "help"
+    slug = "regler"
+    label = "Traiter les e-mails à vérifier"
+    icon = "help"
     is_primary = True
     form_class = ResolveUncertainDeliveriesForm
     success_message = "les e-mails à vérifier sont traités."

@@ -98,7 +98,8 @@ class CampaignInspectView(RecordInspectView):
         return [HeaderButton("Ouvrir le numéro", url=get_issue_edit_url(self.object.issue), icon_name="edit")]
 
     def get_sections(self):
-        campaign, current_progress = self.object, get_campaign_progress(self.object)
+        campaign = self.object
+        current_progress = get_campaign_progress(self.object)
         rows = [
             (state.label, format_thousands(current_progress.counts[state]))
             for state in Delivery.State

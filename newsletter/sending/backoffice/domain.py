@@ -27,7 +27,8 @@ class DomainReport(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
 
     def get_context_data(self, **kwargs):
         address = parseaddr(settings.NEWSLETTER_FROM_EMAIL)[1]
-        domain, check_requested = address.rpartition("@")[2], "verifier" in self.request.GET
+        domain = address.rpartition("@")[2]
+        check_requested = "verifier" in self.request.GET
         dns_checks = run_dns_checks(domain) if check_requested else []
         context = {"address": address, "domain": domain, "check_requested": check_requested}
         return (

@@ -140,7 +140,8 @@ def handle_sending_buttons(request: HttpRequest, page: Page) -> HttpResponse | N
     if not form.is_valid():
         messages.error(request, " ".join(error for errors in form.errors.values() for error in errors))
     elif button == "test":
-        started_at, addresses = timezone.now(), form.cleaned_data["test_to"]
+        started_at = timezone.now()
+        addresses = form.cleaned_data["test_to"]
         send_test_issue(issue=page, user=request.user, to=addresses)
         state = "a été préparé pour" if is_sending_disabled() else "est en cours d’envoi à"
         messages.success(request, f"Un test {state} {', '.join(addresses)}.")

@@ -29,13 +29,16 @@ class StopAlertsView(ActionView):
 
     model = Crisis
     permission_required = "switch"
-    label, icon, is_destructive = "Arrêter les e-mails", "cross", True
+    label = "Arrêter les e-mails"
+    icon = "cross"
+    is_destructive = True
     consequences = (
         "Les e-mails en attente ne seront pas envoyés.",
         "Les e-mails déjà envoyés ne peuvent pas être rappelés : publiez une mise à jour pour les corriger.",
     )
     success_message = "plus aucun e-mail ne part."
-    index_url_name, inspect_url_name = "crisis:index", "crisis:inspect"
+    index_url_name = "crisis:index"
+    inspect_url_name = "crisis:inspect"
 
     @cached_property
     def crisis(self):

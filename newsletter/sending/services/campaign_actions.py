@@ -67,7 +67,9 @@ def release_campaign(campaign: Campaign) -> None:
     _check_not_withdrawn(issue)
     if campaign.released_at:
         return
-    draft, now, user = issue.get_latest_revision_as_object(), timezone.now(), campaign.approved_by
+    draft = issue.get_latest_revision_as_object()
+    now = timezone.now()
+    user = campaign.approved_by
     content = render_checked_email(draft, now)
     if not issue.live or issue.has_unpublished_changes:
         draft.go_live_at = None
@@ -75,8 +77,11 @@ def release_campaign(campaign: Campaign) -> None:
             draft.save_revision(user=user).publish(user=user, skip_permission_checks=True)
         except ValidationError as error:
             raise BusinessRuleError(" ".join(error.messages)) from error
-    campaign.subject, campaign.preheader = content.subject, content.preheader
-    campaign.html, campaign.text, campaign.released_at = content.html, content.text, now
+    campaign.subject = content.subject
+    campaign.preheader = content.preheader
+    campaign.html = content.html
+    campaign.text = content.text
+    campaign.released_at = now
     campaign.save(update_fields=["subject", "preheader", "html", "text", "released_at"])
     store_links(campaign)
 
@@ -117,11 +122,14 @@ def apply_campaign_action(
     check_action_allowed(campaign, action)
     if action in (CampaignAction.APPROVE, CampaignAction.SCHEDULE):
         _check_not_withdrawn(campaign.issue)
-        campaign.approved_by, campaign.approved_at, campaign.scheduled_at = user, timezone.now(), scheduled_at
+        campaign.approved_by = user
+        campaign.approved_at = timezone.now()
+        campaign.scheduled_at = scheduled_at
         if not campaign.deliveries.filter(is_in_first_batch=True).exists():
             campaign.remaining_start_at = campaign.approved_at
     if action in (CampaignAction.APPROVE, CampaignAction.SCHEDULE, CampaignAction.RESUME):
-        campaign.failures_reviewed_at, campaign.pause_reason = timezone.now(), ""
+        campaign.failures_reviewed_at = timezone.now()
+        campaign.pause_reason = ""
     has_waited = campaign.state in (Campaign.State.SCHEDULED, Campaign.State.PAUSED)
     campaign.state = CAMPAIGN_TRANSITIONS[action][1]
     if campaign.state == Campaign.State.SENDING:

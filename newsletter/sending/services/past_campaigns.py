@@ -18,7 +18,8 @@ if TYPE_CHECKING:
 
 
 #: How many past campaigns are read, and how many recipients are sampled to tell what an audience received.
-MAX_PAST_CAMPAIGNS, SAMPLE_SIZE = 12, 200
+MAX_PAST_CAMPAIGNS = 12
+SAMPLE_SIZE = 200
 #: The states of an e-mail that was sent, whether or not the server confirmed it.
 SENT_STATES = (Delivery.State.ACCEPTED, Delivery.State.UNCERTAIN)
 

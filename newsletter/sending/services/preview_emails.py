@@ -16,7 +16,8 @@ if TYPE_CHECKING:
 
 def send_test_issue(*, issue: IssuePage, user: User, to: Iterable[str]) -> None:
     """Queue a test e-mail of an issue for each address. The user's own copy greets them by name."""
-    content, name = render_issue_email(issue), user.get_full_name()
+    content = render_issue_email(issue)
+    name = user.get_full_name()
     for address in to:
         is_own_address = address == user.email and name
         personalized = personalize_with_sample(

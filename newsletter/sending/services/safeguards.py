@@ -58,7 +58,8 @@ def pause_automatically(campaign: Campaign, reason: str) -> None:
     campaign = Campaign.objects.select_for_update(of=("self",)).get(pk=campaign.pk)
     if campaign.state != Campaign.State.SENDING:
         return
-    campaign.state, campaign.pause_reason = Campaign.State.PAUSED, reason
+    campaign.state = Campaign.State.PAUSED
+    campaign.pause_reason = reason
     campaign.save(update_fields=["state", "pause_reason"])
     audit.record(campaign, "sending.hold", changes={"pause_reason": ["", reason]})
     path = reverse("wagtailadmin_pages:edit", args=[campaign.issue_id])

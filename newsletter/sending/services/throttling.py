@@ -105,5 +105,6 @@ def slow_down(domain: str, code: int | None, reply: str) -> None:
     rate_limit = (
         rate_limit or RateLimit.objects.get_or_create(domains=domain)[0]
     )  # Another sender may create it concurrently.
-    rate_limit.paused_until, rate_limit.last_reply = timezone.now() + THROTTLE_PAUSE, f"{code} {reply}"[:300]
+    rate_limit.paused_until = timezone.now() + THROTTLE_PAUSE
+    rate_limit.last_reply = f"{code} {reply}"[:300]
     rate_limit.save()

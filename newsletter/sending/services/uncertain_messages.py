@@ -43,7 +43,8 @@ def resolve_uncertain_deliveries(*, campaign: Campaign, resend: bool, user: User
         release_campaign(campaign)
     if resend:
         uncertain.update(state=State.QUEUED, lease_owner="", lease_until=None, settled_at=None)
-        campaign.state, campaign.ended_at = Campaign.State.SENDING, None
+        campaign.state = Campaign.State.SENDING
+        campaign.ended_at = None
     else:
         uncertain.update(state=State.ACCEPTED, lease_owner="", settled_at=timezone.now())
         campaign.state = Campaign.State.SENT

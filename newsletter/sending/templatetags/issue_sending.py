@@ -48,7 +48,8 @@ def issue_status(issue: IssuePage, request: HttpRequest) -> dict:
     if not (sent := list(released.select_related("issue").prefetch_related("segments"))):
         return context
     results = get_campaign_results(sent).values()
-    clicks, labels = Counter(), {}
+    clicks = Counter()
+    labels = {}
     for link in get_links_with_clicks(sent):
         clicks[link.url] += link.clicks
         labels[link.url] = str(link)
@@ -72,7 +73,8 @@ def issue_sending(issue: IssuePage, request: HttpRequest) -> dict:
     The fields start from the request, or else from the schedule, the saved choices or the usual audience.
     """
     draft = IssuePage.objects.get(pk=issue.pk).get_latest_revision_as_object()
-    newsletter, current = draft.newsletter, _get_unfinished_campaign(issue)
+    newsletter = draft.newsletter
+    current = _get_unfinished_campaign(issue)
     choices = request.POST or request.GET
     if "scheduled_at" in choices:
         recipients = choices.getlist("recipients")

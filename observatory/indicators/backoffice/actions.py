@@ -82,10 +82,13 @@ class IndicatorDefinitionForm(forms.ModelForm):
 
 
 class AddDefinitionView(TransitionView):
-    slug, label, icon = "definir", "Nouvelle définition", "edit"
+    slug = "definir"
+    label = "Nouvelle définition"
+    icon = "edit"
     button_label = "Enregistrer la définition"
     form_class = IndicatorDefinitionForm
-    service, service_argument = staticmethod(services.add_definition), "indicator"
+    service = staticmethod(services.add_definition)
+    service_argument = "indicator"
 
     def get_initial(self):
         last = self.object.definitions.last()
@@ -154,7 +157,9 @@ class IndicatorValueForm(forms.Form):
 
 
 class RecordValueView(TransitionView):
-    slug, label, icon = "valeur", "Saisir une valeur", "plus"
+    slug = "valeur"
+    label = "Saisir une valeur"
+    icon = "plus"
     form_class = IndicatorValueForm
 
     def perform(self, data):
@@ -201,9 +206,12 @@ class IndicatorTargetForm(forms.Form):
 
 
 class SetTargetView(TransitionView):
-    slug, label, icon = "cible", "Fixer une cible", "crosshairs"
+    slug = "cible"
+    label = "Fixer une cible"
+    icon = "crosshairs"
     form_class = IndicatorTargetForm
-    service, service_argument = staticmethod(services.set_target), "indicator"
+    service = staticmethod(services.set_target)
+    service_argument = "indicator"
     consequences = [
         "Cette cible remplace celle de l’année choisie et figure dans l’auto-évaluation. Modifier une "
         "cible annule ses validations."
@@ -246,19 +254,22 @@ class IncaGridForm(forms.Form):
 class ImportGridView(ActionView):
     """The import of the INCa grid. The first POST previews the file's changes and the second applies them."""
 
-    label, icon = "Importer la grille de l’INCa", "upload"
+    label = "Importer la grille de l’INCa"
+    icon = "upload"
     permission_required = "add"
     form_class = IncaGridForm
     template_name = "observatory/indicators/backoffice/preview.html"
     success_message = "la grille est enregistrée."
-    salt, section = "observatory.grid", None
+    salt = "observatory.grid"
+    section = None
 
     def get_back_url(self):
         return reverse("observatory_dashboard")
 
     @shows_refusal_on_form
     def form_valid(self, form):
-        file, year = form.cleaned_data["file"], form.cleaned_data["year"]
+        file = form.cleaned_data["file"]
+        year = form.cleaned_data["year"]
         if not file:
             return super().form_valid(form)
         rows = inca_grid.parse_grid(file)

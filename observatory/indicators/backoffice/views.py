@@ -43,7 +43,8 @@ def _with_notes(text: str, *notes: str) -> str:
 
 
 def render_source(figure: IndicatorFigure) -> str:
-    url, reading = figure.source_url, figure.reading
+    url = figure.source_url
+    reading = figure.reading
     text = ". ".join(filter(None, (reading.source, reading.coverage.text)))
     return link_permissions.link_if_allowed(url, text) if url and text else text
 
@@ -74,7 +75,8 @@ class IndicatorDashboardView(reports.ReportView):
 
     def build_table_sections(self) -> list[TableSection]:
         """Return a table for each chapter of the report."""
-        year, headings = self.content.year, ["Évolution", "Cible", "Source"]
+        year = self.content.year
+        headings = ["Évolution", "Cible", "Source"]
         return [
             TableSection(topic.label, ["Indicateur", str(year), str(year - 1), *headings], rows)
             for topic in Topic
@@ -95,7 +97,8 @@ class IndicatorDashboardView(reports.ReportView):
         ]
 
     def get_context_data(self, **kwargs):
-        figures, is_table = self.content.figures.all(), "tableau" in self.request.GET
+        figures = self.content.figures.all()
+        is_table = "tableau" in self.request.GET
         computed_at = None if is_table else self.content.figures.now.reuse_stored()
         targeted = sorted(
             (figure for figure in figures if figure.target),
@@ -155,7 +158,8 @@ class IndicatorDetailView(RecordInspectView):
 
     @cached_property
     def figures(self) -> list[IndicatorFigure]:
-        indicator, years = self.object, self.readings
+        indicator = self.object
+        years = self.readings
         return [IndicatorFigure(indicator, years[year], years[year - 1]) for year in list(years)[1:]]
 
     def get_summary(self):
@@ -177,7 +181,8 @@ class IndicatorDetailView(RecordInspectView):
         )
 
     def by_organisation(self) -> list[CollapsedTableSection]:
-        year, unit = self.figures[-1].year, self.object.unit
+        year = self.figures[-1].year
+        unit = self.object.unit
         now, before = (self.readings[period].by_organisation(self.object) for period in (year, year - 1))
 
         def shown(reading):
@@ -205,7 +210,8 @@ class IndicatorDetailView(RecordInspectView):
         )
 
     def get_sections(self):
-        indicator, unit = self.object, self.object.unit
+        indicator = self.object
+        unit = self.object.unit
         years = [
             [
                 str(item.year),
@@ -316,8 +322,10 @@ class IndicatorViewSet(RecordViewSet):
     model = Indicator
     icon = "decimal"
     add_label = "Ajouter un indicateur"
-    index_view_class, inspect_view_class = IndicatorIndexView, IndicatorDetailView
-    add_view_class, edit_view_class = AddIndicatorView, EditIndicatorView
+    index_view_class = IndicatorIndexView
+    inspect_view_class = IndicatorDetailView
+    add_view_class = AddIndicatorView
+    edit_view_class = EditIndicatorView
     inspect_template_name = IndicatorDetailView.template_name
     list_per_page = 100
     form_fields = (

@@ -149,11 +149,10 @@ def _describe_coverage(
     fortnights = [
         (key[0], is_received or key[1] in returned_by) for key in keys for is_received in counts[key]
     ]
-    received, expected = sum(is_received for _, is_received in fortnights), len(fortnights)
-    boards, covered = (
-        {board for board, _ in keys},
-        {board for board, is_received in fortnights if is_received},
-    )
+    received = sum(is_received for _, is_received in fortnights)
+    expected = len(fortnights)
+    boards = {board for board, _ in keys}
+    covered = {board for board, is_received in fortnights if is_received}
     share = rules.format_coverage(received, expected)
     text = (
         f"Quinzaines reçues : {format_thousands(received)} sur {format_thousands(expected)} "
@@ -198,10 +197,8 @@ def compare_fortnights(
     Provisional fortnights are left out, because their late entries are still missing, and so are those that
     straddle two years.
     """
-    columns, settled_until = (
-        [column for column in COUNT_FIELDS_BY_FIGURE[name] if column],
-        year.cached(_settled_until),
-    )
+    columns = [column for column in COUNT_FIELDS_BY_FIGURE[name] if column]
+    settled_until = year.cached(_settled_until)
     numbers = {
         number
         for number in _fortnights(year)

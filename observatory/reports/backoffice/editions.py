@@ -63,7 +63,8 @@ class FreezeEditionForm(forms.Form):
 
 
 class FreezeEditionView(ActionView):
-    label, icon = "Valider la version définitive", "lock"
+    label = "Valider la version définitive"
+    icon = "lock"
     permission_required = "add"
     form_class = FreezeEditionForm
     template_name = "observatory/reports/backoffice/freeze.html"
@@ -76,7 +77,8 @@ class FreezeEditionView(ActionView):
 
     @cached_property
     def content(self):
-        kind, year = self.kwargs["kind"], self.kwargs["year"]
+        kind = self.kwargs["kind"]
+        year = self.kwargs["year"]
         if kind not in Edition.Kind.values or not FIRST_YEAR < year <= 2100:
             raise Http404
         if kind == Edition.Kind.REPORT:
@@ -131,8 +133,11 @@ class EditionActionView(TransitionView):
 
 
 class ApproveEditionView(EditionActionView):
-    slug, label, icon = "approuver", "Associer la délibération", "check"
-    service, guard = staticmethod(approve_edition), staticmethod(check_is_report)
+    slug = "approuver"
+    label = "Associer la délibération"
+    icon = "check"
+    service = staticmethod(approve_edition)
+    guard = staticmethod(check_is_report)
     consequences = [
         "L’instance et la date du vote seront indiquées sur le site, et dans le PDF si cette version n’est "
         "ni publiée ni envoyée."
@@ -152,18 +157,19 @@ class ApproveEditionView(EditionActionView):
 
 
 class PublishEditionView(EditionActionView):
-    slug, label, icon, is_primary = "publier", "Publier", "globe", True
+    slug = "publier"
+    label = "Publier"
+    icon = "globe"
+    is_primary = True
     guard = staticmethod(check_can_publish)
     success_message = "la version est publiée."
 
     def get_consequences(self):
-        edition, consequences = (
-            self.object,
-            [
-                "Cette version sera publique, avec son PDF, ses chiffres et ses annexes. Aucun e-mail "
-                "n’est envoyé."
-            ],
-        )
+        edition = self.object
+        consequences = [
+            "Cette version sera publique, avec son PDF, ses chiffres et ses annexes. Aucun e-mail "
+            "n’est envoyé."
+        ]
         if edition.kind == Edition.Kind.REPORT and not edition.resolution_id:
             consequences.append(
                 "Elle sera signalée comme non approuvée tant que la délibération n’est pas associée."
@@ -176,7 +182,11 @@ class PublishEditionView(EditionActionView):
 
 
 class WithdrawEditionView(PublishEditionView):
-    slug, label, icon, is_primary, is_destructive = "retirer", "Retirer du site", "cross", False, True
+    slug = "retirer"
+    label = "Retirer du site"
+    icon = "cross"
+    is_primary = False
+    is_destructive = True
     guard = staticmethod(check_is_published)
     success_message = "la version est retirée du site."
 
@@ -202,9 +212,12 @@ class SendEditionForm(forms.Form):
 
 
 class SendEditionView(EditionActionView):
-    slug, label, icon = "envoyer", "Envoyer", "mail"
+    slug = "envoyer"
+    label = "Envoyer"
+    icon = "mail"
     form_class = SendEditionForm
-    service, guard = staticmethod(send_edition), staticmethod(check_can_send)
+    service = staticmethod(send_edition)
+    guard = staticmethod(check_can_send)
     success_message = "les e-mails sont en cours d’envoi. Leur statut est indiqué sur cette page."
 
     @classmethod
@@ -305,7 +318,8 @@ def build_deliveries_section(edition: Edition) -> CollapsedTableSection:
 
 def build_edition_sections(content: EditionContent, user: User) -> list[TableSection]:
     """List the editions of a report or a dashboard, the figures that changed since, and their deliveries."""
-    rows, details = [], []
+    rows = []
+    details = []
     for edition in Edition.objects.with_superseded().filter(kind=content.kind, year=content.year):
         buttons = get_transition_buttons(edition_viewset, edition, user)
         actions = [(button["label"], button["url"]) for button in buttons]

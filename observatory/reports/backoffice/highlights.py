@@ -28,7 +28,8 @@ class HighlightForm(forms.ModelForm):
 class EditHighlightView(ActionView):
     """The form with which report editors add, edit or remove a highlight."""
 
-    label, button_label = "Fait marquant", "Enregistrer"
+    label = "Fait marquant"
+    button_label = "Enregistrer"
     permission_required = "change"
     form_class = HighlightForm
     template_name = "observatory/reports/backoffice/highlight.html"

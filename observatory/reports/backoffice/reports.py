@@ -86,7 +86,8 @@ class ChapterForm(forms.Form):
 class EditChapterView(ActionView):
     """The chapter editor, open to report editors and to the chapter's owner whatever their role."""
 
-    label, button_label = "Écrire un chapitre", "Enregistrer et vérifier"
+    label = "Écrire un chapitre"
+    button_label = "Enregistrer et vérifier"
     form_class = ChapterForm
     template_name = "observatory/reports/backoffice/chapter.html"
     edits_record = True
@@ -145,7 +146,8 @@ class EditChapterView(ActionView):
         return self.chapter
 
     def get_context_data(self, **kwargs):
-        chapter, content = self.chapter, self.content
+        chapter = self.chapter
+        content = self.content
         known = [figure for figure in content.by_code.values() if figure["value"]]
         chapter_figures = [figure for figure in content.get_topic_figures(chapter.topic) if figure in known]
         return super().get_context_data(**kwargs) | {
@@ -178,14 +180,19 @@ class AnnexForm(forms.Form):
 
 
 class AttachAnnexView(TransitionView):
-    slug, label, icon = "joindre", "Joindre une annexe", "doc-full"
+    slug = "joindre"
+    label = "Joindre une annexe"
+    icon = "doc-full"
     form_class = AnnexForm
-    service, service_argument = staticmethod(attach_annex), "report"
+    service = staticmethod(attach_annex)
+    service_argument = "report"
     consequences = ["L’annexe sera publiée avec la prochaine version du rapport."]
 
 
 class DetachAnnexView(TransitionView):
-    slug, label, icon = "detacher", "Retirer une annexe", "cross"
+    slug = "detacher"
+    label = "Retirer une annexe"
+    icon = "cross"
     guard = staticmethod(check_has_annexes)
     consequences = ["L’annexe reste jointe aux versions déjà validées."]
 
@@ -301,7 +308,8 @@ class ReportDetailView(RecordInspectView):
         return status_tag(f"Écrit le {french_date(chapter.written_at, 'j F')}{note}", Tone.SUCCESS)
 
     def get_sections(self):
-        content, year = self.content, self.object.year
+        content = self.content
+        year = self.object.year
         chapters = [
             [
                 link(record, record.get_backoffice_url()),
@@ -346,7 +354,8 @@ class ReportViewSet(RecordViewSet):
     model = Report
     icon = "doc-full"
     add_label = CreateReportView.label
-    add_view_class, inspect_view_class = CreateReportView, ReportDetailView
+    add_view_class = CreateReportView
+    inspect_view_class = ReportDetailView
     edit_view_class = EditFinancesView
     panels = [
         HelpPanel(template="observatory/reports/backoffice/totals.html", heading="Totaux enregistrés"),

@@ -47,10 +47,8 @@ def get_pending_member_recipients(edition: Edition) -> dict[int, Recipient | Non
         The recipient by organisation primary key, or None for a member that has no e-mail address.
     """
     members = list(Organisation.objects.members().values_list("pk", flat=True))
-    recipient_by_member, deliveries = (
-        get_organisation_recipients(members),
-        edition.deliveries.filter(to=EditionDelivery.RecipientType.MEMBER),
-    )
+    recipient_by_member = get_organisation_recipients(members)
+    deliveries = edition.deliveries.filter(to=EditionDelivery.RecipientType.MEMBER)
     failed = Q(message__state__in=(State.REJECTED, State.CANCELLED)) | Q(is_queued=True, message=None)
     reached = set(
         deliveries.exclude(address="")
@@ -127,7 +125,8 @@ def send_edition(
 def queue_pending_edition_emails(edition_id: int) -> None:
     """Queue the e-mails of an edition that are not queued yet, one transaction each."""
     pending = EditionDelivery.objects.filter(edition=edition_id, is_queued=False).exclude(address="")
-    edition, page_url = Edition.objects.defer("content").get(pk=edition_id), ObservatoryPage.address()
+    edition = Edition.objects.defer("content").get(pk=edition_id)
+    page_url = ObservatoryPage.address()
     if not (page_url and edition.published_on):
         return
     for delivery_id in pace(list(pending.values_list("pk", flat=True))):

@@ -68,7 +68,8 @@ def freeze_edition(
     """
     ObservatorySettings.locked()
     draft = EditionContent(kind, year)
-    problems, content = [problem for _, problem in draft.get_problems()], draft.serialize(on)
+    problems = [problem for _, problem in draft.get_problems()]
+    content = draft.serialize(on)
     earlier = Edition.objects.filter(kind=kind, year=year)
     last = earlier.first()
     checks = {
@@ -147,7 +148,8 @@ def approve_edition(*, edition: Edition, resolution: Resolution | None, user: Us
     """
     edition = lock_edition(edition)
     check_is_report(edition)
-    previous, edition.resolution = edition.resolution, resolution
+    previous = edition.resolution
+    edition.resolution = resolution
     edition.save(update_fields=["resolution"])
     if previous != resolution and not (edition.published_on or edition.deliveries.exists()):
         transaction.on_commit(partial(edition.file.storage.delete, edition.file.name))

@@ -84,14 +84,16 @@ def save_chapter(
         **assignment: `owner` and `due_on`.
     """
     chapter = Chapter.objects.select_for_update(of=("self",)).get(pk=chapter.pk)
-    stored_text, stored_version = chapter.text, get_chapter_digest(chapter)
+    stored_text = chapter.text
+    stored_version = get_chapter_digest(chapter)
     chapter.text, chapter.illustrations = (
         text,
         chapter.illustrations if illustrations is None else illustrations,
     )
     if get_chapter_digest(chapter) != stored_version:
         audit.record(chapter.report, "observatory.write", changes={"text": [stored_text, text]}, user=user)
-        chapter.written_at, chapter.written_by = timezone.now(), user
+        chapter.written_at = timezone.now()
+        chapter.written_by = user
     is_reassigned = any(getattr(chapter, name) != value for name, value in assignment.items())
     for name, value in assignment.items():
         setattr(chapter, name, value)

@@ -32,7 +32,8 @@ if TYPE_CHECKING:
 
 
 class OpenCycleView(ActionView):
-    label, icon = "Interroger les sentinelles", "mail"
+    label = "Interroger les sentinelles"
+    icon = "mail"
     permission_required = "add"
     success_message = "les e-mails sont en cours d’envoi."
 
@@ -70,10 +71,14 @@ class SynthesisForm(forms.Form):
 
 
 class PublishSynthesisView(TransitionView):
-    slug, label, icon, is_primary = "synthese", "Publier la synthèse", "globe", True
+    slug = "synthese"
+    label = "Publier la synthèse"
+    icon = "globe"
+    is_primary = True
     form_class = SynthesisForm
     template_name = "observatory/sentinels/backoffice/synthesis.html"
-    service, service_argument = staticmethod(services.publish_synthesis), "cycle"
+    service = staticmethod(services.publish_synthesis)
+    service_argument = "cycle"
     success_message = "la synthèse est publiée."
     guard = staticmethod(services.check_can_publish)
 
@@ -113,13 +118,20 @@ class PublishSynthesisView(TransitionView):
 
 
 class CorrectSynthesisView(PublishSynthesisView):
-    slug, label, icon, is_primary = "corriger", "Corriger la synthèse", "edit", False
+    slug = "corriger"
+    label = "Corriger la synthèse"
+    icon = "edit"
+    is_primary = False
     guard = staticmethod(services.check_is_published)
 
 
 class WithdrawSynthesisView(TransitionView):
-    slug, label, icon, is_destructive = "retirer", "Retirer du site", "cross", True
-    service, service_argument = staticmethod(services.withdraw_synthesis), "cycle"
+    slug = "retirer"
+    label = "Retirer du site"
+    icon = "cross"
+    is_destructive = True
+    service = staticmethod(services.withdraw_synthesis)
+    service_argument = "cycle"
     consequences = [
         "La synthèse ne sera plus visible sur le site. Elle pourra être corrigée et publiée à nouveau."
     ]
@@ -129,7 +141,8 @@ class WithdrawSynthesisView(TransitionView):
 class PhoneAnswerView(ActionView):
     """The form in which staff record an answer given by telephone, or a call that reached nobody."""
 
-    label, button_label = "Saisir une réponse", "Enregistrer ces difficultés"
+    label = "Saisir une réponse"
+    button_label = "Enregistrer ces difficultés"
     permission_required = "change"
     template_name = "observatory/sentinels/backoffice/phone_answer.html"
 
@@ -233,10 +246,8 @@ class CycleDetailView(RecordInspectView):
 
     def get_sections(self):
         answers = self.object.answers.select_related("organisation", "sentinel__person", "noted_by")
-        answers, sentinels = (
-            list(answers.order_by("organisation__search_text")),
-            services.get_sentinels_by_organisation(),
-        )
+        answers = list(answers.order_by("organisation__search_text"))
+        sentinels = services.get_sentinels_by_organisation()
         difficulties = [
             [
                 link(record.get_theme_display(), record.get_backoffice_url()),
@@ -312,7 +323,8 @@ class CycleViewSet(RecordViewSet):
     model = Cycle
     icon = "calendar-check"
     add_label = OpenCycleView.label
-    add_view_class, inspect_view_class = OpenCycleView, CycleDetailView
+    add_view_class = OpenCycleView
+    inspect_view_class = CycleDetailView
     edit_enabled = False
     transitions = (PublishSynthesisView, CorrectSynthesisView, WithdrawSynthesisView)
     list_display = [
@@ -395,4 +407,5 @@ class DifficultyViewSet(RecordViewSet):
     ]
 
 
-cycle_screens, difficulties = CycleViewSet(), DifficultyViewSet()
+cycle_screens = CycleViewSet()
+difficulties = DifficultyViewSet()

@@ -58,7 +58,9 @@ class AppointSentinelView(ActionView):
 
 
 class ReplaceSentinelView(TransitionView):
-    slug, label, icon = "relais", "Remplacer", "user"
+    slug = "relais"
+    label = "Remplacer"
+    icon = "user"
     permission_required = "add"
     form_class = AppointSentinelForm
     guard = staticmethod(services.check_can_replace)
@@ -84,15 +86,22 @@ class ReplaceSentinelView(TransitionView):
 
 
 class DeclineSuccessorView(TransitionView):
-    slug, label, icon = "ecarter", "Refuser ce remplaçant", "cross"
-    service, service_argument = staticmethod(services.clear_successor), "sentinel"
+    slug = "ecarter"
+    label = "Refuser ce remplaçant"
+    icon = "cross"
+    service = staticmethod(services.clear_successor)
+    service_argument = "sentinel"
     consequences = ["Son nom et son adresse sont effacés. Personne n’est prévenu."]
     guard = staticmethod(services.check_has_successor)
 
 
 class EndSentinelRoleView(TransitionView):
-    slug, label, icon, is_destructive = "terminer", "Mettre fin à ce rôle", "cross", True
-    service, service_argument = staticmethod(services.end_sentinel_role), "sentinel"
+    slug = "terminer"
+    label = "Mettre fin à ce rôle"
+    icon = "cross"
+    is_destructive = True
+    service = staticmethod(services.end_sentinel_role)
+    service_argument = "sentinel"
     consequences = [
         "Cette personne ne sera plus interrogée et son lien sera désactivé. Ses réponses sont conservées."
     ]
@@ -144,11 +153,9 @@ class SentinelViewSet(RecordViewSet):
     model = Sentinel
     icon = "user"
     add_label = AppointSentinelView.label
-    index_view_class, add_view_class, inspect_view_class = (
-        SentinelIndexView,
-        AppointSentinelView,
-        SentinelDetailView,
-    )
+    index_view_class = SentinelIndexView
+    add_view_class = AppointSentinelView
+    inspect_view_class = SentinelDetailView
     edit_enabled = False
     filterset_class = SentinelFilters
     search_fields = ("person__search_text", "organisation__search_text")

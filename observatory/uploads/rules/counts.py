@@ -6,7 +6,8 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 #: A meeting above these numbers is unusual, and the uploader is asked to check it.
-MANY_CASES, MANY_PHYSICIANS = 150, 60
+MANY_CASES = 150
+MANY_PHYSICIANS = 60
 #: A quorum needs at least three specialties (Code de la santé publique, D. 6124-131).
 MIN_QUORUM_PHYSICIANS = 3
 
@@ -58,7 +59,8 @@ def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> tuple[
     if cases is not None and any((part or 0) > cases for part in parts):
         warnings.append("un détail dépasse le nombre de dossiers : il est ignoré")
         parts = [None if (part or 0) > cases else part for part in parts]
-    physicians, mean = values.get("physicians"), values.get("mean_physicians")
+    physicians = values.get("physicians")
+    mean = values.get("mean_physicians")
     if physicians is None and mean is not None and meetings:
         physicians = mean * meetings
     quorums = values.get("quorum") if meetings == 1 else None

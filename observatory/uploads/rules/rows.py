@@ -8,9 +8,11 @@ from typing import NamedTuple
 #: No board used a shared cancer record before this year, so an earlier date could be a birth date.
 FIRST_YEAR = 2006
 #: The limits for each week of a row and for a whole row. A larger number could be an identifier.
-MAX_COUNT, MAX_TOTAL = 500, 9999
+MAX_COUNT = 500
+MAX_TOTAL = 9999
 #: The row limit is ten years of 100 weekly boards. The line limit is that of a worksheet.
-MAX_ROWS, MAX_LINE_NUMBER = 52_000, 1_048_576
+MAX_ROWS = 52_000
+MAX_LINE_NUMBER = 1_048_576
 MAX_BY_MEASURE = {"held": 1, "quorum": 1} | dict.fromkeys(
     (
         "cases", "first_presentations", "new_patients", "recorded", "discussed", "physicians",
@@ -57,7 +59,8 @@ def load_rows(text: str, board_ids: Container[int]) -> list[CountsRow] | None:
 def _load_row(
     board_ids: Container[int], /, line: int, board: int, day: str, until: str | None, **figures: float | None
 ) -> CountsRow:
-    first_on, last_on = date.fromisoformat(day), date.fromisoformat(day if until is None else until)
+    first_on = date.fromisoformat(day)
+    last_on = date.fromisoformat(day if until is None else until)
     weeks = (last_on - first_on).days // 7 + 1
     if not (
         type(line) is type(board) is int

@@ -104,7 +104,8 @@ def test_used_choice_can_be_renamed_but_not_removed(manager, hospital):
 
 
 def test_form_validates_saves_and_logs_values(manager):
-    keys, person = create_fields(Person), factories.person()
+    keys = create_fields(Person)
+    person = factories.person()
     url = reverse("person:edit", args=[person.pk])
     data = {"last_name": "Essai", "emails-TOTAL_FORMS": 0, "emails-INITIAL_FORMS": 0}
     data |= keys.values | {"custom_tags": keys.tag}
@@ -172,7 +173,8 @@ def test_import_creates_updates_and_restores_values(name, model, cells):
     def stage(values):
         return upload(name, [[*cells, *values], [*cells.values(), *values.values()]])
 
-    keys, import_format = create_fields(model), get_format(name)
+    keys = create_fields(model)
+    import_format = get_format(name)
     assert stage({"Étiquettes": "Inconnue"}).rows.get().has_warning
     confirm(batch=stage(DESCRIPTION), user=None)
     assert model.objects.get().custom_values == keys.values
@@ -192,7 +194,8 @@ def test_import_creates_updates_and_restores_values(name, model, cells):
 
 def test_segments_select_by_person_and_workplace(keys, hospital):
     own = create_fields(Person)
-    tagged, worker = factories.person(custom_values=own.values), factories.person()
+    tagged = factories.person(custom_values=own.values)
+    worker = factories.person()
     factories.affiliation(worker, factories.OrganisationFactory(kind="site", parent=hospital))
     for code, value, person in [
         ("person_tag", own.tag, tagged),

@@ -17,7 +17,8 @@ IBAN = "FR76 3000 6000 0112 3456 7890 189"
 
 def identify_network():
     network = NetworkSettings.load()
-    network.siren, network.address = "732829320", "1 place de l’Exemple\n31000 Toulouse"
+    network.siren = "732829320"
+    network.address = "1 place de l’Exemple\n31000 Toulouse"
     network.save()
 
 

@@ -34,9 +34,14 @@ class FakeHelloAsso(ThreadingHTTPServer):
     def __init__(self):
         super().__init__(("127.0.0.1", 0), Handler)
         self.url = f"http://127.0.0.1:{self.server_port}"
-        self.intents, self.payments, self.tokens, self.invalid = {}, {}, [], []
+        self.intents = {}
+        self.payments = {}
+        self.tokens = []
+        self.invalid = []
         self.broken = set()
-        self.is_down, self.request_count, self.lock = False, 0, threading.Lock()
+        self.is_down = False
+        self.request_count = 0
+        self.lock = threading.Lock()
 
     def pay(self, number=None, **changes):
         """Pay a checkout, by default the last, with a contribution of 3 €. Return its notification."""
@@ -82,7 +87,8 @@ class Handler(BaseHTTPRequestHandler):
         self.send(200, json.dumps(message), Content_Type="application/json")
 
     def answer(self):
-        service, route = self.server, f"{self.command} {self.path}"
+        service = self.server
+        route = f"{self.command} {self.path}"
         body = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
         number = int(found[1]) if (found := re.search(r"/(\d+)$", self.path)) else None
         service.request_count += 1

@@ -73,7 +73,8 @@ def test_statement_without_transactions_is_refused():
 
 
 def test_unknown_columns_are_imported_only_as_they_were_previewed(staff_client):
-    client, url = staff_client(Role.ACCOUNTANT), reverse("bankline:reconciliation")
+    client = staff_client(Role.ACCOUNTANT)
+    url = reverse("bankline:reconciliation")
     file = SimpleUploadedFile(
         "a.csv", f"Quand;Quoi;Sortie;Entrée\n{today()};A;5,00;\n{today()};B;;7,00".encode()
     )
@@ -88,7 +89,8 @@ def test_unknown_columns_are_imported_only_as_they_were_previewed(staff_client):
 
 
 def test_line_is_recorded_once_and_is_pending_again_if_its_payment_is_cancelled():
-    invoice, line = make_invoice(100), make_bank_line("VIR OPCO", 120)
+    invoice = make_invoice(100)
+    line = make_bank_line("VIR OPCO", 120)
     reconcile(line, invoice)
     with pytest.raises(BusinessRuleError, match="déjà rapproché"):
         reconcile(line, make_invoice(120))
@@ -128,7 +130,8 @@ def test_matching_takes_a_constant_number_of_queries(django_assert_num_queries):
 def test_invoice_paid_since_the_page_was_shown_is_not_paid_again(staff_client):
     invoice = make_invoice(100)
     line = make_bank_line(invoice.number, 100)
-    client, url = staff_client(Role.ACCOUNTANT), reverse("bankline:reconciliation")
+    client = staff_client(Role.ACCOUNTANT)
+    url = reverse("bankline:reconciliation")
     [(choice, _)] = client.get(url).context["sure_rows"][0].choices
     pay(invoice)
     response = client.post(url, {"confirm": "", f"line-{line.pk}": choice}, follow=True)
@@ -137,8 +140,10 @@ def test_invoice_paid_since_the_page_was_shown_is_not_paid_again(staff_client):
 
 
 def test_ignored_line_is_reopened_from_the_reconciliation_page(staff_client):
-    line, client = make_bank_line("SUBVENTION", 100), staff_client(Role.ACCOUNTANT)
-    url, reopen_url = reverse("bankline:reconciliation"), reverse("bankline:reopen", args=[line.pk])
+    line = make_bank_line("SUBVENTION", 100)
+    client = staff_client(Role.ACCOUNTANT)
+    url = reverse("bankline:reconciliation")
+    reopen_url = reverse("bankline:reopen", args=[line.pk])
     assert reopen_url in client.post(url, {"confirm": "", f"line-{line.pk}": "ignore"}, follow=True).text
     assert client.post(reopen_url).url == url
     assert BankLine.objects.pending().get() == line

@@ -92,7 +92,8 @@ def test_credit_returned_in_the_same_file_settles_nothing(label):
 
 
 def test_return_months_later_cancels_the_payment_on_its_day():
-    invoice, other = bill(), bill("CH Dax")
+    invoice = bill()
+    other = bill("CH Dax")
     for paid in (invoice, other):
         accept(make_bank_line(f"VIR {paid.number}", 250, on=ago(150)))
     debit = make_bank_line("RETOUR VIR CLINIQUE DU PARC", -250, on=ago(3))
@@ -129,7 +130,8 @@ def test_unpaid_cheque_points_at_its_deposit_then_at_recent_cheques():
 
 
 def test_return_leaves_the_credits_of_other_invoices_sure():
-    invoice, other = bill(), bill("CH Dax")
+    invoice = bill()
+    other = bill("CH Dax")
     credits = [make_bank_line(f"VIR {paid.number}", 250) for paid in (invoice, other)]
     make_bank_line(f"IMPAYE {invoice.number}", -265)
     unrelated = make_bank_line(f"IMPAYE {bill('CH Pau').number}", -250)

@@ -114,7 +114,8 @@ def get_suggested(line, candidates=INVOICES):
 
 
 def test_transaction_stored_from_another_format_hides_one_that_shares_a_word_or_names_nobody():
-    stored, other = [transfer("CH DAX")], transfer("CLINIQUE DU PARC")
+    stored = [transfer("CH DAX")]
+    other = transfer("CLINIQUE DU PARC")
     assert get_new_transactions([other, transfer("TRESORERIE DAX")], [], stored) == [other]
     assert get_new_transactions([transfer("VIREMENT")], [], stored) == []
 

@@ -243,7 +243,8 @@ def test_payout_leaves_what_a_later_one_has_taken(helloasso, paid_since, expecte
 
 
 def test_payout_is_whole_despite_a_later_chargeback(helloasso):
-    payment, line = pay_by_card(helloasso, 100), make_bank_line("HELLOASSO", 100, today())
+    payment = pay_by_card(helloasso, 100)
+    line = make_bank_line("HELLOASSO", 100, today())
     with time_machine.travel(timezone.now() + timedelta(days=5)):
         cancel_payment(payment=payment, reason="Contesté")
         bank.reconcile_payout(line=line)
@@ -252,7 +253,8 @@ def test_payout_is_whole_despite_a_later_chargeback(helloasso):
 
 def test_accountant_confirms_a_payout(helloasso, staff_client):
     pay_by_card(helloasso, 100)
-    line, client = make_bank_line("HELLO ASSO", 100), staff_client(Role.ACCOUNTANT)
+    line = make_bank_line("HELLO ASSO", 100)
+    client = staff_client(Role.ACCOUNTANT)
     url = reverse("bankline:reconciliation")
     assert 'value="payout"' in client.get(url).text
     assert (
@@ -265,12 +267,14 @@ def test_accountant_confirms_a_payout(helloasso, staff_client):
 def test_notification_is_only_a_reason_to_ask(helloasso, client):
     start(make_invoice())
     notification = helloasso.pay()
-    paid, count = helloasso.payments.pop(1), helloasso.request_count
+    paid = helloasso.payments.pop(1)
+    count = helloasso.request_count
     for junk in ("{", "[]", "[" * 5000, {"metadata": None}, {"metadata": {"reference": "0" * 32}}):
         assert notify(client, junk) == 200
     assert helloasso.request_count == count
     assert (notify(client, notification), Payment.objects.count()) == (200, 0)
-    helloasso.payments[1], helloasso.is_down = paid, True
+    helloasso.payments[1] = paid
+    helloasso.is_down = True
     assert notify(client, notification) == 503
     helloasso.is_down = False
     with time_machine.travel(timezone.now() + timedelta(days=60)):
@@ -316,8 +320,11 @@ def test_page_says_when_helloasso_is_down(helloasso, client):
 
 def test_without_keys_the_link_gives_the_means_to_pay_and_only_its_own_documents(client):
     set_finance_settings()
-    invoice, other = make_invoice(100), make_invoice(100)
-    own, shared, foreign = pay(invoice, amount=10), pay(invoice, other, amount=100), pay(other, amount=10)
+    invoice = make_invoice(100)
+    other = make_invoice(100)
+    own = pay(invoice, amount=10)
+    shared = pay(invoice, other, amount=100)
+    foreign = pay(other, amount=10)
     url = InvoiceLink(invoice).path
     statuses = [client.get(url, {"recu": row.number}).status_code for row in (own, shared, foreign)]
     assert statuses == [200, 404, 404]

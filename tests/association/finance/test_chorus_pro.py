@@ -63,8 +63,10 @@ def test_deposit_of_an_incomplete_invoice_is_questioned(hospital):
 
 def test_invoice_is_completed_deposited_and_listed_again_after_a_rejection(hospital, staff_client):
     set_finance_settings(siret="35600000000048")
-    invoice, client = make_invoice(organisation=hospital), staff_client(Role.ACCOUNTANT)
-    list_url, form_url = reverse("invoice:chorus"), reverse("invoice:references", args=[invoice.pk])
+    invoice = make_invoice(organisation=hospital)
+    client = staff_client(Role.ACCOUNTANT)
+    list_url = reverse("invoice:chorus")
+    form_url = reverse("invoice:references", args=[invoice.pk])
     assert "À compléter" in client.get(list_url).text
     references = {"siret": hospital.siret, "order_number": "EJ-42"}
     page = client.post(f"{form_url}?liste", references, follow=True).text
@@ -96,8 +98,10 @@ def test_sector_is_deduced_only_where_it_is_settled(siret, type_code, sector):
 
 def test_accountant_answers_for_an_unknown_sector_completes_and_downloads_together(staff_client):
     set_finance_settings()
-    organisation, client = OrganisationFactory(type=None), staff_client(Role.ACCOUNTANT)
-    invoices, url = [make_invoice(organisation=organisation) for _ in range(2)], reverse("invoice:chorus")
+    organisation = OrganisationFactory(type=None)
+    client = staff_client(Role.ACCOUNTANT)
+    invoices = [make_invoice(organisation=organisation) for _ in range(2)]
+    url = reverse("invoice:chorus")
     assert "Le secteur de 1 client est inconnu" in client.get(url).text
     page = client.post(reverse("invoice:sectors"), {f"sector_{organisation.pk}": "public"}, follow=True).text
     assert "est inconnu" not in page and "SIRET du réseau, n° SIRET" in page.replace("\u00a0", " ")

@@ -22,7 +22,9 @@ from tests.association.finance.factories import make_invoice, pay, read_fec
 
 pytestmark = pytest.mark.django_db
 YEAR = 2024
-JUNE, LAST_DAY, NEW_YEAR = date(YEAR, 6, 15), date(YEAR, 12, 31), date(YEAR + 1, 1, 1)
+JUNE = date(YEAR, 6, 15)
+LAST_DAY = date(YEAR, 12, 31)
+NEW_YEAR = date(YEAR + 1, 1, 1)
 
 
 def get_balance(account, on):
@@ -146,7 +148,8 @@ def test_confirmation_holds_for_one_date_only():
 
 
 def test_accountant_closes_a_year_then_enters_a_forgotten_cheque(staff_client):
-    client, year = staff_client(Role.ACCOUNTANT), today().year - 1
+    client = staff_client(Role.ACCOUNTANT)
+    year = today().year - 1
     day = date(year, 12, 31)
     invoice = make_invoice(on=day)
     make_invoice(70, source="dues", subject=f"Cotisation {year + 1}", on=day, income_year=year + 1)
@@ -156,10 +159,8 @@ def test_accountant_closes_a_year_then_enters_a_forgotten_cheque(staff_client):
     assert invoice.number in client.get(reverse("finance_closing"), {"export": "csv"}).getvalue().decode()
     client.post(reverse("finance_close_year"))
     assert FinancialYear.get_last_closed() == year
-    url, data = (
-        reverse("invoice:payer", args=[invoice.pk]),
-        {"amount": 100, "means": "cheque", "received_on": day},
-    )
+    url = reverse("invoice:payer", args=[invoice.pk])
+    data = {"amount": 100, "means": "cheque", "received_on": day}
     assert "est clôturé" in client.post(url, data).text
     client.post(url, data | {f"confirm_{year}1231": "on"})
     assert f"du 01/01/{year + 1}" in client.get(Payment.objects.get().get_backoffice_url()).text

@@ -141,7 +141,8 @@ def test_dues_call_is_a_tagged_pdf_a_3_with_the_references_of_the_buyer():
         siret="73282932000074", postcode="81000", city="Albi", service_code="DAF", order_number="EJ-12"
     )
     document = render_invoice(make_invoice(500, organisation=hospital, source=Source.DUES))
-    value, reader = read_xml(document), PdfReader(io.BytesIO(document))
+    value = read_xml(document)
+    reader = PdfReader(io.BytesIO(document))
     assert (value("BuyerReference"), value("BuyerOrderReferencedDocument/*")) == ("DAF", "EJ-12")
     assert value("BuyerTradeParty/ram:GlobalID") == hospital.siret
     assert value("SellerTradeParty/ram:GlobalID") == "35600000000048"

@@ -33,7 +33,8 @@ def fill(**values):
 
 
 def test_invoice_is_issued_as_previewed_and_once(staff_client):
-    client, url = staff_client(Role.ACCOUNTANT), reverse("invoice:free")
+    client = staff_client(Role.ACCOUNTANT)
+    url = reverse("invoice:free")
     assert "il faut d’abord le n° de TVA" in client.get(url).text
     set_finance_settings(iban="", vat_number="FR44732829320")
     data = fill(vat_regime="full")

@@ -31,7 +31,8 @@ def get_amounts(start=date.min, end=date.max):
 
 def test_each_operation_goes_to_its_accounts():
     set_finance_settings(vat="full", vat_number="FR00", training_account="706100")
-    invoice, dues = make_invoice(120), make_invoice(50, source="dues")
+    invoice = make_invoice(120)
+    dues = make_invoice(50, source="dues")
     issue_credit_note(invoice=invoice, amount=Decimal(12), reason="Geste commercial", send=False)
     refund_payment(payment=pay(dues, amount=60), amount=Decimal(10), received_on=today())
     write_off(invoice=invoice, reason="Liquidation")
@@ -59,11 +60,13 @@ def test_cancellations_leave_an_earlier_period_unchanged():
 
 def test_fec_file_has_its_eighteen_columns(staff_client):
     invoice = make_invoice("1250.50", customer=Customer("OPCO\t|Santé"))
-    client, url = staff_client(Role.ACCOUNTANT), reverse("finance_journal")
+    client = staff_client(Role.ACCOUNTANT)
+    url = reverse("finance_journal")
     headings, debit, credit = (
         row.split("\t") for row in client.get(url, {"export": "fec"}).text.splitlines()
     )
-    day, number = f"{today():%Y%m%d}", invoice.number
+    day = f"{today():%Y%m%d}"
+    number = invoice.number
     assert headings == list(FEC_COLUMNS)
     assert debit[7] == "OPCO Santé"
     assert credit == [
@@ -74,9 +77,11 @@ def test_fec_file_has_its_eighteen_columns(staff_client):
 
 
 def test_payment_lands_where_its_invoice_was_posted_despite_a_merge_and_new_settings():
-    survivor, duplicate = OrganisationFactory(), OrganisationFactory(finess=None, siret=None)
+    survivor = OrganisationFactory()
+    duplicate = OrganisationFactory(finess=None, siret=None)
     invoices = [make_invoice(organisation=organisation) for organisation in (survivor, duplicate)]
-    codes, before = [f"O{survivor.pk}", f"O{duplicate.pk}"], read_fec()
+    codes = [f"O{survivor.pk}", f"O{duplicate.pk}"]
+    before = read_fec()
     merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=duplicate.pk, user=None)
     set_finance_settings(customer_account="411900", training_account="706900")
     assert read_fec() == before
@@ -119,10 +124,13 @@ def test_entry_is_reversed_once_and_must_balance():
 
 
 def test_payment_of_dues_stays_hidden_from_training_staff_once_it_settles_nothing():
-    call, training, user = make_invoice(source="dues"), make_invoice(), UserFactory()
+    call = make_invoice(source="dues")
+    training = make_invoice()
+    user = UserFactory()
     pay(call)
     issue_credit_note(invoice=call, reason="Exonération", send=False)
-    visible, moved = pay(training, amount=10), pay(training, amount=10)
+    visible = pay(training, amount=10)
+    moved = pay(training, amount=10)
     allocate_payment(payment=moved, invoices=[make_invoice(source="dues")])
     assert list(Payment.objects.for_staff(user)) == [visible]
 
@@ -130,7 +138,8 @@ def test_payment_of_dues_stays_hidden_from_training_staff_once_it_settles_nothin
 def test_upgrade_posts_past_operations_as_the_services_do():
     set_finance_settings(vat="full", vat_number="FR00")
     old = date(2024, 5, 2)
-    invoice, other = make_invoice("120.10", on=old), make_invoice(50)
+    invoice = make_invoice("120.10", on=old)
+    other = make_invoice(50)
     issue_credit_note(invoice=invoice, amount=Decimal(12), reason="Geste", send=False)
     cancel_payment(payment=pay(invoice, amount=5, received_on=old), reason="Chèque impayé")
     refund_payment(payment=pay(other, amount=60), amount=Decimal(4), received_on=today())

@@ -75,7 +75,8 @@ def test_state_on_a_past_day_ignores_later_payments():
 
 
 def test_payment_settles_the_earliest_invoice_first_and_can_be_moved():
-    recent, old = make_invoice(), make_invoice(on=DAY)
+    recent = make_invoice()
+    old = make_invoice(on=DAY)
     payment = pay(recent, old, amount=130)
     assert (reload(old).outstanding, reload(recent).outstanding) == (0, 70)
     allocate_payment(payment=payment, invoices=[recent])
@@ -175,7 +176,8 @@ def test_purge_keeps_old_invoices_with_a_recent_entry():
 
 
 def test_merge_cannot_be_undone_once_a_moved_invoice_is_paid():
-    survivor, duplicate = OrganisationFactory(), OrganisationFactory(finess=None, siret=None)
+    survivor = OrganisationFactory()
+    duplicate = OrganisationFactory(finess=None, siret=None)
     invoice = make_invoice(organisation=duplicate)
     done = merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=duplicate.pk, user=None)
     assert get_undo_blockers(done) == []

@@ -66,7 +66,9 @@ class Ledger(RuleBasedStateMachine):
 
     def __init__(self):
         super().__init__()
-        self.now, self.closed, self.files = datetime(2024, 12, 20, 12, tzinfo=UTC), {}, {}
+        self.now = datetime(2024, 12, 20, 12, tzinfo=UTC)
+        self.closed = {}
+        self.files = {}
         self.stack = ExitStack()
         self.stack.enter_context(transaction.atomic())
         self.stack.enter_context(mock.patch("django.utils.timezone.now", lambda: self.now))
@@ -238,8 +240,10 @@ class TestRaces(TransactionTestCase):
 
     def test_payment_during_a_closing_never_enters_the_closed_year(self):
         for year, locks, is_stable in ((2023, without_locks(), False), (2024, ExitStack(), True)):
-            invoice, counts = make_invoice(on=date(year, 6, 1)), []
-            entries, closed = JournalEntry.objects.filter(booked_on__year=year), Event()
+            invoice = make_invoice(on=date(year, 6, 1))
+            counts = []
+            entries = JournalEntry.objects.filter(booked_on__year=year)
+            closed = Event()
 
             def close(year=year, entries=entries, counts=counts, closed=closed):
                 closing.close_year(year=year)

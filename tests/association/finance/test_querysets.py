@@ -59,10 +59,12 @@ def test_customer_sees_own_rows_and_those_of_represented_organisations_and_their
 
 
 def test_invoice_page_and_panels_show_only_the_users_rows():
-    anne, stranger = account(), account()
+    anne = account()
+    stranger = account()
     hospital = represent(anne)
     late = make_invoice(organisation=hospital, on=day(-9), due_on=day(-1))
-    due, settled = make_invoice(organisation=hospital, due_on=day(0)), make_invoice(organisation=hospital)
+    due = make_invoice(organisation=hospital, due_on=day(0))
+    settled = make_invoice(organisation=hospital)
     payment = pay(settled)
     cancel_payment(payment=pay(due), reason="Rejet")
     pay(make_invoice(organisation=member(), on=day(-9), due_on=day(-1)), amount=1)
@@ -75,8 +77,10 @@ def test_invoice_page_and_panels_show_only_the_users_rows():
 
 
 def test_training_manager_sees_no_dues_nor_their_payments_and_refunds(staff):
-    dues, training = make_invoice(source=Source.DUES), make_invoice()
-    dues_payment, training_payment = pay(dues, amount=120), pay(training, amount=120)
+    dues = make_invoice(source=Source.DUES)
+    training = make_invoice()
+    dues_payment = pay(dues, amount=120)
+    training_payment = pay(training, amount=120)
     dues_rows = {dues, credit(dues, 10), dues_payment, refund(dues_payment, 20)}
     training_rows = {training, credit(training, 10), training_payment, refund(training_payment, 20)}
     for role, expected in (
@@ -89,7 +93,8 @@ def test_training_manager_sees_no_dues_nor_their_payments_and_refunds(staff):
 
 
 def test_customers_of_the_same_name_have_separate_accounts():
-    hospital, anne = factories.OrganisationFactory(), factories.person()
+    hospital = factories.OrganisationFactory()
+    anne = factories.person()
     customers = [
         Customer("Martin", organisation=hospital, person=anne),
         Customer("Martin", organisation=factories.OrganisationFactory()),
@@ -129,7 +134,9 @@ def test_deposited_invoice_and_credit_note_of_a_settled_one_are_not_to_deposit()
 
 
 def test_line_stays_uncredited_until_it_is_cancelled_in_full_even_if_it_is_free():
-    cancelled, reduced, free = make_invoice(100), make_invoice(100), make_invoice(0)
+    cancelled = make_invoice(100)
+    reduced = make_invoice(100)
+    free = make_invoice(0)
     credit(cancelled)
     credit(reduced, 99)
     remainders = {line.invoice: line.remainder_sum for line in InvoiceLine.objects.uncredited()}

@@ -21,7 +21,8 @@ pytestmark = pytest.mark.django_db
 
 def test_list_filters_searches_and_exports_credit_notes_as_negative(staff_client):
     client = staff_client(Role.ACCOUNTANT)
-    late, paid = make_invoice(on=date(2024, 3, 1)), make_invoice(customer=Customer("ANFH"))
+    late = make_invoice(on=date(2024, 3, 1))
+    paid = make_invoice(customer=Customer("ANFH"))
     pay(paid)
     issue_credit_note(invoice=paid, reason="Annulation", send=False)
     for query in ({"unpaid": "yes"}, {"state": "late"}, {"q": "f2024 0001"}, {"q": "opco"}):
@@ -65,7 +66,8 @@ def test_only_the_representative_sees_invoices_and_receipts(client):
     set_finance_settings()
     clinic = OrganisationFactory()
     invoice = make_invoice(organisation=clinic)
-    payment, rejected = pay(invoice, amount=30), pay(invoice, amount=5)
+    payment = pay(invoice, amount=30)
+    rejected = pay(invoice, amount=5)
     cancel_payment(payment=rejected, reason="Rejet")
     urls = [reverse("espace_receipt", args=[row.pk]) for row in (payment, rejected)]
     urls.append(reverse("espace_invoice", args=[invoice.pk]))
@@ -77,7 +79,8 @@ def test_only_the_representative_sees_invoices_and_receipts(client):
 
 
 def test_training_manager_cannot_reach_dues(staff_client):
-    call, client = make_invoice(source=Source.DUES), staff_client(Role.TRAINING_MANAGER)
+    call = make_invoice(source=Source.DUES)
+    client = staff_client(Role.TRAINING_MANAGER)
     payment = pay(call, amount=10)
     urls = [reverse(f"invoice:{name}", args=[call.pk]) for name in ("inspect", "pdf", "perte")]
     urls += [reverse(f"payment:{name}", args=[payment.pk]) for name in ("inspect", "receipt")]
@@ -85,7 +88,8 @@ def test_training_manager_cannot_reach_dues(staff_client):
 
 
 def test_payment_is_the_main_button_of_an_invoice_and_its_due_only_until_it_is_paid(staff_client):
-    due, client = called(), staff_client(Role.ACCOUNTANT)
+    due = called()
+    client = staff_client(Role.ACCOUNTANT)
     urls = [record.get_backoffice_url() for record in (due, due.invoice)]
     for url in urls:
         assert client.get(url).context["primary_action"]["label"] == "Enregistrer un paiement"

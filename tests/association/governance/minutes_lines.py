@@ -27,7 +27,8 @@ def get_lines(meeting):
 
 def get_docx_lines(content):
     """Return the lines of a Word document, with cells separated by bars."""
-    lines, numbers = [], count(1)
+    lines = []
+    numbers = count(1)
     for block in Document(BytesIO(content)).iter_inner_content():
         if rows := getattr(block, "rows", None):
             lines += ["\t".join(cell.text for cell in row.cells) for row in rows]

@@ -80,8 +80,15 @@ class Minutes:
     """
 
     def __init__(self, lines):
-        self.quorums, self.texts, self.set_aside, self.in_writing, self.came = [], {}, [], [], []
-        self.text, self.majority, self.college_rule, self.colleges = None, "", None, []
+        self.quorums = []
+        self.texts = {}
+        self.set_aside = []
+        self.in_writing = []
+        self.came = []
+        self.text = None
+        self.majority = ""
+        self.college_rule = None
+        self.colleges = []
         self.drops_unopened_votes = any("pas été mis aux voix ne sont pas comptés" in line for line in lines)
         for line in lines:
             if mark := re.search(r"\bT\d\b", line):
@@ -105,9 +112,11 @@ class Minutes:
         entitled = find_number(r"sur (\d+)", attendance)
         counted = sum(map(int, re.findall(r"(\d+) (?:sont|est|ont|a) ", attendance)))
         assert counted == find_number(r"soit (\d+)", attendance, counted), words
-        required, self.college_rule = 0, None
+        required = 0
+        self.college_rule = None
         if match := re.search(rf"au moins {SHARE}( plus une?)? de {entitled}\b", requirement):
-            share, is_strict = SHARES[match[1]], bool(match[2])
+            share = SHARES[match[1]]
+            is_strict = bool(match[2])
             required = get_minimum(share, entitled, is_strict)
             self.college_rule = (share, is_strict) if "chaque collège" in requirement else None
         assert required == find_number(r"il en faut (\d+)", requirement), words
@@ -137,8 +146,11 @@ class Minutes:
             self.text.casting_vote = ANSWERS[match[1].capitalize()]
 
     def _read_result(self, line):
-        text, quorum = self.text, self.quorums[-1]
-        text.is_voted, text.quorum, text.majority = True, quorum, self.majority
+        text = self.text
+        quorum = self.quorums[-1]
+        text.is_voted = True
+        text.quorum = quorum
+        text.majority = self.majority
         text.printed_as_adopted = "est adoptée" in line
         if self.college_rule:
             assert self._are_colleges_quorate(self.colleges)

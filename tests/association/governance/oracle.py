@@ -81,7 +81,8 @@ def get_valid_proxies(roll, present, given, rule):
 def _is_valid_proxy_set(roll, present, given, ranks, rule):
     entitled = {member.key: member.college for member in roll if member.vote_weight}
     for rank in ranks:
-        giver, holder = given[rank].giver, given[rank].holder
+        giver = given[rank].giver
+        holder = given[rank].holder
         revoked = any(later.giver == giver for later in given[rank + 1 :])
         absent_to_present = giver not in present and holder in present
         both_vote = giver in entitled and holder in entitled

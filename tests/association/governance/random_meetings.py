@@ -70,7 +70,10 @@ class RandomMeeting:
     """
 
     def __init__(self, body, random, clock, tellers):
-        self.body, self.random, self.clock, self.tellers = body, random, clock, tellers
+        self.body = body
+        self.random = random
+        self.clock = clock
+        self.tellers = tellers
         self.numbers = count(1)
         self.draw_rules(body.rule_sets.get())
 
@@ -79,7 +82,10 @@ class RandomMeeting:
         return making.reload_meeting(self.convened)
 
     def begin(self, meeting):
-        self.convened, self.written, self.votes, self.shown = meeting, {}, {}, ""
+        self.convened = meeting
+        self.written = {}
+        self.votes = {}
+        self.shown = ""
 
     def get_members(self):
         return list(self.meeting.participants.voting().with_names().order_by("pk"))
@@ -140,7 +146,8 @@ class RandomMeeting:
 
     def resign(self):
         """End a mandate or suspend a member, and return the participant."""
-        member, today = self.pick(self.get_members()), factories.today()
+        member = self.pick(self.get_members())
+        today = factories.today()
         if member.seat_id:
             mandates = Mandate.objects.filter(person=member.person, end_on=None, start_on__lt=today)
             if not mandates.update(end_on=today, end_reason=Mandate.EndReason.OTHER):
@@ -150,7 +157,8 @@ class RandomMeeting:
         return member
 
     def replace(self):
-        member, name = self.resign(), f"Nouveau {next(self.numbers)}"
+        member = self.resign()
+        name = f"Nouveau {next(self.numbers)}"
         if member.seat_id:
             making.mandate(member.seat, factories.person(last_name=name), start_on=factories.today())
         else:
@@ -263,7 +271,8 @@ class RandomMeeting:
         quorum = ballots.preview_ballot(console.meeting, text).quorum
         if is_next:
             assert console.quorums[0] == quorum, "The console’s tile is the quorum of the next text."
-        secret, by_phone = self.random.random() < 0.3, self.random.random() < 0.5
+        secret = self.random.random() < 0.3
+        by_phone = self.random.random() < 0.5
         try:
             ballot = ballots.open_ballot(resolution=text, secret=secret, by_phone=by_phone)
         except BusinessRuleError as error:

@@ -6,8 +6,12 @@ from fractions import Fraction
 
 def recount(result_sheet: dict) -> tuple[list[str], list[str]]:
     """Recount a result sheet, and return the steps of the count and the discrepancies, in French."""
-    steps, errors = [f"{result_sheet['body']}, {result_sheet['day']} : {result_sheet['question']}"], []
-    votes, blank, void, valid = Counter(), 0, 0, 0
+    steps = [f"{result_sheet['body']}, {result_sheet['day']} : {result_sheet['question']}"]
+    errors = []
+    votes = Counter()
+    blank = 0
+    void = 0
+    valid = 0
     if not result_sheet["urns"]:
         return steps, [
             "les voix de ce scrutin secret ne sont pas publiées, le résultat ne peut pas être recalculé"
@@ -44,7 +48,9 @@ def count_recorded_votes(result_sheet: dict, box_index: int) -> Counter[str]:
 
 def compute_outcome(result_sheet: dict, votes: Counter[str], others: int, steps: list[str]) -> str:
     """Return the outcome of a vote on a text. `others` is the number of blank and void votes."""
-    rule, for_, against = result_sheet["rule"], votes["for"], votes["against"]
+    rule = result_sheet["rule"]
+    for_ = votes["for"]
+    against = votes["against"]
     whole = {"cast": for_ + against, "ballots": for_ + against + others, "present": result_sheet["present"]}
     whole = whole.get(
         rule["base"], result_sheet["present"]
@@ -79,11 +85,13 @@ def check_election(result_sheet: dict, votes: Counter[str], valid: int, steps: l
 
 def allocate_list_seats(result_sheet: dict, votes: Counter[str], needed: int) -> dict[str, int]:
     """Return the seats won by each list, stopping when more lists are tied than there are seats left."""
-    lists, left = list(result_sheet["options"]), result_sheet["seats"]
+    lists = list(result_sheet["options"])
+    left = result_sheet["seats"]
     if result_sheet["method"] == "winner":
         first = [key for key in lists if votes[key] == max(votes[other] for other in lists)]
         return {first[0]: left} if len(first) == 1 and votes[first[0]] >= needed else {}
-    total, won = sum(votes[key] for key in lists), dict.fromkeys(lists, 0)
+    total = sum(votes[key] for key in lists)
+    won = dict.fromkeys(lists, 0)
     if result_sheet["method"] == "remainder" and total:
         won = {key: votes[key] * left // total for key in lists}
         left -= sum(won.values())

@@ -26,7 +26,8 @@ def mandate(person=None, on=None, **fields):
 
 
 def meeting(of=None, in_days=10, state="convened", **fields):
-    of, starts_at = of or body(), noon(in_days)
+    of = of or body()
+    starts_at = noon(in_days)
     return Meeting.objects.create(
         body=of,
         rule_set=of.rule_sets.first(),
@@ -40,7 +41,8 @@ def meeting(of=None, in_days=10, state="convened", **fields):
 
 def participant(at=None, **fields):
     """Convene a member. A seat is convened in the name of its holder on the day of the meeting."""
-    at, defaults = at or meeting(), {"invited_at": noon(-30)}
+    at = at or meeting()
+    defaults = {"invited_at": noon(-30)}
     if "seat" in fields:
         holder = fields["seat"].mandates.active(at.day).filter(kind="holder").first()
         defaults["person"] = holder and holder.person

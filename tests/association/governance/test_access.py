@@ -36,7 +36,9 @@ pytestmark = pytest.mark.django_db
 
 
 def test_user_sees_the_sent_convocations_of_own_organisations_seats_and_invitations():
-    anne, other, meeting = account(), account(), rows.meeting()
+    anne = account()
+    other = account()
+    meeting = rows.meeting()
     hospital = represent(anne)
     own = {
         rows.participant(meeting, organisation=hospital),
@@ -66,7 +68,8 @@ def test_convocation_is_for_the_term_on_the_day_of_the_meeting_or_today_once_it_
             rows.participant(meeting, seat=rows.mandate(anne, **dates).seat),
         }
 
-    anne, meeting = account(), rows.meeting(in_days=in_days, state=state)
+    anne = account()
+    meeting = rows.meeting(in_days=in_days, state=state)
     visible = convene(**period(start=applicable_day)) | convene(**period(end=applicable_day + 1))
     convene(**period(start=applicable_day + 1))
     convene(**period(end=applicable_day))
@@ -81,7 +84,8 @@ def test_deputy_answers_only_if_there_is_no_holder():
             rows.mandate(account(), seat, kind=other_kind)
         return {rows.participant(meeting, organisation=organisation), rows.participant(meeting, seat=seat)}
 
-    anne, meeting = account(), rows.meeting()
+    anne = account()
+    meeting = rows.meeting()
     answerable = convene("holder", "deputy") | convene("deputy", "deputy")
     answerable.add(rows.guest(anne, meeting, organisation=represent(account())))
     convene("deputy", "holder")
@@ -93,8 +97,10 @@ def test_meeting_is_past_once_it_is_held_or_its_day_is_over_unless_it_is_still_o
         return rows.guest(anne, rows.meeting(in_days=in_days, state=state))
 
     anne = account()
-    still_open, today = invite(-1, "open"), invite(0, "convened")
-    held, elapsed = invite(0, "closed"), invite(-1, "convened")
+    still_open = invite(-1, "open")
+    today = invite(0, "convened")
+    held = invite(0, "closed")
+    elapsed = invite(-1, "convened")
     rows.guest(account())
     assert list(my_meetings.get_upcoming_participations(anne.user)) == [still_open, today]
     assert list(my_meetings.get_past_participations(anne.user)) == [held, elapsed]
@@ -113,8 +119,10 @@ def test_menu_entry_is_for_representatives_invited_guests_and_whoever_had_a_mand
 
 
 def test_guest_reads_public_items_only_and_nobody_reads_confidential_ones_beforehand():
-    anne, meeting = account(), rows.meeting(minutes="minutes.pdf")
-    documents, texts = {}, {}
+    anne = account()
+    meeting = rows.meeting(minutes="minutes.pdf")
+    documents = {}
+    texts = {}
     for audience in AgendaItem.Audience:
         item = rows.item(meeting, audience=audience)
         documents[audience] = item.documents.create(title=audience, file="note.pdf")
@@ -148,12 +156,14 @@ def test_president_follows_own_bodies_and_the_networks_president_the_assembly_to
     def decide(body, **fields):
         return rows.resolution(rows.item(rows.meeting(body), **fields), due_on=day(9))
 
-    board, committee = rows.body("board"), rows.body()
+    board = rows.body("board")
+    committee = rows.body()
     president, chair = (
         rows.mandate(on=rows.seat(body, office="president")).person for body in (board, committee)
     )
     treasurer = rows.mandate(on=rows.seat(board, office="treasurer")).person
-    of_network, of_committee = {decide(board), decide(rows.body("assembly"))}, {decide(committee)}
+    of_network = {decide(board), decide(rows.body("assembly"))}
+    of_committee = {decide(committee)}
     decide(board, audience="confidential")
     followed = [set(get_decisions_to_carry_out(person)) for person in (president, chair, treasurer)]
     assert followed == [of_network, of_committee, set()]
@@ -210,7 +220,9 @@ def test_user_votes_for_the_participants_they_attend_for_with_a_term_on_the_day(
     def convene(at=None, **dates):
         return rows.participant(at or meeting, organisation=represent(anne, **dates), person=anne)
 
-    anne, other, meeting = account(), account(), rows.meeting(in_days=0, state="open")
+    anne = account()
+    other = account()
+    meeting = rows.meeting(in_days=0, state="open")
     attended = {
         attend(convene(**period(start=0)), anne),
         attend(convene(**period(end=0)), anne),
@@ -235,7 +247,8 @@ def test_vote_is_pending_only_for_its_caster_in_an_open_ballot_by_phone():
         ballot = rows.ballot(meeting, **{"by_phone": True} | fields)
         ballot.electors.create(participant=caster, caster=caster, box_index=0, voted=voted)
 
-    anne, meeting = account(), rows.meeting(in_days=0, state="open")
+    anne = account()
+    meeting = rows.meeting(in_days=0, state="open")
     own = attend(rows.participant(meeting, organisation=represent(anne)), anne)
     call(own, voted=True)
     call(own, state="closed")

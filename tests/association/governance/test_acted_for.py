@@ -170,7 +170,8 @@ def test_giver_is_notified_of_changed_proxy_instruction(hers):
 @pytest.mark.parametrize("is_erased", [False, True])
 def test_holder_is_still_notified_after_member_merge(hers, is_erased):
     """This holds even after a person who worked in both organisations is erased from the merge record."""
-    surviving, address = get_participant(hers.meeting, "Hôpitaux 4"), hers.person.preferred_email
+    surviving = get_participant(hers.meeting, "Hôpitaux 4")
+    address = hers.person.preferred_email
     intern = factories.person()
     for entry in (surviving, hers):
         factories.affiliation(intern, entry.organisation, function="Interne")
@@ -206,7 +207,8 @@ def test_convened_email_is_warned_without_names_after_record_is_reassigned(hers)
 
 
 def test_recipient_of_reminder_only_is_also_warned(hers):
-    insider, address = factories.person(email="moi@exemple.invalid"), hers.person.preferred_email
+    insider = factories.person(email="moi@exemple.invalid")
+    address = hers.person.preferred_email
     convocation = mailed(address)[-1]
     Message.objects.filter(pk=convocation.pk).update(key=convocation.key.replace("convocation", "reminder"))
     Representative.objects.filter(person=hers.person).update(person=insider)
@@ -301,7 +303,8 @@ def test_holder_is_notified_of_recusal_from_item(hers):
 
 
 def test_proxy_is_not_restored_to_holder_who_reached_the_limit(hers):
-    meeting, holder = hers.meeting, get_participant(hers.meeting, "Hôpitaux 2")
+    meeting = hers.meeting
+    holder = get_participant(hers.meeting, "Hôpitaux 2")
     type(meeting.rule_set).objects.update(proxy_cap=1)
     proxies.give_proxy(giver=hers, holder=holder, via="staff")
     move_start_to_now(meeting)
@@ -324,7 +327,8 @@ def test_voting_code_cannot_vote_for_present_successor(hers, she_sits):
 
 
 def test_erasing_secretary_keeps_conflict_of_interest_they_recorded(hers):
-    item, secretary = hers.meeting.items.first(), factories.UserFactory()
+    item = hers.meeting.items.first()
+    secretary = factories.UserFactory()
     interest = interests.declare_interest(item=item, participant=hers, reason="Un contrat", user=secretary)
     erase_person(user=secretary)
     interest.refresh_from_db()

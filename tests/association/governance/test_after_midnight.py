@@ -42,7 +42,8 @@ def meeting(clock):
 
 def test_check_in_reading_and_departure_still_work_after_midnight(clock, meeting, secretary):
     client = Client()
-    link, member = get_convocation_link(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 1")
+    link = get_convocation_link(meeting, "Hôpitaux 1")
+    member = get_participant(meeting, "Hôpitaux 1")
     client.force_login(create_account_for(member.person))
     attendance.record_arrival(participant=member)
     # The representative's term ends the next day, but they are not replaced during the meeting.

@@ -84,7 +84,8 @@ def test_patients_slot_is_required_only_where_the_rules_say_so(secretary, board)
 
 def test_small_body_is_not_offered_the_tools_of_an_assembly(secretary, board, monkeypatch):
     convocation.convene(meeting=board)
-    url, tools = console_url(board), ("Badges", "Écran de la salle")
+    url = console_url(board)
+    tools = ("Badges", "Écran de la salle")
     console = secretary.get(url)
     for page in (get_meeting_detail(secretary, board), shown(console)):
         assert "Feuille d’émargement" in page and not any(tool in page for tool in tools)
@@ -202,7 +203,8 @@ def test_uploaded_documents_are_named_after_files_and_can_be_restored(secretary,
 
 def test_removed_item_is_restored_in_place_with_documents_and_resolutions(secretary, board):
     upload_documents(secretary, board, "comptes.pdf")
-    default_agenda, item = get_item_titles(board), board.items.first()
+    default_agenda = get_item_titles(board)
+    item = board.items.first()
     agendas.change_item(item=item, kind="decision", minutes=7)
     resolution = resolutions.prepare_resolution(item=item, text="Les comptes sont approuvés.")
     page = shown(post_agenda_action(secretary, board, "remove", item=item.pk))
@@ -234,7 +236,8 @@ def test_items_removed_a_month_ago_are_purged_with_their_files(board, django_cap
 
 def test_agenda_cannot_change_after_convocation(secretary, board):
     convocation.convene(meeting=board)
-    item, default_agenda = board.items.first(), get_item_titles(board)
+    item = board.items.first()
+    default_agenda = get_item_titles(board)
     page = post_agenda_action(
         secretary,
         board,

@@ -293,7 +293,8 @@ def test_secret_vote_hides_figures_that_would_reveal_a_voter(meeting):
 
 
 def test_conflict_of_interest_is_in_personal_data_of_actual_attendee(meeting):
-    participant, deputy = get_participant(meeting, "Hôpitaux 1"), factories.person()
+    participant = get_participant(meeting, "Hôpitaux 1")
+    deputy = factories.person()
     participant.presences.update(person=deputy)
     interests.declare_interest(item=resolution(meeting).item, participant=participant, reason="Mon conjoint")
     counts = [

@@ -144,7 +144,8 @@ def test_only_a_member_who_changes_seat_can_leave_and_come_back(election_meeting
 
 
 def test_update_keeps_the_entry_and_the_chair_of_a_member_who_changes_seat(election_meeting):
-    meeting, presence = election_meeting, get_presence("Petit")
+    meeting = election_meeting
+    presence = get_presence("Petit")
     officers.appoint_officers(meeting=meeting, chair=presence)
     assert "Alix Petit occupe désormais le siège" in describe_pending_changes(meeting)
     update_roll(meeting=meeting)
@@ -211,10 +212,8 @@ def test_postal_vote_that_was_counted_is_not_set_aside(texts):
 
 def test_postal_voter_is_told_once_of_a_new_wording_while_they_can_vote_again():
     meeting, (text,) = vote_by_post("Quitus.")
-    voter, sent = (
-        get_participant(meeting, "Hôpitaux 2"),
-        Message.objects.filter(kind="governance.text_changed"),
-    )
+    voter = get_participant(meeting, "Hôpitaux 2")
+    sent = Message.objects.filter(kind="governance.text_changed")
     for wording in ("Quitus entier.", "Quitus sans réserve."):
         resolutions.reword(resolution=text, text=wording)
     assert sent.get().recipient_id == voter.person_id
@@ -236,7 +235,8 @@ def test_officer_on_the_board_who_is_elected_on_the_bureau_frees_their_office(bo
 
 
 def test_office_given_with_an_appointment_is_declared_once_and_not_for_an_old_mandate():
-    body, today = create_bureau(), factories.today()
+    body = create_bureau()
+    today = factories.today()
     held = body.seats.last()
     for seat, office, kind, start_on in (
         (held, "secretary", "deputy", today),

@@ -86,7 +86,8 @@ def test_parse_pk_returns_none_for_invalid_ids(text):
 @pytest.mark.parametrize("number", ["9" * 25, "\x00"])
 def test_out_of_range_id_is_refused_like_any_unknown_id(secretary, meeting, number):
     meeting = opened(meeting)
-    member, item = get_participant(meeting, "Hôpitaux 1").pk, meeting.items.first().pk
+    member = get_participant(meeting, "Hôpitaux 1").pk
+    item = meeting.items.first().pk
 
     def post_and_read(name, data, **query):
         return read(secretary.post(console_url(meeting, name), data, headers=HTMX, query_params=query))
@@ -111,7 +112,8 @@ def test_overlong_badge_code_matches_nobody(secretary, meeting):
 
 
 def test_undoing_arrival_restores_proxy(secretary, meeting):
-    giver, holder = get_participant(meeting, "Hôpitaux 2"), get_participant(meeting, "Hôpitaux 1")
+    giver = get_participant(meeting, "Hôpitaux 2")
+    holder = get_participant(meeting, "Hôpitaux 1")
     proxies.give_proxy(giver=giver, holder=holder, via="link")
     assert "Son pouvoir donné aux Hôpitaux 1 ne compte plus" in post_check_in(
         secretary, meeting, "hopitaux 2"
@@ -154,7 +156,8 @@ def test_quorum_headline_names_the_college_that_fails(secretary):
 
 
 def test_departure_of_proxy_holder_loses_quorum_and_meeting_ends_without_it(secretary, meeting):
-    giver, holder = get_participant(meeting, "Hôpitaux 2"), get_participant(meeting, "Hôpitaux 1")
+    giver = get_participant(meeting, "Hôpitaux 2")
+    holder = get_participant(meeting, "Hôpitaux 1")
     answers.record_answer(participant=holder, kind="present", via="link")
     answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
     page = post_check_in(secretary, meeting, "hopitaux 1")
@@ -176,7 +179,8 @@ def test_double_click_records_quorum_once(secretary, meeting):
 
 
 def test_paper_proxy_is_recorded_with_reason_it_does_not_count(secretary, meeting):
-    giver, holder = get_participant(meeting, "Hôpitaux 2"), get_participant(meeting, "Hôpitaux 1")
+    giver = get_participant(meeting, "Hôpitaux 2")
+    holder = get_participant(meeting, "Hôpitaux 1")
     form_url = f"{console_url(meeting, 'proxy')}?membre={giver.pk}"
     page = read(secretary.get(form_url))
     assert "Hôpitaux 2 donne pouvoir" in page and "Hôpitaux 3" in page and "Libéraux 1" not in page
@@ -206,7 +210,8 @@ def test_proxies_of_leaving_member_are_listed_and_passed_to_eligible_holders(sec
     post_check_in(secretary, meeting, "hopitaux 1")
     post_check_in(secretary, meeting, "hopitaux 4")
     post_check_in(secretary, meeting, "liberaux 1")
-    leaver, new_holder = get_participant(meeting, "Hôpitaux 1").pk, get_participant(meeting, "Hôpitaux 4").pk
+    leaver = get_participant(meeting, "Hôpitaux 1").pk
+    new_holder = get_participant(meeting, "Hôpitaux 4").pk
     page = secretary.post(console_url(meeting, "presence"), {"part": leaver}, headers=HTMX)
     assert "2 pouvoirs ne comptent plus : Hôpitaux 2 et Hôpitaux 3. L’onglet" in read(page)
     for giver in ("Hôpitaux 2", "Hôpitaux 3"):

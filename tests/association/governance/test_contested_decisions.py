@@ -47,13 +47,15 @@ def check_minutes(played):
     meeting = played.meeting
     lines = get_lines(meeting)
     print(*lines, sep="\n")  # noqa: T201 (pytest shows the minutes of a failure)
-    minutes, records = Minutes(lines), meeting.quorum_records.order_by("pk")
+    minutes = Minutes(lines)
+    records = meeting.quorum_records.order_by("pk")
     assert minutes.quorums[0] == get_recorded_quorum(records.first())
     if meeting.without_quorum:
         last = get_recorded_quorum(records.last())
         assert minutes.quorums[-1] == read_quorum(played.shown) == last and not last.reached
     for resolution in Resolution.objects.filter(item__meeting=meeting):
-        text, written = minutes.texts.get(resolution.text[6:8]), played.written.get(resolution.pk, {})
+        text = minutes.texts.get(resolution.text[6:8])
+        written = played.written.get(resolution.pk, {})
         written = {name: answer for name, answer in written.items() if not (text and name in text.fallen)}
         if vote := played.votes.get(resolution.pk):
             ballot = resolution.ballots.get()
@@ -124,7 +126,8 @@ def play_consultation(played):
 @pytest.mark.parametrize("kind", ["bureau", "assembly"])
 @pytest.mark.parametrize("play", [play_meeting, play_consultation])
 def test_minutes_suffice_to_recompute_what_the_screen_announced(play, kind):
-    body, tellers = create_body(kind), [factories.UserFactory(), factories.UserFactory()]
+    body = create_body(kind)
+    tellers = [factories.UserFactory(), factories.UserFactory()]
 
     # A seed gives fuller meetings than drawn values do, and there is nothing to gain from shrinking it.
     @settings(max_examples=settings.default.max_examples // 4, phases=[Phase.generate])

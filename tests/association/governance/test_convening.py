@@ -252,7 +252,8 @@ def test_only_non_respondents_are_reminded_once_a_day(meeting, secretary):
 
 def test_paper_proxy_counts_as_answer_and_stops_reminders():
     meeting = assembly(colleges=["Hôpitaux"], per_college=3)
-    first, second = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
+    first = get_participant(meeting, "Hôpitaux 1")
+    second = get_participant(meeting, "Hôpitaux 2")
     for _ in range(2):
         proxies.give_proxy(giver=first, holder=second, via="staff")
     assert [answer.kind for answer in first.answers.all()] == ["proxy"]

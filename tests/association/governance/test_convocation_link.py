@@ -130,7 +130,8 @@ def test_proxy_forbidden_by_statutes_shows_error_and_changes_nothing(client, mee
 
 
 def test_declined_proxy_returns_to_giver(client, meeting):
-    giver, holder = get_convocation_link(meeting, "Hôpitaux 1"), get_convocation_link(meeting, "Hôpitaux 2")
+    giver = get_convocation_link(meeting, "Hôpitaux 1")
+    holder = get_convocation_link(meeting, "Hôpitaux 2")
     client.post(giver, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
     page = shown(client.get(holder))
     assert "Pouvoirs reçus" in page and "Hôpitaux 1" in page
@@ -344,7 +345,8 @@ def test_documents_too_large_to_merge_are_served_separately(meeting, monkeypatch
 
 def test_action_by_link_records_signed_in_user(client, meeting, staff):
     """A proxy that staff give through a member's link is not attributed to the member."""
-    path, insider = get_convocation_link(meeting, "Hôpitaux 1"), staff(Role.NETWORK_ADMINISTRATOR)
+    path = get_convocation_link(meeting, "Hôpitaux 1")
+    insider = staff(Role.NETWORK_ADMINISTRATOR)
     client.force_login(insider)
     client.post(path, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
     for record, user_field in ((Proxy.objects.get(), "recorded_by"), (Answer.objects.get(), "answered_by")):

@@ -70,7 +70,8 @@ def test_mistyped_count_can_be_corrected_until_minutes_are_approved(meeting, sec
 
 def test_secret_paper_ballot_can_be_recounted_but_not_secret_phone_votes(meeting):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
-    first_teller, second_teller = UserFactory(), UserFactory()
+    first_teller = UserFactory()
+    second_teller = UserFactory()
     for user in (first_teller, second_teller):
         counting.enter_count(ballot=ballot, tallies=[hands(3, 5)], user=user)
     ballot = corrections.reopen_count(ballot=ballot, because="Une liasse oubliée")

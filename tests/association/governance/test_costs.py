@@ -35,10 +35,8 @@ def meeting():
     assembly_meeting = assembly(colleges=["Hôpitaux"], per_college=MEMBERS)
     board = Body.objects.get(kind="board")
     for rank in range(1, MEMBERS, 2):
-        holder, giver = (
-            get_participant(assembly_meeting, f"Hôpitaux {rank}"),
-            get_participant(assembly_meeting, f"Hôpitaux {rank + 1}"),
-        )
+        holder = get_participant(assembly_meeting, f"Hôpitaux {rank}")
+        giver = get_participant(assembly_meeting, f"Hôpitaux {rank + 1}")
         proxies.give_proxy(giver=giver, holder=holder, via="staff")
         board_seat = seat(board, f"Siège {rank}", holder.college)
         mandate(board_seat, holder.person, organisation=holder.organisation, start_on=ELECTED)
@@ -53,7 +51,8 @@ def meeting():
 
 
 def test_back_office_pages_have_no_n_plus_one_queries(secretary, meeting):
-    board, draft = Body.objects.get(kind="board"), meeting.body.meetings.filter(state="draft").first()
+    board = Body.objects.get(kind="board")
+    draft = meeting.body.meetings.filter(state="draft").first()
     absent = get_participant(meeting, "Hôpitaux 2")
     pages = [
         "/admin/",

@@ -17,12 +17,10 @@ pytestmark = pytest.mark.django_db
 
 
 def test_current_mandates_fill_seats_created_today_all_at_once_or_not_at_all(secretary):
-    board, hospitals, expert, deputy = (
-        bodies()["board"],
-        college("Hôpitaux"),
-        factories.person(),
-        factories.person(),
-    )
+    board = bodies()["board"]
+    hospitals = college("Hôpitaux")
+    expert = factories.person()
+    deputy = factories.person()
     clinic = member(hospitals, "Clinique")
     first, _, last = create_seats(body=board, numbers={hospitals: 2, None: 1}, start_on=today())
     url = reverse("body:mandats", args=[board.pk])

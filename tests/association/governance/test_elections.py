@@ -223,7 +223,8 @@ def test_elected_candidate_may_decline(resolution, meeting):
 
 
 def test_candidate_who_declined_is_not_reelected_by_recount_or_cancellation(resolution):
-    winner, _ = add_candidate(resolution, "Hôpitaux 1"), add_candidate(resolution, "Hôpitaux 2")
+    winner = add_candidate(resolution, "Hôpitaux 1")
+    _ = add_candidate(resolution, "Hôpitaux 2")
     first_ballot = hold_round(resolution, Hôpitaux_1=[winner], Hôpitaux_2=[winner], Hôpitaux_3=[winner])
     resolution.ballots.update(by_phone=False)
     assert corrections.get_recount_error(resolution.ballots.get()) is None
@@ -236,7 +237,8 @@ def test_candidate_who_declined_is_not_reelected_by_recount_or_cancellation(reso
 
 
 def test_meeting_cannot_close_while_candidates_are_tied(resolution, meeting):
-    first, second = add_candidate(resolution, "Hôpitaux 1"), add_candidate(resolution, "Hôpitaux 2")
+    first = add_candidate(resolution, "Hôpitaux 1")
+    second = add_candidate(resolution, "Hôpitaux 2")
     type(meeting.rule_set).objects.update(first_round_absolute=False)
     hold_round(resolution, Hôpitaux_1=[first], Hôpitaux_2=[second])
     with pytest.raises(BusinessRuleError, match="départagez d’abord"):
@@ -366,7 +368,8 @@ def test_election_form_lists_vacant_seats_first_and_hides_unelected_seats(secret
     page = shown(secretary.get(meeting_action_url(meeting, "election")))
     assert "Aucun point de l’ordre du jour n’est de nature « Élection »" in page
     agendas.add_item(meeting=meeting, title="Renouvellement", kind="election")
-    board, college = Body.objects.get(kind="board"), College.objects.get(name="Hôpitaux")
+    board = Body.objects.get(kind="board")
+    college = College.objects.get(name="Hôpitaux")
     member = Organisation.objects.get(display_name="Hôpitaux 1")
     holder = member.representatives.get().person
     filled, vacant, designated = (seat(board, label, college) for label in ("Occupé", "Libre", "Désigné"))
@@ -424,7 +427,8 @@ def test_two_candidates_cannot_be_sole_tellers_of_their_election(resolution):
 
 
 def test_candidate_stands_by_default_for_the_member_of_the_college_that_they_represent(meeting):
-    resolution, member = election(meeting), get_participant(meeting, "Hôpitaux 1")
+    resolution = election(meeting)
+    member = get_participant(meeting, "Hôpitaux 1")
     candidate = resolutions.add_candidate(resolution=resolution, person=member.person)
     assert candidate.organisation == member.organisation
     with pytest.raises(BusinessRuleError, match="indiquez l’organisation"):

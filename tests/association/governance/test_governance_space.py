@@ -43,7 +43,8 @@ def get_convocation_url(meeting, name):
 
 def test_a_representative_answers_from_the_home_page(client, meeting):
     client.force_login(create_account_for(get_participant(meeting, "Hôpitaux 1").person))
-    home, meeting_url = shown(client.get("/espace/")), get_convocation_url(meeting, "Hôpitaux 1")
+    home = shown(client.get("/espace/"))
+    meeting_url = get_convocation_url(meeting, "Hôpitaux 1")
     assert "Mes instances" in home and "Merci d’indiquer si vous participez" in home and meeting_url in home
     list_page = shown(client.get(SPACE))
     assert (
@@ -59,7 +60,8 @@ def test_a_representative_answers_from_the_home_page(client, meeting):
 
 
 def test_giver_is_asked_to_answer_again_after_proxy_is_declined(client, meeting):
-    giver, holder = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
+    giver = get_participant(meeting, "Hôpitaux 1")
+    holder = get_participant(meeting, "Hôpitaux 2")
     client.force_login(create_account_for(giver.person))
     client.post(get_convocation_url(meeting, "Hôpitaux 1"), {"kind": "proxy", "holder": holder.pk})
     assert "Merci d’indiquer si vous participez" not in shown(client.get("/espace/"))
@@ -125,10 +127,8 @@ def test_meeting_document_and_proxy_of_another_user_are_not_found(client, meetin
 
 
 def test_draft_meeting_is_hidden_and_minutes_are_visible_once_issued(client, meeting):
-    own_url, person = (
-        get_convocation_url(meeting, "Hôpitaux 1"),
-        get_participant(meeting, "Hôpitaux 1").person,
-    )
+    own_url = get_convocation_url(meeting, "Hôpitaux 1")
+    person = get_participant(meeting, "Hôpitaux 1").person
     client.force_login(create_account_for(person))
     guest = factories.person(email="invite@essais.invalid", user=factories.UserFactory())
     convocation.invite_guest(meeting=meeting, person=guest)

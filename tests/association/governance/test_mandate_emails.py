@@ -31,7 +31,8 @@ def test_successor_and_outgoing_holder_each_get_one_email(treasury):
         successor = factories.person(last_name="Blanc", email="blanc@chu.invalid")
         mandate(treasury, successor, start_on=today(), replace=True)
     notify_expired_mandates()
-    (welcome,), (farewell,) = mailed("blanc@chu.invalid"), mailed("roux@chu.invalid")
+    (welcome,) = mailed("blanc@chu.invalid")
+    (farewell,) = mailed("roux@chu.invalid")
     assert "votre élection" in welcome.subject and "Bureau, Trésorerie" in welcome.text
     assert f"a pris fin le {today() - timedelta(days=1):%d/%m/%Y}" in " ".join(farewell.text.split())
 

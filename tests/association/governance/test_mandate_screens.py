@@ -103,7 +103,8 @@ def test_naming_deputy_asks_for_person_when_member_has_no_deputy(secretary, boar
 
 def test_mandate_is_replaced_ended_and_corrected_through_actions(secretary, board):
     president = seat(board, "Présidence de la CRSA", office="president")
-    first, second = factories.person(last_name="Roux"), factories.person(last_name="Blanc")
+    first = factories.person(last_name="Roux")
+    second = factories.person(last_name="Blanc")
     first_mandate = mandate(president, first, end_on=date(2090, 1, 1))
     assert "Nommer un titulaire" not in read_detail_page(secretary, president), "somebody sits there for long"
     page = secretary.get(action_url(secretary, first_mandate, "Remplacer"))
@@ -135,10 +136,8 @@ def test_mandate_is_replaced_ended_and_corrected_through_actions(secretary, boar
 
 @pytest.mark.parametrize("how", ["remplacer", "terminer", "corriger", "suppleant", "supprimer"])
 def test_holder_is_notified_of_any_seat_change_by_staff(secretary, board, how):
-    holder_mandate, insider = (
-        mandate(seat(board), factories.person(email="elle@chu.invalid")),
-        factories.person(),
-    )
+    holder_mandate = mandate(seat(board), factories.person(email="elle@chu.invalid"))
+    insider = factories.person()
     day = f"{factories.today():%d/%m/%Y}"
     designation = {"person": insider.pk, "start_on": day, "no_term": "on", "origin": "ex_officio"}
     designation = on_line(holder_mandate.seat, designation)
@@ -168,8 +167,10 @@ def test_correcting_mandate_decision_does_not_notify_holder(secretary, board):
 
 
 def test_seat_label_is_editable_but_college_is_locked_once_held(secretary, board):
-    hospitals, others = college("Hôpitaux"), college("Libéraux")
-    free, taken = seat(board, "Siège 1", hospitals), seat(board, "Siège 2")
+    hospitals = college("Hôpitaux")
+    others = college("Libéraux")
+    free = seat(board, "Siège 1", hospitals)
+    taken = seat(board, "Siège 2")
     mandate(taken)
     for edited_seat in (free, taken):
         url = reverse("seat:edit", args=[edited_seat.pk])
@@ -209,7 +210,8 @@ def test_holder_is_notified_when_seat_loses_its_vote(secretary, board):
 
 
 def test_seat_label_is_unique_within_a_body(secretary, board):
-    removed_seat, current_seat = seat(board, "Siège 1", end_on=date(2025, 1, 1)), seat(board, "Siège 2")
+    removed_seat = seat(board, "Siège 1", end_on=date(2025, 1, 1))
+    current_seat = seat(board, "Siège 2")
     data = {"body": board.pk, "label": "Siège 1", "has_vote": "on", "start_on": "01/02/2025", "order": 3}
     assert secretary.post(reverse("seat:add"), data).status_code == 302, "that seat was taken away"
     for _ in range(2):

@@ -39,10 +39,15 @@ class MeetingSimulation:
     """
 
     def __init__(self, meeting, assessors):
-        self.meeting, self.assessors = meeting, assessors
+        self.meeting = meeting
+        self.assessors = assessors
         self.lines = list(meeting.participants.order_by("pk"))
-        self.here, self.given, self.lost, self.ranks = set(), {}, {}, itertools.count()
-        self.ballot, self.there = None, set()
+        self.here = set()
+        self.given = {}
+        self.lost = {}
+        self.ranks = itertools.count()
+        self.ballot = None
+        self.there = set()
 
     def arrive(self, index, other):
         attendance.record_arrival(participant=self.lines[index])

@@ -50,7 +50,8 @@ def undone(made, before):
 
 @given(span, st.lists(span, max_size=4))
 def test_overlapping_term_is_trimmed_to_uncovered_days(term, others):
-    term, others = Term(1, "deputy", *term), [Term(2, "holder", *other) for other in others]
+    term = Term(1, "deputy", *term)
+    others = [Term(2, "holder", *other) for other in others]
     remaining = term.subtract(others)
     for day in (DAY + timedelta(days=number) for number in range(45)):
         expected = term.covers(day) and not any(other.covers(day) for other in others)
@@ -68,10 +69,8 @@ def test_overlapping_term_is_trimmed_to_uncovered_days(term, others):
 )
 @pytest.mark.parametrize("swapped", [False, True])
 def test_merge_trims_deputy_term_that_overlaps_holder_term(deputy, left, swapped):
-    board_seat, people = (
-        seat(bodies()[Body.Kind.BOARD], start_on=date(2020, 1, 1)),
-        [factories.person(), factories.person()],
-    )
+    board_seat = seat(bodies()[Body.Kind.BOARD], start_on=date(2020, 1, 1))
+    people = [factories.person(), factories.person()]
     for person, kind, (start, end) in zip(people, ("holder", "deputy"), ((2022, 2024), deputy), strict=True):
         days = {"start_on": date(start, 1, 1), "end_on": end and date(end, 1, 1)}
         mandate(board_seat, person, kind=kind, **days)
@@ -87,10 +86,8 @@ def test_merge_trims_deputy_term_that_overlaps_holder_term(deputy, left, swapped
 
 
 def test_undo_is_refused_if_mandate_has_ended_since_merge():
-    board_seat, people = (
-        seat(bodies()[Body.Kind.BOARD], start_on=DAY),
-        [factories.person(), factories.person()],
-    )
+    board_seat = seat(bodies()[Body.Kind.BOARD], start_on=DAY)
+    people = [factories.person(), factories.person()]
     for person, kind in zip(people, ("deputy", "holder"), strict=True):
         mandate(board_seat, person, kind=kind, start_on=DAY, end_on=None)
     merge_record = absorb(*people)
@@ -100,7 +97,8 @@ def test_undo_is_refused_if_mandate_has_ended_since_merge():
 
 
 def test_merge_gives_present_guest_no_vote_and_deduplicates_guests():
-    meeting, guests = assembly(), [factories.person(), factories.person()]
+    meeting = assembly()
+    guests = [factories.person(), factories.person()]
     for person in guests:
         convocation.invite_guest(meeting=meeting, person=person)
     Presence.objects.bulk_create(
@@ -114,7 +112,8 @@ def test_merge_gives_present_guest_no_vote_and_deduplicates_guests():
 
 
 def test_attendee_cannot_be_merged_until_meeting_is_over():
-    meeting, insider = opened(assembly()), factories.person(user=factories.UserFactory())
+    meeting = opened(assembly())
+    insider = factories.person(user=factories.UserFactory())
     attendance.record_arrival(participant=get_participant(meeting, "Hôpitaux 1"))
     with pytest.raises(BusinessRuleError, match="fusionnez après la séance"):
         absorb(get_participant(meeting, "Hôpitaux 1").person, insider)
@@ -238,7 +237,8 @@ def test_votes_and_conflicts_of_interest_move_to_surviving_entry():
 def test_mandate_of_absorbed_organisation_moves_to_surviving_one():
     board = bodies()[Body.Kind.BOARD]
     college = factories.CollegeFactory()
-    surviving, absorbed = member(college, "CHU"), factories.OrganisationFactory()
+    surviving = member(college, "CHU")
+    absorbed = factories.OrganisationFactory()
     board_seat = seat(board)
     moved_mandate = mandate(board_seat, organisation=absorbed)
     meeting = create_draft_meeting(board)

@@ -388,7 +388,8 @@ def test_vote_shows_quorum_and_voter_count_only_when_they_differ(secretary):
 def test_minutes_show_departure_time_of_proxy_holder(secretary):
     """One proxy is transferred, one is not, and the giver of the third arrives late."""
     meeting = assembly(per_college=6)
-    leaver, remaining_holder = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
+    leaver = get_participant(meeting, "Hôpitaux 1")
+    remaining_holder = get_participant(meeting, "Hôpitaux 2")
     for giver, holder in (("Hôpitaux 3", leaver), ("Hôpitaux 4", leaver), ("Hôpitaux 5", remaining_holder)):
         answers.record_answer(
             participant=get_participant(meeting, giver), kind="proxy", holder=holder, via="link"

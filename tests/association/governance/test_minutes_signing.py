@@ -135,7 +135,8 @@ def test_correction_is_a_new_version_and_the_signed_file_is_kept(
     meeting, secretary, django_capture_on_commit_callbacks
 ):
     sign(meeting, "minutes")
-    signed, item = get_bytes(sign(meeting, "secretary").minutes), meeting.items.first()
+    signed = get_bytes(sign(meeting, "secretary").minutes)
+    item = meeting.items.first()
     assert secretary.get(link(MEMBER)).getvalue() == signed
     assert "conforme à sa version 1" in read(extract_pdf(Resolution.objects.get())).words
     with django_capture_on_commit_callbacks(execute=True):

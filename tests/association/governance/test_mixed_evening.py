@@ -31,8 +31,11 @@ from tests.association.governance.voting import votes
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
-BUDGET, ELECTION, STATUTES = "Budget et cotisations", "Renouvellement du conseil", "Modification des statuts"
-REPORT, SPEAKING = "Rapport moral", "Parole des associations de patients"
+BUDGET = "Budget et cotisations"
+ELECTION = "Renouvellement du conseil"
+STATUTES = "Modification des statuts"
+REPORT = "Rapport moral"
+SPEAKING = "Parole des associations de patients"
 ROOM = ["Hôpitaux 2", "Hôpitaux 3", "Hôpitaux 4", "Libéraux 1", "Libéraux 2", "Libéraux 5"]
 #: The expected text of the Word and PDF minutes, line by line. Proofread any change as the signing secretary
 #: would.

@@ -69,7 +69,8 @@ def test_short_notice_needs_a_reason_which_the_convocation_gives(secretary):
     meeting = assembly(per_college=1, convened=False, in_days=2)
     with pytest.raises(BusinessRuleError, match="indiquez le motif de l’urgence"):
         convocation.convene(meeting=meeting, short_notice_reason=" ")
-    url, reason = meeting_action_url(meeting, "convoquer"), "Réponse attendue par l’ARS"
+    url = meeting_action_url(meeting, "convoquer")
+    reason = "Réponse attendue par l’ARS"
     assert "Motif de l’urgence" in shown(secretary.get(url))
     secretary.post(url, {"short_notice_reason": reason})
     assert reload_meeting(meeting).short_notice_reason == reason
@@ -104,7 +105,8 @@ def test_past_unopened_meeting_refuses_check_in_and_proxies():
     past = timedelta(days=32)
     type(meeting).objects.update(starts_at=meeting.starts_at - past, ends_at=meeting.ends_at - past)
     meeting = reload_meeting(meeting)
-    first, second = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
+    first = get_participant(meeting, "Hôpitaux 1")
+    second = get_participant(meeting, "Hôpitaux 2")
     for action in (
         lambda: attendance.record_arrival(participant=first),
         lambda: proxies.give_proxy(giver=first, holder=second, via="staff"),

@@ -164,7 +164,8 @@ def test_posts_with_numbered_labels_are_named_after_their_office(meeting):
 
 
 def test_office_and_ordinary_seat_of_one_college_ask_who_votes(meeting):
-    board, group = Body.objects.get(kind=Body.Kind.BOARD), Seat.objects.get(office="treasurer").college
+    board = Body.objects.get(kind=Body.Kind.BOARD)
+    group = Seat.objects.get(office="treasurer").college
     seat(board, "Finances", group, office="treasurer")
     seat(board, "Siège libéral", group)
     with pytest.raises(BusinessRuleError, match="choisissez qui vote"):
@@ -217,7 +218,8 @@ def test_screens_ask_who_votes_and_for_which_post_and_warn_of_a_second_seat(secr
     data = {"item": meeting.current_item_id, "seats": list(offices.values()), "voters": "statutes"}
     page = shown(secretary.post(meeting_action_url(meeting, "election"), data, follow=True))
     assert "Tous les membres de l’instance" in page
-    election, dumas = Resolution.objects.get(), meeting.participants.get(person__last_name="Dumas")
+    election = Resolution.objects.get()
+    dumas = meeting.participants.get(person__last_name="Dumas")
     data = {"person": dumas.person_id, "organisation": dumas.organisation_id, "seat": offices["Trésorerie"]}
     secretary.post(f"/admin/resolution/candidat/{election.pk}/", data)
     hold_round(election, [[election.candidates.get(post_name="Trésorerie")]] * 5)
@@ -226,7 +228,8 @@ def test_screens_ask_who_votes_and_for_which_post_and_warn_of_a_second_seat(secr
 
 
 def test_office_that_somebody_held_can_be_opened_to_candidates_of_every_college(secretary, meeting):
-    office, dumas = Seat.objects.get(label="Trésorerie"), meeting.participants.get(person__last_name="Dumas")
+    office = Seat.objects.get(label="Trésorerie")
+    dumas = meeting.participants.get(person__last_name="Dumas")
     mandate(office, dumas.person, organisation=dumas.organisation, start_on=today())
     data = {
         "label": office.label,

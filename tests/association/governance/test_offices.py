@@ -232,7 +232,8 @@ def test_resignation_is_minuted_once_and_only_if_a_vote_follows_it(board, later_
     [("Petit", 170, True), ("Petit", 8, False), ("Martin", 170, False)],
 )
 def test_only_who_replaces_a_holder_mid_term_finishes_that_term(board, winner, days_left, finishes_term):
-    end_on, held = today() + timedelta(days=days_left), Mandate.objects.filter(seat__label="Bureau 0")
+    end_on = today() + timedelta(days=days_left)
+    held = Mandate.objects.filter(seat__label="Bureau 0")
     held.update(end_on=end_on)
     elect(prepare_election(sit(board), winner, "Bureau 0"))
     new = held.active().get()
@@ -240,7 +241,8 @@ def test_only_who_replaces_a_holder_mid_term_finishes_that_term(board, winner, d
 
 
 def test_term_is_shown_and_can_be_changed_at_the_proclamation(board, secretary):
-    held, last_day = Mandate.objects.filter(seat__label="Bureau 0"), today() + timedelta(days=400)
+    held = Mandate.objects.filter(seat__label="Bureau 0")
+    last_day = today() + timedelta(days=400)
     held.update(end_on=today() + timedelta(days=171))
     meeting = sit(board)
     election = prepare_election(meeting, "Petit", "Bureau 0")

@@ -122,8 +122,10 @@ def test_deputy_is_convened_when_holder_has_left(secretary):
 
 
 def test_successor_in_seat_represents_own_organisation():
-    board, hospitals = bodies()[Body.Kind.BOARD], college("Hôpitaux")
-    board_seat, today = seat(board, "Siège 1", hospitals), timezone.localdate()
+    board = bodies()[Body.Kind.BOARD]
+    hospitals = college("Hôpitaux")
+    board_seat = seat(board, "Siège 1", hospitals)
+    today = timezone.localdate()
     former = mandate(board_seat, organisation=member(hospitals, "CHU"), start_on=today)
     meeting = create_draft_meeting(board)
     convocation.convene(meeting=meeting)
@@ -159,7 +161,8 @@ def test_advisory_college_is_convened_without_vote_unless_rules_grant_one():
 
 def test_organisation_type_weight_overrides_college_weight():
     hospital = OrganisationType.objects.create(code="essai-chu", label="CHU d’essai", family="facility")
-    voting, advisory_members = college("Hôpitaux"), college("Partenaires", voting_right="advisory")
+    voting = college("Hôpitaux")
+    advisory_members = college("Partenaires", voting_right="advisory")
     for member_college, name in ((voting, "CHU 1"), (voting, "Clinique 1"), (advisory_members, "CHU 2")):
         Organisation.objects.filter(pk=member(member_college, name).pk).update(
             type=None if name.startswith("Clinique") else hospital
@@ -176,13 +179,12 @@ def test_board_convenes_seats_held_on_meeting_day():
     hospitals = college("Hôpitaux")
     chu = member(hospitals, "CHU")
     board = bodies()[Body.Kind.BOARD]
-    college_seat, ex_officio, advisory, expiring = (
-        seat(board, "Siège 1", hospitals),
-        seat(board, "Présidence de la CRSA", order=1),
-        seat(board, "Direction", has_vote=False, order=2),
-        seat(board, "Siège 2", hospitals, order=3),
-    )
-    deputy, today = create_deputy(chu), timezone.localdate()
+    college_seat = seat(board, "Siège 1", hospitals)
+    ex_officio = seat(board, "Présidence de la CRSA", order=1)
+    advisory = seat(board, "Direction", has_vote=False, order=2)
+    expiring = seat(board, "Siège 2", hospitals, order=3)
+    deputy = create_deputy(chu)
+    today = timezone.localdate()
     mandate(college_seat, deputy, organisation=chu, kind="deputy", start_on=today)
     mandate(ex_officio)
     mandate(advisory)
@@ -210,7 +212,8 @@ def test_two_members_whose_records_were_merged_are_one_participant_on_a_past_day
     merge(
         model=Organisation, survivor_id=current.organisation_id, absorbed_id=former.organisation_id, user=None
     )
-    meeting.starts_at, meeting.ends_at = yesterday, yesterday + timedelta(minutes=1)
+    meeting.starts_at = yesterday
+    meeting.ends_at = yesterday + timedelta(minutes=1)
     assert list(Membership.objects.active(meeting.roll_day)) == [current]
     fix_roll(meeting)
     assert meeting.participants.get().organisation == current.organisation

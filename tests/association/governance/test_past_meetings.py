@@ -25,7 +25,8 @@ def test_past_meeting_enters_the_register_with_its_signed_minutes(secretary):
     meeting = assembly(per_college=1, convened=False, in_days=-2)
     assert not meeting.items.exists()
     assert buttons(secretary, meeting)[0] == "Joindre le procès-verbal signé"
-    url, data = meeting_action_url(meeting, "enregistrer"), {"on": f"{timezone.localdate():%d/%m/%Y}"}
+    url = meeting_action_url(meeting, "enregistrer")
+    data = {"on": f"{timezone.localdate():%d/%m/%Y}"}
     assert list(secretary.post(url, data).context["form"].errors) == ["signed"]
     for _ in range(2):
         secretary.post(url, data | {"signed": SimpleUploadedFile("pv.pdf", PDF)})

@@ -27,7 +27,8 @@ pytestmark = pytest.mark.django_db
 
 def test_erasure_vacates_seat_and_anonymises_past_mandates():
     board = bodies()[Body.Kind.BOARD]
-    person, board_seat = factories.person(last_name="Serres"), seat(board)
+    person = factories.person(last_name="Serres")
+    board_seat = seat(board)
     past_mandate = mandate(board_seat, person, decision="AG du 3 mars, Mme Serres élue")
     next_year = today() + timedelta(days=365)
     mandate(seat(board, "Siège 2"), person, start_on=next_year)

@@ -91,7 +91,8 @@ def test_new_office_of_a_seat_is_a_change(secretary, treasurer):
 def test_secretary_goes_from_task_to_receipt(secretary, treasurer):
     due_on = french_date(days_ago(10) + relativedelta(months=3))
     assert f"échéance le {due_on}" in shown(secretary.get("/admin/"))
-    url, person = reverse("prefecturedeclaration:add"), treasurer.person_id
+    url = reverse("prefecturedeclaration:add")
+    person = treasurer.person_id
     assert "Il manque des informations pour 1 personne" in shown(secretary.get(url))
     details = {"profession": "Médecin", "nationality": "Française", "home_address": "3 rue Haute, Albi"}
     secretary.post(reverse("prefecturedeclaration:officers"), details | {"personne": person})

@@ -44,7 +44,8 @@ from tests.cms.documents.reading import read
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
-PRESIDENT, MEMBER = "petit@exemple.invalid", "roux@exemple.invalid"
+PRESIDENT = "petit@exemple.invalid"
+MEMBER = "roux@exemple.invalid"
 
 
 def create_board_meeting():
@@ -82,7 +83,8 @@ def get_emails(kind):
 
 
 def test_president_asks_for_changes_then_approves_agenda(secretary):
-    meeting, phone = create_board_meeting(), Client()
+    meeting = create_board_meeting()
+    phone = Client()
     for _ in range(2):
         secretary.post(meeting_action_url(meeting, "faire-valider"))
     assert get_emails("approval_request").count() == 1
@@ -203,7 +205,8 @@ def test_members_but_not_guests_get_minutes_once_by_link(meeting, client, monkey
 
 def test_staff_replace_forwarded_link_to_minutes(signed_meeting, client, secretary):
     meeting = signed_meeting
-    forwarded, member = link(MEMBER), meeting.participants.get(person__last_name="Roux")
+    forwarded = link(MEMBER)
+    member = meeting.participants.get(person__last_name="Roux")
     secretary.post(meeting_action_url(meeting, "remplacer-un-lien"), {"participant": member.pk})
     assert client.get(forwarded).status_code == 404
     assert client.get(link(MEMBER)).getvalue().startswith(b"%PDF")

@@ -43,7 +43,8 @@ def test_merged_members_have_proxy_limits_of_one_member(data, rule):
     present = {now(key) for key in present}
     proxies = [GivenProxy(now(proxy.giver), now(proxy.holder)) for proxy in proxies]
     counted, _ = partition_proxies(roll, present, proxies, rule)
-    holders, givers = [proxy.holder for proxy in counted], [proxy.giver for proxy in counted]
+    holders = [proxy.holder for proxy in counted]
+    givers = [proxy.giver for proxy in counted]
     assert all(holders.count(holder) <= rule.cap for holder in holders)
     assert len(givers) == len(set(givers))
     assert not present.intersection(givers) and present.issuperset(holders)
@@ -89,7 +90,8 @@ WIDER_ROLL = ROLL | {"x": RollMember("x", 1, vote_weight=0)}
     ],
 )
 def test_uncounted_proxy_comes_with_its_first_obstacle(giver, holder, present, reason):
-    earlier, proxy = GivenProxy("d", "a"), GivenProxy(giver, holder)
+    earlier = GivenProxy("d", "a")
+    proxy = GivenProxy(giver, holder)
     assert partition_proxies(WIDER_ROLL, {"a", *present}, [earlier, proxy], ONE) == (
         [earlier],
         [(proxy, reason)],

@@ -16,7 +16,8 @@ pytestmark = pytest.mark.django_db
 
 
 def test_only_published_bodies_in_use_are_listed_and_searched_while_the_page_is_public(site):
-    board, other = rows.body(), rows.body()
+    board = rows.body()
+    other = rows.body()
     rows.body(published=False)
     rows.body(in_use=False)
     page = add(site.home, GovernancePage(title="Gouvernance", slug="gouvernance"))
@@ -29,12 +30,11 @@ def test_only_published_bodies_in_use_are_listed_and_searched_while_the_page_is_
 
 def test_body_shows_its_current_seats_and_holders_and_only_its_filled_offices():
     board = rows.body()
-    president, vacant, plain = (
-        rows.seat(board, office="president"),
-        rows.seat(board, office="treasurer"),
-        rows.seat(board),
-    )
-    holder, other = rows.mandate(on=president, end_on=day(1)), rows.mandate(on=plain, start_on=day(0))
+    president = rows.seat(board, office="president")
+    vacant = rows.seat(board, office="treasurer")
+    plain = rows.seat(board)
+    holder = rows.mandate(on=president, end_on=day(1))
+    other = rows.mandate(on=plain, start_on=day(0))
     rows.mandate(on=vacant, end_on=day(0))
     rows.mandate(on=vacant, start_on=day(1))
     rows.seat(board, end_on=day(0))
@@ -49,8 +49,10 @@ def test_body_shows_its_current_seats_and_holders_and_only_its_filled_offices():
 
 
 def test_seat_holder_is_linked_only_to_a_public_profile_and_a_current_member():
-    board, college = rows.body(), factories.CollegeFactory()
-    published, hospital = profile(), member(college)
+    board = rows.body()
+    college = factories.CollegeFactory()
+    published = profile()
+    hospital = member(college)
     rows.mandate(published.person, rows.seat(board, college=college), organisation=hospital)
     former = membership(college=college, end=0).organisation
     rows.mandate(profile(published=False).person, rows.seat(board, college=college), organisation=former)

@@ -61,7 +61,8 @@ def test_internal_decisions_are_not_published(client, decided, what, changed):
 
 def test_a_candidate_who_was_erased_is_not_named_to_the_public(client, decided):
     vote = election(decided)
-    winner, loser = add_candidate(vote, "Hôpitaux 1"), add_candidate(vote, "Hôpitaux 2")
+    winner = add_candidate(vote, "Hôpitaux 1")
+    loser = add_candidate(vote, "Hôpitaux 2")
     hold_round(vote, Hôpitaux_1=[winner], Hôpitaux_2=[winner], Hôpitaux_3=[loser])
     vote.refresh_from_db()
     assert loser.entered_name in pair_with_results([vote])[0][1]

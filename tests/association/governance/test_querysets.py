@@ -33,7 +33,8 @@ pytestmark = pytest.mark.django_db
 
 
 def test_body_counts_its_current_seats_and_those_that_have_a_holder_today():
-    board, other = rows.body(), rows.body()
+    board = rows.body()
+    other = rows.body()
     filled = for_each_period(lambda **dates: rows.mandate(on=rows.seat(board), **dates).seat)
     rows.mandate(on=rows.seat(board), kind="deputy")
     rows.seat(board, end_on=day(0))
@@ -43,7 +44,8 @@ def test_body_counts_its_current_seats_and_those_that_have_a_holder_today():
 
 
 def test_rules_are_in_force_from_their_effective_day_until_the_next_version():
-    board, other = rows.body(), rows.body()
+    board = rows.body()
+    other = rows.body()
     former = board.rule_sets.get()
     current, coming, draft = (
         board.rule_sets.create(version=version, effective_on=day(offset))
@@ -105,8 +107,10 @@ def test_item_awaits_a_decision_until_it_has_one_and_no_text_is_left_to_vote():
 
 
 def test_item_is_left_undecided_if_its_own_last_check_or_that_of_its_regime_had_no_quorum():
-    lacking, quorate = rows.meeting(), rows.meeting()
-    checked, unchecked = rows.item(lacking), rows.item(lacking)
+    lacking = rows.meeting()
+    quorate = rows.meeting()
+    checked = rows.item(lacking)
+    unchecked = rows.item(lacking)
     rows.item(lacking, regime="extraordinary")
     rows.item(quorate)
     record_quorum(lacking, True, checked)
@@ -131,11 +135,9 @@ def test_item_does_not_count_its_removed_documents():
 
 def test_participants_answer_is_the_latest_one_since_the_answers_were_reset():
     meeting = rows.meeting(answers_reset_at=noon(-2))
-    never_reset, answered_again, outdated = (
-        rows.participant(),
-        rows.participant(meeting),
-        rows.participant(meeting),
-    )
+    never_reset = rows.participant()
+    answered_again = rows.participant(meeting)
+    outdated = rows.participant(meeting)
     outdated.answers.create(kind="present")
     outdated.answers.update(answered_at=noon(-3))
     never_reset.answers.create(kind="remote")
@@ -146,7 +148,8 @@ def test_participants_answer_is_the_latest_one_since_the_answers_were_reset():
 
 
 def test_ended_proxy_and_presence_do_not_count():
-    current, ended = rows.participant(), rows.participant()
+    current = rows.participant()
+    ended = rows.participant()
     for participant, end in ((current, None), (ended, noon(0))):
         participant.given_proxies.create(ended_at=end)
         participant.presences.create(arrived_at=noon(-1), left_at=end)

@@ -15,7 +15,8 @@ pytestmark = pytest.mark.django_db
 
 
 def test_proxy_form_keeps_its_instruction_and_its_holder(client):
-    meeting, typed = assembly(per_college=2), "x" * 501
+    meeting = assembly(per_college=2)
+    typed = "x" * 501
     holder = get_participant(meeting, "Hôpitaux 2")
     data = {"kind": "proxy", "holder": holder.pk, "instruction": typed}
     page = client.post(get_convocation_link(meeting, "Hôpitaux 1"), data).content.decode()
@@ -24,7 +25,8 @@ def test_proxy_form_keeps_its_instruction_and_its_holder(client):
 
 
 def test_console_keeps_the_text_of_a_resolution(secretary):
-    url, typed = console_url(sitting(), "text"), "x" * 4001
+    url = console_url(sitting(), "text")
+    typed = "x" * 4001
     assert f"{typed}</textarea>" in secretary.post(url, {"mots": typed}).content.decode()
     fragment = secretary.post(url, {"mots": typed}, headers=HTMX).content.decode()
     assert "trop long" in fragment and f"{typed}</textarea>" in fragment

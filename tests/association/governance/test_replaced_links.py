@@ -22,12 +22,11 @@ def opens(link):
 
 def test_replacing_link_revokes_forwarded_convocation_and_issues_new_link(site, client):
     meeting = assembly()
-    participant, other = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
+    participant = get_participant(meeting, "Hôpitaux 1")
+    other = get_participant(meeting, "Hôpitaux 2")
     with time_machine.travel(timezone.now() - timedelta(minutes=1)):
-        forwarded, other_link = (
-            ConvocationLink(participant, participant.person).url,
-            ConvocationLink(other, other.person).url,
-        )
+        forwarded = ConvocationLink(participant, participant.person).url
+        other_link = ConvocationLink(other, other.person).url
     client.force_login(factories.UserFactory(is_superuser=True))
     client.post(f"/admin/meeting/remplacer-un-lien/{meeting.pk}/", {"participant": participant.pk})
     message = mailed(participant.person.preferred_email)[-1]

@@ -70,7 +70,8 @@ def meeting():
 
 
 def test_applied_suspension_notifies_member_and_its_proxy_givers(meeting, db):
-    holder, giver = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
+    holder = get_participant(meeting, "Hôpitaux 1")
+    giver = get_participant(meeting, "Hôpitaux 2")
     answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
     memberships.suspend(membership=holder.organisation.memberships.get(), on=timezone.localdate(), reason="?")
     update_roll(meeting=meeting)
@@ -82,7 +83,8 @@ def test_applied_suspension_notifies_member_and_its_proxy_givers(meeting, db):
 
 
 def test_giver_is_notified_when_proxy_holder_changes_college(meeting, db):
-    holder, giver = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
+    holder = get_participant(meeting, "Hôpitaux 1")
+    giver = get_participant(meeting, "Hôpitaux 2")
     answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
     meeting.participants.filter(pk=holder.pk).update(college=get_participant(meeting, "Libéraux 1").college)
     update_roll(meeting=meeting)
@@ -110,7 +112,8 @@ def test_consultation_is_counted_as_its_page_announced(is_applied, voters, membe
     (announced,) = get_current_quorums(consultation)
     with time_machine.travel(consultation.ends_at + timedelta(hours=1)):
         consultations.process_open_consultations()
-    record, minutes = consultation.quorum_records.get(), read_minutes(consultation)
+    record = consultation.quorum_records.get()
+    minutes = read_minutes(consultation)
     assert record.explanation == announced.explanation
     assert (record.present, record.entitled, record.reached) == (voters, members, not is_applied)
     assert WrittenVote.objects.count() == 11
@@ -158,7 +161,8 @@ def test_vote_set_aside_counts_again_when_the_replacement_is_undone(consultation
 
 
 def test_secretary_sees_the_change_and_the_vote_it_sets_aside(consultation, secretary):
-    former, url = consultation.participants.last(), meeting_action_url(consultation, "nouveaux")
+    former = consultation.participants.last()
+    url = meeting_action_url(consultation, "nouveaux")
     vote(former, FOR)
     replace_holder(former)
     assert "Sam Successeur siège désormais" in get_meeting_detail(secretary, consultation)
@@ -216,7 +220,8 @@ def test_new_rules_cannot_drop_votes_cast_ahead():
 def hold_begun_meeting():
     """Open, twenty minutes after its start, a bureau convened from Outlook. Everybody is present."""
     create_bureau()
-    body, start = Body.objects.get(kind=Body.Kind.EXECUTIVE_BOARD), timezone.now() - timedelta(minutes=20)
+    body = Body.objects.get(kind=Body.Kind.EXECUTIVE_BOARD)
+    start = timezone.now() - timedelta(minutes=20)
     meeting = making.create_draft_meeting(body, starts_at=start, ends_at=start + timedelta(hours=2))
     meeting.items.create(title="Bail", kind="decision")
     Message.objects.all().delete()
@@ -248,7 +253,8 @@ def test_outside_convocation_is_refused_in_the_future_or_late_without_reason(day
 @time_machine.travel("2026-03-12 17:45 +0000")
 def test_successor_joins_an_open_meeting_and_earlier_votes_keep_their_electors():
     meeting = hold_begun_meeting()
-    item, former = meeting.items.get(title="Bail"), meeting.participants.last()
+    item = meeting.items.get(title="Bail")
+    former = meeting.participants.last()
     first, second = (resolutions.prepare_resolution(item=item, text=text) for text in ("Un.", "Deux."))
     record_show_of_hands(resolution=first, against=0, abstentions=0, user=None)
     successor = replace_holder(former)

@@ -120,7 +120,8 @@ def test_seats_needing_attention_have_reason_and_are_sorted_by_urgency(board):
 
 
 def test_bulk_seat_creation_continues_numbering(board):
-    hospitals, patients = college("Hôpitaux"), college("Usagers", voting_right="advisory")
+    hospitals = college("Hôpitaux")
+    patients = college("Usagers", voting_right="advisory")
     create_seats(body=board, numbers={hospitals: 50, patients: 6}, start_on=BEGUN)
     assert board.seats.count() == 56
     assert list(board.seats.filter(has_vote=False).values_list("college__name", flat=True)) == ["Usagers"] * 6
@@ -135,7 +136,8 @@ def test_bulk_seat_creation_continues_numbering(board):
 
 def test_seat_is_orphaned_only_after_holder_affiliation_ends(board):
     hospitals = college("Hôpitaux")
-    clinic, doctor = member(hospitals, "Clinique"), factories.person()
+    clinic = member(hospitals, "Clinique")
+    doctor = factories.person()
     factories.affiliation(doctor, clinic)
     give_mandate(seat(board, college=hospitals), clinic, doctor)
     assert seat_status.get_seats_needing_attention() == []
@@ -145,7 +147,8 @@ def test_seat_is_orphaned_only_after_holder_affiliation_ends(board):
 
 def test_seat_whose_deputy_left_needs_attention(board):
     hospitals = college("Hôpitaux")
-    clinic, board_seat = member(hospitals, "Clinique"), seat(board, college=hospitals)
+    clinic = member(hospitals, "Clinique")
+    board_seat = seat(board, college=hospitals)
     give_mandate(board_seat, clinic)
     deputy = give_mandate(board_seat, clinic, factories.person(last_name="Parti"), kind="deputy")
     (status,) = seat_status.get_seats_needing_attention()

@@ -47,7 +47,8 @@ def warnings_to(person):
 
 
 def test_room_code_checks_member_in_and_voids_their_proxy(client, meeting):
-    path, code = get_convocation_link(meeting, "Hôpitaux 1"), get_arrival_code(meeting)
+    path = get_convocation_link(meeting, "Hôpitaux 1")
+    code = get_arrival_code(meeting)
     assert "Je suis dans la salle" not in shown(client.get(path))
     assert "trois heures avant" in arrives(client, path, code)
     proxies.give_proxy(
@@ -70,7 +71,8 @@ def test_room_code_checks_member_in_and_voids_their_proxy(client, meeting):
 
 
 def test_giving_ending_or_declining_a_proxy_by_link_sends_no_warning(client, meeting):
-    path, participant = get_convocation_link(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 1")
+    path = get_convocation_link(meeting, "Hôpitaux 1")
+    participant = get_participant(meeting, "Hôpitaux 1")
     client.post(path, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
     client.post(path, {"kind": "present"})
     proxy = proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 3"), holder=participant, via="staff")
@@ -80,7 +82,8 @@ def test_giving_ending_or_declining_a_proxy_by_link_sends_no_warning(client, mee
 
 def test_only_staff_can_change_proxy_after_change_limit(client, meeting, monkeypatch):
     monkeypatch.setattr(proxies, "MAX_PROXY_CHANGES", 1)
-    path, second = get_convocation_link(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
+    path = get_convocation_link(meeting, "Hôpitaux 1")
+    second = get_participant(meeting, "Hôpitaux 2")
     opened(meeting)
     client.post(path, {"kind": "proxy", "holder": second.pk})
     other = get_participant(meeting, "Hôpitaux 3")
@@ -105,7 +108,8 @@ def test_proxy_instruction_changes_are_limited(meeting, monkeypatch):
 
 
 def test_present_holder_cannot_answer_absent_and_keeps_proxies(client, meeting):
-    path, holder = get_convocation_link(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 1")
+    path = get_convocation_link(meeting, "Hôpitaux 1")
+    holder = get_participant(meeting, "Hôpitaux 1")
     proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 2"), holder=holder, via="link")
     attendance.record_arrival(participant=get_participant(move_start_to_now(meeting), "Hôpitaux 1"))
     page = shown(client.post(path, {"kind": "absent"}))  # Posted from a page loaded before the arrival.
@@ -127,7 +131,8 @@ def test_blank_proxy_can_be_reassigned_when_its_holder_leaves(secretary, meeting
 
 
 def test_room_code_cannot_be_brute_forced(client, meeting):
-    path, other = get_convocation_link(meeting, "Hôpitaux 1"), get_convocation_link(meeting, "Hôpitaux 2")
+    path = get_convocation_link(meeting, "Hôpitaux 1")
+    other = get_convocation_link(meeting, "Hôpitaux 2")
     code = get_arrival_code(move_start_to_now(meeting))
     for _ in range(5):
         arrives(client, path, "000000")

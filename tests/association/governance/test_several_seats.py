@@ -136,7 +136,8 @@ def test_person_who_moved_to_another_seat_attends_for_the_new_one(meeting, casta
 
 def test_representative_of_two_members_counts_for_each_at_a_general_assembly():
     meeting = move_start_to_now(assembly(per_college=2))
-    first, second = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
+    first = get_participant(meeting, "Hôpitaux 1")
+    second = get_participant(meeting, "Hôpitaux 2")
     Representative.objects.filter(organisation=second.organisation).update(person=first.person)
     for participant in (first, second):
         attendance.record_arrival(participant=participant, person=first.person)

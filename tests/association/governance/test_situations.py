@@ -103,7 +103,8 @@ def test_resolution_outcome_matches_worked_example(case):
         for name in ("Pour", "Contre", "Sans choix")
     )
     votes = Tally(for_ + against + blank, blank, 0, {FOR: for_, AGAINST: against})
-    rule, present = MAJORITIES[case["Majorité"]], int(case["Voix dans la salle"].removesuffix(" en tout"))
+    rule = MAJORITIES[case["Majorité"]]
+    present = int(case["Voix dans la salle"].removesuffix(" en tout"))
     assert get_majority_threshold(rule, votes, present=present)[0] == int(case["Il fallait"])
     result = decide_outcome(rule, votes, present=present, casting=case["Présidence"] == "présente")
     assert result == OUTCOMES[case["Décision"]]
@@ -111,7 +112,8 @@ def test_resolution_outcome_matches_worked_example(case):
 
 @pytest.mark.parametrize("case", table("Les élections"))
 def test_election_result_matches_worked_example(case):
-    method, votes = METHODS[case["On élit"]], numbers(case["Voix"])
+    method = METHODS[case["On élit"]]
+    votes = numbers(case["Voix"])
     needed = absolute_majority(sum(votes.values())) if case["Tour"] == "1" else 1
     if method not in ElectionMethod.proportional():
         assert needed == int(case["Il fallait"])
@@ -122,7 +124,8 @@ def test_election_result_matches_worked_example(case):
 
 @pytest.mark.parametrize("case", table("Le scrutin secret où l’on n’a pas le même nombre de voix"))
 def test_published_weighted_secret_vote_matches_worked_example(case):
-    for_, against = weights(case["Pour"]), weights(case["Contre"])
+    for_ = weights(case["Pour"])
+    against = weights(case["Contre"])
     boxes = [
         BallotBox("", voices, for_.get(voices, 0) + against.get(voices, 0)) for voices in {**for_, **against}
     ]

@@ -140,7 +140,8 @@ def build_rule_changes(rule_set, **values):
 
 
 def test_next_version_copies_current_one_and_applies_from_its_date(assembly):
-    soon, later = create_draft_meeting(assembly, in_days=10), create_draft_meeting(assembly, in_days=90)
+    soon = create_draft_meeting(assembly, in_days=10)
+    later = create_draft_meeting(assembly, in_days=90)
     first = assembly.rule_sets.get()
     draft = statutes.draft_rules(body=assembly)
     assert draft.version == 2 and draft.decision_rules.count() == 3
@@ -194,7 +195,8 @@ def test_date_of_a_version_moves_between_its_neighbours_and_never_after_its_meet
         day = timezone.localdate() + timedelta(days=days)
         return get_refusal(statutes.adopt_rules, rule_set=rule_set, effective_on=day, adopted_by="AGE")
 
-    first, second = assembly.rule_sets.get(), statutes.draft_rules(body=assembly)
+    first = assembly.rule_sets.get()
+    second = statutes.draft_rules(body=assembly)
     assert not move(first, 0) and not move(second, 20)
     create_draft_meeting(assembly, in_days=10), create_draft_meeting(assembly, in_days=30)
     assert "applique ces règles" in move(first, 12)

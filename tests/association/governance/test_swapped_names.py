@@ -55,7 +55,8 @@ def test_candidate_cannot_be_merged_before_election(held):
 @pytest.mark.parametrize("name", ["Hôpitaux 1", "Clinique rivale"])
 def test_giver_is_notified_when_proxy_holder_is_renamed(name):
     meeting = assembly(per_college=2)
-    holder, giver = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
+    holder = get_participant(meeting, "Hôpitaux 1")
+    giver = get_participant(meeting, "Hôpitaux 2")
     answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
     Organisation.objects.filter(pk=holder.organisation_id).update(display_name=name)
     opened(meeting)
@@ -66,7 +67,8 @@ def test_giver_is_notified_when_proxy_holder_is_renamed(name):
 
 
 def test_candidate_keeps_entered_name_when_deputy_is_erased(held):
-    candidate, deputy = add_candidate(held, "Hôpitaux 1"), factories.person()
+    candidate = add_candidate(held, "Hôpitaux 1")
+    deputy = factories.person()
     held.candidates.update(deputy=deputy)
     erase_person(person=deputy)
     assert held.candidates.get().entered_name == candidate.entered_name != ""
@@ -76,7 +78,8 @@ def test_name_hash_of_seat_holder_changes_when_person_is_renamed():
     participant = Participant(
         seat_id=1, person=factories.person(), organisation=factories.OrganisationFactory()
     )
-    before, participant.person.last_name = hash_participant_name(participant), "Rivale"
+    before = hash_participant_name(participant)
+    participant.person.last_name = "Rivale"
     assert hash_participant_name(participant) != before
 
 

@@ -55,7 +55,8 @@ def test_open_vote_is_shown_to_voter_and_editable_until_close(meeting):
 
 def test_secret_vote_has_verifiable_receipt_and_counts_once(meeting):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
-    first_phone, second_phone = signed_in(meeting, "Hôpitaux 1"), signed_in(meeting, "Libéraux 1")
+    first_phone = signed_in(meeting, "Hôpitaux 1")
+    second_phone = signed_in(meeting, "Libéraux 1")
     form = vote_form_data(first_phone, "for")
     for _ in ("arrived, its answer lost", "sent again"):
         page = read(first_phone.post(PAGE, form, follow=True))
@@ -79,7 +80,8 @@ def test_secret_vote_has_verifiable_receipt_and_counts_once(meeting):
 
 
 def test_link_votes_only_while_its_recipient_attends(meeting, client):
-    member, link = get_participant(meeting, "Hôpitaux 1"), get_convocation_link(meeting, "Hôpitaux 1")
+    member = get_participant(meeting, "Hôpitaux 1")
+    link = get_convocation_link(meeting, "Hôpitaux 1")
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     page = f"{link}voter/"
     assert f'href="{page}"' in client.get(link).text

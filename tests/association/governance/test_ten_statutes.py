@@ -19,7 +19,9 @@ from tests.association.governance.making import bodies, college
 from tests.association.governance.screens import build_post_data
 from tests.cms.backoffice.forms import shown
 
-ASSEMBLY, BOARD, BUREAU = Body.Kind.ASSEMBLY, Body.Kind.BOARD, Body.Kind.EXECUTIVE_BOARD
+ASSEMBLY = Body.Kind.ASSEMBLY
+BOARD = Body.Kind.BOARD
+BUREAU = Body.Kind.EXECUTIVE_BOARD
 TYPES = {1: "CHU", 2: "Centre hospitalier", 3: "Clinique"}
 
 

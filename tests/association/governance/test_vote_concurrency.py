@@ -21,7 +21,8 @@ from tests.racing import run_race, without_locks
 ROUNDS = 50
 #: Seconds that a thread waits for the other at the barrier. Without locks the other arrives, so the wait can
 #: be long. With locks it cannot arrive, so the wait is short.
-LONG, SHORT = 20, 0.03
+LONG = 20
+SHORT = 0.03
 #: The barrier just before a vote is written, once everything has been read and validated.
 ABOUT_TO_VOTE = (voting, "_check_presence")
 #: The barrier after the elector is marked as having voted, before the secret vote is stored.

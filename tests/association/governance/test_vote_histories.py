@@ -115,10 +115,8 @@ class History(RuleBasedStateMachine):
     def each_member_counts_once(self):
         for ballot in self.text.ballots.exclude(result_sheet={}):
             assert recount(ballot.result_sheet)[1] == []
-            counted, elector_count = (
-                sum(box["ballots"] for box in ballot.result_sheet["urns"]),
-                ballot.electors.count(),
-            )
+            counted = sum(box["ballots"] for box in ballot.result_sheet["urns"])
+            elector_count = ballot.electors.count()
             assert counted == elector_count if ballot.by_hand else 0 < counted <= elector_count
         for ballot in self.text.ballots.running().filter(secret=True):
             assert ballot.secret_votes.count() == ballot.electors.filter(voted=True).count()

@@ -79,7 +79,8 @@ def test_link_is_verified_each_time_on_several_machines(meeting, settings, djang
 
 def test_sign_in_and_vote_change_no_cached_table(meeting):
     participant = get_participant(meeting, "Hôpitaux 2")
-    account, phone = create_account_for(participant.person), Client()
+    account = create_account_for(participant.person)
+    phone = Client()
     credentials = {"login": account.email, "password": "un mot de passe de test"}
     phone.post("/compte/login/", credentials)  # The first sign-in copies the name and the address.
     phone.logout()
@@ -98,7 +99,8 @@ def test_polls_follow_the_meeting_and_are_cheap_while_others_vote(
     meeting, door, poll_queries, django_assert_num_queries
 ):
     participant, neighbour = (get_participant(meeting, name) for name in ("Hôpitaux 2", "Libéraux 2"))
-    phone, page = Client(), VotingLink(participant, participant.person).path
+    phone = Client()
+    page = VotingLink(participant, participant.person).path
     if door == "account":
         phone.force_login(create_account_for(participant.person))
         page = ACCOUNT_PAGE

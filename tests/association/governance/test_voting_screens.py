@@ -77,7 +77,8 @@ def test_resolution_is_written_put_to_the_vote_and_counted_at_the_console(meetin
 
 
 def test_projector_shows_last_decided_vote_regardless_of_order(meeting, secretary):
-    first, second = resolution(meeting, "L’amendement."), resolution(meeting, "Le budget.")
+    first = resolution(meeting, "L’amendement.")
+    second = resolution(meeting, "Le budget.")
     for motion, against in ((second, 0), (first, 8)):
         ballot = ballots.open_ballot(resolution=motion)
         counting.enter_count(ballot=ballot, tallies=[hands(8 - against, against)], user=None)
@@ -91,7 +92,8 @@ def test_unopposed_vote_is_recorded_in_one_click(meeting, secretary):
 
 
 def test_members_vote_in_secret_from_their_telephones(meeting, secretary):
-    first_phone, second_phone = signed_in(meeting, "Hôpitaux 1"), signed_in(meeting, "Libéraux 1")
+    first_phone = signed_in(meeting, "Hôpitaux 1")
+    second_phone = signed_in(meeting, "Libéraux 1")
     assert "Aucun vote n’est ouvert" in read(first_phone.get("/espace/instances/voter/"))
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
     assert "Vote en cours" in read(first_phone.get("/espace/"))
@@ -132,7 +134,8 @@ def test_check_in_code_enables_voting_on_one_phone(meeting, secretary):
     member = get_participant(meeting, "Hôpitaux 2")
     text = read(secretary.post(f"{console_url(meeting, 'code')}?membre={member.pk}", headers=HTMX))
     code = re.search(r"Code de vote des Hôpitaux 2\s: ([A-Z ]{12})", text)[1]
-    phone, other_phone = Client(), Client()
+    phone = Client()
+    other_phone = Client()
     error_pages = [read(phone.post("/vote/", {"code": "BBBB BBBB BB"})) for _ in range(3)]
     assert all("n’est pas valide" in page for page in error_pages)
     assert "Le budget est adopté" in read(phone.post("/vote/", {"code": code.lower()}, follow=True))
@@ -167,7 +170,8 @@ def test_only_present_representatives_can_vote():
 
 def test_conflict_of_interest_declared_in_mon_espace_is_settled_at_console(meeting, secretary):
     member = get_participant(meeting, "Hôpitaux 1")
-    phone, url = signed_in(meeting, "Hôpitaux 1"), f"/espace/instances/{member.pk}/"
+    phone = signed_in(meeting, "Hôpitaux 1")
+    url = f"/espace/instances/{member.pk}/"
     assert "Déclarer un lien d’intérêts avec" in read(phone.get(url))
     data = {"operation": "interest", "item": meeting.current_item_id, "reason": "Je dirige ce laboratoire."}
     assert "indiquera en séance" in read(phone.post(url, data, follow=True))
@@ -182,7 +186,8 @@ def test_conflict_of_interest_declared_in_mon_espace_is_settled_at_console(meeti
 def test_paper_ballots_need_two_matching_counts(meeting, secretary, staff):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
     assert [box.elector_count for box in ballot.boxes] == [8], "colleges of four would tell too much"
-    other_secretary, count_url = Client(), f"{console_url(meeting, 'count')}?scrutin={ballot.pk}"
+    other_secretary = Client()
+    count_url = f"{console_url(meeting, 'count')}?scrutin={ballot.pk}"
     other_secretary.force_login(staff(Role.GOVERNANCE_SECRETARY))
     for _ in ("once", "again: one person is not two"):
         text = read(secretary.post(count_url, {"0-for": "5", "0-against": "3"}, headers=HTMX))
@@ -201,15 +206,14 @@ def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(meet
         votes(ballot, meeting, name, FOR)
     ballots.close_phone_voting(ballot=ballot)
     assert "Terminer : 6 n’ont pas voté" in read(secretary.get(console_url(meeting)))
-    count_url, paper_count = (
-        f"{console_url(meeting, 'count')}?scrutin={ballot.pk}",
-        {"0-for": "1", "0-against": "5"},
-    )
+    count_url = f"{console_url(meeting, 'count')}?scrutin={ballot.pk}"
+    paper_count = {"0-for": "1", "0-against": "5"}
     secretary.post(count_url, paper_count, headers=HTMX)
     assert "Terminer" not in read(secretary.get(console_url(meeting)))
     ending = secretary.post(console_url(meeting, "votes"), {"terminer": ballot.pk}, headers=HTMX)
     assert "Des bulletins papier ont déjà été comptés" in read(ending)
-    dissenting, agreeing = Client(), Client()
+    dissenting = Client()
+    agreeing = Client()
     for client in (dissenting, agreeing):
         client.force_login(staff(Role.GOVERNANCE_SECRETARY))
     dissenting.post(count_url, {"0-for": "6"}, headers=HTMX)
@@ -232,15 +236,14 @@ def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(meet
 
 def test_assessor_enters_second_count_from_their_phone(meeting, secretary):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
-    count_url, paper_count = (
-        f"{console_url(meeting, 'count')}?scrutin={ballot.pk}",
-        {"0-for": "5", "0-against": "3"},
-    )
+    count_url = f"{console_url(meeting, 'count')}?scrutin={ballot.pk}"
+    paper_count = {"0-for": "5", "0-against": "3"}
     assert "Pour le second comptage, nommez un assesseur" in read(secretary.get(count_url))
     assessor = get_participant(meeting, "Libéraux 1")
     assessor.presences.update(person=assessor.person)
     appoint_chair(meeting, "Hôpitaux 1", assessors=[assessor.presences.get()])
-    phone, other_phone = signed_in(meeting, "Libéraux 1"), signed_in(meeting, "Libéraux 2")
+    phone = signed_in(meeting, "Libéraux 1")
+    other_phone = signed_in(meeting, "Libéraux 2")
     assert "saisit depuis un téléphone" in read(secretary.get(count_url))
     secretary.post(count_url, paper_count, headers=HTMX)
     assert "Bulletins à dépouiller" in read(phone.get("/espace/"))
@@ -273,7 +276,8 @@ def test_arrival_of_former_assessor_cannot_be_undone():
 @pytest.mark.parametrize("assessor_kind", ["unknown", "guest", "without a vote"])
 def test_only_identified_voting_member_can_enter_second_count(meeting, secretary, assessor_kind):
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
-    assessor, phone = get_participant(meeting, "Libéraux 1"), signed_in(meeting, "Libéraux 1")
+    assessor = get_participant(meeting, "Libéraux 1")
+    phone = signed_in(meeting, "Libéraux 1")
     if assessor_kind == "guest":
         assessor = meeting.participants.create(person=assessor.person, is_guest=True, vote_weight=0)
     elif assessor_kind == "without a vote":
@@ -325,7 +329,8 @@ def test_meeting_detail_page_offers_election_form(meeting, secretary):
 
 def test_proxy_instructions_are_shown_to_holder_then_erased(secretary):
     meeting = sitting(present=["Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"])
-    giver, holder = get_participant(meeting, "Hôpitaux 3"), get_participant(meeting, "Hôpitaux 1")
+    giver = get_participant(meeting, "Hôpitaux 3")
+    holder = get_participant(meeting, "Hôpitaux 1")
     data = {"kind": "proxy", "holder": holder.pk, "instruction": "Contre le budget, pour le reste."}
     giver_url = f"/espace/instances/{giver.pk}/"
     assert "Contre le budget" in read(signed_in(meeting, "Hôpitaux 3").post(giver_url, data, follow=True))

@@ -9,7 +9,8 @@ from association.governance.votes.rules.amendments import describe_changes
 
 
 def test_quorum_tells_votes_by_correspondence_from_proxies():
-    members, rule = [RollMember(key, 1, 1) for key in range(6)], QuorumRule(RequiredFraction(1, 2))
+    members = [RollMember(key, 1, 1) for key in range(6)]
+    rule = QuorumRule(RequiredFraction(1, 2))
     quorum = compute_quorum(
         members, [0], [GivenProxy(1, 0)], rule=rule, proxies=ProxyRule(1, False), written=[2, 3]
     )

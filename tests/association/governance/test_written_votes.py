@@ -115,7 +115,8 @@ def test_consultation_cannot_be_cut_short_doubled_or_reworded(consultation):
 
 
 def test_staff_enter_a_vote_but_cannot_replace_the_members_own(consultation, secretary):
-    participant, url = consultation.participants.first(), meeting_action_url(consultation, "vote-recu")
+    participant = consultation.participants.first()
+    url = meeting_action_url(consultation, "vote-recu")
     data = dict.fromkeys(secretary.get(url).context["form"].texts, FOR) | {"participant": participant.pk}
     secretary.post(url, data)
     assert "Saisi par le secrétariat" in get_meeting_detail(secretary, consultation)
@@ -147,7 +148,8 @@ def test_member_is_asked_to_vote_in_mon_espace(consultation, client):
     [("link", "depuis un lien personnel"), ("space", "depuis Mon espace"), ("staff", "par le secrétariat")],
 )
 def test_each_written_vote_sends_one_receipt_without_the_choice(consultation, via, origin):
-    participant, text = consultation.participants.first(), consultation.items.get().resolutions.get()
+    participant = consultation.participants.first()
+    text = consultation.items.get().resolutions.get()
     for choice in (FOR, FOR, AGAINST):
         written_votes.cast_written_votes(participant=participant, choices={text: [choice]}, via=via)
     first, second = Message.objects.filter(kind="governance.acted_for_you").order_by("pk")
@@ -174,7 +176,8 @@ def test_reminder_by_hand_goes_to_the_silent_and_keeps_the_automatic_one(consult
 def test_extension_keeps_votes_and_links_moves_the_reminder_and_is_minuted(consultation):
     first, second, *_ = consultation.participants.all()
     vote(first, FOR)
-    token, former_end = ConvocationLink(second, second.person).token, consultation.ends_at
+    token = ConvocationLink(second, second.person).token
+    former_end = consultation.ends_at
     extension = {"last_day": consultation.day + timedelta(days=5), "reason": "Congés de fin d’année"}
     reminders = Message.objects.filter(subject__startswith="Votre vote est attendu")
     with time_machine.travel(former_end - timedelta(hours=5)):

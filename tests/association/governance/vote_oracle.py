@@ -32,7 +32,8 @@ def is_adopted(rule, cast):
     }[rule.base]
     if not for_:
         return False
-    obtained, required = Fraction(for_, whole), Fraction(rule.share.numerator, rule.share.denominator)
+    obtained = Fraction(for_, whole)
+    required = Fraction(rule.share.numerator, rule.share.denominator)
     return obtained > required if rule.share.strict else obtained >= required
 
 

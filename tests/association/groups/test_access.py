@@ -25,7 +25,8 @@ from tests.association.scoping import account, day, member, noon, open_view, per
 
 pytestmark = pytest.mark.django_db
 
-RPPS, OTHER_RPPS = "10001234565", "99700024450"
+RPPS = "10001234565"
+OTHER_RPPS = "99700024450"
 
 
 def open_meeting(row, person):
@@ -34,7 +35,8 @@ def open_meeting(row, person):
 
 def test_suspended_group_and_its_meetings_stay_accessible_but_not_a_closed_one():
     anne = account()
-    suspended, closed = group("Sein"), group("Poumon", until=day(0))
+    suspended = group("Sein")
+    closed = group("Poumon", until=day(0))
     suspended.periods.update(status="suspended")
     kept, _ = (meeting(role(row, anne).group, day(-5)) for row in (suspended, closed))
     meeting(role(person=anne, role=Role.GUEST).group, day(-5))
@@ -53,8 +55,10 @@ def test_management_page_is_for_the_open_groups_that_the_user_leads():
 @pytest.mark.parametrize("state", ["draft", "cancelled"])
 def test_meeting_that_was_never_convened_is_for_the_current_leads_only(state):
     thorax = group()
-    draft, announced = meeting(thorax, day(5), state), meeting(thorax, day(5), state, convened_at=noon(-1))
-    lead, former_lead = role(thorax, account(), Role.LEAD).person, role(thorax, account()).person
+    draft = meeting(thorax, day(5), state)
+    announced = meeting(thorax, day(5), state, convened_at=noon(-1))
+    lead = role(thorax, account(), Role.LEAD).person
+    former_lead = role(thorax, account()).person
     role(thorax, former_lead, Role.LEAD, end_on=day(0))
     assert open_meeting(draft, lead).meeting == draft
     assert open_meeting(announced, former_lead).meeting == announced
@@ -66,7 +70,8 @@ def test_guest_reads_the_meeting_without_its_documents():
     thorax = group()
     held = meeting(thorax, day(-5))
     document = held.documents.create(group=thorax, title="Note", file="groups/note.pdf")
-    colleague, guest = role(thorax, account()).person, role(thorax, account(), Role.GUEST).person
+    colleague = role(thorax, account()).person
+    guest = role(thorax, account(), Role.GUEST).person
     invitation = invitee(held, guest, role=Role.GUEST)
     for person, expected in ((colleague, ([document], None)), (guest, ([], invitation))):
         context = open_meeting(held, person).get_context_data()
@@ -104,7 +109,8 @@ def test_only_the_staff_who_run_groups_or_governance_read_meeting_details(staff)
 
 def test_group_page_lists_current_members_and_convened_or_held_meetings():
     thorax = group()
-    lead, colleague = role(thorax, role=Role.LEAD), role(thorax)
+    lead = role(thorax, role=Role.LEAD)
+    colleague = role(thorax)
     role(thorax, role=Role.GUEST)
     role(thorax, end_on=day(0))
     meetings = {state: meeting(thorax, day(5), state) for state in GroupMeeting.State}
@@ -120,8 +126,10 @@ def test_invitation_is_a_task_for_its_invitee_until_it_is_answered_or_the_meetin
     def invite(person, offset=5, state="convened", **fields):
         return invitee(meeting(thorax, day(offset), state), person, role=Role.GUEST, **fields)
 
-    thorax, guest = group(), account()
-    unanswered, answered = invite(guest), invite(guest, 6, answer="no")
+    thorax = group()
+    guest = account()
+    unanswered = invite(guest)
+    answered = invite(guest, 6, answer="no")
     invite(guest, -1)
     invite(guest, state="cancelled")
     invite(guest, invited=False)
@@ -159,7 +167,8 @@ def test_lead_finds_only_verified_staff_of_a_member_by_an_exact_identifier_that_
         return factories.affiliation(person, organisation, **period(end=end)).person
 
     hospital = member()
-    paul, nurse = employ("paul", hospital, rpps=RPPS, last_name="Blanc"), employ("site", site_of(hospital))
+    paul = employ("paul", hospital, rpps=RPPS, last_name="Blanc")
+    nurse = employ("site", site_of(hospital))
     PersonEmail.objects.create(person=paul, address="saisie@chu.invalid", source=PersonEmail.FROM_SPACE)
     employ("ailleurs", factories.OrganisationFactory())
     employ("parti", hospital, end=0)

@@ -11,7 +11,8 @@ from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
-ROOM, SCREEN = "/espace/groupes/sein/", "/espace/groupes/sein/animer/"
+ROOM = "/espace/groupes/sein/"
+SCREEN = "/espace/groupes/sein/animer/"
 
 
 @shared_fixture

@@ -55,7 +55,8 @@ def test_declined_invitee_is_excused_and_silent_invitee_is_absent(meeting):
 
 def test_uninvited_attendee_is_added(meeting):
     moved_back(meeting)
-    member, passer_by = factories.person(last_name="Nouveau"), factories.person(last_name="Passant")
+    member = factories.person(last_name="Nouveau")
+    passer_by = factories.person(last_name="Passant")
     factories.group_role(meeting.group, member, "expert")
     take_attendance(meeting=meeting, presences={}, added=[(member, "on_site"), (passer_by, "remote")])
     invitees = rows(meeting)

@@ -94,7 +94,8 @@ def counts(composition, key):
 
 @pytest.mark.django_db
 def test_person_with_several_groups_and_roles_counts_once():
-    thorax, support = group(), group("Soins de support", kind="transversal")
+    thorax = group()
+    support = group("Soins de support", kind="transversal")
     surgeon = professional(profession="10", specialty="SM11", gender="f")
     for working_group, role_kind in ((thorax, Role.LEAD), (thorax, Role.EXPERT), (support, Role.MEMBER)):
         role(working_group, surgeon, role_kind)
@@ -117,9 +118,12 @@ def test_person_with_several_groups_and_roles_counts_once():
 @pytest.mark.django_db
 def test_workplace_is_role_organisation_or_main_post_on_date():
     thorax = group()
-    chu, clinic = organisation("chu"), organisation("clinique")
+    chu = organisation("chu")
+    clinic = organisation("clinique")
     site = factories.OrganisationFactory(kind="site", parent=chu)
-    moved, with_role_organisation, unaffiliated = factories.person(), factories.person(), factories.person()
+    moved = factories.person()
+    with_role_organisation = factories.person()
+    unaffiliated = factories.person()
     factories.affiliation(moved, chu, main=True, end_on=date(2024, 1, 1))
     factories.affiliation(moved, clinic, start_on=date(2024, 1, 1), main=True)
     factories.affiliation(with_role_organisation, clinic, main=True)
@@ -160,9 +164,11 @@ def test_past_composition_matches_event_replay(stays, asked):
     WorkingGroup.objects.all().delete()
     groups = [group(f"Groupe {rank}") for rank in range(3)]
     people = [factories.person() for _ in range(4)]
-    events, periods_by_role = [], {}
+    events = []
+    periods_by_role = {}
     for rank, index, role_kind, start, length in stays:
-        role_key, end = (rank, index, role_kind), start + timedelta(days=length) if length else None
+        role_key = (rank, index, role_kind)
+        end = start + timedelta(days=length) if length else None
         periods = periods_by_role.setdefault(role_key, [])
         if any(start < (until or date.max) and since < (end or date.max) for since, until in periods):
             continue  # The services refuse overlapping periods of the same role.

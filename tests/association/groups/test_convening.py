@@ -109,8 +109,10 @@ def test_member_without_email_is_invited_and_reported(breast):
 
 
 def test_invitee_organisation_comes_from_role_or_else_main_affiliation(breast):
-    hospital, clinic = factories.OrganisationFactory(), factories.OrganisationFactory()
-    by_post, by_role = member(breast, "Durand"), member(breast, "Petit", organisation=clinic)
+    hospital = factories.OrganisationFactory()
+    clinic = factories.OrganisationFactory()
+    by_post = member(breast, "Durand")
+    by_role = member(breast, "Petit", organisation=clinic)
     factories.affiliation(by_post, clinic, start_on=date(2023, 1, 1))
     factories.affiliation(by_post, hospital, start_on=date(2021, 1, 1), main=True)
     factories.affiliation(by_role, hospital, main=True)
@@ -193,7 +195,8 @@ def test_only_non_respondents_are_reminded_once_a_day(breast, meeting):
 
 def test_a_guest_is_invited_before_or_after_the_convocation(breast):
     member(breast, "Durand")
-    early, late = factories.person(email="tot@chu.invalid"), factories.person(email="tard@chu.invalid")
+    early = factories.person(email="tot@chu.invalid")
+    late = factories.person(email="tard@chu.invalid")
     meeting = factories.group_meeting(breast)
     assert meetings.invite(meeting=meeting, person=early).queued_count == 0
     assert not Message.objects.exists(), "a draft writes to nobody"

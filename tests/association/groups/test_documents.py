@@ -98,7 +98,8 @@ def test_oversized_document_is_refused(lead, room):
 
 
 def test_document_cannot_be_attached_to_meeting_of_another_group(lead, room):
-    own_meeting, other_meeting = planned(room.group), planned(room.other)
+    own_meeting = planned(room.group)
+    other_meeting = planned(room.other)
     upload(lead, PDF, meeting=other_meeting.pk)
     assert not GroupDocument.objects.exists()
     upload(lead, PDF, meeting=own_meeting.pk)

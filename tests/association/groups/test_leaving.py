@@ -33,7 +33,8 @@ def over_since(row, day):
 
 
 def test_leaving_member_is_uninvited_and_notified(room):
-    before, after = planned(room.group, days=2), planned(room.group, days=30, title="Réunion d’été")
+    before = planned(room.group, days=2)
+    after = planned(room.group, days=30, title="Réunion d’été")
     roles.end(row=room.member, on=in_days(10))
     assert Invitee.objects.filter(meeting=before, person=room.marc).exists()
     assert not Invitee.objects.filter(meeting=after, person=room.marc).exists()

@@ -173,7 +173,9 @@ def test_meeting_content_is_hidden_from_training_and_newsletter_staff(staff_clie
 
 
 def test_list_filters_by_group_state_date_and_pending_task(staffer):
-    soon, late, done = convened("Durand"), convened("Petit"), held("Roux")
+    soon = convened("Durand")
+    late = convened("Petit")
+    done = held("Roux")
     moved_back(late)
     url = reverse("groupmeeting:index")
 

@@ -13,7 +13,8 @@ from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
-JANUARY, MAY = date(2024, 1, 1), date(2024, 5, 1)
+JANUARY = date(2024, 1, 1)
+MAY = date(2024, 5, 1)
 
 
 @shared_fixture
@@ -80,7 +81,8 @@ def test_merge_keeps_one_invitation_and_preserves_attendance(thorax, twice):
 
 
 def test_organisation_merge_moves_its_group_roles(thorax):
-    survivor, absorbed = factories.OrganisationFactory(), factories.OrganisationFactory()
+    survivor = factories.OrganisationFactory()
+    absorbed = factories.OrganisationFactory()
     row = factories.group_role(thorax, organisation=absorbed)
     absorb(survivor, absorbed)
     row.refresh_from_db()
@@ -93,7 +95,8 @@ def test_erasure_ends_roles_and_keeps_past_attendance(thorax):
         thorax, person, "lead", start_on=JANUARY, decision="Élection de Martin"
     )
     factories.group_role(thorax, person, start_on=date(2090, 1, 1))
-    held, planned = meeting(thorax, state="held"), meeting(thorax, state="convened")
+    held = meeting(thorax, state="held")
+    planned = meeting(thorax, state="convened")
     for group_meeting in (held, planned):
         Invitee.objects.create(meeting=group_meeting, person=person, role="lead", presence="on_site")
     erase_person(person=person)

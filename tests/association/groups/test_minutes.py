@@ -109,7 +109,8 @@ def test_adding_or_dropping_action_marks_minutes_outdated(meeting):
 
     def outdated():
         meeting.refresh_from_db()
-        was_outdated, meeting.has_outdated_minutes = meeting.has_outdated_minutes, False
+        was_outdated = meeting.has_outdated_minutes
+        meeting.has_outdated_minutes = False
         GroupMeeting.objects.filter(pk=meeting.pk).update(has_outdated_minutes=False)
         return was_outdated
 
@@ -165,7 +166,8 @@ def test_minutes_are_in_private_storage(meeting, settings):
 
 
 def test_pdf_renders_outside_transaction_and_detects_concurrent_edit(monkeypatch):
-    meeting, transactions = attended(held("Durand")), len(connection.atomic_blocks)
+    meeting = attended(held("Durand"))
+    transactions = len(connection.atomic_blocks)
 
     def typeset(*what):
         assert len(connection.atomic_blocks) == transactions

@@ -19,7 +19,8 @@ from tests.examples import few_examples
 
 pytestmark = pytest.mark.django_db
 
-Presence, Answer = Invitee.Presence, Invitee.Answer
+Presence = Invitee.Presence
+Answer = Invitee.Answer
 
 
 def report(level="detail", **filters):
@@ -32,7 +33,8 @@ def only(rows):
 
 
 def test_detail_row_totals_one_person_over_a_year():
-    thorax, surgeon = group(), factories.person(last_name="Roux", first_name="Hélène")
+    thorax = group()
+    surgeon = factories.person(last_name="Roux", first_name="Hélène")
     chu = organisation("chu")
     for day, presence, answer in (
         (date(2024, 1, 10), Presence.ON_SITE, Answer.ON_SITE),
@@ -51,8 +53,10 @@ def test_detail_row_totals_one_person_over_a_year():
 
 
 def test_former_member_counts_in_past_with_organisation_at_that_date():
-    thorax, surgeon = group(), factories.person()
-    before, after = organisation("chu"), organisation("clinique")
+    thorax = group()
+    surgeon = factories.person()
+    before = organisation("chu")
+    after = organisation("clinique")
     role(thorax, surgeon, end_on=date(2024, 6, 1))
     invitee(meeting(thorax, date(2024, 5, 1)), surgeon, Presence.ON_SITE, organisation=before)
     factories.affiliation(surgeon, after, main=True)
@@ -61,7 +65,8 @@ def test_former_member_counts_in_past_with_organisation_at_that_date():
 
 
 def test_only_meetings_held_up_to_report_date_count():
-    thorax, surgeon = group(), factories.person()
+    thorax = group()
+    surgeon = factories.person()
     for day, state in (
         (date(2024, 5, 1), "held"),
         (date(2024, 6, 1), "held"),
@@ -75,7 +80,9 @@ def test_only_meetings_held_up_to_report_date_count():
 
 
 def test_uninvited_attendee_counts_and_unrecorded_attendance_has_no_rate():
-    thorax, guest, silent = group(), factories.person(), factories.person()
+    thorax = group()
+    guest = factories.person()
+    silent = factories.person()
     held = meeting(thorax, date(2024, 5, 1))
     invitee(held, guest, Presence.ON_SITE, invited=False)
     invitee(held, silent)
@@ -85,7 +92,8 @@ def test_uninvited_attendee_counts_and_unrecorded_attendance_has_no_rate():
 
 
 def test_organisation_totals_include_its_sites():
-    thorax, chu = group(), organisation("chu")
+    thorax = group()
+    chu = organisation("chu")
     site = factories.OrganisationFactory(kind="site", parent=chu)
     held = meeting(thorax, date(2024, 5, 1))
     invitee(held, factories.person(), Presence.ON_SITE, organisation=site)
@@ -135,8 +143,6 @@ def test_report_matches_naive_count(lines):
             expected = counted[row["person_pk"], row.get("year")]
             for name in ("invited", "answered", *Presence.values):
                 assert row[name] == expected[name]
-            present, recorded_count = (
-                expected["on_site"] + expected["remote"],
-                expected["invited"] - expected["blank"],
-            )
+            present = expected["on_site"] + expected["remote"]
+            recorded_count = expected["invited"] - expected["blank"]
             assert row["rate"] == (pytest.approx(present / recorded_count) if recorded_count else None)

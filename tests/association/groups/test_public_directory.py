@@ -14,7 +14,8 @@ pytestmark = pytest.mark.django_db
 
 
 def test_only_published_groups_that_are_not_closed_are_listed_linked_and_searched(site):
-    thorax, project = group("Thorax", until=day(1)), group("Projet", kind="project")
+    thorax = group("Thorax", until=day(1))
+    project = group("Projet", kind="project")
     project.periods.update(status="suspended")
     hidden = [group("Interne", is_published=False), group("Clos", until=day(0))]
     ids = [row.pk for row in (thorax, *hidden)]
@@ -46,7 +47,8 @@ def test_group_names_the_current_members_who_agreed_and_only_counts_the_others()
         return role(thorax, profile(published, show_groups=show_groups).person, name, **fields).person
 
     thorax = group()
-    lead, colleague = join(Role.LEAD), join(end_on=day(1))
+    lead = join(Role.LEAD)
+    colleague = join(end_on=day(1))
     role(thorax, lead)
     join(published=False)
     join(show_groups=False)

@@ -40,7 +40,8 @@ def test_user_sees_the_meetings_of_own_groups_and_those_of_own_invitations():
 
 def test_members_invitation_needs_a_role_on_the_day_of_the_meeting_that_has_not_ended():
     group = factories.working_group()
-    past, upcoming = meeting(group, day(-5)), meeting(group, day(5))
+    past = meeting(group, day(-5))
+    upcoming = meeting(group, day(5))
 
     def invite(to, start=-90, end=None, group=group, **fields):
         return invitee(to, role(group, **period(start, end), **fields).person)
@@ -73,7 +74,8 @@ def test_status_of_a_group_is_that_of_its_period_on_the_day():
 
 
 def test_group_counts_each_current_member_once_and_names_its_current_leads():
-    group, other = factories.working_group(), role().group
+    group = factories.working_group()
+    other = role().group
     leads = for_each_period(lambda **dates: role(group, role=Role.LEAD, **dates))
     role(group, role(group).person, Role.EXPERT)
     role(group, role=Role.GUEST)
@@ -85,7 +87,8 @@ def test_group_counts_each_current_member_once_and_names_its_current_leads():
 
 
 def test_role_is_held_for_its_own_organisation_or_else_the_main_current_workplace():
-    association, anne = factories.OrganisationFactory(), factories.person()
+    association = factories.OrganisationFactory()
+    anne = factories.person()
     factories.affiliation(anne, main=True, **period(-5, 0))
     hospital = factories.affiliation(anne).organisation
     expected = {

@@ -22,7 +22,9 @@ from tests.examples import few_examples
 from tests.racing import run_concurrently
 from tests.shared_fixtures import shared_fixture
 
-JANUARY, MAY, JULY = date(2025, 1, 1), date(2025, 5, 1), date(2025, 7, 1)
+JANUARY = date(2025, 1, 1)
+MAY = date(2025, 5, 1)
+JULY = date(2025, 7, 1)
 DAYS = [JANUARY + timedelta(days=number) for number in range(6)]
 
 
@@ -125,7 +127,8 @@ def test_a_role_is_corrected_under_the_same_rules(thorax, anne):
 
 
 def test_role_organisation_defaults_to_main_post(thorax, anne):
-    hospital, clinic = factories.OrganisationFactory(), factories.OrganisationFactory()
+    hospital = factories.OrganisationFactory()
+    clinic = factories.OrganisationFactory()
     factories.affiliation(anne, hospital, main=True)
     enter(thorax, anne)
     enter(thorax, anne, "expert", organisation=clinic)
@@ -213,7 +216,8 @@ class TestServiceMatchesConstraints(TestCase):
 
 class TestConcurrentRoleChanges(TransactionTestCase):
     def test_only_one_concurrent_addition_succeeds(self):
-        group, person = factories.working_group(), factories.PersonFactory()
+        group = factories.working_group()
+        person = factories.PersonFactory()
         calls = [lambda: enter(group, Person.objects.get(pk=person.pk))] * 3
         assert run_concurrently(*calls) == ["done", "refused", "refused"]
         assert GroupRole.objects.count() == 1

@@ -53,7 +53,8 @@ def test_group_has_at_most_one_status_per_day_and_one_open_period(actions):
 
 @given(st.lists(ACTIONS, max_size=6), ACTIONS)
 def test_transition_changes_only_later_days(actions, last):
-    periods, (action, on) = lived(actions), last
+    periods = lived(actions)
+    (action, on) = last
     change = plan_status_change(periods, action, on)
     if isinstance(change, StatusChangeProblem):
         return

@@ -22,7 +22,8 @@ pytestmark = pytest.mark.django_db
 
 
 def test_menu_entry_and_organisation_page_are_for_current_representatives():
-    anne, former = account(), account()
+    anne = account()
+    former = account()
     hospital = represent(anne)
     represent(former, hospital, kind="deputy", end_on=day(0))
     site = site_of(hospital)

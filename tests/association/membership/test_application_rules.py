@@ -20,7 +20,8 @@ from cms.core import cleaners
 
 @given(st.lists(st.sampled_from(ApplicationAction)))
 def test_final_application_state_allows_no_transition(actions):
-    state, is_final = ApplicationState.UNCONFIRMED, False
+    state = ApplicationState.UNCONFIRMED
+    is_final = False
     for action in actions:
         if is_action_allowed(state, action):
             assert not is_final
@@ -88,10 +89,8 @@ def test_extra_signature_never_lowers_college_progress(members, data):
     number = data.draw(st.integers(0, len(members) - 1))
     after = [(college, True) if rank == number else (college, signed)
              for rank, (college, signed) in enumerate(members)]  # fmt: skip
-    before_rows, after_rows = (
-        campaigns.count_signatures_by_college(members)[0],
-        campaigns.count_signatures_by_college(after)[0],
-    )
+    before_rows = campaigns.count_signatures_by_college(members)[0]
+    after_rows = campaigns.count_signatures_by_college(after)[0]
     assert all(old.share <= new.share for old, new in zip(before_rows, after_rows, strict=True))
 
 

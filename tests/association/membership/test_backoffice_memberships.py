@@ -130,13 +130,15 @@ def test_a_suspension_is_lifted(staffer):
 
 
 def test_detail_page_shows_other_organisation_after_merger(staffer):
-    membership, other = member(), OrganisationFactory(display_name="Groupe hospitalier")
+    membership = member()
+    other = OrganisationFactory(display_name="Groupe hospitalier")
     staffer.post(address("merge", membership), {"on": "03/05/2024", "into": other.pk})
     assert "Groupe hospitalier" in detail_page(staffer, membership)
 
 
 def test_a_change_of_college_keeps_both_periods(staffer):
-    first, second = CollegeFactory(name="Premier"), CollegeFactory(name="Second")
+    first = CollegeFactory(name="Premier")
+    second = CollegeFactory(name="Second")
     membership = member(college=first)
     data = {"on": "03/05/2024", "college": second.pk, "decision": "AG du 3 mai"}
     staffer.post(address("change-college", membership), data)

@@ -47,7 +47,8 @@ def test_certificate_states_the_latest_year_paid_in_full():
 
 
 def test_certificate_has_a_space_for_the_signature_of_the_president(monkeypatch):
-    member, president = factories.member().organisation, factories.person(last_name="Kermarec")
+    member = factories.member().organisation
+    president = factories.person(last_name="Kermarec")
     assert "cachet et signature" in read_certificate(member)
     signatories = {president.pk: Signatory(president, next(iter(Seat.Office)))}
     monkeypatch.setattr("association.governance.wagtail_hooks.get_signatories", lambda: signatories)
@@ -60,7 +61,8 @@ def test_candidate_has_no_certificate():
 
 
 def test_staff_download_it_from_the_page_of_a_member_or_after_a_search(staffer):
-    member, url = factories.member().organisation, reverse("membership:certificate")
+    member = factories.member().organisation
+    url = reverse("membership:certificate")
     assert f"{url}?organisation={member.pk}" in staffer.get(member.get_backoffice_url()).text
     assert url in staffer.get(reverse("global_search"), {"q": "attestation"}).text
     for send in (staffer.get, staffer.post):
@@ -70,8 +72,10 @@ def test_staff_download_it_from_the_page_of_a_member_or_after_a_search(staffer):
 
 
 def test_representative_downloads_only_that_of_their_member(client):
-    mine, other = factories.member().organisation, factories.member().organisation
-    candidate, user = factories.candidate().organisation, factories.UserFactory()
+    mine = factories.member().organisation
+    other = factories.member().organisation
+    candidate = factories.candidate().organisation
+    user = factories.UserFactory()
     person = factories.person(user=user)
     factories.representative(person, mine)
     factories.representative(person, candidate)

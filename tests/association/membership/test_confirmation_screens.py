@@ -101,7 +101,8 @@ def test_non_respondents_are_reminded_and_campaign_is_closed(staffer):
 
 
 def test_the_answers_are_filtered_and_exported(staffer):
-    exact, non_respondent = a_member(display_name="Clinique A"), a_member(display_name="Clinique B")
+    exact = a_member(display_name="Clinique A")
+    non_respondent = a_member(display_name="Clinique B")
     opened()
     answer(exact)
     url = reverse("confirmation:index")

@@ -23,7 +23,9 @@ pytestmark = pytest.mark.django_db
 
 def test_only_unused_membership_can_be_deleted(staff_client):
     staffer = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    mistake, signed, convened = factories.candidate(), factories.member(), factories.candidate()
+    mistake = factories.candidate()
+    signed = factories.member()
+    convened = factories.candidate()
     Participant.objects.create(meeting=assembly(convened=False), organisation=convened.organisation)
 
     def button(membership):

@@ -19,7 +19,8 @@ def search(**query):
 
 
 def test_only_active_members_are_listed_counted_and_searched_while_the_page_is_public(site):
-    first_day, last_day = membership(start=0), membership(end=1)
+    first_day = membership(start=0)
+    last_day = membership(end=1)
     membership(start=1)
     membership(end=0)
     membership(start=None, status="candidate")
@@ -54,7 +55,8 @@ def test_closed_site_is_neither_listed_mapped_nor_searched(site):
 
 def test_filters_match_a_member_or_one_of_its_open_sites_and_refuse_unknown_values():
     haute_garonne, gard = make_territory()
-    public, users = factories.CollegeFactory(order=1), factories.CollegeFactory(order=2)
+    public = factories.CollegeFactory(order=1)
+    users = factories.CollegeFactory(order=2)
     alpha = member(public, display_name="Alpha", department=haute_garonne)
     bravo = member(
         public, display_name="Bravo", department=gard, type=OrganisationType.objects.get(code="chu")

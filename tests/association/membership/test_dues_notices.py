@@ -39,7 +39,8 @@ def test_closing_and_board_name_the_dues_that_were_never_called(admin_client):
 def test_previews_name_the_members_that_paid_less_last_year(admin_client):
     college = factories.CollegeFactory()
     exempt = owing(college=college, organisation=factories.OrganisationFactory(display_name="A & <b>"))
-    reduced, _ = called(college=college), called(college=college)
+    reduced = called(college=college)
+    _ = called(college=college)
     dues.exempt_due(due=exempt, reason="Usagers")
     dues.reduce_due(due=reduced, amount=Decimal(50), reason="Travaux")
     rate(college, year=2027)
@@ -54,7 +55,8 @@ def test_previews_name_the_members_that_paid_less_last_year(admin_client):
 
 
 def test_siret_gives_the_siren_and_a_refusal_links_to_what_is_missing(admin_client):
-    due, address = owing(), NetworkSettings.current().address
+    due = owing()
+    address = NetworkSettings.current().address
     NetworkSettings.objects.update(siren="", address="")
     FinanceSettings.objects.update(siret="73282932000074")
     page = shown(admin_client.get(reverse("due:call_all", args=[due.year])))

@@ -27,7 +27,8 @@ DAYS = st.integers(-400, 400).map(lambda days: TODAY + timedelta(days=days))
 
 @given(SUMS, DAYS)
 def test_shares_before_and_after_a_day_add_up_to_the_amount(amount, day):
-    before, after = prorate(amount, 2026, None, day)[0], prorate(amount, 2026, day, None)[0]
+    before = prorate(amount, 2026, None, day)[0]
+    after = prorate(amount, 2026, day, None)[0]
     assert 0 <= before <= amount
     assert before + after == amount
 
@@ -80,7 +81,8 @@ def test_amounts_use_french_formatting():
 
 
 def test_due_is_overdue_from_the_day_after_its_deadline_and_suspends_only_if_the_statutes_say_so():
-    rule, day_after = ArrearsRule(suspends=True), OWED.due_on + timedelta(days=1)
+    rule = ArrearsRule(suspends=True)
+    day_after = OWED.due_on + timedelta(days=1)
     assert evaluate_voting_right([OWED], rule, OWED.due_on).overdue == []
     assert not evaluate_voting_right([OWED], rule, day_after).may_vote
     right = evaluate_voting_right([OWED], ArrearsRule(), day_after)

@@ -101,7 +101,8 @@ def test_yearly_actions_explain_why_nothing_was_done(staffer):
 
 
 def test_overview_and_export_total_per_college(staffer):
-    first, second = factories.CollegeFactory(name="Collège A"), factories.CollegeFactory(name="Collège B")
+    first = factories.CollegeFactory(name="Collège A")
+    second = factories.CollegeFactory(name="Collège B")
     pay(called(college=first).invoice, amount=20)
     called(college=first, due_on=date(2026, 1, 31))
     owing(college=second, amount="0.00")
@@ -184,7 +185,9 @@ def test_dashboard_shows_uncalled_dues(staffer):
 
 def test_unpaid_filter_lists_called_dues_with_a_balance(staffer):
     owing()
-    unpaid, partly_paid, paid = called(), called(), called()
+    unpaid = called()
+    partly_paid = called()
+    paid = called()
     pay(partly_paid.invoice, amount=20)
     pay(paid.invoice)
     listed = staffer.get(reverse("due:index"), {"unpaid": "yes"}).context["object_list"]
@@ -193,7 +196,8 @@ def test_unpaid_filter_lists_called_dues_with_a_balance(staffer):
 
 def test_call_screen_asks_for_the_iban_while_no_way_to_pay_is_known(staffer):
     owing(organisation=factories.OrganisationFactory(email="contact@essai.invalid"))
-    url, data = year("call_all"), {"due_on": "01/01/2099"}
+    url = year("call_all")
+    data = {"due_on": "01/01/2099"}
     assert "iban" not in staffer.get(url).context["form"].fields
     set_finance_settings(iban="")
     assert "pas indiqué comment payer" in shown(staffer.post(url, data))

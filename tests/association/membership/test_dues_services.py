@@ -26,7 +26,8 @@ pytestmark = pytest.mark.django_db
 
 
 def test_previous_rates_are_copied_under_current_decision():
-    first, second = factories.CollegeFactory(), factories.CollegeFactory()
+    first = factories.CollegeFactory()
+    second = factories.CollegeFactory()
     rate(first, "250.50", 2025)
     rate(second, "0.00", 2025)
     rate(second, "10.00", 2026)
@@ -40,7 +41,8 @@ def test_previous_rates_are_copied_under_current_decision():
 
 
 def test_preview_lists_amounts_and_saves_nothing():
-    college, college_without_rate = factories.CollegeFactory(), factories.CollegeFactory()
+    college = factories.CollegeFactory()
+    college_without_rate = factories.CollegeFactory()
     rate(college, "100.00")
     members = {factories.member(college=college) for _ in range(3)}
     factories.member(college=college_without_rate)
@@ -67,7 +69,8 @@ def test_preparing_again_adds_only_new_members():
 
 def test_rate_change_updates_only_dues_neither_called_nor_reduced():
     college = factories.CollegeFactory()
-    uncalled_due, called_due = owing(college=college), owing(college=college)
+    uncalled_due = owing(college=college)
+    called_due = owing(college=college)
     dues.call_due(due=called_due)
     reduced_due = dues.reduce_due(due=owing(college=college), amount=Decimal(100), reason="Bureau")
     DuesRate.objects.filter(college=college).update(amount=Decimal("80.00"))
@@ -144,7 +147,8 @@ def test_reduction_of_paid_due_is_credited_once():
 
 
 def test_called_due_takes_the_state_of_its_invoice():
-    partly_paid, lost = called(), called()
+    partly_paid = called()
+    lost = called()
     pay(partly_paid.invoice, amount=20)
     write_off(invoice=lost.invoice, reason="Liquidation")
     cases = {DueState.PARTLY: partly_paid, DueState.WRITTEN_OFF: lost, DueState.CALLED: called()}

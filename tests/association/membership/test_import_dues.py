@@ -116,7 +116,8 @@ def test_year_is_suggested_only_if_headings_sheet_or_file_name_give_one(
 
 
 def test_year_comes_from_the_sheet_name_and_not_from_admission_columns(clinic):
-    workbook, content = Workbook(), BytesIO()
+    workbook = Workbook()
+    content = BytesIO()
     workbook.active.title = "Adhérents 2026"
     workbook.active.append(["Référence organisation", "Admission", "Année d’adhésion"])
     workbook.active.append([clinic.reference, "12/03/2019", "2019"])

@@ -40,7 +40,8 @@ def director(member):
 
 
 def test_new_director_takes_over_post_term_and_email_in_one_form(staffer, member, director):
-    hospital, successor = member.organisation, factories.person(email="luc@ch.invalid")
+    hospital = member.organisation
+    successor = factories.person(email="luc@ch.invalid")
     factories.affiliation(successor, hospital)
     factories.affiliation(organisation=hospital, function="Directeur des soins")
     OrganisationContact.objects.create(organisation=hospital, label="Direction", email="anne@ch.invalid")
@@ -77,7 +78,8 @@ def test_change_of_director_before_the_predecessor_arrived_changes_nothing(membe
 
 
 def test_merger_moves_people_and_sites(staffer, member, director):
-    absorbed, into = member.organisation, factories.OrganisationFactory()
+    absorbed = member.organisation
+    into = factories.OrganisationFactory()
     site = factories.OrganisationFactory(kind="site", parent=absorbed)
     at_both = factories.affiliation(organisation=absorbed, main=True).person
     factories.affiliation(at_both, into)
@@ -150,7 +152,8 @@ def test_rejected_resignation_leaves_dues_unchanged(staffer):
 
 
 def test_merger_invoices_the_balance_to_the_absorbing_organisation(staffer):
-    due, into = dues.called(year=2025, on=date(2025, 1, 6)), factories.OrganisationFactory()
+    due = dues.called(year=2025, on=date(2025, 1, 6))
+    into = factories.OrganisationFactory()
     pay(due.invoice, amount=20)
     assert leave(staffer, "merge", due, unpaid_dues="transfer", into=into.pk).status_code == 302
     unpaid = Invoice.objects.unpaid().get()

@@ -30,7 +30,8 @@ def lives(draw):
     """
     on = draw(days)
     events = [DatedEvent(EventKind.APPLICATION, on)]
-    signed, required = {text: draw(days) for text in draw(TEXTS)}, draw(TEXTS)
+    signed = {text: draw(days) for text in draw(TEXTS)}
+    required = draw(TEXTS)
     for _ in range(draw(st.integers(0, 6))):
         on += timedelta(days=draw(st.integers(0, 400)))
         status = compute_membership_state(events, signed, on, required).status

@@ -102,7 +102,8 @@ def test_page_has_at_most_six_tabs_and_eight_actions_in_its_menu(client, status)
 def test_sections_of_other_apps_are_in_the_six_tabs():
     """Most of them are shown only when they have rows, so their source is read instead."""
     for build_section, _ in sections._sections:
-        module, source = inspect.getmodule(build_section), inspect.getsource(build_section)
+        module = inspect.getmodule(build_section)
+        source = inspect.getsource(build_section)
         names = re.findall(r'tab=("[^"]+"|[\w.]+)', source) or re.findall(r"\w+_TAB", source)
         labels = {name.strip('"') if '"' in name else attrgetter(name)(module) for name in names}
         assert labels and labels <= set(TABS), build_section
@@ -142,7 +143,8 @@ def test_note_is_added_once_and_deleted_only_from_its_organisation(staffer):
 
 
 def test_list_filters_unpaid_dues_missing_holders_and_old_notes(staffer):
-    debtor, visited = called().membership, make_member("Visitée", "anne@clinique.invalid")
+    debtor = called().membership
+    visited = make_member("Visitée", "anne@clinique.invalid")
     add_note(organisation=visited.organisation, on=today(), text="Visite", user=None)
     add_note(organisation=debtor.organisation, on=today() - timedelta(days=400), text="Appel", user=None)
     for query in ({"unpaid": "yes"}, {"no_holder": "yes"}, {"inactive": "note"}):
@@ -162,7 +164,8 @@ def test_attendance_at_meetings_is_on_the_page_and_filters_the_list(staffer):
 def test_list_with_every_column_and_20_custom_fields_has_a_constant_number_of_queries(staffer):
     for rank in range(20):
         CustomField.objects.create(label=f"Champ {rank}")
-    url, counts = reverse("membership:index"), []
+    url = reverse("membership:index")
+    counts = []
     columns = [column.name for column in staffer.get(url).context["view"].available_columns]
     assert {"champ-19", "derniere-formation", "dernier-e-mail", "personnes-en-poste"} <= set(columns)
     for size in (1, 6):

@@ -61,7 +61,8 @@ def at(name, department="31", **fields):
 @pytest.fixture
 def year(db):
     """Create two long-standing members, one that joined in 2025 and one that left in 2025."""
-    public, private = CollegeFactory(name="Établissements publics"), CollegeFactory(name="Cliniques")
+    public = CollegeFactory(name="Établissements publics")
+    private = CollegeFactory(name="Cliniques")
     stayed = member(at("CH de l’Exemple"), public, date(2020, 3, 1))
     moved = member(at("Clinique qui change", "81"), private, date(2020, 3, 1))
     left = member(at("Clinique partie", "81"), private, date(2020, 3, 1))

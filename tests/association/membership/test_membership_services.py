@@ -120,7 +120,8 @@ def test_a_suspended_member_is_not_active_until_reinstated():
 
 
 def test_college_change_creates_new_period():
-    old, new = CollegeFactory(), CollegeFactory()
+    old = CollegeFactory()
+    new = CollegeFactory()
     membership = member(college=old)
     memberships.change_college(membership=membership, college=new, on=date(2025, 1, 1), decision="AG 2024")
     assert Membership.objects.with_college(date(2024, 12, 31)).get().college_name == old.name

@@ -142,7 +142,8 @@ def test_missing_requirements_as_of_date(staffer, db):
 
 
 def test_posts_export_as_of_date(staffer):
-    first, second = factories.OrganisationFactory(), factories.OrganisationFactory()
+    first = factories.OrganisationFactory()
+    second = factories.OrganisationFactory()
     person = factories.person(last_name="Durand")
     factories.affiliation(person, first, date(2022, 1, 3), end_on=date(2025, 9, 1))
     factories.affiliation(person, second, date(2024, 1, 1))

@@ -232,7 +232,8 @@ def test_every_region_fills_its_map(db, region):
     numbers = [
         int(digits) for path in re.findall(r'd="([^"]+)"', drawing) for digits in re.findall(r"-?\d+", path)
     ]
-    xs, ys = numbers[::2], numbers[1::2]
+    xs = numbers[::2]
+    ys = numbers[1::2]
     assert min(numbers) >= 0 and max(xs) <= 640 and max(ys) <= height <= 640
     assert max(max(xs) - min(xs), max(ys) - min(ys)) > 600
 

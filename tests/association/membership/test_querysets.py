@@ -56,7 +56,8 @@ def test_member_is_active_from_its_first_to_its_last_day_except_while_suspended(
 
 def test_college_of_a_member_changes_on_the_day():
     former, current = factories.CollegeFactory.create_batch(2)
-    moved, without_college = membership(), membership()
+    moved = membership()
+    without_college = membership()
     moved.college_periods.create(college=former, **period(end=0))
     moved.college_periods.create(college=current, **period(0))
     campaign = ConfirmationCampaign.objects.create(year=2030, deadline=day(9))
@@ -97,11 +98,13 @@ def test_representative_is_affiliated_if_working_at_the_organisation_or_a_site_t
 
 
 def test_representative_sees_proposals_of_sites_too_but_signature_proofs_of_the_organisation_only():
-    anne, text = account(), factories.FoundingTextFactory()
+    anne = account()
+    text = factories.FoundingTextFactory()
     hospital = represent(anne)
     site = site_of(hospital)
     membership(site)
-    proposals, proofs = {}, {}
+    proposals = {}
+    proofs = {}
     for organisation in (hospital, site, represent(anne, end_on=day(0)), represent(account())):
         proposals[organisation] = ChangeProposal.objects.create(organisation=organisation)
         signature = organisation.memberships.get().signatures.create(text=text, signed_on=day(0))
@@ -124,7 +127,9 @@ def test_text_counts_as_signed_once_somebody_signed_it_or_was_asked_to():
     def send_link(offset, campaign=None):
         membership().signing_links.create(sent_at=noon(offset), expires_on=day(30), campaign=campaign)
 
-    signed, in_campaign, in_draft_campaign = create_text("1"), create_text("2"), create_text("3")
+    signed = create_text("1")
+    in_campaign = create_text("2")
+    in_draft_campaign = create_text("3")
     membership().signatures.create(text=signed, signed_on=day(0))
     campaign = in_campaign.campaigns.create(deadline=day(30), state="open", opened_at=noon(-1))
     in_draft_campaign.campaigns.create(deadline=day(30))
@@ -154,7 +159,8 @@ def test_answer_is_to_review_while_its_proposal_waits_or_its_remarks_are_unsettl
         )
 
     campaign = ConfirmationCampaign.objects.create(year=2030, deadline=day(9))
-    silent, exact = ask(None, "waiting"), ask(-2, is_exact=True)
+    silent = ask(None, "waiting")
+    exact = ask(-2, is_exact=True)
     to_review = {ask(proposal="waiting"), ask(remarks="Départ")}
     reviewed = {ask(proposal="accepted"), ask(remarks="Départ", settled_at=noon(0))}
     rows = Confirmation.objects

@@ -88,7 +88,8 @@ def test_holder_is_replaced_from_organisation_page(staffer, hospital):
 
 def test_holder_is_notified_of_new_representatives_including_imports(staffer, hospital):
     row = factories.representative(known(hospital=hospital), hospital)
-    deputy, today = known("Éva", "Durand", hospital), f"{timezone.localdate():%d/%m/%Y}"
+    deputy = known("Éva", "Durand", hospital)
+    today = f"{timezone.localdate():%d/%m/%Y}"
 
     def notifications():
         return [" ".join(mail.text.split()) for mail in mailed("anne.martin@clinique.invalid")]
@@ -154,7 +155,8 @@ def test_dashboard_and_list_find_the_representations_to_verify(staffer, hospital
     }
 
     def get_problems():
-        url, page = reverse("membership:index"), shown(staffer.get("/admin/"))
+        url = reverse("membership:index")
+        page = shown(staffer.get("/admin/"))
         listed = [query for query in titles if staffer.get(f"{url}?{query}").context["object_list"]]
         assert listed == [query for query, title in titles.items() if title in page]
         return listed

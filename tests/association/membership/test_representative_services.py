@@ -19,8 +19,11 @@ from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
-JANUARY, MAY, JULY = date(2025, 1, 1), date(2025, 5, 1), date(2025, 7, 1)
-HOLDER, DEPUTY = Representative.Kind.HOLDER, Representative.Kind.DEPUTY
+JANUARY = date(2025, 1, 1)
+MAY = date(2025, 5, 1)
+JULY = date(2025, 7, 1)
+HOLDER = Representative.Kind.HOLDER
+DEPUTY = Representative.Kind.DEPUTY
 
 
 @shared_fixture
@@ -73,7 +76,8 @@ def test_nobody_represents_an_organisation_twice_on_one_day(hospital):
 
 
 def test_holder_replacement_leaves_no_gap_or_overlap(hospital):
-    old_holder, new_holder = factories.PersonFactory(), factories.PersonFactory()
+    old_holder = factories.PersonFactory()
+    new_holder = factories.PersonFactory()
     current_term = designate(hospital, old_holder)
     new_term = representatives.replace(row=current_term, person=new_holder, on=MAY, decision="CA n° 4")
     assert (new_term.start_on, new_term.decision) == (MAY, "CA n° 4")
@@ -82,7 +86,8 @@ def test_holder_replacement_leaves_no_gap_or_overlap(hospital):
 
 
 def test_promoting_deputy_to_holder_ends_deputy_term(hospital):
-    holder, deputy = designate(hospital), designate(hospital, kind=DEPUTY)
+    holder = designate(hospital)
+    deputy = designate(hospital, kind=DEPUTY)
     representatives.replace(row=holder, person=deputy.person, on=MAY)
     assert terms_on(hospital, MAY) == [("holder", deputy.person)]
 
@@ -97,7 +102,8 @@ def test_a_holder_is_replaced_during_the_term_only(hospital, on, error):
 
 
 def test_replace_rejects_same_person_and_deputy_term(hospital):
-    holder, deputy = designate(hospital), designate(hospital, kind=DEPUTY)
+    holder = designate(hospital)
+    deputy = designate(hospital, kind=DEPUTY)
     with pytest.raises(BusinessRuleError, match="est déjà représentant"):
         representatives.replace(row=holder, person=holder.person, on=MAY)
     with pytest.raises(BusinessRuleError, match="Seul le représentant"):
@@ -125,7 +131,8 @@ def test_representation_ends_once_and_only_after_its_start(hospital):
 
 
 def test_representation_is_corrected_under_same_rules(hospital):
-    row, deputy = designate(hospital), designate(hospital, kind=DEPUTY)
+    row = designate(hospital)
+    deputy = designate(hospital, kind=DEPUTY)
     values = {"kind": HOLDER, "start_on": MAY, "end_on": None, "decision": "Lettre"}
     representatives.correct(row=row, **values)
     row.refresh_from_db()

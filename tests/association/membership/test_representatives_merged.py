@@ -68,7 +68,8 @@ def test_merge_leaves_no_duplicate_and_one_holder_per_day(mandates):
 def test_merge_keeps_every_representative_and_the_kept_holder(mandates):
     resolved = resolve_term_conflicts(mandates)
     for day in DAYS:
-        before, after = active_mandates(mandates, day), active_mandates(resolved, day)
+        before = active_mandates(mandates, day)
+        after = active_mandates(resolved, day)
         assert {term.person for term in before} == {term.person for term in after}
         holders = {term.person for term in active_mandates(mandates, day, role=HOLDER)}
         surviving_holders = {

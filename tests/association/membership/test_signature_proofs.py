@@ -124,7 +124,8 @@ def test_proof_is_unavailable_after_mandate_ends(membership, online):
 
 def test_a_large_scan_is_kept_with_both_signatures(membership, anne):
     """Django stores an upload of this size in a temporary file, which the first signature moves."""
-    link, texts = signing.send_signing_link(membership=membership), signing.get_unsigned_texts(membership)
+    link = signing.send_signing_link(membership=membership)
+    texts = signing.get_unsigned_texts(membership)
     with TemporaryUploadedFile("signee.pdf", "application/pdf", 0, None) as scan:
         scan.write(b"%PDF-1.4 signed")
         scan.seek(0)

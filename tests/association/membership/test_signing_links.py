@@ -26,7 +26,8 @@ from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
-ANNE, BRUNO = "anne@essais.invalid", "bruno@essais.invalid"
+ANNE = "anne@essais.invalid"
+BRUNO = "bruno@essais.invalid"
 LAST_WEEK = timedelta(days=7)
 
 

@@ -159,10 +159,8 @@ def test_different_organisations_in_same_town_are_not_duplicates(first, second):
 
 
 def test_same_name_elsewhere_is_not_a_duplicate():
-    in_toulouse, in_albi = (
-        organisation("Clinique Saint-Jean"),
-        organisation("Clinique Saint-Jean", "albi", department="81"),
-    )
+    in_toulouse = organisation("Clinique Saint-Jean")
+    in_albi = organisation("Clinique Saint-Jean", "albi", department="81")
     assert organisations.score_organisation_pair(in_toulouse, in_albi)[0] < organisations.MIN_DUPLICATE_SCORE
 
 
@@ -173,15 +171,14 @@ def test_site_and_its_legal_entity_are_not_duplicates():
 
 
 def test_different_register_numbers_are_not_duplicates():
-    first, second = organisation("CHU", finess="310000001"), organisation("CHU", finess="310000002")
+    first = organisation("CHU", finess="310000001")
+    second = organisation("CHU", finess="310000002")
     assert organisations.score_organisation_pair(first, second) == (0, ())
 
 
 def test_shared_siren_is_reported_as_match_reason():
-    first, second = (
-        organisation("Alpha", siret="26310001200015"),
-        organisation("Bêta", siret="26310001200023"),
-    )
+    first = organisation("Alpha", siret="26310001200015")
+    second = organisation("Bêta", siret="26310001200023")
     assert organisations.score_organisation_pair(first, second)[1][0] == "same_siren"
 
 
@@ -251,7 +248,8 @@ WAYS = [
 @given(st.sampled_from(TOWNS), *[st.sampled_from(WAYS)] * 2, *[st.booleans()] * 2, *[st.booleans()] * 2)
 def test_hospital_name_variants_match(town, first, second, here, there, loud, quiet):
     """Variants match with or without a separate town value, and in upper or mixed case."""
-    first, second = first.format(town), second.format(town)
+    first = first.format(town)
+    second = second.format(town)
     first_features = build_features_from_input(
         name=first.upper() if loud else first, city=town if here else ""
     )

@@ -35,15 +35,11 @@ def due(membership, year, paid=False):
 
 def test_chosen_membership_is_kept_with_payments_and_signatures():
     survivor, absorbed = organisations()
-    survivor_membership, chosen_membership = (
-        factories.sign_both(factories.candidate(survivor)),
-        factories.candidate(absorbed),
-    )
-    paid, older_due, duplicate_due = (
-        due(chosen_membership, 2026, paid=True),
-        due(chosen_membership, 2025),
-        due(survivor_membership, 2026),
-    )
+    survivor_membership = factories.sign_both(factories.candidate(survivor))
+    chosen_membership = factories.candidate(absorbed)
+    paid = due(chosen_membership, 2026, paid=True)
+    older_due = due(chosen_membership, 2025)
+    duplicate_due = due(survivor_membership, 2026)
     exempt_due(due=duplicate_due, reason="Appel en double")
     merge_record = absorb(survivor, absorbed, membership="absorbed")
     (remaining,) = survivor.memberships.all()

@@ -80,10 +80,8 @@ def test_two_fake_records_with_email_do_not_block_its_owner():
 
 
 def test_email_on_two_unverified_records_links_the_matching_name():
-    real, fake = (
-        factories.person(first_name="Éva", last_name="Durand"),
-        factories.person(last_name="Inventé"),
-    )
+    real = factories.person(first_name="Éva", last_name="Durand")
+    fake = factories.person(last_name="Inventé")
     for person in (real, fake):
         add_email(person=person, address="eva@chu.invalid", source=PersonEmail.FROM_TRAINING)
     user = factories.UserFactory(first_name="Eva", last_name="DURAND", email="eva@chu.invalid")
@@ -121,14 +119,16 @@ def test_person_is_notified_of_account_opened_with_second_email():
 
 def test_person_is_notified_when_merge_replaces_their_email():
     """A staff user creates a namesake record with their own e-mail address and keeps it in the merge."""
-    fake, real = factories.person(email="moi@exemple.invalid"), factories.person(email="eva@chu.invalid")
+    fake = factories.person(email="moi@exemple.invalid")
+    real = factories.person(email="eva@chu.invalid")
     merge(model="people.Person", survivor_id=fake.pk, absorbed_id=real.pk, user=None)
     assert Message.objects.get(kind="people.address_changed").address == "eva@chu.invalid"
 
 
 def test_undoing_merge_with_fake_record_notifies_real_person():
     """After the undo, the fake record keeps whatever it was granted while merged with the real one."""
-    real, fake = factories.person(email="eva@chu.invalid"), factories.person()
+    real = factories.person(email="eva@chu.invalid")
+    fake = factories.person()
     add_email(person=fake, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING)
     merge_record = merge(model="people.Person", survivor_id=fake.pk, absorbed_id=real.pk, user=None)
     Message.objects.all().delete()
@@ -241,7 +241,8 @@ def test_fake_colleague_does_not_block_link_to_application_record():
 
 
 def test_departed_person_is_notified_of_merge():
-    real, fake = factories.person(email="eva@chu.invalid"), factories.person()
+    real = factories.person(email="eva@chu.invalid")
+    fake = factories.person()
     queue_raw_email(
         kind="outbox.other", to="moi@exemple.invalid", subject="Un lien", text="…", recipient=fake
     )

@@ -71,7 +71,8 @@ class MergeScenario:
     """Two records of the same model and their related records."""
 
     def __init__(self, sides, others):
-        self.sides, self.others = sides, others
+        self.sides = sides
+        self.others = others
 
     def add(self, kind, side, *rest):
         """Create one related row, and skip it if a constraint or a business rule rejects it."""
@@ -84,7 +85,8 @@ class MergeScenario:
         return {kinds[type(instance)]: instance for instance in (record, self.others[rank])}
 
     def post(self, record, rank, function, start, length, main):
-        post, dates = self.tie(record, rank) | {"function": function}, period(start, length)
+        post = self.tie(record, rank) | {"function": function}
+        dates = period(start, length)
         existing_periods = [(row.start_on, row.end_on) for row in Affiliation.objects.filter(**post)]
         if (
             len(group_overlapping_periods([*existing_periods, (dates["start_on"], dates["end_on"])]))
@@ -150,7 +152,8 @@ def test_undoing_person_merge_restores_both_records(person_data, swapped, chosen
     for fact in person_data:
         scenario.add(*fact)
     survivor, absorbed = scenario.sides[::-1] if swapped else scenario.sides
-    before, messages = snapshot(), list(Message.objects.values_list("pk", flat=True))
+    before = snapshot()
+    messages = list(Message.objects.values_list("pk", flat=True))
     merge_record = merge(
         model=Person, survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None, chosen=chosen
     )

@@ -179,7 +179,8 @@ def test_deleted_record_is_shown_by_its_unformatted_id(staffer):
 
 
 def test_the_list_shows_many_merges(staffer):
-    content_type, user = ContentType.objects.get_for_model(Person), factories.UserFactory()
+    content_type = ContentType.objects.get_for_model(Person)
+    user = factories.UserFactory()
     for _ in range(7):
         survivor = factories.person()
         Merge.objects.create(

@@ -271,7 +271,8 @@ def test_undone_merge_drops_details_and_cannot_be_undone_again(merged):
 def test_erasing_person_clears_their_merge_details(twice):
     survivor, absorbed = twice
     final_survivor = factories.person()
-    first, second = absorb(survivor, absorbed), absorb(final_survivor, survivor)
+    first = absorb(survivor, absorbed)
+    second = absorb(final_survivor, survivor)
     other = absorb(factories.person(), factories.person())
     subject = Subject(person_id=final_survivor.pk)
     assert set(get_subject_merges(subject)) == {first, second}
@@ -320,7 +321,8 @@ def test_scan_reports_pair_once_and_drops_stale_pairs(twice):
 
 def test_pair_that_no_longer_matches_is_removed(twice):
     scan("people.Person")
-    twice[1].last_name, twice[1].first_name = "Petit", "Paul"
+    twice[1].last_name = "Petit"
+    twice[1].first_name = "Paul"
     twice[1].save()
     scan("people.Person")
     assert not PossibleDuplicate.objects.exists()
@@ -352,7 +354,8 @@ def test_scan_query_count_is_constant(django_assert_max_num_queries, number):
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("crossed", [False, True], ids=["same way", "each the other way"])
 def test_concurrent_merges_apply_once(crossed):
-    survivor, absorbed = factories.person(email="a@chu.invalid"), factories.person(email="b@chu.invalid")
+    survivor = factories.person(email="a@chu.invalid")
+    absorbed = factories.person(email="b@chu.invalid")
     pairs = [(survivor, absorbed), (absorbed, survivor) if crossed else (survivor, absorbed)]
     calls = (
         partial(merge, model=Person, survivor_id=first.pk, absorbed_id=second.pk, user=None)
@@ -364,7 +367,8 @@ def test_concurrent_merges_apply_once(crossed):
 
 
 def test_undo_does_not_reopen_account_closed_by_administrator(twice, staff):
-    admin, (_, closed) = staff(Role.NETWORK_ADMINISTRATOR), [with_balance(person) for person in twice]
+    admin = staff(Role.NETWORK_ADMINISTRATOR)
+    (_, closed) = [with_balance(person) for person in twice]
     merge_record = absorb(*twice, user="survivor")
     close_account(user=reopen_account(user=closed, by=admin), by=admin)
     undo(merge=merge_record, user=None)
@@ -391,7 +395,8 @@ def test_email_changed_or_removed_since_merge_blocks_undo():
 
 
 def test_trusted_email_stays_trusted_when_merged_with_unverified_copy():
-    survivor, absorbed = factories.person(), factories.person(email="sure@exemple.invalid")
+    survivor = factories.person()
+    absorbed = factories.person(email="sure@exemple.invalid")
     PersonEmail.objects.create(
         person=survivor, address="sure@exemple.invalid", source=PersonEmail.THIRD_PARTY_SOURCES[0]
     )

@@ -111,7 +111,8 @@ def test_several_organisations_can_have_no_finess(staffer):
 
 
 def test_site_is_created_under_its_legal_entity(staffer):
-    parent, url = OrganisationFactory(kind="legal_entity"), reverse("organisation:add")
+    parent = OrganisationFactory(kind="legal_entity")
+    url = reverse("organisation:add")
     staffer.post(url, edit_data(staffer, url, name="Annexe", kind="site", parent=parent.pk))
     assert parent.sites.get().name == "Annexe"
 
@@ -139,10 +140,8 @@ def test_pasted_identifiers_may_contain_spaces(staffer):
 
 def test_new_postcode_changes_the_department_as_a_proposal_does(staff_client):
     organisation = OrganisationFactory(postcode="31000", department_id="31")
-    client, url = (
-        staff_client(Role.MEMBERSHIP_ADMINISTRATOR),
-        reverse("organisation:edit", args=[organisation.pk]),
-    )
+    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    url = reverse("organisation:edit", args=[organisation.pk])
     assert client.post(url, edit_data(client, url, postcode="30000")).status_code == 302
     organisation.refresh_from_db()
     assert organisation.department_id == "30"

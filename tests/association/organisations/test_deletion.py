@@ -15,7 +15,8 @@ pytestmark = pytest.mark.django_db
 
 def test_only_unreferenced_organisation_can_be_deleted(staff_client):
     staffer = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    mistake, hospital = OrganisationFactory(display_name="Total"), OrganisationFactory()
+    mistake = OrganisationFactory(display_name="Total")
+    hospital = OrganisationFactory()
     site = OrganisationFactory(parent=hospital, kind=Organisation.Kind.SITE)
 
     def button(organisation):

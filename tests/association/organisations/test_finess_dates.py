@@ -28,7 +28,8 @@ def test_future_licence_is_not_imported_twice():
 
 @pytest.mark.parametrize("day", ["2026-02-31", "2026-13-01", "9999-12-31"])
 def test_invalid_licence_date_rejects_only_that_licence(day):
-    site, other = known(1), known(2)
+    site = known(1)
+    other = known(2)
     entity = holder(
         1,
         (1, [exercised("A")]),

@@ -136,7 +136,8 @@ def test_2025_schema_keys_are_supported():
 
 
 def test_closure_updates_known_site_and_skips_unknown_site():
-    closed_site, active = known(1), known(3)
+    closed_site = known(1)
+    active = known(3)
     closed = [ege(rank, dateFermeture="2026-03-31") for rank in (1, 2)]
     inactive = ege(3) | {"etatObjet": "I"}
     batch = applied(structures(pmej(1, *closed, inactive)))
@@ -335,7 +336,8 @@ def test_inactive_activity_grants_no_authorisation(what, granted):
 
 def test_non_cancer_activities_are_ignored():
     known(1)
-    other, equipment = licence("A"), licence("B")
+    other = licence("A")
+    equipment = licence("B")
     other["nature"]["caracteristiquesSpecifiques"]["typeActiviteAMM"]["activiteAMM"] = "QA001"
     equipment["nature"] = {"codeNature": "EML", "caracteristiquesSpecifiques": {"typeActiviteEML": {}}}
     batch = activities(holder(1, (1, [exercised("A"), exercised("B")]), licences=[other, equipment]))
@@ -370,7 +372,8 @@ def test_next_file_ends_missing_licences_and_starts_new_ones():
 
 
 def test_lost_authorisation_ends_licences_and_is_reported():
-    site, other = known(1), known(2)
+    site = known(1)
+    other = known(2)
     entity = holder(1, (1, [exercised("A")]), (2, [exercised("A")]), licences=[licence("A")])
     applied(activities(entity))
     batch = activities(holder(1, (2, [exercised("A")]), licences=[licence("A")]))
@@ -431,14 +434,16 @@ def test_file_without_a_site_of_the_chosen_departments_ends_no_licence():
 
 
 def test_announced_stop_is_the_end_of_the_licence():
-    site, activity = known(1), exercised("A")
+    site = known(1)
+    activity = exercised("A")
     activity["evenement"].append({"codeEvenement": "015", "dateEvenement": "2090-01-01"})
     applied(activities(holder(1, (1, [activity]), licences=[licence("A")])))
     assert site.licences.get().end_on == date(2090, 1, 1)
 
 
 def test_licence_of_2007_that_is_still_in_service_is_read():
-    site, kind = known(1), {"activiteAMF": "18", "modaliteActivite": "91", "formeActivite": "00"}
+    site = known(1)
+    kind = {"activiteAMF": "18", "modaliteActivite": "91", "formeActivite": "00"}
     nature = {"codeNature": "AMF", "caracteristiquesSpecifiques": {"typeActiviteAMF": kind}}
     applied(activities(holder(1, (1, [exercised("A")]), licences=[licence("A") | {"nature": nature}])))
     assert site.licences.get().activity.code == "2007-sein"

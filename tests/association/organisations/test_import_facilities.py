@@ -97,7 +97,9 @@ def test_the_same_file_again_changes_nothing(imported):
 
 def test_staff_corrections_are_kept_or_reported(imported):
     site = Organisation.objects.get(finess="090000019")
-    site.display_name, site.city, site.phone = "Hôpital d’Ax-les-Thermes", "Ax-les-Thermes", "05 61 99 99 99"
+    site.display_name = "Hôpital d’Ax-les-Thermes"
+    site.city = "Ax-les-Thermes"
+    site.phone = "05 61 99 99 99"
     site.save()
     second_batch = upload("facilities", FILE)
     assert states(second_batch) == {"unchanged": 568, "changed": 1}

@@ -14,7 +14,9 @@ from tests.association.organisations.national_files import DAY, ege, exercised, 
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
-IN_REGION, SHORT, LONG = 100, 400, 4_000
+IN_REGION = 100
+SHORT = 400
+LONG = 4_000
 #: The allowed difference between two memory peaks: read buffers only. The files differ by several megabytes.
 SLACK = 1024 * 1024
 

@@ -12,7 +12,8 @@ from association.organisations.rules.lambert93 import lambert93_to_degrees
 
 def project_to_lambert93(latitude, longitude):
     """Project degrees to Lambert-93, using only the EPSG:2154 parameters (two parallels and an origin)."""
-    a, f = 6_378_137, 1 / 298.257222101
+    a = 6_378_137
+    f = 1 / 298.257222101
     e = (2 * f - f * f) ** 0.5
 
     def m(angle):
@@ -21,10 +22,13 @@ def project_to_lambert93(latitude, longitude):
     def t(angle):
         return tan(pi / 4 - angle / 2) / ((1 - e * sin(angle)) / (1 + e * sin(angle))) ** (e / 2)
 
-    first, second, origin = radians(44), radians(49), radians(46.5)
+    first = radians(44)
+    second = radians(49)
+    origin = radians(46.5)
     n = (log(m(first)) - log(m(second))) / (log(t(first)) - log(t(second)))
     scale = a * m(first) / (n * t(first) ** n)
-    radius, radius_of_origin = scale * t(radians(latitude)) ** n, scale * t(origin) ** n
+    radius = scale * t(radians(latitude)) ** n
+    radius_of_origin = scale * t(origin) ** n
     angle = n * radians(longitude - 3)
     return 700_000 + radius * sin(angle), 6_600_000 + radius_of_origin - radius * cos(angle)
 

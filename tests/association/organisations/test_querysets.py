@@ -28,8 +28,10 @@ def test_representative_of_a_candidate_sees_nothing_until_it_is_admitted():
 
 def test_representative_sees_own_open_sites_but_not_the_legal_entity_of_a_site():
     anne = account()
-    hospital, other = represent(anne), member()
-    open_site, represented_site = site_of(hospital), represent(anne, site_of(other))
+    hospital = represent(anne)
+    other = member()
+    open_site = site_of(hospital)
+    represented_site = represent(anne, site_of(other))
     site_of(hospital, closed_on=day(0))
     site_of(other)
     assert set(Organisation.objects.visible_to(anne.user)) == {hospital, open_site, represented_site}
@@ -37,7 +39,8 @@ def test_representative_sees_own_open_sites_but_not_the_legal_entity_of_a_site()
 
 
 def test_members_exclude_their_sites_and_former_members():
-    hospital, former = member(), membership(end=0).organisation
+    hospital = member()
+    former = membership(end=0).organisation
     site_of(hospital)
     assert set(Organisation.objects.members()) == {hospital}
     assert set(Organisation.objects.members(day(-1))) == {hospital, former}

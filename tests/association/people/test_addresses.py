@@ -97,7 +97,8 @@ def test_email_is_not_recorded_twice():
 
 
 def test_another_persons_email_cannot_be_changed(staffer):
-    person, other = factories.person(email="un@chu.invalid"), factories.person(email="autre@chu.invalid")
+    person = factories.person(email="un@chu.invalid")
+    other = factories.person(email="autre@chu.invalid")
     staffer.post(f"/admin/person/retirer-adresse/{person.pk}/", {"email": other.emails.get().pk})
     assert PersonEmail.objects.count() == 2
 

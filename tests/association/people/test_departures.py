@@ -34,7 +34,8 @@ from tests.training.registration.conftest import immediate_notifications as imme
 from tests.training.registration.writing import professional, signed_up
 from training.registration.services.registering import register
 
-DIED, LEFT = Person.DepartureReason.DIED, Person.DepartureReason.LEFT
+DIED = Person.DepartureReason.DIED
+LEFT = Person.DepartureReason.LEFT
 
 
 @pytest.fixture
@@ -105,7 +106,8 @@ def test_departure_ends_everything_with_one_notification(surgeon):
 
 def test_departed_person_cannot_be_assigned_anything(surgeon, course):
     record_departure(person=surgeon, reason=LEFT, on=today())
-    clinic, departed = factories.OrganisationFactory(), Person.objects.get(pk=surgeon.pk)
+    clinic = factories.OrganisationFactory()
+    departed = Person.objects.get(pk=surgeon.pk)
     assert departed.user.is_active, "who left keeps their certificates"
     assert "Indiquez-le aussi sur l’autre fiche" in get_merge_obstacles(departed, factories.person(), {})[0]
     for action in (
@@ -119,7 +121,8 @@ def test_departed_person_cannot_be_assigned_anything(surgeon, course):
 
 
 def test_undoing_departure_restores_all_but_reassigned_positions(surgeon):
-    term_count, seat = count_active_terms(surgeon), surgeon.mandates.get().seat
+    term_count = count_active_terms(surgeon)
+    seat = surgeon.mandates.get().seat
     record_departure(person=surgeon, reason=DIED, on=today() - timedelta(days=3))
     successor = factories.person(first_name="Paul", last_name="Petit")
     mandates.designate(seat=seat, person=successor, kind="holder", start_on=today(), origin="election")
@@ -188,7 +191,8 @@ def test_departed_persons_record_cannot_be_claimed(db):
 
 def test_departed_person_cannot_be_merged_with_record_that_has_account(db):
     """A departed person gets no notification, so would not learn that a stranger uses their record."""
-    victim, impostor = factories.person(), factories.person(user=factories.UserFactory())
+    victim = factories.person()
+    impostor = factories.person(user=factories.UserFactory())
     victim, impostor = (
         record_departure(person=person, reason="left", on=today()) for person in (victim, impostor)
     )

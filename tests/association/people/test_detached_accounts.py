@@ -31,7 +31,8 @@ from tests.cms.mail.reading import mailed
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
-HERS, HIS = "eva@chu.invalid", "moi@exemple.invalid"
+HERS = "eva@chu.invalid"
+HIS = "moi@exemple.invalid"
 HANDED_BACK = "Quelqu’un d’autre a pu agir en votre nom"
 
 
@@ -130,10 +131,8 @@ def test_email_added_by_namesake_is_removed_from_record(wrong_merge, site, staff
 
 
 def test_undo_revokes_links_and_notifies_when_namesake_record_was_kept():
-    victim, namesake = (
-        factories.person(email=HERS),
-        factories.person(email=HIS, user=factories.UserFactory(email=HIS)),
-    )
+    victim = factories.person(email=HERS)
+    namesake = factories.person(email=HIS, user=factories.UserFactory(email=HIS))
     undo(
         merge=merge(model="people.Person", survivor_id=namesake.pk, absorbed_id=victim.pk, user=None),
         user=None,
@@ -142,7 +141,8 @@ def test_undo_revokes_links_and_notifies_when_namesake_record_was_kept():
 
 
 def test_undoing_earlier_merge_does_not_restore_revoked_links():
-    victim, duplicate = factories.person(email=HERS), factories.person()
+    victim = factories.person(email=HERS)
+    duplicate = factories.person()
     namesake = factories.person(email=HIS, user=factories.UserFactory(email=HIS))
     first = merge(model="people.Person", survivor_id=duplicate.pk, absorbed_id=victim.pk, user=None)
     undo(
@@ -168,7 +168,8 @@ def link_sent(person):
 
 @pytest.mark.parametrize("written_to", [HERS, HIS, None])
 def test_merge_is_notified_unless_neither_record_was_ever_emailed(written_to):
-    survivor, absorbed = factories.person(email=HERS), factories.person(email=HIS)
+    survivor = factories.person(email=HERS)
+    absorbed = factories.person(email=HIS)
     if written_to:
         link_sent(survivor if written_to == HERS else absorbed)
     absorbed.emails.all().delete()
@@ -178,7 +179,8 @@ def test_merge_is_notified_unless_neither_record_was_ever_emailed(written_to):
 
 @pytest.mark.parametrize("meanwhile", [True, False])
 def test_undo_without_accounts_warns_only_if_link_was_sent_while_merged(meanwhile):
-    victim, namesake = factories.person(email=HERS), factories.person(email=HIS)
+    victim = factories.person(email=HERS)
+    namesake = factories.person(email=HIS)
     link_sent(namesake)
     merge_record = merge(model="people.Person", survivor_id=namesake.pk, absorbed_id=victim.pk, user=None)
     if meanwhile:
@@ -206,7 +208,8 @@ def test_email_verified_by_owner_stays_on_record(wrong_merge):
 def test_in_flight_form_of_detached_account_saves_nothing(wrong_merge, rf, page, sent):
     victim = Person.objects.get(pk=wrong_merge.survivor_id)
     request = rf.post(reverse(page), sent)
-    request.user, request._messages = victim.user, Mock()
+    request.user = victim.user
+    request._messages = Mock()
     assert request.user.person == victim
     detach_account(person=Person.objects.get(pk=victim.pk), user=None)
     consents = victim.consents.count()
@@ -215,7 +218,8 @@ def test_in_flight_form_of_detached_account_saves_nothing(wrong_merge, rf, page,
 
 
 def test_psc_card_does_not_relink_record_to_stolen_account():
-    number, stolen_account = "10003456786", factories.UserFactory(email=HIS)
+    number = "10003456786"
+    stolen_account = factories.UserFactory(email=HIS)
     victim = factories.person(
         first_name="Éva", last_name="Durand", email=HERS, user=stolen_account, rpps=number
     )
@@ -236,7 +240,8 @@ def test_detached_account_loses_name_and_creates_no_namesake(wrong_merge):
 
 
 def test_merge_warns_of_link_revocation_if_other_record_was_detached():
-    person, duplicate = factories.person(email=HERS), factories.person()
+    person = factories.person(email=HERS)
+    duplicate = factories.person()
     link_sent(person)
     Message.objects.update(is_secret=True)
     assert not list(warn_of_revoked_links(person, duplicate))

@@ -27,6 +27,7 @@ def test_search_matches_only_names_without_permission():
     ],
 )
 def test_search_matches_emails_with_permission(staff_client, role, chooser, finds):
-    client, url = staff_client(role), reverse(f"{chooser}:choose_results")
+    client = staff_client(role)
+    url = reverse(f"{chooser}:choose_results")
     assert "Garrigues" in client.get(url, {"q": "garrigues"}).text
     assert ("Garrigues" in client.get(url, {"q": "34@"}).text) is finds

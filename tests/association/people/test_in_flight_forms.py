@@ -12,7 +12,8 @@ from tests import factories
 def test_validation_holds_no_lock_and_detached_account_saves_nothing(site, client, monkeypatch, path):
     person = factories.person(user=factories.UserFactory(), last_name="Durand")
     client.force_login(person.user)
-    full_clean, atomic_depth = BaseForm.full_clean, len(connection.atomic_blocks)
+    full_clean = BaseForm.full_clean
+    atomic_depth = len(connection.atomic_blocks)
 
     def detached_meanwhile(form):
         assert len(connection.atomic_blocks) == atomic_depth

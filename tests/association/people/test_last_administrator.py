@@ -18,7 +18,8 @@ from tests import factories
 
 pytestmark = pytest.mark.django_db
 
-ADMINISTRATOR, MANAGER = Role.NETWORK_ADMINISTRATOR, Role.TRAINING_MANAGER
+ADMINISTRATOR = Role.NETWORK_ADMINISTRATOR
+MANAGER = Role.TRAINING_MANAGER
 
 
 def day(days: int | None) -> date | None:
@@ -54,7 +55,8 @@ def raises_nobody_on(days: int):
 
 @pytest.mark.parametrize("days", [1, 30])
 def test_two_administrators_cannot_both_end_the_others_role_later(days):
-    first, second = make_account(), make_account()
+    first = make_account()
+    second = make_account()
     end_role(second, by=first, on=days)
     with raises_nobody_on(days):
         end_role(first, by=second, on=days)
@@ -64,7 +66,8 @@ def test_two_administrators_cannot_both_end_the_others_role_later(days):
 @pytest.mark.parametrize("remove", [end_role, close_account])
 class TestRemovingAnAdministrator:
     def test_removed_administrator_cannot_remove_the_other(self, remove):
-        first, second = make_account(), make_account()
+        first = make_account()
+        second = make_account()
         remove(second, by=first)
         with pytest.raises(BusinessRuleError, match="ses droits sont plus élevés"):
             remove(first, by=second)
@@ -88,7 +91,8 @@ class TestRemovingAnAdministrator:
             remove(make_account(end=31), by=by)
 
     def test_successor_must_start_without_a_gap(self, remove):
-        user, by = make_account(), make_account(end=30)
+        user = make_account()
+        by = make_account(end=30)
         make_account(start=31)
         with raises_nobody_on(30):
             remove(user, by=by)
@@ -120,7 +124,8 @@ class TestRemovingAnAdministrator:
 
 
 def test_ending_one_period_ignores_the_holders_other_periods():
-    user, by = make_account(end=10), make_account(end=5)
+    user = make_account(end=10)
+    by = make_account(end=5)
     make_account(start=20, end=30)
     staff.grant_role(user=user, role=ADMINISTRATOR, by=by, start_on=day(40))
     covered = staff.grant_role(user=user, role=ADMINISTRATOR, by=by, start_on=day(20), end_on=day(30))
@@ -129,7 +134,8 @@ def test_ending_one_period_ignores_the_holders_other_periods():
 
 
 def test_ending_a_role_after_its_end_does_not_extend_it():
-    user, by = make_account(end=10), make_account()
+    user = make_account(end=10)
+    by = make_account()
     with pytest.raises(BusinessRuleError, match="déjà terminé"):
         end_role(user, by=by, on=10)
     end_role(user, by=by, on=9)
@@ -137,7 +143,8 @@ def test_ending_a_role_after_its_end_does_not_extend_it():
 
 
 def test_last_administrator_without_an_assignment_is_neither_closed_nor_given_dates():
-    user, by = make_group_member(), make_account(end=30)
+    user = make_group_member()
+    by = make_account(end=30)
     with raises_nobody_on(30):
         close_account(user, by=by)
     with raises_nobody_on(60):
@@ -156,7 +163,9 @@ def test_future_administrator_is_neither_erased_nor_recorded_as_dead():
 
 
 def test_only_accounts_whose_roles_have_ended_can_be_purged():
-    former, _, _ = make_account(end=0), make_account(end=1), make_account(start=1)
+    former = make_account(end=0)
+    _ = make_account(end=1)
+    _ = make_account(start=1)
     assert list(get_non_staff_accounts()) == [former]
 
 

@@ -95,7 +95,8 @@ def test_full_creation_form_warns_of_similar_person(manager):
 
 
 def test_organisation_chooser_links_to_the_form_for_those_who_may_add(admin_client, staff_client):
-    url, add_url = reverse("organisation_chooser:choose_results"), reverse("organisation:add")
+    url = reverse("organisation_chooser:choose_results")
+    add_url = reverse("organisation:add")
     assert add_url in admin_client.get(url, {"q": "voisin"}).text
     page = staff_client(Role.ACCOUNTANT).get(reverse("customer_chooser:choose_results"))
     assert page.status_code == 200 and add_url not in page.text

@@ -92,7 +92,8 @@ def test_posts_on_date_match_replayed_history(staffer, posts, day):
         events.append((start, "begin", name, rank))
         events += [(end, "end", name, rank)] if end else []
 
-    ever_affiliated, active_posts = set(), {}
+    ever_affiliated = set()
+    active_posts = {}
     for event_date, event_type, name, rank in sorted(
         events, key=lambda event: (event[0], event[1] == "begin")
     ):

@@ -104,7 +104,8 @@ def test_a_mistyped_rpps_number_is_refused(staffer):
 
 
 def test_affiliation_is_created_changed_and_ended(staffer):
-    person, hospital = factories.person(), factories.OrganisationFactory()
+    person = factories.person()
+    hospital = factories.OrganisationFactory()
     begin = {"organisation": hospital.pk, "function": "Interne", "start_on": "01/11/2023", "service": "",
              "practice_mode": ""}  # fmt: skip
     assert staffer.post(f"/admin/person/affilier/{person.pk}/", begin).status_code == 302
@@ -195,7 +196,8 @@ def test_chooser_distinguishes_namesakes(staffer):
 
 @pytest.mark.parametrize("given", [True, False])
 def test_person_is_notified_of_consent_recorded_by_staff(staff, given):
-    person, administrator = factories.person(email="eva@chu.invalid"), staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    person = factories.person(email="eva@chu.invalid")
+    administrator = staff(Role.MEMBERSHIP_ADMINISTRATOR)
     record_consent(person=person, purpose="image", given=given, source="paper", user=administrator)
     assert [message.subject for message in mailed("eva@chu.invalid")] == [
         "Un consentement a été enregistré à votre nom"

@@ -39,7 +39,8 @@ def test_profile_is_public_only_if_published_with_consent_for_a_confirmed_and_pr
 
 def test_profile_shows_only_the_chosen_lines_and_the_search_never_has_the_phone():
     person = factories.person(title="dr", phone=PHONE)
-    profession, specialty = Profession.objects.get(code="10"), Specialty.objects.get(code="SM36")
+    profession = Profession.objects.get(code="10")
+    specialty = Specialty.objects.get(code="SM36")
     person.professions.add(profession)
     person.specialties.add(specialty)
     hospital = factories.affiliation(person, **period(0)).organisation

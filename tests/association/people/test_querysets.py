@@ -19,7 +19,8 @@ def test_search_needs_every_word_in_any_order_and_ignores_accents():
 
 
 def test_person_is_known_from_the_record_or_from_the_first_affiliation():
-    recorded, affiliated = factories.person(), factories.affiliation(start_on=day(-5)).person
+    recorded = factories.person()
+    affiliated = factories.affiliation(start_on=day(-5)).person
     Person.objects.filter(pk=recorded.pk).update(created_at=noon(-5))
     recent = factories.person()
     assert not Person.objects.known(day(-6))
@@ -28,11 +29,9 @@ def test_person_is_known_from_the_record_or_from_the_first_affiliation():
 
 
 def test_erased_person_cannot_be_locked_for_a_change():
-    _, anne, erased = (
-        factories.person(last_name="Abel"),
-        factories.person(),
-        factories.person(source=Person.ERASED),
-    )
+    _ = factories.person(last_name="Abel")
+    anne = factories.person()
+    erased = factories.person(source=Person.ERASED)
     assert Person.objects.locked(anne) == anne
     with pytest.raises(BusinessRuleError, match="effacée ou fusionnée"):
         Person.objects.locked(erased)
@@ -71,7 +70,8 @@ def test_verified_staff_exclude_those_who_declared_their_own_unconfirmed_identit
 
 
 def test_main_affiliation_is_the_persons_own_on_that_day():
-    eva, unaffiliated = factories.person(), factories.person()
+    eva = factories.person()
+    unaffiliated = factories.person()
     factories.affiliation(eva, function="Interne", main=True, **period(end=0))
     factories.affiliation(eva, function="Oncologue", main=True, **period(0))
     factories.affiliation(eva, function="Vacataire", **period(-1))
@@ -86,7 +86,8 @@ def test_unverified_address_identifies_nobody_if_self_entered_or_outranked():
             person=person, address=f"{name}@chu.invalid", source=source, **fields
         )
 
-    eva, hugo = factories.person(), factories.person()
+    eva = factories.person()
+    hugo = factories.person()
     reliable = {
         add(eva, "staff"),
         add(eva, "own-verified", PersonEmail.FROM_SPACE, verified_at=noon(-1)),

@@ -39,7 +39,8 @@ from tests.training.registration.writing import signed_up
 from training.registration.services.links import RegistrationLink
 
 pytestmark = pytest.mark.django_db
-HERS, HIS = "eva@chu.invalid", "moi@exemple.invalid"
+HERS = "eva@chu.invalid"
+HIS = "moi@exemple.invalid"
 NEWCOMER = {"source": Person.SIGNED_UP, "to_confirm": Person.ToConfirm.IDENTITY}
 
 
@@ -91,7 +92,8 @@ def test_person_merged_into_empty_record_is_notified_of_undo(eva):
 
 
 def test_namesake_with_closed_account_keeps_no_access(course):
-    victim, namesake = with_balance(HERS), with_balance(HIS, **NEWCOMER)
+    victim = with_balance(HERS)
+    namesake = with_balance(HIS, **NEWCOMER)
     link = RegistrationLink(*signed_up(making.session(course), namesake)).token
     assert RegistrationLink.load(link)
     merged(victim, namesake)
@@ -101,7 +103,8 @@ def test_namesake_with_closed_account_keeps_no_access(course):
 
 
 def test_data_export_excludes_account_closed_by_merge(client, site):
-    namesake, victim = with_balance(HIS), with_balance(HERS)
+    namesake = with_balance(HIS)
+    victim = with_balance(HERS)
     add_email(person=victim, address=HIS)
     merged(namesake, victim)
     client.force_login(namesake.user)
@@ -188,7 +191,8 @@ def stranger():
 
 @pytest.mark.parametrize("his_first", [True, False])
 def test_merge_proposes_trusted_account_and_name(stranger, his_first):
-    namesake, victim = stranger(), with_balance(HERS, first_name="Eva")
+    namesake = stranger()
+    victim = with_balance(HERS, first_name="Eva")
     plan = plan_merge(get_mergeable(Person), *((namesake, victim) if his_first else (victim, namesake)))
     assert (plan.values["user_id"], plan.values["first_name"]) == (victim.user_id, "Eva")
 
@@ -209,7 +213,8 @@ def test_pending_erasure_request_blocks_merge(eva, stranger):
 
 
 def test_namesake_profile_data_is_flagged_and_not_published(stranger):
-    victim, namesake = with_balance(HERS), stranger()
+    victim = with_balance(HERS)
+    namesake = stranger()
     declare_interests(person=namesake, nothing_to_declare=True, source="online")
     PublicProfile.objects.create(person=namesake, slug="eva-durand", published=True)
     assert "a fourni une déclaration d’intérêts" in str(
@@ -228,7 +233,8 @@ def test_merge_gives_no_record_to_unconfirmed_account(eva, stranger):
 
 
 def test_unconfirmed_person_cannot_be_sentinel_or_directory_contact(stranger):
-    namesake, centre = stranger(), factories.OrganisationFactory()
+    namesake = stranger()
+    centre = factories.OrganisationFactory()
     with pytest.raises(BusinessRuleError, match="confirmer son identité"):
         appoint_sentinel(organisation=centre, person=namesake, role=Sentinel.Role.values[0])
     with pytest.raises(ValidationError, match="confirmer son identité"):
@@ -239,7 +245,8 @@ def test_confirming_namesake_shows_email_and_record_and_closes_no_account(client
     victim = with_balance(HERS, source=PersonEmail.FROM_APPLICATION, to_confirm=Person.ToConfirm.IDENTITY)
     namesake = with_balance(HIS, **NEWCOMER)
     for person, name in ((victim, "Durand"), (namesake, "Durand-Roy")):
-        person.first_name, person.last_name = "Éva", name
+        person.first_name = "Éva"
+        person.last_name = name
         person.save()
     client.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR))
     page = client.get(f"/admin/person/reconnaitre/{namesake.pk}/").text
@@ -257,7 +264,8 @@ def test_person_temporarily_marked_departed_is_notified(eva):
 
 def test_undone_merge_leaves_no_namesake_access_or_request(eva):
     namesake = with_balance(HIS)
-    merge, account = merged(eva, namesake), namesake.user
+    merge = merged(eva, namesake)
+    account = namesake.user
     added = add_email(person=eva, address="retour@exemple.invalid", source=PersonEmail.FROM_SPACE)
     email_verification.verify_person_email(person=eva, token=EmailVerificationLink(added).token, user=account)
     EmailAddress.objects.create(user=account, email="autre@exemple.invalid", verified=True)

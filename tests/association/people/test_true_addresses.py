@@ -11,12 +11,14 @@ from tests import factories
 from tests.cms.backoffice.forms import edit_data
 from tests.cms.mail.reading import mailed
 
-FALSE, TRUE = "candidat@ailleurs.invalid", "claire@chu.invalid"
+FALSE = "candidat@ailleurs.invalid"
+TRUE = "claire@chu.invalid"
 
 
 @pytest.mark.parametrize("in_her_form", [False, True])
 def test_person_and_staff_are_notified_of_impostor_account(staff_client, in_her_form):
-    office, director = staff_client(Role.MEMBERSHIP_ADMINISTRATOR), factories.person()
+    office = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    director = factories.person()
     add_email(person=director, address=FALSE, source=PersonEmail.FROM_APPLICATION)
     names = {"first_name": director.first_name, "last_name": director.last_name}
     link_by_verified_address(user=factories.UserFactory(email=FALSE, **names))

@@ -30,7 +30,10 @@ from tests import factories
 from tests.images import png
 
 CANARY = "zzcanari"
-FIRST, LAST, EMAIL, RPPS = f"Zoé{CANARY}", f"Ö{CANARY}", f"{CANARY}@hopital.invalid", "10099999999"
+FIRST = f"Zoé{CANARY}"
+LAST = f"Ö{CANARY}"
+EMAIL = f"{CANARY}@hopital.invalid"
+RPPS = "10099999999"
 NAMED = f"Le Dr {FIRST} {LAST.upper()} est d’accord"
 #: A secret that no data export may contain.
 SECRET = "a" * 64
@@ -133,7 +136,8 @@ def make_duplicates(person):
     """Yield the merge of a duplicate of the person, and a suspected duplicate."""
     duplicate = factories.person(first_name=FIRST, last_name=LAST, title="dr", notes=NAMED)
     yield merge(model=Person, survivor_id=person.pk, absorbed_id=duplicate.pk, user=None)
-    kind, lookalike = ContentType.objects.get_for_model(Person), factories.person()
+    kind = ContentType.objects.get_for_model(Person)
+    lookalike = factories.person()
     yield PossibleDuplicate.objects.create(
         content_type=kind, first_id=person.pk, second_id=lookalike.pk, score=80
     )
@@ -141,8 +145,10 @@ def make_duplicates(person):
 
 def sessions(user):
     """Yield the session rows of the user's account and of a sign-in started with their e-mail address."""
-    signed_in, pending_sign_in = SessionStore(), SessionStore()
-    signed_in["_auth_user_id"], pending_sign_in["account_login"] = str(user.pk), {"email": EMAIL}
+    signed_in = SessionStore()
+    pending_sign_in = SessionStore()
+    signed_in["_auth_user_id"] = str(user.pk)
+    pending_sign_in["account_login"] = {"email": EMAIL}
     signed_in.save()
     pending_sign_in.save()
     key = {"session_key": signed_in.session_key}
@@ -154,7 +160,8 @@ def page(user):
     """Return a page and its revision. Its former title and its description name the person."""
     new_page = Page.objects.get(depth=1).add_child(instance=Page(title=f"Rencontre avec {FIRST} {LAST}"))
     new_page.save_revision(user=user)
-    new_page.title, new_page.search_description = "Rencontre", NAMED
+    new_page.title = "Rencontre"
+    new_page.search_description = NAMED
     new_page.save_revision()
     new_page.save()
     page = Page.objects.get(pk=new_page.pk)
@@ -252,7 +259,8 @@ def mark_every_text(made):
     Returns (the subject before the change, {marker: location}).
     """
     subject = build_subject(user=made.user)
-    marks, number = {}, itertools.count(100)
+    marks = {}
+    number = itertools.count(100)
     for policy in get_table_policies():
         for row in policy.get_rows(replace(subject, include_mentions=False)):
             for field in text_columns(policy):

@@ -45,7 +45,9 @@ def test_name_is_absent_after_page_and_note_are_corrected(site, staff_client, as
     requests.grant_request(request=asked, by=None)
     page.refresh_from_db()
     Redirect.add_redirect(f"/{page.slug}/", page)
-    page.title, page.slug, page.search_description = "Portrait", "portrait", ""
+    page.title = "Portrait"
+    page.slug = "portrait"
+    page.search_description = ""
     page.save_revision(log_action=True).publish()
     colleague = factories.person()
     for former in ("Remplace Tifenn Salaun", "Cadre de santé"):
@@ -161,7 +163,8 @@ def test_remaining_mention_names_the_module_that_is_off(site, staff_client, aske
     requests.grant_request(request=asked, by=None)
     making.board(place="Appeler Tifenn Salaun")
     clear_histories(request=asked, **NAME)
-    client, url = staff_client(Role.NETWORK_ADMINISTRATOR), reverse("erasurerequest:inspect", args=[asked.pk])
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    url = reverse("erasurerequest:inspect", args=[asked.pk])
     assert "activez le module" not in client.get(url).text
     switch_off(Module.DIRECTORIES)
     assert "activez le module « Annuaires de soins »" in client.get(url).text

@@ -48,7 +48,8 @@ def known():
 
 
 def test_pending_import_is_abandoned_with_explanation():
-    person, user = factories.person(last_name="Canari"), factories.UserFactory()
+    person = factories.person(last_name="Canari")
+    user = factories.UserFactory()
     lines = [["Référence", "Nom", "Prénom"], [person.reference, "Serin", "Anne"], ["", "Merle", "Paul"]]
     batch = upload("people", lines)
     erase_person(person=person, user=user)
@@ -96,7 +97,8 @@ def test_granted_request_keeps_only_counts(known, staff):
 
 
 def test_notice_to_person_marked_deceased_is_not_cancelled(staff):
-    administrator, person = staff(Role.NETWORK_ADMINISTRATOR), factories.person(email="anne@chu.invalid")
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    person = factories.person(email="anne@chu.invalid")
     record_departure(person=person, reason=Person.DepartureReason.DIED, on=factories.today())
     erasure_request = requests.receive_request(person=person, received_on=factories.today(), by=administrator)
     requests.grant_request(request=ErasureRequest.objects.get(pk=erasure_request.pk), by=administrator)
@@ -239,7 +241,8 @@ def test_self_chosen_name_does_not_erase_data_of_others(to_confirm):
 
 
 def test_redacted_text_exceeding_column_does_not_block_erasure():
-    person, max_length = factories.person(email="a@b.fr"), TrainingNeed._meta.get_field("subject").max_length
+    person = factories.person(email="a@b.fr")
+    max_length = TrainingNeed._meta.get_field("subject").max_length
     for subject in (f'["a@b.fr"{",0" * (max_length // 2 - 6)}]', f"a@b.fr {'é' * (max_length - 7)}"):
         TrainingNeed.objects.create(person=factories.person(), subject=subject)
     erase_person(person=person)

@@ -64,7 +64,8 @@ def test_search_skips_confidential_tables_and_non_numeric_keys(monkeypatch):
 
 
 def test_row_without_view_permission_is_only_a_number(staff_client):
-    request, entry = erase_person_named(), AuditEntry.objects.latest("pk")
+    request = erase_person_named()
+    entry = AuditEntry.objects.latest("pk")
     request.remaining_mentions = {
         AuditEntry._meta.label: {"fields": ["label"], "number": 1, "keys": [entry.pk]}
     }

@@ -72,7 +72,8 @@ def test_half_of_double_name_is_reported_but_not_redacted(name):
 
 
 def test_duplicate_json_key_does_not_hide_name():
-    mentions, text = Mentions(Subject(names=(("Eva", "Durand"),))), r'{"a":"\u00c9va Durand","a":""}'
+    mentions = Mentions(Subject(names=(("Eva", "Durand"),)))
+    text = r'{"a":"\u00c9va Durand","a":""}'
     assert mentions.occurs_in(text)
     assert "Durand" not in mentions.redact_value(text)
 

@@ -24,7 +24,8 @@ def xaviera():
 
 
 def with_hidden_worksheet(row):
-    workbook, output = Workbook(), io.BytesIO()
+    workbook = Workbook()
+    output = io.BytesIO()
     for line in TABLE:
         workbook.active.append(line)
     hidden = workbook.create_sheet("Absences")

@@ -25,7 +25,8 @@ def xaviera():
 
 def test_only_organisation_merges_naming_person_lose_details(xaviera):
     for notes in (NOTE, "Rien à dire"):
-        survivor, absorbed = factories.OrganisationFactory(), factories.OrganisationFactory(notes=notes)
+        survivor = factories.OrganisationFactory()
+        absorbed = factories.OrganisationFactory(notes=notes)
         merge(model="organisations.Organisation", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     erase_person(person=xaviera)
     merges = Merge.objects.order_by("pk")
@@ -34,7 +35,8 @@ def test_only_organisation_merges_naming_person_lose_details(xaviera):
 
 
 def test_undoing_merge_of_others_does_not_restore_erased_name(xaviera):
-    survivor, absorbed = factories.person(notes="Cadre"), factories.person(notes=NOTE)
+    survivor = factories.person(notes="Cadre")
+    absorbed = factories.person(notes=NOTE)
     merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     erase_person(person=xaviera)
     assert "Canari" not in str(Merge.objects.get().journal)

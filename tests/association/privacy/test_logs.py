@@ -19,8 +19,11 @@ from tests.cms.mail.reading import link_in, mailed
 
 pytestmark = pytest.mark.django_db
 
-EMAIL, FIRST, LAST = "zoe.zzcanari@hopital.invalid", "Zoezzcanari", "Durandzzcanari"
-PASSWORD, NEW_PASSWORD = "un secret zzcanari bien long", "un autre zzcanari bien long"
+EMAIL = "zoe.zzcanari@hopital.invalid"
+FIRST = "Zoezzcanari"
+LAST = "Durandzzcanari"
+PASSWORD = "un secret zzcanari bien long"
+NEW_PASSWORD = "un autre zzcanari bien long"
 COMPANY = "Laboratoire zzcanari"
 
 

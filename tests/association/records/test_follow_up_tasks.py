@@ -43,7 +43,8 @@ def test_responsible_person_is_notified_once_per_due_date_and_replies_go_to_the_
 
 
 def test_only_recently_overdue_tasks_get_a_reminder_and_only_one():
-    plan, person = project(), factories.person(email="anne@x.invalid")
+    plan = project()
+    person = factories.person(email="anne@x.invalid")
     for title, days in (("Ancienne", -31), ("Récente", -1), ("Du jour", 0)):
         plan.steps.create(title=title, responsible=person, due_on=day(days))
     for _ in range(2):

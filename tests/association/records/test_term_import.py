@@ -80,7 +80,8 @@ class TermSpreadsheet:
 
 @shared_fixture
 def thorax():
-    label, kinds = "Groupes de travail (notre tableur)", ("Membre", "expert")
+    label = "Groupes de travail (notre tableur)"
+    kinds = ("Membre", "expert")
     group = factories.working_group(name="Thorax")
     return TermSpreadsheet(
         "group-roles",
@@ -197,7 +198,8 @@ def test_conflicting_row_error_names_other_row(thorax, anne, eva):
 
 def test_change_since_preview_blocks_confirmation(thorax, anne, eva):
     batch = thorax.staged(thorax.line(anne))
-    person, role = (anne, "member")
+    person = anne
+    role = "member"
     values = {
         thorax.service.parent_field: thorax.of,
         thorax.service.role_field: role,

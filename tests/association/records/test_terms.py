@@ -88,7 +88,8 @@ def test_edited_term_is_compared_with_other_terms_only(service, allowed, wanted,
 
 @given(wanted=st.lists(TERMS, max_size=8), following=TERMS)
 def test_superseded_terms_end_when_the_new_term_starts(service, allowed, wanted, following):
-    terms, following = accepted(wanted, service.conflict_rules), replace(following, end_on=None)
+    terms = accepted(wanted, service.conflict_rules)
+    following = replace(following, end_on=None)
     superseded = get_superseded_terms(terms, following, service.conflict_rules)
     superseded_keys = {term.key for term in superseded}
     remaining = [term for term in terms if term.key not in superseded_keys] + superseded

@@ -81,7 +81,8 @@ def test_bulk_publish_skips_alias(client, superuser, news):
 
 
 def test_bulk_move_includes_descendants_and_rejects_slug_clash(client, superuser, news):
-    home, url = news.get_parent(), reverse("wagtail_bulk_action", args=["wagtailcore", "page", "move"])
+    home = news.get_parent()
+    url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "move"])
     source, destination = (
         home.add_child(instance=StandardPage(title=title)) for title in ("Ici", "Ailleurs")
     )
@@ -179,7 +180,8 @@ def test_bulk_publish_skips_draft_locked_by_colleague(client, superuser, news, t
 def test_superuser_cannot_bulk_assign_role_to_self(client, superuser):
     """The role would remain after they lose superuser status."""
     reauthenticate(client)
-    role, edit_url = Group.objects.first(), reverse("wagtailusers_users:edit", args=[superuser.pk])
+    role = Group.objects.first()
+    edit_url = reverse("wagtailusers_users:edit", args=[superuser.pk])
     bulk_url = reverse("wagtail_bulk_action", args=["people", "user", "assign_role"])
     form_data = {
         "email": superuser.email,
@@ -194,10 +196,8 @@ def test_superuser_cannot_bulk_assign_role_to_self(client, superuser):
 
 
 def test_bulk_publish_skips_draft_changed_after_confirmation(client, superuser, news):
-    url, page = (
-        reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"]),
-        NewsPage.objects.first(),
-    )
+    url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"])
+    page = NewsPage.objects.first()
     confirmation = client.get(url, {"id": page.pk})
     page.title = "Glissé depuis"
     page.save_revision(clean=False)
@@ -206,10 +206,8 @@ def test_bulk_publish_skips_draft_changed_after_confirmation(client, superuser, 
 
 
 def test_bulk_publish_skips_changed_descendant_draft(client, superuser, news):
-    url, page = (
-        reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"]),
-        NewsPage.objects.first(),
-    )
+    url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"])
+    page = NewsPage.objects.first()
     page.unpublish()
     confirmation = client.get(url, {"id": page.get_parent().pk})
     page.save_revision(clean=False)

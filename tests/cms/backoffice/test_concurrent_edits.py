@@ -172,7 +172,8 @@ def test_form_save_preserves_concurrent_action(manager, locks, cancelled):
         cancel_session(session=session, reason="Salle indisponible")
         connections.close_all()
 
-    cancel_thread, save = Thread(target=cancel_in_thread), LoggedEditAction.execute
+    cancel_thread = Thread(target=cancel_in_thread)
+    save = LoggedEditAction.execute
 
     def saved_late(*args, **kwargs):
         cancel_thread.start()

@@ -93,7 +93,8 @@ def test_a_negative_number_stays_a_number():
 
 def test_wagtail_export_escapes_headers_and_uses_paris_time():
     view = SpreadsheetExportMixin()
-    view.list_export, view.export_headings = ["sent"], {"sent": "=1+1"}
+    view.list_export = ["sent"]
+    view.export_headings = {"sent": "=1+1"}
     response = view.as_spreadsheet([SimpleNamespace(sent=datetime(2026, 7, 1, 8, tzinfo=UTC))], "xlsx")
     (heading,), (cell,) = read_xlsx(response.content)
     assert (heading.value, heading.data_type, cell.value.hour) == ("=1+1", "s", 10)

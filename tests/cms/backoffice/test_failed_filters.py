@@ -78,7 +78,8 @@ def test_deleted_tag_empties_the_list_its_export_and_its_mailing(admin_client):
     tag = CustomField.objects.create(label="Visite", kind="tag")
     factories.member(factories.OrganisationFactory(custom_values={tag.key: "oui"}))
     factories.member(factories.OrganisationFactory())
-    url, query = reverse("membership:index"), {"tags": tag.key}
+    url = reverse("membership:index")
+    query = {"tags": tag.key}
     not_filters = {"utm_source": "lettre", "p": "1", "ordering": "status_on", "gone": ""}
     assert admin_client.get(url, query | not_filters).context["items_count"] == 1
     delete_field(field=tag, user=None)
@@ -116,7 +117,8 @@ def test_year_one_in_a_history_or_an_explorer_is_refused(admin_client):
 @pytest.mark.search_index
 @pytest.mark.parametrize("text", ["\"d'onco", 'guide"', '"guide d\'onco"'])
 def test_wagtail_search_accepts_quotation_marks(text):
-    model, backend = get_document_model(), get_search_backend()
+    model = get_document_model()
+    backend = get_search_backend()
     document = model.objects.create(title="Guide d'onco")
     backend.add(document)
     assert list(backend.autocomplete(text, model)) == [document]

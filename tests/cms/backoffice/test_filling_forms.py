@@ -48,6 +48,7 @@ def test_empty_list_and_success_message_link_to_add_form(staff_client):
 
 def test_slug_follows_name_until_record_is_saved(staff_client):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    add_url, edit_url = "/admin/college/new/", f"/admin/college/edit/{CollegeFactory().pk}/"
+    add_url = "/admin/college/new/"
+    edit_url = f"/admin/college/edit/{CollegeFactory().pk}/"
     assert "keyup->w-sync#apply" in shown(client.get(add_url)).replace("&gt;", ">")
     assert "keyup->w-sync#apply" not in shown(client.get(edit_url)).replace("&gt;", ">")

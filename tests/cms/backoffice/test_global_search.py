@@ -109,7 +109,8 @@ def test_too_short_text_is_not_searched(search, text):
 
 
 def test_query_count_does_not_depend_on_results(staff_client):
-    client, url = staff_client(Role.MEMBERSHIP_ADMINISTRATOR), reverse("global_search", query={"q": "essai"})
+    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    url = reverse("global_search", query={"q": "essai"})
     college = factories.CollegeFactory()
     factories.member(college=college)
     baseline_queries = count_page_queries(client, url)

@@ -26,8 +26,10 @@ def get_ticked_operations():
 
 
 def test_tick_needs_a_success_that_is_the_last_result_and_recent(settings):
-    settings.SITE_URL, settings.OUTBOX_TRANSPORT = "https://reseau.example", "smtp"
-    settings.BACKUP_DIR, settings.BACKUP_OFFSITE_URL = "/srv/backups", "sftp://host/folder"
+    settings.SITE_URL = "https://reseau.example"
+    settings.OUTBOX_TRANSPORT = "smtp"
+    settings.BACKUP_DIR = "/srv/backups"
+    settings.BACKUP_OFFSITE_URL = "sftp://host/folder"
     assert get_ticked_operations() == []
     assert (first_steps.is_site_online(), first_steps.has_daily_backup()) == (False, False)
     for operation in OPERATIONS:

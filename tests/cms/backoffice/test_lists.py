@@ -48,7 +48,8 @@ def test_columns_of_the_url_replace_the_default_ones(administrator, members):
 
 def test_column_requires_the_permission_of_the_export(administrator, staff_client):
     factories.person(phone="05 61 00 00 01")
-    url, query = reverse("person:index"), {"columns": "telephone"}
+    url = reverse("person:index")
+    query = {"columns": "telephone"}
     assert "00 01" in get_table_body(administrator.get(url, query))
     reader = staff_client(Role.NEWSLETTER_MANAGER)
     assert "00 01" not in get_table_body(reader.get(url, query))
@@ -106,7 +107,8 @@ def test_export_without_identifying_columns_still_counts_its_people(administrato
 
 
 def test_saved_view_is_replaced_shown_and_deleted_only_by_its_owner(administrator, staff_client):
-    url, index_url = reverse("save_list_view"), reverse("membership:index")
+    url = reverse("save_list_view")
+    index_url = reverse("membership:index")
     view = {"list_name": "membership", "name": "Mes actifs"}
     administrator.post(url, view | {"query": "q=a"})
     response = administrator.post(url, view | {"query": "status=active&columns=commune"}, follow=True)
@@ -132,7 +134,8 @@ def test_saved_view_with_nul_is_rejected(administrator, query):
 
 
 def test_bulk_preview_leaves_out_records_whose_state_forbids_the_action(administrator):
-    due, exempt = owing(), owing()
+    due = owing()
+    exempt = owing()
     dues.exempt_due(due=exempt, reason="x", user=None)
     response = administrator.get(reverse("due:exonerer_bulk"), {"selected": [due.pk, exempt.pk], "q": "a"})
     assert response.context["selected_keys"] == [str(due.pk)]
@@ -141,14 +144,17 @@ def test_bulk_preview_leaves_out_records_whose_state_forbids_the_action(administ
 
 
 def test_bulk_action_validates_its_form_then_reports_each_record(administrator, monkeypatch):
-    refused, accepted, unselected = owing(), owing(), owing()
+    refused = owing()
+    accepted = owing()
+    unselected = owing()
 
     def exempt(*, due, **arguments):
         if due == refused:
             raise BusinessRuleError("Une règle l’interdit.")
         dues.exempt_due(due=due, **arguments)
 
-    url, data = reverse("due:exonerer_bulk"), {"selected": [refused.pk, accepted.pk]}
+    url = reverse("due:exonerer_bulk")
+    data = {"selected": [refused.pk, accepted.pk]}
     monkeypatch.setattr(
         "association.membership.dues.backoffice.dues_actions.ExemptFromDueView.service", staticmethod(exempt)
     )
@@ -188,7 +194,8 @@ def test_bulk_action_is_applied_once_per_confirmation_page(administrator, monkey
 
 
 def test_bulk_action_requires_the_permission_of_the_transition(staff_client):
-    membership, url = factories.candidate(), reverse("membership:admit_bulk")
+    membership = factories.candidate()
+    url = reverse("membership:admit_bulk")
     reader = staff_client(Role.GOVERNANCE_SECRETARY)
     assert url not in reader.get(reverse("membership:index")).text
     assert reader.post(url, {"selected": membership.pk}).url == reverse("wagtailadmin_home")

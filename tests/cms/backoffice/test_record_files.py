@@ -26,7 +26,8 @@ def test_a_file_that_is_replaced_is_deleted(django_capture_on_commit_callbacks):
 
 @pytest.mark.parametrize("screen", ["together", "after an upload"])
 def test_lifting_document_restriction_is_audited_and_security_logged(site, admin_client, screen):
-    root, note = Collection.get_first_root_node(), document("Note", reserved=True)
+    root = Collection.get_first_root_node()
+    note = document("Note", reserved=True)
     if screen == "together":
         bulk_move_url = f"/admin/bulk/{note._meta.app_label}/{note._meta.model_name}/add_to_collection/"
         admin_client.post(f"{bulk_move_url}?id={note.pk}", {"collection": root.pk})

@@ -62,7 +62,8 @@ def test_restored_page_keeps_all_its_data(client, site, editor, django_capture_o
     linking_page = add(site.home, StandardPage(title="Amie", slug="amie", body=[("paragraph", link)]))
     ReferenceIndex.create_or_update_for_object(linking_page)
     Redirect.objects.create(old_path="/ancienne", redirect_page=child)
-    url, revision = child.url, child.latest_revision_id
+    url = child.url
+    revision = child.latest_revision_id
     before = list(site.about.get_children().values_list("path", "title"))
 
     html = client.get(reverse("wagtailadmin_pages:delete", args=[site.missions.pk])).content.decode()
@@ -145,7 +146,8 @@ def test_the_home_page_is_never_deleted(site, editor):
 
 def test_image_and_document_are_restored_with_files(client, site, editor, django_capture_on_commit_callbacks):
     """This covers single deletion, bulk deletion and deletion just after upload."""
-    image, plan_document = picture("marche"), document("Plan")
+    image = picture("marche")
+    plan_document = document("Plan")
     image.get_file_size()
     resource = Resource.objects.create(document=plan_document, publisher="Le réseau")
     news = add(site.news, NewsPage(title="Marche", slug="marche", image=image))

@@ -21,8 +21,10 @@ def message(address="anne@exemple.invalid", **fields):
 
 
 def test_dated_row_is_active_from_its_start_until_the_day_before_its_end():
-    starting, ending = factories.affiliation(start_on=day(0)), factories.affiliation(end_on=day(1))
-    future, ended = factories.affiliation(start_on=day(1)), factories.affiliation(end_on=day(0))
+    starting = factories.affiliation(start_on=day(0))
+    ending = factories.affiliation(end_on=day(1))
+    future = factories.affiliation(start_on=day(1))
+    ended = factories.affiliation(end_on=day(0))
     rows = Affiliation.objects
     for on, active in ((None, {starting, ending}), (day(-1), {ending, ended}), (day(1), {starting, future})):
         assert set(rows.active(on)) == {row for row in rows.all() if row.is_active(on)} == active
@@ -30,7 +32,8 @@ def test_dated_row_is_active_from_its_start_until_the_day_before_its_end():
 
 
 def test_restricted_audit_action_is_shown_only_with_its_permission():
-    person, reader = factories.person(), factories.UserFactory()
+    person = factories.person()
+    reader = factories.UserFactory()
     reader.user_permissions.add(Permission.objects.get(codename="read_interestdeclaration"))
     for action in ("wagtail.edit", "people.read_interests"):
         AuditEntry.objects.log_action(person, action)
@@ -67,8 +70,10 @@ def test_worker_is_alive_for_a_minute_and_kept_an_hour_if_stopped_or_a_day_if_cr
         seen_at = factories.now() - timedelta(**ago)
         return Worker.objects.create(pid=1, seen_at=seen_at, stopped_at=seen_at if stopped else None)
 
-    alive, crashed = worker(seconds=1), {worker(seconds=61), worker(hours=23)}
-    long_crashed, long_stopped = worker(hours=25), worker(stopped=True, minutes=61)
+    alive = worker(seconds=1)
+    crashed = {worker(seconds=61), worker(hours=23)}
+    long_crashed = worker(hours=25)
+    long_stopped = worker(stopped=True, minutes=61)
     worker(stopped=True, seconds=1)
     worker(stopped=True, minutes=55)
     assert set(Worker.objects.alive()) == {alive}

@@ -18,7 +18,8 @@ def test_erasure_report_leaves_out_removed_tables_and_columns():
 
 
 def test_restoring_from_the_trash_skips_removed_links_and_restores_the_others():
-    record, lead = project(lead=None), factories.person()
+    record = project(lead=None)
+    lead = factories.person()
     pairs = [[record.pk, lead.pk]]
     removed = [["steering.disclosure", "project", pairs], ["steering.watchitem", "issue", pairs]]
     restore_nulled_foreign_keys([*removed, ["steering.project", "lead", pairs]])

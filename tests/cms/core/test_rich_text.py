@@ -58,7 +58,8 @@ def test_plain_text_output_keeps_superscript_and_subscript(convert):
 
 
 def test_revision_comparison_shows_a_lost_superscript():
-    before, after = RichText("<p>10<sup>9</sup></p>"), RichText("<p>109</p>")
+    before = RichText("<p>10<sup>9</sup></p>")
+    after = RichText("<p>109</p>")
     difference = RichTextBlockComparison(RichTextBlock(), True, True, before, after).htmldiff()
     assert difference == '<span class="deletion">10⁹</span><span class="addition">109</span>'
 

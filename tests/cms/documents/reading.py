@@ -54,7 +54,8 @@ def _page(objects, page):
         name: _parse_character_map(objects, int(number))
         for name, number in re.findall(rb"/(f\d+) (\d+) 0 R", resources)
     }
-    font, text = {}, []
+    font = {}
+    text = []
     for name, string, end in PIECE.findall(_stream(objects[int(re.search(rb"/Contents (\d+)", page)[1])])):
         if name:
             font = fonts[name]

@@ -14,7 +14,8 @@ from tests.cms.imports.corpus import rezipped
 from tests.cms.imports.files import xlsx_bytes
 
 BINARY_TARGET = b'<Relationships><Relationship Target="data.bin"/></Relationships>'
-FIRST, TEXTS = "xl/worksheets/sheet1.xml", "xl/sharedStrings.xml"
+FIRST = "xl/worksheets/sheet1.xml"
+TEXTS = "xl/sharedStrings.xml"
 WORKSHEET = b"<worksheet><sheetData>%s</sheetData></worksheet>"
 LAST, FAR, VAST = (b'<c r="%s"><v>1</v></c>' % place for place in (b"XFD1", b"ALL100000", b"GR60000"))
 REPEATED = WORKSHEET % ((b"<row>" + b'<c t="s"><v>0</v></c>' * 100 + b"</row>") * 110)

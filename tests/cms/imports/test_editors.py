@@ -32,10 +32,8 @@ def test_colleague_change_must_be_reviewed_before_confirmation(secretary, staff)
     )
     preview_url, confirm_url = (reverse(f"imports:{name}", args=[batch.pk]) for name in ("batch", "confirm"))
     seen_edits = secretary.get(preview_url).context["others_edits"]
-    colleague, colleague_client = (
-        staff(Role.NETWORK_ADMINISTRATOR, first_name="Karim", last_name="Bousquet"),
-        Client(),
-    )
+    colleague = staff(Role.NETWORK_ADMINISTRATOR, first_name="Karim", last_name="Bousquet")
+    colleague_client = Client()
     colleague_client.force_login(colleague)
     colleague_client.post(reverse("imports:tick", args=[batch.pk, 2]), {"retenir": "non"})
 
@@ -64,7 +62,8 @@ def test_rows_reanalysed_by_colleague_must_be_reviewed(secretary, staff):
 
 
 def test_personal_data_export_omits_internal_notes_of_undone_import(client, staff):
-    person, administrator = factories.person(user=factories.UserFactory()), staff(Role.NETWORK_ADMINISTRATOR)
+    person = factories.person(user=factories.UserFactory())
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
     batch = staged(
         "people",
         make_person_row(person) | {"Notes internes": "Litige avec un tiers"},

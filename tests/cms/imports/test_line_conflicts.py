@@ -36,11 +36,9 @@ def test_overlapping_memberships_conflict():
     factories.CollegeFactory(name="Établissements")
     organisation = factories.OrganisationFactory()
     line = {"Référence": organisation.reference, "Collège": "Établissements"}
-    first, overlapping, second = (
-        line | {"Candidature le": "10/01/2014", "Fin : nature": "Refus", "Fin le": "10/03/2014"},
-        line | {"Candidature le": "10/02/2014"},
-        line | {"Candidature le": "10/01/2024"},
-    )
+    first = line | {"Candidature le": "10/01/2014", "Fin : nature": "Refus", "Fin le": "10/03/2014"}
+    overlapping = line | {"Candidature le": "10/02/2014"}
+    second = line | {"Candidature le": "10/01/2024"}
     batch = staged("memberships", first, overlapping, second)
     assert "À la ligne 2, cette organisation a déjà une adhésion à ce moment-là" in join_row_messages(
         batch.rows.get(line=3)

@@ -70,7 +70,8 @@ def test_worker_gives_up_and_says_why(task, before, after):
 
 
 def test_erasure_reaches_its_rows_and_scans_its_file():
-    naming, other = make_batch(Status.CONFIRMED), make_batch(Status.READY)
+    naming = make_batch(Status.CONFIRMED)
+    other = make_batch(Status.READY)
     other.rows.all().delete()
     erase_person(person=factories.person(first_name="Éva", last_name="Durand"))
     assert naming.rows.get().raw == {}
@@ -78,7 +79,8 @@ def test_erasure_reaches_its_rows_and_scans_its_file():
 
 
 def test_next_purge_deletes_its_rows_and_its_file():
-    confirmed, pending = make_batch(Status.CONFIRMED), make_batch(Status.READY)
+    confirmed = make_batch(Status.CONFIRMED)
+    pending = make_batch(Status.READY)
     current = staged("people", {"Nom": "Petit", "Prénom": "Hugo"})
     purge()
     assert list(ImportBatch.objects.exclude(file="")) == [current]

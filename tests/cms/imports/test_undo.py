@@ -71,7 +71,8 @@ def dump_organisations():
 def test_undo_restores_original_state(before, first, second):
     Organisation.objects.all().delete()
     confirm_if_any(upload("organisations", as_rows(before)))
-    snapshots, confirmed_batches = [], []
+    snapshots = []
+    confirmed_batches = []
     for file in (first, second):
         snapshots.append(dump_organisations())
         batch = upload("organisations", as_rows(file))

@@ -89,7 +89,8 @@ def test_workbook_with_power_query_is_read():
 
 @pytest.mark.parametrize("first_headings", [["Raison sociale", "Commune"], ["Total", "Total"]])
 def test_another_worksheet_can_be_chosen_even_if_first_is_unreadable(first_headings):
-    workbook, file = Workbook(), BytesIO()
+    workbook = Workbook()
+    file = BytesIO()
     for sheet, headings in (
         (workbook.active, first_headings),
         (workbook.create_sheet("2026"), ["Nom", "Ville"]),

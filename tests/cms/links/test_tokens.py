@@ -74,7 +74,8 @@ def test_link_works_while_its_signing_key_is_a_fallback(target, settings):
 
 
 def test_revocation_ends_only_earlier_links_of_that_target_and_purpose(target):
-    earlier, other_target = ExampleLink(target, MAILBOX), ExampleLink(factories.person(), MAILBOX)
+    earlier = ExampleLink(target, MAILBOX)
+    other_target = ExampleLink(factories.person(), MAILBOX)
     other_purpose = OtherLink(target, MAILBOX)
     ExampleLink.revoke(target)
     links = [earlier, other_target, other_purpose, ExampleLink(target, MAILBOX)]
@@ -82,7 +83,8 @@ def test_revocation_ends_only_earlier_links_of_that_target_and_purpose(target):
 
 
 def test_revocation_for_one_person_survives_merge_and_spares_others(target):
-    revoked, spared = factories.person(), factories.person()
+    revoked = factories.person()
+    spared = factories.person()
     tokens = [ExampleLink(target, person).token for person in (revoked, spared)]
     ExampleLink.revoke(target, [revoked])
     merge(model="people.Person", survivor_id=factories.person().pk, absorbed_id=revoked.pk, user=None)

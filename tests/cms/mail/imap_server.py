@@ -55,11 +55,13 @@ class Mailbox(socketserver.ThreadingTCPServer):
 
     def __init__(self):
         super().__init__(("127.0.0.1", 0), Conversation)
-        self.messages, self.flags = {}, {}
+        self.messages = {}
+        self.flags = {}
 
     def receive(self, raw):
         key = max(self.messages, default=0) + 1
-        self.messages[key], self.flags[key] = raw, set()
+        self.messages[key] = raw
+        self.flags[key] = set()
         return key
 
 

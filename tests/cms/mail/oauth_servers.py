@@ -15,7 +15,8 @@ from urllib.parse import parse_qsl
 
 from benchmarks.serving import free_port
 
-MAILBOX, CLIENT_SECRET = "site@reseau.invalid", "Ab8Q~s.e_c-r+t"
+MAILBOX = "site@reseau.invalid"
+CLIENT_SECRET = "Ab8Q~s.e_c-r+t"
 #: The only request that each path accepts.
 EXPECTED_REQUESTS = {
     "/reseau.invalid/token": {
@@ -118,7 +119,8 @@ def token_endpoint():
 def dovecot(*, introspection_url, relay_port):
     """Run Dovecot's IMAP and submission servers over TLS, and yield their ports and their folder."""
     with tempfile.TemporaryDirectory(dir="/tmp", ignore_cleanup_errors=True) as name:
-        folder, ports = Path(name), {"imap_port": free_port(), "smtp_port": free_port()}
+        folder = Path(name)
+        ports = {"imap_port": free_port(), "smtp_port": free_port()}
         folder.chmod(0o755)
         (folder / "mail").mkdir()
         (folder / "mail").chmod(0o777)

@@ -81,7 +81,9 @@ class Sink(socketserver.ThreadingTCPServer):
         super().__init__(("127.0.0.1", 0), Conversation)
         self.scripts = {}
         self.drop_in_content = False
-        self.taken, self.commands, self.conversations = [], [], 0
+        self.taken = []
+        self.commands = []
+        self.conversations = 0
         self.released = threading.Event()
 
     @property

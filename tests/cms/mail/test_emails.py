@@ -78,7 +78,9 @@ class Reader(HTMLParser):
 
     def __init__(self, html):
         super().__init__()
-        self.tags, self.words, self.skipped = [], "", 0
+        self.tags = []
+        self.words = ""
+        self.skipped = 0
         self.feed(html)
 
     def handle_starttag(self, tag, attributes):

@@ -49,7 +49,8 @@ class TestHealth:
 class TestDeployment:
     @pytest.fixture(autouse=True)
     def as_deployed(self, settings):
-        settings.OUTBOX_TRANSPORT, settings.SMTP_HOST = "smtp", "mail.example"
+        settings.OUTBOX_TRANSPORT = "smtp"
+        settings.SMTP_HOST = "mail.example"
         settings.OUTBOX_LOCAL_MAILBOX = settings.OUTBOX_KEEP_SECRET_BODIES = False
         settings.DEFAULT_FROM_EMAIL = "Réseau <contact@reseau.example>"
 
@@ -78,7 +79,8 @@ class TestDeployment:
 @pytest.mark.django_db
 class TestErasureAndRetention:
     def test_erasure_cancels_and_blanks_queued_and_claimed_messages(self, make_message):
-        queued, claimed = make_message(), make_message()
+        queued = make_message()
+        claimed = make_message()
         Message.objects.filter(pk=claimed.pk).update(state=State.CLAIMED, lease_owner=claimed.uuid)
         erase_message_contents(Message.objects.all())
         for message in (queued, claimed):

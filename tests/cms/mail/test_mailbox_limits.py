@@ -17,7 +17,8 @@ from tests.cms.mail.reading import mailed
 from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
-STRANGER, OWNER = "203.0.113.9", "198.51.100.7"
+STRANGER = "203.0.113.9"
+OWNER = "198.51.100.7"
 
 
 def ask(ip=STRANGER, address="eva@chu.invalid", purpose="code"):

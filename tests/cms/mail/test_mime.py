@@ -144,10 +144,8 @@ class TestParts:
 
         @given(st.text(), st.text(max_size=600))
         def read_as_written(text, subject):
-            message.subject, message.text = (
-                rules.clean_header_text(subject)[:500],
-                rules.clean_body_text(f"–{text}"),
-            )
+            message.subject = rules.clean_header_text(subject)[:500]
+            message.text = rules.clean_body_text(f"–{text}")
             message.html = rules.clean_body_text(f"<p>{text}</p>")
             data = compose_message(message)
             assert data.isascii()

@@ -41,23 +41,31 @@ def running_servers():
         listening() as relay,
         dovecot(introspection_url=f"{provider.url}/introspect", relay_port=relay.port) as servers,
     ):
-        servers.provider, servers.relay = provider, relay
+        servers.provider = provider
+        servers.relay = relay
         yield servers
 
 
 @pytest.fixture(autouse=True)
 def servers(running_servers, settings, monkeypatch):
     servers = running_servers
-    servers.provider.tokens, servers.provider.refusal = [], None
-    servers.relay.taken, servers.relay.commands = [], []
+    servers.provider.tokens = []
+    servers.provider.refusal = None
+    servers.relay.taken = []
+    servers.relay.commands = []
     oauth.forget_tokens()
     monkeypatch.setenv("SSL_CERT_FILE", str(servers.folder / "certificate.pem"))
     monkeypatch.setenv("no_proxy", "127.0.0.1")
     monkeypatch.setattr(oauth, "MICROSOFT_TOKEN_URL", servers.provider.url + "/{tenant}/token")
     monkeypatch.setattr(oauth, "GOOGLE_TOKEN_URL", f"{servers.provider.url}/google/token")
-    settings.OUTBOX_TRANSPORT, settings.SMTP_USE_TLS, settings.SMTP_TIMEOUT = "smtp", True, 20
-    settings.SMTP_HOST, settings.SMTP_PORT = "127.0.0.1", servers.smtp_port
-    settings.SMTP_USER, settings.SMTP_PASSWORD, settings.SMTP_OPTIONS = MAILBOX, CLIENT_SECRET, MICROSOFT
+    settings.OUTBOX_TRANSPORT = "smtp"
+    settings.SMTP_USE_TLS = True
+    settings.SMTP_TIMEOUT = 20
+    settings.SMTP_HOST = "127.0.0.1"
+    settings.SMTP_PORT = servers.smtp_port
+    settings.SMTP_USER = MAILBOX
+    settings.SMTP_PASSWORD = CLIENT_SECRET
+    settings.SMTP_OPTIONS = MICROSOFT
     settings.DEFAULT_FROM_EMAIL = settings.NEWSLETTER_BOUNCE_ADDRESS = MAILBOX
     return servers
 
@@ -106,7 +114,8 @@ def test_revoked_token_is_refused_then_replaced(servers, make_message):
     ],
 )
 def test_refusal_of_a_token_is_explained_without_the_secret(servers, settings, options, refusal, expected):
-    settings.SMTP_OPTIONS, servers.provider.refusal = options, refusal
+    settings.SMTP_OPTIONS = options
+    servers.provider.refusal = refusal
     with pytest.raises(CommandError, match=expected) as error:
         call_command("send_test_email", "eva@chu.invalid")
     assert CLIENT_SECRET not in str(error.value)

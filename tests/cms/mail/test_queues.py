@@ -158,11 +158,13 @@ def test_no_event_sequence_duplicates_or_loses_message():
 def test_concurrent_senders_claim_each_message_once(rivals):
     for number in range(40):
         queue_raw_email(kind="tests.notice", to=f"p{number}@chu.invalid", subject="Avis", text="Bonjour.")
-    barrier, claims_by_sender = threading.Barrier(rivals), []
+    barrier = threading.Barrier(rivals)
+    claims_by_sender = []
 
     def claim():
         barrier.wait()
-        owner, own_claims = uuid.uuid4(), []
+        owner = uuid.uuid4()
+        own_claims = []
         while batch := message_queue.claim(owner, 5):
             own_claims += batch
         claims_by_sender.append(own_claims)
@@ -180,7 +182,8 @@ def test_concurrent_senders_claim_each_message_once(rivals):
 
 @pytest.mark.django_db
 def test_dead_sender_batch_is_requeued_and_its_claim_revoked(make_message):
-    message, dead_sender = make_message(), uuid.uuid4()
+    message = make_message()
+    dead_sender = uuid.uuid4()
     message_queue.claim(dead_sender, 5)
     message_queue.recover_abandoned()
     assert Message.objects.get().state == State.CLAIMED, "its lease still runs"

@@ -20,7 +20,8 @@ BASIC_AUTH_REFUSAL = "550 5.7.30 Basic authentication is not supported for Clien
 
 @pytest.fixture
 def refused_message(sink, make_message, settings):
-    settings.SMTP_USER, settings.SMTP_PASSWORD = "site@reseau.invalid", "password"
+    settings.SMTP_USER = "site@reseau.invalid"
+    settings.SMTP_PASSWORD = "password"
     sink.script_replies("ehlo", "250-ready\r\n250 AUTH LOGIN XOAUTH2")
     sink.script_replies("auth", BASIC_AUTH_REFUSAL)
     message = make_message()

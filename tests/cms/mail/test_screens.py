@@ -47,7 +47,8 @@ class TestList:
             assert "Attestation" not in page
 
     def test_list_is_filtered_by_state_kind_and_date(self, administrator, make_message):
-        old, recent = make_message(subject="Ancien"), make_message(subject="Récent", kind="tests.secret")
+        old = make_message(subject="Ancien")
+        recent = make_message(subject="Récent", kind="tests.secret")
         Message.objects.filter(pk=old.pk).update(created_at=timezone.now() - timedelta(days=40))
         in_state(recent, State.REJECTED)
         a_week_ago = f"{timezone.localdate() - timedelta(days=7):%d/%m/%Y}"

@@ -114,10 +114,8 @@ def test_personal_link_is_redacted_from_smtp_error(sink, make_message):
 
 
 def test_rejected_custom_sender_affects_only_its_message(sink, make_message):
-    custom_sender_message, default_sender_message = (
-        make_message(sender="autre@ailleurs.invalid"),
-        make_message(),
-    )
+    custom_sender_message = make_message(sender="autre@ailleurs.invalid")
+    default_sender_message = make_message()
     sink.script_replies("mail", "550 not yours")
     drain(message_queue)
     assert (again(custom_sender_message).state, again(default_sender_message).state) == (
@@ -128,7 +126,8 @@ def test_rejected_custom_sender_affects_only_its_message(sink, make_message):
 
 @pytest.mark.parametrize("step", ["rcpt", "data", "dot"])
 def test_temporary_failure_is_retried_and_sent(sink, make_message, step):
-    message, other = make_message(), make_message(to="hugo@chu.invalid")
+    message = make_message()
+    other = make_message(to="hugo@chu.invalid")
     sink.script_replies(step, "450 greylisted")
     drain(message_queue)
     assert (again(message).state, again(other).state) == (State.QUEUED, State.ACCEPTED)
@@ -144,7 +143,8 @@ def test_temporary_failure_is_retried_and_sent(sink, make_message, step):
 
 @pytest.mark.parametrize("step", ["rcpt", "data", "dot"])
 def test_permanent_failure_marks_message_rejected(sink, make_message, step):
-    message, other = make_message(), make_message(to="hugo@chu.invalid")
+    message = make_message()
+    other = make_message(to="hugo@chu.invalid")
     sink.script_replies(step, "554 5.7.1 not here")
     drain(message_queue)
     assert (again(message).state, again(other).state) == (State.REJECTED, State.ACCEPTED)
@@ -154,7 +154,8 @@ def test_permanent_failure_marks_message_rejected(sink, make_message, step):
 
 @pytest.mark.parametrize("step", ["rcpt", "dot"])
 def test_sender_reconnects_after_server_closes_connection(sink, make_message, step):
-    message, other = make_message(), make_message(to="hugo@chu.invalid")
+    message = make_message()
+    other = make_message(to="hugo@chu.invalid")
     sink.script_replies(step, "421 closing")
     drain(message_queue)
     assert (again(message).state, again(other).state) == (State.QUEUED, State.ACCEPTED)
@@ -176,7 +177,8 @@ def test_ten_temporary_failures_become_permanent(sink, make_message):
 @pytest.mark.slow
 def test_disconnect_before_data_defers_only_that_message(sink, make_message, settings, step, how):
     settings.SMTP_TIMEOUT = 0.3
-    poison, other = make_message(), make_message(to="hugo@chu.invalid")
+    poison = make_message()
+    other = make_message(to="hugo@chu.invalid")
     sink.script_replies(step, how)
     with pytest.raises(ServerUnreachableError):
         drain(message_queue)
@@ -213,7 +215,8 @@ def test_disconnect_during_data_causes_no_duplicate(sink, make_message):
 
 
 def test_closed_idle_connection_costs_no_attempt(sink, make_message, monkeypatch):
-    message, second = make_message(), make_message(to="hugo@chu.invalid")
+    message = make_message()
+    second = make_message(to="hugo@chu.invalid")
     before_step(
         monkeypatch, "send_mail_from", lambda smtp: smtp.connection and smtp.connection.sock.shutdown(2)
     )
@@ -237,7 +240,8 @@ def test_very_slow_server_reply_is_still_recorded(sink, make_message, monkeypatc
 
 
 def test_invalid_recipient_is_refused_and_others_are_sent(sink, make_message):
-    poison, other = make_message(), make_message(to="hugo@chu.invalid")
+    poison = make_message()
+    other = make_message(to="hugo@chu.invalid")
     Message.objects.filter(pk=poison.pk).update(address="a@chu.invalid\r\nBcc: tous@chu.invalid")
     drain(message_queue)
     assert (again(poison).state, again(other).state) == (State.REJECTED, State.ACCEPTED)
@@ -246,7 +250,8 @@ def test_invalid_recipient_is_refused_and_others_are_sent(sink, make_message):
 
 @pytest.mark.parametrize("error", [TypeError, ValueError, NameError])
 def test_programming_error_keeps_the_message_and_alerts(sink, make_message, monkeypatch, caplog, error):
-    broken, other = make_message(subject="Résultats confidentiels"), make_message(to="hugo@chu.invalid")
+    broken = make_message(subject="Résultats confidentiels")
+    other = make_message(to="hugo@chu.invalid")
 
     def fail_on_first(message):
         if message == broken:
@@ -277,7 +282,8 @@ def test_cancelled_message_is_not_sent_even_if_claimed(sink, make_message, monke
 
 
 def test_erasing_claimed_message_does_not_break_sender(sink, make_message, monkeypatch):
-    erased, other = make_message(), make_message(to="hugo@chu.invalid")
+    erased = make_message()
+    other = make_message(to="hugo@chu.invalid")
     before_step(monkeypatch, "send_mail_from", lambda smtp: Message.objects.filter(pk=erased.pk).delete())
     drain(message_queue)
     assert (again(other).state, len(sink.taken)) == (State.ACCEPTED, 1)
@@ -305,11 +311,13 @@ def test_nothing_is_sent_if_intent_is_not_committed(sink, make_message, monkeypa
 
 @pytest.mark.parametrize("step", ["claim", "record"])
 def test_sender_survives_a_database_outage_and_sends_once(sink, make_message, monkeypatch, step):
-    message, stop = make_message(), threading.Event()
+    message = make_message()
+    stop = threading.Event()
     monkeypatch.setattr("cms.mail.sender.MIN_PAUSE_SECONDS", 0)
     monkeypatch.setattr("cms.mail.sender.connection", Mock())
     monkeypatch.setattr("cms.mail.sender.close_old_connections", Mock())
-    original, outage = getattr(MessageQueue, step), [OperationalError] * 3
+    original = getattr(MessageQueue, step)
+    outage = [OperationalError] * 3
 
     def unreliable(*arguments):
         if outage:
@@ -358,7 +366,8 @@ def test_lines_starting_with_dot_are_preserved(sink, make_message):
 
 @pytest.mark.django_db(transaction=True)
 def test_password_reset_is_sent_while_newsletter_sender_is_busy(sink, make_message, monkeypatch):
-    busy, sent = threading.Event(), threading.Event()
+    busy = threading.Event()
+    sent = threading.Event()
     monkeypatch.setattr(QUEUES_BY_NAME["letter"], "has_work", lambda: busy.set() or not sent.wait(60))
     monkeypatch.setattr(MessageQueue, "after_batch", lambda *_: sent.set())
     with sending_in_background():

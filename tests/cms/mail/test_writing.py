@@ -89,7 +89,8 @@ def test_repeated_producer_queues_message_once(sink):
 
 @pytest.mark.django_db(transaction=True)
 def test_concurrent_producers_queue_message_once():
-    barrier, message_ids = threading.Barrier(4), []
+    barrier = threading.Barrier(4)
+    message_ids = []
 
     def produce():
         barrier.wait()

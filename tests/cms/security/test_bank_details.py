@@ -10,7 +10,8 @@ from tests.cms.mail.reading import mailed
 
 @pytest.mark.django_db
 def test_bank_details_change_notifies_administrators(staff, staff_client, caplog):
-    administrator, client = staff(Role.NETWORK_ADMINISTRATOR), staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     settings = FinanceSettings.load()
     url = f"/admin/settings/finance/financesettings/{settings.pk}/"
     for days in (30, 45):

@@ -50,7 +50,8 @@ def test_page_is_read_even_if_the_time_of_the_visit_cannot_be_noted(admin_client
 @on_sqlite
 @pytest.mark.django_db(transaction=True)
 def test_request_that_waited_in_vain_says_so_and_can_be_sent_again(admin_client):
-    url, data = reverse("profession:add"), {"code": "X1", "label": "Socio-esthéticienne", "order": 1}
+    url = reverse("profession:add")
+    data = {"code": "X1", "label": "Socio-esthéticienne", "order": 1}
     admin_client.get(url)
     with long_import():
         response = admin_client.post(url, data)

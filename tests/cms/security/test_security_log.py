@@ -138,7 +138,8 @@ def test_unusual_export_volume_triggers_alert(staff, staff_client, monkeypatch):
 
 
 def test_two_thousand_people_a_day_always_triggers_alert(staff):
-    administrator, exporter = staff(Role.NETWORK_ADMINISTRATOR), staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    exporter = staff(Role.MEMBERSHIP_ADMINISTRATOR)
     for days in (0, 2):
         with time_machine.travel(timezone.now() + timedelta(days=days)):
             security_log.record(Kind.EXPORTED, user=exporter, people=2000)
@@ -220,7 +221,8 @@ def make_log_line():
 
 
 def test_growing_export_volume_alerts_again_only_above_double(staff):
-    administrator, exporter = staff(Role.NETWORK_ADMINISTRATOR), staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    exporter = staff(Role.MEMBERSHIP_ADMINISTRATOR)
     for day, people in enumerate((199, 221, 442, 790)):
         with time_machine.travel(timezone.now() + timedelta(days=2 * day)):
             security_log.record(Kind.EXPORTED, user=exporter, people=people)
@@ -240,7 +242,8 @@ def test_log_opens_for_events_from_any_view(staff_client, path):
 
 
 def test_unreported_volume_does_not_raise_baseline(staff):
-    administrator, exporter = staff(Role.NETWORK_ADMINISTRATOR), staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    exporter = staff(Role.MEMBERSHIP_ADMINISTRATOR)
     for day, people in ((0, 200), (0, 190), (2, 700)):
         with time_machine.travel(timezone.now() + timedelta(days=day)):
             security_log.record(Kind.EXPORTED, user=exporter, people=people)
@@ -273,7 +276,8 @@ def test_member_exports_do_not_flood_security_log(rf, set_rate_limit):
         lambda request: spreadsheet_response("csv", "liste", ["Nom"], [], in_memory=True)
     )
     request = rf.get("/espace/liste/")
-    request.user, request.session = factories.UserFactory(), {}
+    request.user = factories.UserFactory()
+    request.session = {}
     assert [handler(request).status_code for _ in range(2)] == [200, 429]
     assert exports().count() == 1
 

@@ -83,7 +83,8 @@ def test_list_gives_the_latest_choice_of_each_recipient(manager, newsletter):
         filters |= {"newsletter": newsletter.pk, "export": "csv"}
         return manager.get(reverse("subscriptionpreference:index"), filters).getvalue().decode()
 
-    subscribed, unsubscribed = export(status="oui"), export(status="non")
+    subscribed = export(status="oui")
+    unsubscribed = export(status="non")
     assert "Léa Roux" in subscribed
     assert "Abonné, adresse bloquée" in subscribed
     assert "parti@" not in subscribed

@@ -98,7 +98,8 @@ def test_consent_based_newsletter_needs_a_subscription_or_a_consent_in_force(new
     consent(person("surveys"), True, purpose="surveys")
     consent(person("refuses"), False)
     contact("journalist")
-    withdrew, unsubscribed = person("withdrew"), person("unsubscribed")
+    withdrew = person("withdrew")
+    unsubscribed = person("unsubscribed")
     consent(withdrew, True)
     consent(withdrew, False, at=1)
     consent(unsubscribed, True)
@@ -114,12 +115,14 @@ def test_consent_based_newsletter_needs_a_subscription_or_a_consent_in_force(new
 
 
 def test_crisis_alert_needs_no_consent_but_skips_opt_outs_and_former_readers(newsletter):
-    newsletter.is_for_crises, newsletter.legal_basis = True, "consent"
+    newsletter.is_for_crises = True
+    newsletter.legal_basis = "consent"
     other = other_newsletter()
     consent(person("refuses"), False)
     choose(person("all"), None, False)
     contact("partner", kind="partner")
-    reader, former = contact("reader", kind="reader"), contact("former", kind="reader")
+    reader = contact("reader", kind="reader")
+    former = contact("former", kind="reader")
     for subscriber in (reader, former):
         choose(subscriber, other, True)
     choose(former, other, False, at=1)
@@ -141,7 +144,8 @@ def test_participant_of_a_public_event_is_a_candidate_only_if_subscribed(newslet
 def test_closed_newsletter_reaches_an_unconfirmed_person_only_if_staff_chose_them(newsletter):
     newsletter.has_public_form = False
     hospital = factories.OrganisationFactory()
-    confirmed, claimant = person("confirmed"), person("claimant", to_confirm="work")
+    confirmed = person("confirmed")
+    claimant = person("claimant", to_confirm="work")
     chosen = person("chosen", to_confirm="work")
     for employee in (confirmed, claimant, chosen):
         factories.affiliation(employee, hospital)
@@ -249,7 +253,8 @@ def test_newsletter_goes_to_the_preferred_trusted_address_or_else_the_oldest(db)
 
 def test_footer_gives_the_subscription_then_the_segment_then_the_consent(newsletter):
     hospital = factories.OrganisationFactory(display_name="CH d’Albi")
-    subscriber, employee = person("subscriber"), person("employee")
+    subscriber = person("subscriber")
+    employee = person("employee")
     for row in (subscriber, employee):
         factories.affiliation(row, hospital)
     choose(subscriber, newsletter, True)

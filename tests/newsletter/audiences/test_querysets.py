@@ -22,7 +22,8 @@ def test_contact_belongs_only_to_the_single_reliable_owner_of_its_address():
     owners["verified"].emails.update(verified_at=factories.now())
     claimant = factories.person()
     PersonEmail.objects.create(person=claimant, address="claimed@chu.invalid", source=PersonEmail.FROM_SPACE)
-    sharer, _ = person("shared"), person("shared")
+    sharer = person("shared")
+    _ = person("shared")
     person("unverified", to_confirm="identity")
     person("patient", source=Person.GENERAL_PUBLIC)
     person("named").emails.update(source=PersonEmail.FROM_TRAINING)
@@ -44,7 +45,9 @@ def test_preferences_of_a_person_include_those_of_their_contact_only(newsletter)
 
 @pytest.mark.parametrize("make", [person, contact])
 def test_latest_choice_is_replaced_only_by_the_same_recipient_for_this_newsletter_or_all(newsletter, make):
-    kept, changed, stopped = make("kept"), make("changed"), make("stopped")
+    kept = make("kept")
+    changed = make("changed")
+    stopped = make("stopped")
     subscription, *_ = (choose(subscriber, newsletter, True) for subscriber in (kept, changed, stopped))
     opt_outs = [
         choose(kept, other_newsletter(), False, at=1),
@@ -101,8 +104,10 @@ def test_preferences_page_shows_a_closed_newsletter_only_to_somebody_it_concerns
     def add(name, **fields):
         return Newsletter.objects.create(name=name, slug=name, **fields)
 
-    public, _ = add("public"), add("stopped", in_use=False)
+    public = add("public")
+    _ = add("stopped", in_use=False)
     answered, linked, _ = (add(name, has_public_form=False) for name in ("answered", "linked", "secret"))
     page = SubscriptionPreferencesMixin()
-    page.subscriber, page.linked_newsletter = person("anne"), linked
+    page.subscriber = person("anne")
+    page.linked_newsletter = linked
     assert {newsletter for newsletter, _ in page.choices({answered.pk: False})} == {public, answered, linked}

@@ -34,7 +34,8 @@ LEAVES = ("profession", "specialty", "department", "college", "organisation", "g
 @shared_fixture
 def world():
     """Create eight people with varied professions, posts and groups, and return {criterion: values}."""
-    professions, specialties = list(Profession.objects.all()[:3]), list(Specialty.objects.all()[:3])
+    professions = list(Profession.objects.all()[:3])
+    specialties = list(Specialty.objects.all()[:3])
     departments = list(Department.objects.all()[:2])
     members = [
         factories.member(factories.OrganisationFactory(department=department)).organisation
@@ -132,7 +133,8 @@ def test_condition_tree_is_described_in_text():
 
 def test_person_who_left_member_is_excluded_from_its_college(db):
     membership = factories.member()
-    left, stayed = factories.person(), factories.person()
+    left = factories.person()
+    stayed = factories.person()
     factories.affiliation(left, membership.organisation, end_on=date(2023, 1, 1))
     factories.affiliation(stayed, membership.organisation)
     college = str(membership.college_periods.get().college_id)
@@ -148,7 +150,8 @@ def test_segment_with_many_conditions_runs_one_query(world, django_assert_num_qu
 
 
 def test_segment_that_excludes_a_deleted_group_selects_nobody_and_says_why():
-    group, nurse = factories.working_group(), Profession.objects.first()
+    group = factories.working_group()
+    nurse = Profession.objects.first()
     factories.person(email="eva@chu.invalid").professions.add(nurse)
     lines = [
         {"join": "and", "is": "profession", "of": [str(nurse.pk)]},

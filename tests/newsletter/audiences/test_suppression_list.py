@@ -17,7 +17,8 @@ from newsletter.audiences.services.suppression_list import (
 from tests.newsletter.audiences.choosing import choose, consent, person
 
 pytestmark = pytest.mark.django_db
-ANNE, LOU = "anne@chu.invalid", "lou@chu.invalid"
+ANNE = "anne@chu.invalid"
+LOU = "lou@chu.invalid"
 
 
 def test_only_a_hard_bounce_gives_way_to_another_reason_and_each_change_is_logged():

@@ -18,9 +18,12 @@ def test_only_live_unrestricted_issues_are_listed_and_a_stopped_newsletter_keeps
         )
         return add(index, page)
 
-    index, request = site.newsletter_index, rf.get("/")
+    index = site.newsletter_index
+    request = rf.get("/")
     stopped = Newsletter.objects.create(name="Arrêtée", slug="arretee", in_use=False)
-    old, march, april = add_issue("ancien", stopped), add_issue("mars"), add_issue("avril")
+    old = add_issue("ancien", stopped)
+    march = add_issue("mars")
+    april = add_issue("avril")
     add_issue("retire", live=False)
     add_issue("reserve").view_restrictions.create(restriction_type="login")
     assert index.list_newsletters(request).context_data["newsletters"] == [(newsletter, [april, march])]

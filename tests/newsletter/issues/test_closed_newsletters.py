@@ -90,7 +90,8 @@ def test_staff_can_remove_person_who_just_unsubscribed(closed):
 
 
 def test_link_sent_to_unverified_address_expires_after_merge(newsletter):
-    unverified, verified = factories.person(), factories.person(email="eva@chu.invalid")
+    unverified = factories.person()
+    verified = factories.person(email="eva@chu.invalid")
     PersonEmail.objects.create(
         person=unverified, address="autre@chu.invalid", source=PersonEmail.FROM_TRAINING
     )

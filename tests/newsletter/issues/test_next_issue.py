@@ -58,7 +58,8 @@ def test_news_stays_suggested_until_sent_to_the_chosen_audience(
     site, newsletter, issue, press, partners, sink, manager
 ):
     sent(issue, press)
-    scanner, fund = add_news(site, "Un nouveau scanner"), add_news(site, "Un appel à projets")
+    scanner = add_news(site, "Un nouveau scanner")
+    fund = add_news(site, "Un appel à projets")
     sent(issue_about(site, newsletter, "Partenaires", fund), partners)
     sent(issue_about(site, newsletter, "Urgent"), press)
     april = services.create_issue(newsletter=newsletter, title="Avril")
@@ -139,7 +140,8 @@ def test_next_issue_starts_from_template_and_inserts_news_in_place(manager, site
     assert "[[salutation]]" in greeting.value["text"].source
     assert [item["page"].pk for item in picks.value["picks"]] == [fresh.pk]
     assert divider.block_type == "divider"
-    april.locked, april.locked_by = True, UserFactory()
+    april.locked = True
+    april.locked_by = UserFactory()
     with pytest.raises(BusinessRuleError, match="verrouillé"):
         services.add_content(issue=april, pages=[fresh], courses=[], user=UserFactory())
 

@@ -56,7 +56,8 @@ def back(newsletter):
 
 
 def test_newsletter_sent_by_oauth_has_its_return_address_in_a_header(sent, settings):
-    settings.SMTP_USER, settings.SMTP_OPTIONS = "site@reseau.invalid", {"client_id": "app"}
+    settings.SMTP_USER = "site@reseau.invalid"
+    settings.SMTP_OPTIONS = {"client_id": "app"}
     settings.NEWSLETTER_BOUNCE_MAILBOX = "imaps://site@reseau.invalid@mail.invalid"
     assert newsletter_queue.get_envelope(sent).sender == "site@reseau.invalid"
     content = newsletter_queue.compose(sent, sent.address).decode()
@@ -197,7 +198,8 @@ def test_repeated_full_mailbox_is_treated_as_hard_bounce(sent):
             Delivery.objects.filter(pk=sent.pk).update(
                 address=""
             )  # A mailing can have only one delivery per address.
-            sent.pk, sent.address = None, "anne@chu.invalid"
+            sent.pk = None
+            sent.address = "anne@chu.invalid"
             sent.save()
 
 
@@ -222,7 +224,8 @@ def brevo(client, event, secret="reseau:secret", **fields):
 
 @pytest.fixture
 def by_brevo(settings):
-    settings.NEWSLETTER_RELAY, settings.NEWSLETTER_WEBHOOK_SECRET = "brevo", "reseau:secret"
+    settings.NEWSLETTER_RELAY = "brevo"
+    settings.NEWSLETTER_WEBHOOK_SECRET = "reseau:secret"
 
 
 def test_relay_reports_hard_bounce(sent, client, by_brevo):
@@ -269,7 +272,8 @@ def test_event_for_another_message_changes_no_delivery(sent, client, by_brevo, c
     ("error", "kind"), [("user unknown", "gone"), ("content blocked", "policy"), ("quota exceeded", "full")]
 )
 def test_mailjet_failure_reasons_are_parsed(sent, client, settings, error, kind):
-    settings.NEWSLETTER_RELAY, settings.NEWSLETTER_WEBHOOK_SECRET = "mailjet", "reseau:secret"
+    settings.NEWSLETTER_RELAY = "mailjet"
+    settings.NEWSLETTER_WEBHOOK_SECRET = "reseau:secret"
     event = {
         "event": "bounce",
         "error": error,
@@ -291,7 +295,8 @@ def test_unauthenticated_webhook_is_rejected(sent, client, by_brevo):
 
 def test_malformed_webhook_payload_causes_no_server_error(client, settings):
     for relay in ("brevo", "mailjet", "mailgun"):
-        settings.NEWSLETTER_RELAY, settings.NEWSLETTER_WEBHOOK_SECRET = relay, "reseau:secret"
+        settings.NEWSLETTER_RELAY = relay
+        settings.NEWSLETTER_WEBHOOK_SECRET = "reseau:secret"
         for payload in ("[]", '"x"', '{"items": 1}', "[" * 100_000):
             assert notice(client, payload).status_code in (200, 400), (relay, payload[:20])
 
@@ -301,7 +306,8 @@ def test_webhook_is_unavailable_without_relay(client):
 
 
 def test_webhook_accepts_valid_signature_and_rejects_forged_one(sent, client, settings):
-    settings.NEWSLETTER_RELAY, settings.NEWSLETTER_WEBHOOK_SECRET = "mailgun", "key-1"
+    settings.NEWSLETTER_RELAY = "mailgun"
+    settings.NEWSLETTER_WEBHOOK_SECRET = "key-1"
 
     now = int(time.time())
 

@@ -207,7 +207,8 @@ def test_programming_error_pauses_the_mailing_and_keeps_its_messages(issue, pres
 
 def test_message_that_keeps_failing_does_not_pause_the_mailing_again(issue, press, sink, monkeypatch):
     campaign = approved(prepare_campaign(issue=issue, segments=[press]))
-    broken, compose = Delivery.objects.first(), CampaignEmailBuilder.message
+    broken = Delivery.objects.first()
+    compose = CampaignEmailBuilder.message
     Delivery.objects.filter(pk=broken.pk).update(attempts=1)
     monkeypatch.setattr(
         CampaignEmailBuilder,
@@ -260,7 +261,8 @@ def test_contact_email_cannot_change_after_opt_out_by_link(staff_client, source,
     SubscriptionPreference.objects.create(
         contact=contact, is_subscribed=False, source=source, at=timezone.now()
     )
-    client, url = staff_client(Role.NETWORK_ADMINISTRATOR), reverse("contact:edit", args=[contact.pk])
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    url = reverse("contact:edit", args=[contact.pk])
     client.post(url, edit_data(client, url, address="apres@presse.invalid"))
     assert Contact.objects.filter(address="apres@presse.invalid").exists() is changes
 

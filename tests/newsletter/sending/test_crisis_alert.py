@@ -108,10 +108,8 @@ def test_alert_can_be_stopped_from_crisis_detail_page(site, everybody, staff_cli
     officer = staff_client(Role.COMMUNICATION_OFFICER)
     officer.post("/admin/crisis/annoncer/", ANNOUNCEMENT | {"seen": "1"})
     crisis = Crisis.objects.get()
-    stop_url, detail_url = (
-        f"/admin/crisis/arreter-les-emails/{crisis.pk}/",
-        f"/admin/crisis/inspect/{crisis.pk}/",
-    )
+    stop_url = f"/admin/crisis/arreter-les-emails/{crisis.pk}/"
+    detail_url = f"/admin/crisis/inspect/{crisis.pk}/"
     assert stop_url in officer.get(detail_url).text
     officer.post(stop_url)
     assert not Campaign.objects.get().deliveries.filter(state="queued").exists()

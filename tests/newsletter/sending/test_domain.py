@@ -52,7 +52,9 @@ def test_unresponsive_dns_gives_only_warnings(monkeypatch):
 
 @pytest.mark.django_db
 def test_page_reports_missing_settings(client, staff, settings):
-    settings.OUTBOX_TRANSPORT, settings.SMTP_HOST, settings.SMTP_USE_TLS = "smtp", "relais.invalid", True
+    settings.OUTBOX_TRANSPORT = "smtp"
+    settings.SMTP_HOST = "relais.invalid"
+    settings.SMTP_USE_TLS = True
     client.force_login(staff(Role.NEWSLETTER_MANAGER))
     page = client.get(reverse("newsletter_domain")).text
     assert "connexion chiffrée" in page
@@ -62,7 +64,8 @@ def test_page_reports_missing_settings(client, staff, settings):
 
 @pytest.mark.django_db
 def test_server_and_bounces_are_ticked_only_once_they_have_worked(settings):
-    settings.OUTBOX_TRANSPORT, settings.SMTP_USE_TLS = "smtp", True
+    settings.OUTBOX_TRANSPORT = "smtp"
+    settings.SMTP_USE_TLS = True
     settings.NEWSLETTER_BOUNCE_MAILBOX = "imaps://retours:secret@mail.invalid"
 
     def get_states():

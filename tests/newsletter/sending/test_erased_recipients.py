@@ -49,7 +49,9 @@ def test_erasure_removes_name_stored_with_unlinked_address(received):
 def test_mailing_prepared_during_erasure_does_not_restore_name(issue, press, waits):
     journalists("lucie@presse.invalid", "autre@presse.invalid")
     person = factories.person(email="lucie@presse.invalid", **NAME)
-    has_read, has_erased, create_campaign = Event(), Event(), preparing._create_campaign
+    has_read = Event()
+    has_erased = Event()
+    create_campaign = preparing._create_campaign
 
     def freeze_slowly(*read):
         has_read.set()

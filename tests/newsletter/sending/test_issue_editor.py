@@ -114,7 +114,8 @@ def test_unexpected_error_at_departure_pauses_the_campaign(scheduled, monkeypatc
 
 
 def test_issue_locked_by_a_colleague_is_not_sent(draft, press, staff):
-    draft.locked, draft.locked_by = True, staff(Role.COMMUNICATION_OFFICER)
+    draft.locked = True
+    draft.locked_by = staff(Role.COMMUNICATION_OFFICER)
     with pytest.raises(BusinessRuleError, match="verrouillé"):
         send_issue(issue=draft, segments=[press])
 

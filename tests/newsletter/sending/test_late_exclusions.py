@@ -20,7 +20,9 @@ from tests.public_site import add
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
-BEFORE, PREPARED, AFTER = 0, 1, 2
+BEFORE = 0
+PREPARED = 1
+AFTER = 2
 
 
 def add_campaign(site, newsletter, slug):
@@ -41,7 +43,8 @@ def as_recipient(subscriber, **fields):
 
 def add_delivery(campaign, subscriber, state="claimed"):
     delivery = build_delivery(campaign, as_recipient(subscriber))
-    delivery.state, delivery.lease_owner = state, "sender"
+    delivery.state = state
+    delivery.lease_owner = "sender"
     delivery.save()
     return delivery
 
@@ -129,7 +132,8 @@ def test_issue_is_not_sent_again_to_a_person_or_an_address_that_may_have_receive
 
 
 def test_preparation_is_refused_if_nobody_is_left_or_an_email_is_still_being_sent(campaign):
-    served, refuses = person("served"), as_recipient(person("refuses"), exclusion_reason=OPTED_OUT)
+    served = person("served")
+    refuses = as_recipient(person("refuses"), exclusion_reason=OPTED_OUT)
     add_delivery(campaign, served, "accepted")
     with pytest.raises(BusinessRuleError, match="Personne ne recevrait"):
         exclude_previous_recipients(campaign.issue, [refuses])
@@ -141,7 +145,8 @@ def test_preparation_is_refused_if_nobody_is_left_or_an_email_is_still_being_sen
 
 
 def test_campaign_has_started_once_approved_unless_it_is_scheduled_or_was_cancelled_before(campaign):
-    hour, second = moment(AFTER), timedelta(seconds=1)
+    hour = moment(AFTER)
+    second = timedelta(seconds=1)
     for state, approved_at, ended_at, expected in (
         ("prepared", None, None, False),
         ("scheduled", hour, None, False),

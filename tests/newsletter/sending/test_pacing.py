@@ -50,7 +50,8 @@ def mailing(issue, press):
 def scheduled(issue, press):
     """Return a mailing scheduled to start in two hours."""
     journalists("p@chu.invalid")
-    campaign, later = prepare_campaign(issue=issue, segments=[press]), timezone.now() + timedelta(hours=2)
+    campaign = prepare_campaign(issue=issue, segments=[press])
+    later = timezone.now() + timedelta(hours=2)
     return apply_campaign_action(
         campaign=campaign,
         action=CampaignAction.SCHEDULE,

@@ -85,7 +85,8 @@ def test_auditor_files_state_the_agreed_price_and_the_hours_of_the_session(sessi
 
 
 def test_sign_up_asks_again_if_the_price_changed_while_the_form_was_open(session, client):
-    person, url = professional(), reverse("session_sign_up", args=[session.pk])
+    person = professional()
+    url = reverse("session_sign_up", args=[session.pk])
     client.force_login(person.user)
     answers = {"profession": person.professions.get().pk, "payer": "person", "billed_to": "1 rue X\nAlbi"}
 
@@ -112,7 +113,8 @@ def test_staff_see_no_price_while_billing_is_off(session, switch_off):
 
 def test_sign_up_does_not_ask_who_pays_while_billing_is_off(session, client, switch_off):
     switch_off(Module.BILLING)
-    person, url = professional(), reverse("session_sign_up", args=[session.pk])
+    person = professional()
+    url = reverse("session_sign_up", args=[session.pk])
     client.force_login(person.user)
     assert "Qui paie" not in client.get(url).text
     client.post(url, {"profession": person.professions.get().pk})

@@ -83,7 +83,8 @@ def get_text(document):
 
 def test_certificate_omits_the_day_of_absence(two_days):
     [registration] = hold(two_days, "1100")
-    content, first_day = registration.certificates.get().content, two_days.slots.first().day
+    content = registration.certificates.get().content
+    first_day = two_days.slots.first().day
     assert (content["hours"], content["from"], content["to"]) == ("7", str(first_day), str(first_day))
     [day] = content["days"]
     assert squeeze(f"{french_date(first_day)}, de 9 h à 17 h") in squeeze(day)
@@ -142,7 +143,8 @@ def test_invoice_is_refused_if_attendance_changed_since_the_page_was_displayed(s
 
 def test_attendance_corrected_after_invoicing_needs_credit_note_and_new_invoice(session, staff_client):
     [registration] = hold(session, "11")
-    invoice, client = make(session, "invoice"), staff_client(Role.TRAINING_MANAGER)
+    invoice = make(session, "invoice")
+    client = staff_client(Role.TRAINING_MANAGER)
     assert "créer un avoir" not in client.get(session.get_backoffice_url()).text
     note(registration, session.slots.last(), False)
     assert "90,00 € dus d’après les présences" in client.get(session.get_backoffice_url()).text
@@ -176,7 +178,8 @@ def test_yearly_report_keeps_invoice_under_its_original_payer(session):
 
 def test_yearly_report_names_the_invoiced_employers_of_unknown_sector(session):
     [registration] = hold(session, "11")
-    year, employer = make(session, "invoice").issued_on.year, registration.organisation
+    year = make(session, "invoice").issued_on.year
+    employer = registration.organisation
     for sector, expected in (("unknown", [employer]), ("public", [])):
         employer.sector = sector
         employer.save()

@@ -70,7 +70,8 @@ def test_quote_to_payment_workflow_through_views(staff_client, session):
     CourseSession.objects.update(starts_at=ended_at - timedelta(hours=8), ends_at=ended_at)
     assert "Facturer les places" in client.get(session.get_backoffice_url()).text
     assert "1 facture" in establish("invoice")
-    (quote, agreement), invoice = BillingDocument.objects.order_by("pk"), Invoice.objects.get()
+    (quote, agreement) = BillingDocument.objects.order_by("pk")
+    invoice = Invoice.objects.get()
     assert [document.number[0] for document in (quote, agreement, invoice)] == ["D", "C", "F"]
     assert [document.attachments.get().name for document in mailed("direction@exemple.invalid")] == [
         f"{document.number}.pdf" for document in (quote, agreement, invoice)
@@ -192,7 +193,8 @@ def test_quote_is_refused_when_network_has_no_siren(session):
 
 def test_invoice_without_payment_instructions_is_refused_after_a_warning(staff_client, session):
     mark_attended(*register_employees(employer()[0], session))
-    client, url = staff_client(Role.TRAINING_MANAGER), reverse("billingdocument:session", args=[session.pk])
+    client = staff_client(Role.TRAINING_MANAGER)
+    url = reverse("billingdocument:session", args=[session.pk])
     warning = "Une facture doit dire comment payer"
     assert warning not in client.get(url).text
     set_finance_settings(iban="")
@@ -204,7 +206,8 @@ def test_invoice_without_payment_instructions_is_refused_after_a_warning(staff_c
 def test_only_employer_can_view_and_accept_its_documents(client, session):
     organisation, representative = employer()
     register_employees(organisation, session)
-    quote, agreement = make(session, "quote"), make(session, "agreement")
+    quote = make(session, "quote")
+    agreement = make(session, "agreement")
     with pytest.raises(BusinessRuleError, match="plus valable"):
         accept_document(document=quote, by="Claude Petit", on=quote.due_on + timedelta(days=1))
     url = reverse("espace_billing_document", args=[agreement.pk])
@@ -311,7 +314,8 @@ def test_typed_hospital_name_and_number_are_not_grouped_with_its_staff(session):
 def test_acceptance_recorded_by_staff_is_labelled_and_payer_notified(staff_client, session):
     organisation, representative = employer()
     register_employees(organisation, session)
-    document, manager = make(session, "agreement"), staff_client(Role.TRAINING_MANAGER)
+    document = make(session, "agreement")
+    manager = staff_client(Role.TRAINING_MANAGER)
     url = f"/admin/billingdocument/accord/{document.pk}/"
     assert (
         "La date de l’accord doit être comprise entre"

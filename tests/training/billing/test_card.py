@@ -99,7 +99,8 @@ def test_paid_seat_is_invoiced_and_kept_and_a_second_tab_is_refunded(helloasso, 
 
 def test_unpaid_seat_goes_to_the_waiting_list_and_late_money_is_a_refund(helloasso, event):
     CourseSession.objects.update(capacity=1)
-    late, waiting = sign_up(event), sign_up(event, 2)
+    late = sign_up(event)
+    waiting = sign_up(event, 2)
     assert waiting.fee.card_deadline is None
     start(late.fee)
     assert after(70) == ["confirmed", "waiting"]  # Somebody on HelloAsso's page has 15 more minutes.
@@ -289,7 +290,8 @@ def test_confirmation_leads_to_a_page_that_names_nobody_and_can_switch_to_an_inv
 
 
 def test_without_keys_pages_and_confirmation_say_when_and_how_to_pay(event, client):
-    registration, order = sign_up(event, fee={"payer": "person"}), place(event, "Barault", fee=FEE)
+    registration = sign_up(event, fee={"payer": "person"})
+    order = place(event, "Barault", fee=FEE)
     pages = [client.get(link.path).text for link in (RegistrationLink(registration), OrderLink(order))]
     for text in (*pages, mailed("pro1@exemple.invalid")[0].text):
         assert "à régler sous 30" in text

@@ -129,7 +129,8 @@ def test_late_cancellation_stays_owed_until_the_person_has_a_seat_again(event):
 def test_bulk_cancellation_asks_about_the_late_rows_and_charges_only_them(event, staff_client, keeps_fee):
     in_time, late = register_employees(employer()[0], event, 2)
     Registration.objects.filter(pk=in_time.pk).update(can_cancel_freely=True)
-    url, selection = reverse("registration:annuler_bulk"), {"selected": [in_time.pk, late.pk]}
+    url = reverse("registration:annuler_bulk")
+    selection = {"selected": [in_time.pk, late.pk]}
     with days_before(event, 1):
         manager = staff_client(Role.TRAINING_MANAGER)
         preview = manager.get(url, selection).context
@@ -199,7 +200,8 @@ def test_option_is_kept_and_removed_at_the_price_agreed(event):
 
 
 def test_private_payer_gives_no_address_and_is_warned_at_each_step(event, client, staff_client):
-    person, url = professional(), reverse("session_sign_up", args=[event.pk])
+    person = professional()
+    url = reverse("session_sign_up", args=[event.pk])
     client.force_login(person.user)
     assert "sauf annulation avant le" in client.get(url).text
     client.post(url, {"profession": person.professions.get().pk, "payer": "person"})

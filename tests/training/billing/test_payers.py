@@ -32,7 +32,8 @@ def sign_up(client, session, person, **answers):
 def test_free_course_does_not_ask_for_payer(client, site):
     course = making.course()
     making.online(course)
-    session, person = making.session(course), professional()
+    session = making.session(course)
+    person = professional()
     client.force_login(person.user)
     assert "Qui paie" not in client.get(reverse("session_sign_up", args=[session.pk])).text
     assert "Votre place est réservée" in sign_up(client, session, person)
@@ -72,7 +73,8 @@ def test_known_employer_needs_no_address(client, session):
 
 
 def test_staff_can_complete_payer_later(staff_client, session):
-    client, person = staff_client(Role.TRAINING_MANAGER), professional()
+    client = staff_client(Role.TRAINING_MANAGER)
+    person = professional()
     client.post(reverse("registration:sign_up", args=[session.pk]), {"person": person.pk})
     registration = Registration.objects.get()
     page = client.get(reverse("billingdocument:session", args=[session.pk])).text
@@ -205,7 +207,8 @@ def test_self_payer_agreed_price_does_not_pass_to_substitute(session):
 
 
 def test_other_hospital_as_payer_is_flagged_and_not_passed_to_substitute(session):
-    sender, other = employer()[0], factories.OrganisationFactory(siret="35600000000048")
+    sender = employer()[0]
+    other = factories.OrganisationFactory(siret="35600000000048")
     (first,) = register_employees(sender, session)
     factories.affiliation(first.person, other)
     Fee.objects.update(siret=other.siret, billed_to="", order_number="BC-1")

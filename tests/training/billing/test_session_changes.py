@@ -28,7 +28,9 @@ from training.registration.services.registering import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
-HOSPITAL, FUND, SELF_PAYER = "direction@exemple.invalid", "opco@exemple.invalid", "pro8@exemple.invalid"
+HOSPITAL = "direction@exemple.invalid"
+FUND = "opco@exemple.invalid"
+SELF_PAYER = "pro8@exemple.invalid"
 
 
 def issue_to_all(kind="agreement", **options):
@@ -77,10 +79,8 @@ def test_payer_without_a_document_is_not_notified(session):
 
 def test_manager_notifies_participants_and_whoever_ordered_at_once_and_only_once(session, staff_client):
     place(session, "Barault", "Costier", fee=FEE)
-    manager, url = (
-        staff_client(Role.TRAINING_MANAGER),
-        reverse("registration:notify_changes", args=[session.pk]),
-    )
+    manager = staff_client(Role.TRAINING_MANAGER)
+    url = reverse("registration:notify_changes", args=[session.pk])
     assert url not in manager.get(session.get_backoffice_url()).text
     move(session, 7)
     assert url in manager.get(session.get_backoffice_url()).text

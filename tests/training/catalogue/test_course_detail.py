@@ -27,7 +27,8 @@ def manager(staff_client):
 
 
 def test_course_shows_status_of_its_guidelines(site, manager):
-    course, guideline_status = making.course(), published(site, on=today() - timedelta(days=700))
+    course = making.course()
+    guideline_status = published(site, on=today() - timedelta(days=700))
     course.guidelines = [guideline_status.page]
     course.save()
 
@@ -42,7 +43,8 @@ def test_course_shows_status_of_its_guidelines(site, manager):
 
 
 def test_selected_choices_come_first_in_long_list(manager):
-    course, (first, *_, last) = making.course(), Profession.objects.filter(in_use=True)
+    course = making.course()
+    (first, *_, last) = Profession.objects.filter(in_use=True)
     course.professions = [last]
     course.save()
     page = shown(manager.get(reverse("course:edit", args=[course.pk])))
@@ -53,7 +55,8 @@ def test_selected_choices_come_first_in_long_list(manager):
 def test_every_missing_item_links_to_existing_field(manager):
     """Missing items of child rows (funder, funding line, speaker) are tested in test_second_person.py."""
     making.adopted_text()
-    charter, pages = latest_charter(making.course()), {}
+    charter = latest_charter(making.course())
+    pages = {}
     for requirement, (_, screen, field) in MISSING_ITEM_MESSAGES.items():
         if screen in ("course", "budget"):
             url, _, anchor = get_missing_item_url(UnmetRequirement(requirement), charter).partition("#")

@@ -23,7 +23,8 @@ from training.catalogue.models import CourseSession, CourseTrainer, SessionSlot
 from training.catalogue.timetable import format_sitting_days, group_into_sittings
 
 pytestmark = pytest.mark.django_db
-SATURDAY, SUNDAY = making.change_of_hour() - timedelta(days=1), making.change_of_hour()
+SATURDAY = making.change_of_hour() - timedelta(days=1)
+SUNDAY = making.change_of_hour()
 
 
 @shared_fixture
@@ -77,7 +78,8 @@ def test_agenda_lists_each_day(session, client, site):
 
 
 def test_a_course_is_found_in_each_of_its_departments(session, client):
-    tarn, aveyron = Department.objects.get(pk="81"), Department.objects.get(pk="12")
+    tarn = Department.objects.get(pk="81")
+    aveyron = Department.objects.get(pk="12")
     CourseSession.objects.update(department=tarn)
     SessionSlot.objects.filter(day=SUNDAY).update(department=aveyron)
     making.online(other := making.course("Ailleurs"))
@@ -167,7 +169,8 @@ def test_dates_that_gave_no_half_days_are_refused_and_kept(course, staff_client)
 
 
 def test_unusual_schedule_is_saved_with_warnings(course, staff_client):
-    manager, year = staff_client(Role.TRAINING_MANAGER), today().year + 1
+    manager = staff_client(Role.TRAINING_MANAGER)
+    year = today().year + 1
     other = making.course("Au même moment", team=False)
     CourseTrainer.objects.create(course=other, trainer=course.team.get().trainer)
     holiday = date(year, 5, 1)
@@ -183,7 +186,8 @@ def test_unusual_schedule_is_saved_with_warnings(course, staff_client):
 
 
 def test_room_entered_for_half_day_applies_only_to_it(course, staff_client):
-    manager, day = staff_client(Role.TRAINING_MANAGER), date(today().year + 1, 3, 9)
+    manager = staff_client(Role.TRAINING_MANAGER)
+    day = date(today().year + 1, 3, 9)
     other = making.trainer(email="autre@exemple.invalid", last_name="Durand")
     CourseTrainer.objects.create(course=course, trainer=other)
     other_venue = {"place": "Hôpital", "city": "Rodez", "trainers": [other.pk]}

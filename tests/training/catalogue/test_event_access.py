@@ -31,14 +31,18 @@ def make_request(rf, user, method="get"):
 def make_view(viewset, name, request, instance=None):
     view_function = getattr(viewset, f"{name}_view")
     view = view_function.view_class(**view_function.view_initkwargs)
-    view.request, view.args, view.kwargs, view.object = request, (), {}, instance
+    view.request = request
+    view.args = ()
+    view.kwargs = {}
+    view.object = instance
     view.panel = view.get_panel()
     view.locale = None
     return view
 
 
 def test_officer_reaches_only_events_and_training_manager_everything(event, staff):
-    officer, manager = staff(Role.COMMUNICATION_OFFICER), staff(Role.TRAINING_MANAGER)
+    officer = staff(Role.COMMUNICATION_OFFICER)
+    manager = staff(Role.TRAINING_MANAGER)
     registrations = {course: stored(making.bare_session(course)) for course in Course.objects.all()}
     for row in (event, registrations[event].session, registrations[event]):
         rows = type(row).objects.all()
@@ -76,7 +80,8 @@ def test_officer_chooses_among_active_trainers_and_the_team_and_manager_among_al
         form = make_view(courses, "edit", make_request(rf, staff(role)), event).get_form()
         return set(form.formsets["team"].form().fields["trainer"].queryset)
 
-    member, retired = event.team.get().trainer, making.trainer()
+    member = event.team.get().trainer
+    retired = making.trainer()
     Trainer.objects.update(in_use=False)
     active = making.trainer()
     assert get_trainers(Role.COMMUNICATION_OFFICER) == {member, active}

@@ -19,7 +19,9 @@ from training.catalogue.public_courses import SignedProgramme
 from training.catalogue.search import get_course_entries
 
 SECOND = timedelta(seconds=1)
-NURSING, DRUGS, WORKSHOP = "Annoncer une maladie grave", "Traitements oraux", "Atelier sommeil"
+NURSING = "Annoncer une maladie grave"
+DRUGS = "Traitements oraux"
+WORKSHOP = "Atelier sommeil"
 
 
 @shared_fixture
@@ -58,10 +60,12 @@ def test_catalogue_lists_published_professional_courses_that_match_by_next_sessi
 
 
 def test_course_page_shows_the_sessions_of_a_published_course_since_a_year_ago(courses, now):
-    course, year_ago = courses[NURSING], now - timedelta(days=365)
+    course = courses[NURSING]
+    year_ago = now - timedelta(days=365)
     bare_session(course, days=-366, ends_at=year_ago)
     old = bare_session(course, days=-366, ends_at=year_ago + SECOND)
-    cancelled, planned = bare_session(course, days=1, cancelled_on=today()), making.session(course)
+    cancelled = bare_session(course, days=1, cancelled_on=today())
+    planned = making.session(course)
     bare_session(course, days=None)
     bare_session(courses[DRUGS])
     offered = get_offered_course(course.slug, now)

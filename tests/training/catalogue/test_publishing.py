@@ -122,7 +122,8 @@ def test_company_named_in_an_option_requires_a_review(db):
 
 
 def test_funding_or_declared_interest_requires_a_review(db):
-    funded, linked = making.course("Financée"), making.course("Liée")
+    funded = making.course("Financée")
+    linked = making.course("Liée")
     making.line(funded, making.funder())
     link = {"company": "Fictiva", "nature": "speaking", "start_on": today()}
     interests.answer_by_link(

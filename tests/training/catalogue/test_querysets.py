@@ -13,7 +13,8 @@ from training.charter.models import FundingCharter
 from training.registration.models import SlotSignature
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("now")]
-DAY, SECOND = timedelta(days=1), timedelta(seconds=1)
+DAY = timedelta(days=1)
+SECOND = timedelta(seconds=1)
 
 
 def draft(title="Brouillon", **fields):
@@ -26,7 +27,8 @@ def add_slot(session, **fields):
 
 def test_course_and_its_sessions_are_online_while_a_published_charter_is_valid():
     course = making.published_course()
-    session, charter = bare_session(course), course.charters.get()
+    session = bare_session(course)
+    charter = course.charters.get()
     bare_session(draft())
 
     def get_online(on=None):
@@ -41,7 +43,8 @@ def test_course_and_its_sessions_are_online_while_a_published_charter_is_valid()
 
 
 def test_next_session_is_the_first_of_the_course_that_is_neither_started_nor_cancelled():
-    course, other = making.published_course(), draft()
+    course = making.published_course()
+    other = draft()
     bare_session(course, days=9)
     first = bare_session(course, days=5)
     bare_session(course, days=0)
@@ -51,7 +54,8 @@ def test_next_session_is_the_first_of_the_course_that_is_neither_started_nor_can
 
 
 def test_training_leaves_out_events_and_network_training_also_partners():
-    own, partner = draft(), draft("Partenaire", provider=making.provider(name="Partenaire"))
+    own = draft()
+    partner = draft("Partenaire", provider=making.provider(name="Partenaire"))
     session, *_ = (bare_session(course) for course in (own, partner, draft("Soirée", kind="event")))
     assert set(Course.objects.training()) == {own, partner}
     assert list(CourseSession.objects.network_training()) == [session]
@@ -68,7 +72,8 @@ def test_week_has_the_sessions_in_progress_or_starting_within_seven_days(now):
 
 def test_other_venue_flag_needs_a_half_day_of_that_session_with_its_own_venue():
     course = draft()
-    moved, plain = bare_session(course), bare_session(course)
+    moved = bare_session(course)
+    plain = bare_session(course)
     add_slot(moved, modality="remote")
     add_slot(plain)
     rows = CourseSession.objects.with_other_venue_flag().values_list("pk", "has_other_venue")
@@ -82,7 +87,8 @@ def test_professional_session_is_to_conclude_once_ended_with_a_named_confirmed_s
         return session
 
     course = draft()
-    unsigned, signed = make(course), make(course)
+    unsigned = make(course)
+    signed = make(course)
     stored(unsigned)
     add_slot(unsigned)
     SlotSignature.objects.create(slot=add_slot(signed), signatory="Dr Martin", present=1)
@@ -95,7 +101,8 @@ def test_professional_session_is_to_conclude_once_ended_with_a_named_confirmed_s
 
 
 def test_teaching_team_leaves_out_reviewers():
-    course, trainer = draft(), making.trainer()
+    course = draft()
+    trainer = making.trainer()
     for role in CourseTrainer.Role:
         CourseTrainer.objects.create(course=course, trainer=trainer, role=role)
     assert set(CourseTrainer.objects.teaching().values_list("role", flat=True)) == {"speaker", "lead"}

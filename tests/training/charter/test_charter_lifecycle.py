@@ -30,7 +30,8 @@ LINK = {
 
 
 def test_funder_must_sign_charter_before_funding():
-    course, payer = making.course(), making.funder(signed=False)
+    course = making.course()
+    payer = making.funder(signed=False)
     making.adopted_text()
     with pytest.raises(BusinessRuleError, match="n’a pas signé la version 1"):
         making.line(course, payer)
@@ -47,7 +48,8 @@ def test_text_changed_since_display_is_not_adopted():
 
 
 def test_new_charter_text_requires_new_signature():
-    payer, course = making.funder(), making.course()
+    payer = making.funder()
+    course = making.course()
     text = texts.prepare()
     texts.adopt(text=text, on=today(), decision="CA, n° 9")
     with pytest.raises(BusinessRuleError, match="version 2"):
@@ -186,7 +188,8 @@ def test_review_is_refused_if_content_changed_since_display(course):
 
 
 def test_change_after_review_requires_new_review_before_signature():
-    course, officer = making.course(), UserFactory()
+    course = making.course()
+    officer = UserFactory()
     approval.review(charter=making.ready(course), user=UserFactory())
     course.title = "Un autre titre"
     course.save()

@@ -44,7 +44,8 @@ BLOCKED = IndustryShare(Decimal(459), Decimal(1000), ShareLimit(blocking_thresho
 
 def get_states_reachable_without(skipped_action):
     """Return every state that a charter can reach without the given action or a self-declaration."""
-    reached, pending = {CharterState.DRAFT}, [CharterState.DRAFT]
+    reached = {CharterState.DRAFT}
+    pending = [CharterState.DRAFT]
     while pending:
         state = pending.pop()
         for action in set(CharterAction) - {skipped_action, CharterAction.SELF_DECLARE}:

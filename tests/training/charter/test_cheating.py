@@ -32,7 +32,9 @@ from training.charter.services import approval, funders, funding, interests, rec
 from training.charter.services.content import build_content_to_sign, get_unmet_requirements, latest_charter
 from training.charter.services.versions import open_version, update_charter
 
-COMPANY, GIVEN, BUDGET = "Laboratoires Fictiva", 4000, 10_000
+COMPANY = "Laboratoires Fictiva"
+GIVEN = 4000
+BUDGET = 10_000
 
 
 def amended(scene, **values):
@@ -227,8 +229,10 @@ def is_funding_visible(course):
 @pytest.mark.django_db
 @pytest.mark.slow
 def test_no_manipulation_hides_company_funding():
-    course, payer = making.course(), making.funder(COMPANY)
-    author, reader = factories.UserFactory(), factories.UserFactory()
+    course = making.course()
+    payer = making.funder(COMPANY)
+    author = factories.UserFactory()
+    reader = factories.UserFactory()
     making.online(course, payers=[payer], given=GIVEN, budget=BUDGET, by=author)
     IndependenceThresholds.objects.create(start_on="2020-01-01", decision="CA", course_blocking=50)
     failures = []
@@ -271,7 +275,8 @@ def test_charter_signed_on_behalf_is_emailed_to_signatory():
 @pytest.mark.django_db
 def test_signatory_who_signs_in_person_gets_no_email():
     charter = approval.review(charter=making.ready(making.course()), user=factories.UserFactory())
-    signatory, account = making.president(), factories.UserFactory()
+    signatory = making.president()
+    account = factories.UserFactory()
     Person.objects.filter(pk=signatory).update(user=account)
     approval.sign(charter=charter, signatory=signatory, user=account)
     assert not mailed("presidente@exemple.invalid")

@@ -38,7 +38,8 @@ def test_filing_description_depends_on_gift_amount(amount, word):
 
 
 def test_gifts_from_one_company_are_summed():
-    course, payer = making.course(), making.funder()
+    course = making.course()
+    payer = making.funder()
     making.line(course, payer, 900, given_on=date(2030, 6, 28))
     making.line(course, payer, 900, given_on=date(2030, 6, 28))
     filings = get_required_filings(list(latest_charter(course).lines.all()))

@@ -88,7 +88,8 @@ def _with_another_trainer(course):
 
 
 def _saved_as_published(charter):
-    charter.state, charter.published_at = CharterState.PUBLISHED, timezone.now()
+    charter.state = CharterState.PUBLISHED
+    charter.published_at = timezone.now()
     charter.save()
 
 
@@ -111,7 +112,9 @@ def test_no_action_sequence_publishes_unsigned_course(history):
 
 
 def test_charter_author_or_preparer_cannot_review_it():
-    opener, author, colleague = UserFactory(), UserFactory(), UserFactory()
+    opener = UserFactory()
+    author = UserFactory()
+    colleague = UserFactory()
     course = making.course()
     FundingCharter.objects.update(opened_by=opener)
     making.line(course, making.funder("Métropole Exemple", "public"), user=colleague)
@@ -125,7 +128,9 @@ def test_charter_author_or_preparer_cannot_review_it():
 
 def test_normal_workflow_publishes_course():
     """Negative control: the actions above do publish the course when run in order."""
-    author, reader, officer = UserFactory(), UserFactory(), UserFactory()
+    author = UserFactory()
+    reader = UserFactory()
+    officer = UserFactory()
     course = making.course()
     making.ready(course, by=author)
     for action in ("review", "sign", "publish"):
@@ -146,7 +151,8 @@ def test_publishing_catalogue_page_publishes_no_course(client):
 
 def test_link_to_a_course_that_left_the_catalogue_says_so(client):
     publish(make_site().home, CataloguePage(title="Formations", slug="formations"))
-    course, draft = making.published_course(), making.course("Secrète")
+    course = making.published_course()
+    draft = making.course("Secrète")
     with time_machine.travel(timezone.now() + timedelta(days=800)):
         page = client.get(f"/formations/{course.slug}/")
         assert "retirée du catalogue" not in client.get(f"/formations/{draft.slug}/").text

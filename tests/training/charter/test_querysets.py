@@ -19,14 +19,16 @@ def add_text(version, adopted_on):
 
 
 def test_text_is_in_force_from_its_adoption_until_the_next_one():
-    current, next_text = add_text(10, today()), add_text(11, today() + DAY)
+    current = add_text(10, today())
+    next_text = add_text(11, today() + DAY)
     assert list(CharterText.objects.adopted()) == [current]
     in_force = [CharterText.objects.in_force(today() + days * DAY) for days in (-1, 0, 1)]
     assert in_force == [None, current, next_text]
 
 
 def test_signature_counts_only_for_its_funder_and_its_text():
-    signatory, other = making.funder(), making.funder("Autre", signed=False)
+    signatory = making.funder()
+    other = making.funder("Autre", signed=False)
 
     def get_signed(text):
         return dict(Funder.objects.with_signature(text).values_list("pk", "signed"))

@@ -10,13 +10,16 @@ from training.charter.models import Funder, FundingCharter, FundingLine
 from training.charter.search import get_funder_entries
 from training.charter.services import approval, funding
 
-LAB, AGENCY, SECRET = "Laboratoire Exemple", "Agence", "Fondation secrète"
+LAB = "Laboratoire Exemple"
+AGENCY = "Agence"
+SECRET = "Fondation secrète"
 
 
 @shared_fixture
 def courses(site):
     """A published course with two funders, one with none, and a funded course that is only signed."""
-    funded, unpublished = making.course(), making.course("Non publiée")
+    funded = making.course()
+    unpublished = making.course("Non publiée")
     making.online(funded, payers=[making.funder(LAB), making.funder(AGENCY, "public", signed=False)])
     making.signed(unpublished, payers=[making.funder(SECRET, "public", signed=False)])
     return funded, making.published_course("Sans industrie"), unpublished

@@ -122,6 +122,7 @@ def test_missing_item_links_to_its_field(site, client, manager):
 def test_trainer_cannot_be_changed_to_another_person(client, manager):
     trainer = Trainer.objects.create(person=factories.person())
     client.force_login(manager)
-    url, form_data = reverse("trainer:edit", args=[trainer.pk]), {"qualifications": "Oncologue"}
+    url = reverse("trainer:edit", args=[trainer.pk])
+    form_data = {"qualifications": "Oncologue"}
     assert "ne peut pas être changée" in client.post(url, form_data | {"person": factories.person().pk}).text
     assert client.post(url, form_data | {"person": trainer.person_id}).status_code == 302

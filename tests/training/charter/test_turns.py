@@ -47,7 +47,9 @@ def count_requests(charter):
 
 
 def test_each_person_is_emailed_in_turn_and_signature_publishes():
-    author, reviewer, officer = staff_member(), staff_member(), staff_member(Role.GOVERNANCE_SECRETARY)
+    author = staff_member()
+    reviewer = staff_member()
+    officer = staff_member(Role.GOVERNANCE_SECRETARY)
     charter = making.ready(making.course(), by=author)
     assert link_in(mailed(reviewer.email)[0], reverse("fundingcharter:relire", args=[charter.pk]))
     approval.send_back(charter=charter, note="Budget incomplet", user=reviewer)
@@ -79,7 +81,8 @@ def test_private_declaration_is_not_reused():
 
 
 def test_one_answer_serves_every_waiting_course_and_notifies_once():
-    manager, course = staff_member(), making.course()
+    manager = staff_member()
+    course = making.course()
     other = with_same_speaker(course)
     assert count_requests(other) == 1
     for _click in range(2):
@@ -90,7 +93,8 @@ def test_one_answer_serves_every_waiting_course_and_notifies_once():
 
 @pytest.mark.parametrize("links", [[], [LINK]])
 def test_interest_declared_after_self_declaration_requires_review(client, site, links):
-    manager, course = staff_member(), making.course()
+    manager = staff_member()
+    course = making.course()
     charter = publish_on_declaration(charter=latest_charter(course), user=manager)
     assert client.get(link_in(mailed("intervenante@exemple.invalid")[0], "/interets/")).status_code == 200
     interests.answer_by_link(interest=charter.interests.get(), nothing_to_declare=not links, links=links)

@@ -106,7 +106,8 @@ def test_one_person_cannot_publish_text_that_names_an_unknown_company():
 @pytest.mark.parametrize(("payer", "field"), [("fund", "fund"), ("employer", "billed_to")])
 def test_company_that_pays_a_seat_is_reported_and_gets_no_document(payer, field):
     configure_invoicing()
-    company, course = making.funder(COMPANY), making.course(price=390)
+    company = making.funder(COMPANY)
+    course = making.course(price=390)
     session = making.session(course)
     charter = making.online(course)
     fee = {"payer": payer, "billed_to": "CH d’essai\nAlbi"} | {field: "fictiva\n1 rue Haute, Paris"}

@@ -63,7 +63,8 @@ def pdf(name="signe.pdf"):
 @pytest.mark.usefixtures("immediate_notifications")
 def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     manager = staff_client(Role.TRAINING_MANAGER)
-    url_args, slots = [forgotten.pk], list(forgotten.slots.all())
+    url_args = [forgotten.pk]
+    slots = list(forgotten.slots.all())
 
     def board():
         [past_session] = get_past_year_proofs()
@@ -77,7 +78,8 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     )
     assert "Saisir les noms des participants" in manager.get(forgotten.get_backoffice_url()).text
 
-    first, second = professional(1), professional(2)
+    first = professional(1)
+    second = professional(2)
     walk_in_data = {"person": first.pk, "person_2": second.pk, "slots": [slot.pk for slot in slots]}
     url = reverse("registration:walk_in", args=url_args)
     page = manager.post(url, walk_in_data | {"reason": "Leur signature sur la feuille"}, follow=True)
@@ -159,7 +161,8 @@ def test_removing_attachment_deletes_its_file(staff_client, forgotten):
 
 @pytest.mark.django_db
 def test_session_archive_has_certificate_and_agreement_per_attendee(staff_client, forgotten):
-    manager, slots = staff_client(Role.TRAINING_MANAGER), list(forgotten.slots.all())
+    manager = staff_client(Role.TRAINING_MANAGER)
+    slots = list(forgotten.slots.all())
     user = factories.UserFactory()
     for number in range(7):
         person = factories.person(email=f"pro{number}@exemple.invalid")
@@ -179,7 +182,8 @@ def test_session_archive_has_certificate_and_agreement_per_attendee(staff_client
 
 @pytest.mark.django_db
 def test_session_page_file_and_board_report_same_missing_items(staff_client, forgotten):
-    manager, user = staff_client(Role.TRAINING_MANAGER), factories.UserFactory()
+    manager = staff_client(Role.TRAINING_MANAGER)
+    user = factories.UserFactory()
     slots = list(forgotten.slots.all())
     add_walk_in(session=forgotten, person=professional(), slots=slots, reason="Sa signature", user=user)
     Complaint.objects.create(session=forgotten, subject="Convocation reçue trop tard")

@@ -145,7 +145,8 @@ def test_dpc_list_exports_rpps_numbers_and_flags_missing_ones(manager, held):
 @pytest.mark.django_db
 def test_session_across_new_year_counts_its_hours_in_the_year_they_were_given(site, course):
     """The report covers the hours of one financial year (Code du travail, R6352-22)."""
-    session, year = making.session(course), timezone.localdate().year + 1
+    session = making.session(course)
+    year = timezone.localdate().year + 1
     whole, december_only = signed_up(session, professional(1), professional(2))
     december, january = session.slots.all()
     session.slots.filter(pk=december.pk).update(day=date(year, 12, 30))

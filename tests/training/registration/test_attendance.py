@@ -119,10 +119,8 @@ def test_attendance_sheet_closes_one_week_after_session(client, session):
 
 
 def test_attendance_sheet_is_closed_to_former_trainer(client, session):
-    registration, url = (
-        attendance.get_expected_registrations(session)[0],
-        get_attendance_sheet_url(session),
-    )
+    registration = attendance.get_expected_registrations(session)[0]
+    url = get_attendance_sheet_url(session)
     with during(session):
         client.get(url)
         assert "Enregistrer sa présence" in client.get(badge(registration)).text
@@ -179,7 +177,8 @@ def test_half_day_is_signed_only_when_attendance_is_complete(client, session):
 def test_correction_after_signature_requires_reason(session):
     with after(session):
         complete_session(session, True, True)
-        row, slot = attendance.get_expected_registrations(session)[0], session.slots.first()
+        row = attendance.get_expected_registrations(session)[0]
+        slot = session.slots.first()
         user = factories.UserFactory()
         with pytest.raises(BusinessRuleError, match="indiquez le motif"):
             attendance.record_attendance(
@@ -228,7 +227,8 @@ def test_only_attendees_get_certificate(client, session):
 
 def test_certificate_carries_signatory_stamp_and_employer(client, staff, session):
     client.force_login(staff(Role.TRAINING_MANAGER))
-    provider, stamp = session.course.provider, io.BytesIO()
+    provider = session.course.provider
+    stamp = io.BytesIO()
     Image.new("CMYK", (1200, 600), "blue").save(stamp, "JPEG")
     url = reverse("trainingprovider:edit", args=[provider.pk])
     data = {
@@ -297,7 +297,8 @@ def test_certificate_is_stored_anew_once_its_declared_name_is_verified(session):
 
 def test_event_is_closed_without_signatures_once_each_half_day_is_marked(session):
     Course.objects.update(kind=Course.Kind.EVENT)
-    registration, user = session.registrations.first(), factories.UserFactory()
+    registration = session.registrations.first()
+    user = factories.UserFactory()
     with after(session):
         for slot in session.slots.all():
             with pytest.raises(BusinessRuleError, match="Il manque les présences"):

@@ -42,7 +42,8 @@ def get_attendance_marks():
 def test_conflicting_entry_by_someone_else_is_reported_and_kept(client, session, sheet):
     first, _ = attendance.get_expected_registrations(session)
     with morning(session, minutes=30):
-        slot, user = session.slots.first(), factories.UserFactory()
+        slot = session.slots.first()
+        user = factories.UserFactory()
         attendance.record_attendance(registration=first, slot=slot, present=False, method="paper", user=user)
         page = client.post(sheet, {"present": first.pk, "seen": 0})
         assert "« absent » a été enregistré entre-temps par le réseau, à 9 h 30" in page.text

@@ -122,9 +122,11 @@ def test_export_has_addresses_for_the_training_manager_only(staff_client, asking
 
 
 def test_list_export_and_message_form_make_constant_queries(manager, site, course):
-    congress, counts = make_congress(course), []
+    congress = make_congress(course)
+    counts = []
     query = f"?session={congress.session.pk}"
-    index, write = reverse("registration:index") + query, reverse("registration:write") + query
+    index = reverse("registration:index") + query
+    write = reverse("registration:write") + query
     for numbers in (range(2), range(2, 6)):
         for number in numbers:
             register(session=congress.session, person=professional(number), options=[congress.lunch])

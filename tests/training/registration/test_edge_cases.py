@@ -63,7 +63,8 @@ def test_waiting_person_without_email_gets_freed_seat_and_is_flagged(session, cl
 
 def test_seat_transfers_by_email_link_are_limited_per_day(session, monkeypatch):
     monkeypatch.setattr(orders, "MAX_PEOPLE_PER_DAY", 2)
-    person, organisation = professional(), factories.OrganisationFactory()
+    person = professional()
+    organisation = factories.OrganisationFactory()
     factories.affiliation(person, organisation)
     type(session).objects.update(capacity=5)
 

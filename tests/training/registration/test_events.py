@@ -62,7 +62,8 @@ def test_only_training_counts_for_qualiopi_and_the_yearly_declaration(course, ki
     session = making.session(course, external_seats_taken=1)
     [registration] = signed_up(session, professional())
     session = move_to_past(session)
-    registration, year = Registration.objects.get(), timezone.localdate(session.starts_at).year
+    registration = Registration.objects.get()
+    year = timezone.localdate(session.starts_at).year
     for slot in session.slots.all():
         attendance.record_attendance(
             registration=registration, slot=slot, present=True, method="list", user=factories.UserFactory()
@@ -79,7 +80,8 @@ def test_only_training_counts_for_qualiopi_and_the_yearly_declaration(course, ki
 
 
 def test_communication_officer_reaches_events_but_not_training(course, workshop, staff_client):
-    officer, lesson = staff_client(Role.COMMUNICATION_OFFICER), making.session(course)
+    officer = staff_client(Role.COMMUNICATION_OFFICER)
+    lesson = making.session(course)
     for session, status in ((workshop, 200), (lesson, 404)):
         [registration] = signed_up(session, professional(session.pk))
         for url_names, pk in (
@@ -110,7 +112,8 @@ def test_communication_officer_chooses_speakers_from_a_list_of_names(workshop, s
 
 
 def test_reading_training_through_another_role_does_not_let_the_officer_change_it(course, client, staff):
-    user, session = staff(Role.COMMUNICATION_OFFICER), making.session(course)
+    user = staff(Role.COMMUNICATION_OFFICER)
+    session = making.session(course)
     user.groups.add(*staff(Role.NEWSLETTER_MANAGER).groups.all())
     client.force_login(user)
     assert client.get(session.get_backoffice_url()).status_code == 200
@@ -119,7 +122,8 @@ def test_reading_training_through_another_role_does_not_let_the_officer_change_i
 
 
 def test_public_event_forgets_its_participants_after_three_months(workshop):
-    patient, nurse = factories.person(source=Person.GENERAL_PUBLIC), professional()
+    patient = factories.person(source=Person.GENERAL_PUBLIC)
+    nurse = professional()
     signed_up(workshop, patient, nurse)
     assert not Person.objects.in_address_book().contains(patient)
     long_ago = timezone.now() - timedelta(days=130)

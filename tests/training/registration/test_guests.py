@@ -93,7 +93,8 @@ def test_first_name_is_required_for_the_certificate(client, session):
 
 
 def test_home_page_shows_the_next_session_however_far(client, session):
-    person, later = professional(), making.session(session.course, days=90)
+    person = professional()
+    later = making.session(session.course, days=90)
     registrations = [*signed_up(session, person), *signed_up(later, person)]
     client.force_login(person.user)
     home = client.get("/espace/").text
@@ -107,7 +108,8 @@ def test_course_page_with_guest_form_can_be_cached(client, session):
 
 
 def test_signed_in_form_requires_csrf_token(session):
-    client, person = Client(enforce_csrf_checks=True), professional()
+    client = Client(enforce_csrf_checks=True)
+    person = professional()
     client.force_login(person.user)
     url = reverse("session_sign_up", args=[session.pk])
     assert client.post(url, {"profession": person.professions.get().pk}).status_code == 403
@@ -194,7 +196,8 @@ def test_site_does_not_offer_held_seats(client, session):
 
 def test_seat_is_held_once_per_mailbox_and_never_for_a_moderated_course(session):
     session = making.session(session.course)
-    first, second = ask(session), ask(session, name="Autre")
+    first = ask(session)
+    second = ask(session, name="Autre")
     assert (first.holds_seat(timezone.now()), second.held_until) == (True, None)
     assert ask(making.session(session.course)).held_until
     SignUpTerms.objects.create(course=session.course, is_moderated=True)
@@ -202,7 +205,8 @@ def test_seat_is_held_once_per_mailbox_and_never_for_a_moderated_course(session)
 
 
 def test_confirmation_uses_up_its_own_hold_and_takes_one_seat(session):
-    request, other = ask(session), ask(session, "lou@chu.invalid")
+    request = ask(session)
+    other = ask(session, "lou@chu.invalid")
     assert confirm(request) == confirm(request, last_name="Autre")
     assert list(SignUpRequest.objects.exclude(held_until=None)) == [other]
 
@@ -259,7 +263,8 @@ def test_one_mailbox_cannot_take_a_whole_session(session):
 
 
 def test_unconfirmed_request_expires_and_confirmed_one_remains(session):
-    confirmed, unconfirmed = ask(session), ask(session, "autre@chu.invalid")
+    confirmed = ask(session)
+    unconfirmed = ask(session, "autre@chu.invalid")
     confirm(confirmed)
     tokens = [guests.SignUpLink(request).token for request in (confirmed, unconfirmed)]
     with time_machine.travel(timezone.now() + timedelta(days=8)):

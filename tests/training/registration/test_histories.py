@@ -91,7 +91,8 @@ def check(session, max_seats):
 @pytest.mark.slow
 def test_no_action_sequence_overbooks_or_loses_registration(actions):
     with transaction.atomic():
-        history, registered_people = History(), set()
+        history = History()
+        registered_people = set()
         max_seats = history.session.capacity
         for action, number in actions:
             held = history.session.registrations.holding().count()

@@ -69,7 +69,8 @@ def test_sessions_of_week_show_remaining_preparation(manager, course):
 
 
 def test_past_session_is_listed_until_attendance_is_closed(staff_client, course):
-    title, session = "Présences à clôturer", making.session(course, days=3)
+    title = "Présences à clôturer"
+    session = making.session(course, days=3)
     signed_up(session, professional())
 
     def at(screen):
@@ -88,7 +89,8 @@ def test_past_session_is_listed_until_attendance_is_closed(staff_client, course)
 
 
 def test_person_without_email_is_listed_to_call_again_after_change(manager, course):
-    title, session = "Personnes à prévenir par téléphone", making.session(course)
+    title = "Personnes à prévenir par téléphone"
+    session = making.session(course)
     person = factories.person(last_name="Petit", phone="05 61 00 00 00")
     _, registration = signed_up(session, professional(), person)
     [(label, url)] = get_panel(manager, title).lines

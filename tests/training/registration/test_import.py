@@ -25,7 +25,8 @@ from training.registration.services import cancelling
 from training.registration.services.registering import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
-staged, imported = partial(files.staged, "registrations"), partial(files.imported, "registrations")
+staged = partial(files.staged, "registrations")
+imported = partial(files.imported, "registrations")
 
 
 @shared_fixture

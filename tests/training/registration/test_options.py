@@ -91,7 +91,8 @@ def test_price_depends_on_membership_and_options(congress):
 
 
 def test_members_price_on_an_unconfirmed_post_is_pointed_out(congress, staff_client):
-    manager, member = staff_client(Role.TRAINING_MANAGER), factories.member().organisation
+    manager = staff_client(Role.TRAINING_MANAGER)
+    member = factories.member().organisation
     choose(congress, 1, congress.lunch, organisation=member)
     factories.affiliation(choose(congress, 2, organisation=member).person, member)
     choose(congress, 3, organisation=factories.OrganisationFactory())
@@ -104,7 +105,8 @@ def test_members_price_on_an_unconfirmed_post_is_pointed_out(congress, staff_cli
 
 
 def test_changing_choices_moves_place_and_adjusts_fee(congress):
-    registration, other = choose(congress, 1, congress.pain), choose(congress, 2, congress.food)
+    registration = choose(congress, 1, congress.pain)
+    other = choose(congress, 2, congress.food)
     with pytest.raises(BusinessRuleError, match="Douleur"):
         change_choices(registration=other, options=[congress.pain], answers=[])
     for _ in range(2):
@@ -222,7 +224,8 @@ def test_workshop_change_reaches_once_only_those_who_chose_it(congress):
         Option.objects.filter(pk=congress.food.pk).update(room=room)
         return changes.get_unnotified_changes(congress.session)
 
-    chooser, other = choose(congress, 1, congress.food), choose(congress, 2, congress.pain)
+    chooser = choose(congress, 1, congress.food)
+    other = choose(congress, 2, congress.pain)
     for registration in (chooser, other):
         notifications.notify(registration.pk)
     assert move("Salle A") == [(chooser, ["« Nutrition » : Salle A."])]

@@ -61,7 +61,8 @@ def test_names_of_an_order_cannot_hold_an_address(congress):
 
 
 def test_pending_order_takes_its_workshops_only_when_approved(congress):
-    session, food = congress.session, {"options": [congress.food]}
+    session = congress.session
+    food = {"options": [congress.food]}
     SignUpTerms.objects.update(is_moderated=True)
     order = place(CourseSession.objects.get(), "Aubry", "Blanc", choices=food)
     seated, _ = register(session=session, person=professional(), by_staff=True)

@@ -123,7 +123,8 @@ def test_whoever_orders_can_leave_the_list_and_an_order_has_thirty_people_at_mos
 
 def test_each_person_needs_a_workshop_that_the_previous_ones_left(congress):
     name = f"question_{congress.pain.question_id}"
-    pain, food = {name: congress.pain.pk}, {name: congress.food.pk}
+    pain = {name: congress.pain.pk}
+    food = {name: congress.food.pk}
     form = build_form(congress.session, fill(pain, pain, {}, food, **FEE))
     assert [list(line.errors) for line in form.lines] == [[], [name], [name], []]
     assert not form.is_valid()
@@ -217,7 +218,8 @@ def test_large_order_is_over_ten_people_and_half_of_the_seats_or_thirty(capacity
 
 
 def test_mailbox_that_would_take_the_session_waits_for_staff_unless_it_is_the_employer(site, course):
-    session, (hospital, representative) = making.session(course, capacity=14), employer()
+    session = making.session(course, capacity=14)
+    (hospital, representative) = employer()
     assert set(states(place(session, *NAMES[:8]))) == {"confirmed"}
     user = verified(representative.user, OFFICE)
     values = {"organisation": hospital, "user": user}
@@ -336,7 +338,8 @@ def test_existing_registration_of_whoever_orders_is_left_out_of_the_order(sessio
 
 def test_next_order_reuses_its_own_people_until_they_act_for_themselves(session):
     first = place(session, "Aubry", "Blanc", "Costes")
-    later, person = making.session(session.course), Person.objects.get(last_name="Blanc")
+    later = making.session(session.course)
+    person = Person.objects.get(last_name="Blanc")
     signed_up(later, person)
     Person.objects.filter(last_name="Costes").update(user=factories.UserFactory())
     second = place(later, "Aubry", "Blanc", "Costes")
@@ -385,12 +388,11 @@ def test_replacement_stays_in_the_order_with_seat_price_payer_and_workshops(cong
 
 
 def test_link_replaces_and_cancels_only_the_people_of_its_order(client, session):
-    order, other = place(session, "Aubry", "Blanc"), place(session, "Roux", email="x@ailleurs.invalid")
+    order = place(session, "Aubry", "Blanc")
+    other = place(session, "Roux", email="x@ailleurs.invalid")
     first, second, stranger = Registration.objects.order_by("pk")
-    link, newcomer = (
-        OrderLink(order).path,
-        details("Costes") | {"profession": Profession.objects.get(code="10").pk},
-    )
+    link = OrderLink(order).path
+    newcomer = details("Costes") | {"profession": Profession.objects.get(code="10").pk}
     assert "Qui vient à sa place" in client.get(link, {"personne": first.pk}).text
     for _ in range(2):
         for row, data in ((first, newcomer), (second, {"cancel": ""}), (stranger, {"cancel": ""})):

@@ -93,7 +93,8 @@ def test_change_is_notified_automatically_and_allows_late_cancellation(site, cou
     Fee.objects.create(registration=registration, price=390)
     session.slots.last().delete()
     session.slots.update(day=making.today() + timedelta(days=1))
-    session.place, session.remote_link = "Salle Garonne", "https://visio.exemple.invalid/1"
+    session.place = "Salle Garonne"
+    session.remote_link = "https://visio.exemple.invalid/1"
     session.save()
     session = update_session_dates(session)
     page = " ".join(manager.get(session.get_backoffice_url()).text.split())
@@ -135,7 +136,8 @@ def test_unpublishing_course_notifies_participants(site, course, manager, client
 
 def test_cancellation_notice_lists_other_dates_and_no_health_data(site, course, manager):
     """The reason must come from a fixed list, so that it cannot reveal a trainer's health."""
-    session, other = making.session(course), making.session(course, days=40, city="Rodez")
+    session = making.session(course)
+    other = making.session(course, days=40, city="Rodez")
     signed_up(session, professional())
     url = reverse("coursesession:annuler", args=[session.pk])
     assert "Sélectionnez un choix valide" in manager.post(url, {"reason": "Intervenante souffrante"}).text
@@ -147,7 +149,8 @@ def test_cancellation_notice_lists_other_dates_and_no_health_data(site, course, 
 
 def test_price_is_shown_before_and_after_sign_up(site, course, client):
     Course.objects.filter(pk=course.pk).update(price=320)
-    session, person = making.session(course), professional()
+    session = making.session(course)
+    person = professional()
     client.force_login(person.user)
     assert "320&nbsp;€" in client.get(reverse("session_sign_up", args=[session.pk])).text
     signed_up(session, person)

@@ -62,7 +62,9 @@ def test_replacement_takes_the_same_seat_ahead_of_the_waiting_list(
     course, state, django_capture_on_commit_callbacks
 ):
     session = bare_session(course, capacity=1)
-    holder, _, colleague = stored(session), stored(session, "waiting"), stored(session, state)
+    holder = stored(session)
+    _ = stored(session, "waiting")
+    colleague = stored(session, state)
     with django_capture_on_commit_callbacks() as notifications:
         replacement = replacing.replace(registration=holder, person=colleague.person)
     assert (replacement.person, replacement.replaces) == (colleague.person, holder)
@@ -77,7 +79,8 @@ def test_replacement_takes_the_same_seat_ahead_of_the_waiting_list(
 
 def test_seat_is_not_transferred_after_check_in_or_to_somebody_seated_or_departed(course):
     session = bare_session(course)
-    holder, offered = stored(session), stored(session, "offered")
+    holder = stored(session)
+    offered = stored(session, "offered")
     leaving = factories.person(departed_on=today() + timedelta(days=10), departure_reason="left")
     for person, message in (
         (holder.person, "a déjà cette place"),

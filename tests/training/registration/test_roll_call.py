@@ -201,7 +201,8 @@ def test_afternoon_starts_from_the_morning_without_changing_its_own_marks(manage
 
 
 def test_interrupted_closing_keeps_what_is_done_and_can_be_finished(session, monkeypatch):
-    rows, user = list(attendance.get_expected_registrations(session)), factories.UserFactory()
+    rows = list(attendance.get_expected_registrations(session))
+    user = factories.UserFactory()
     for slot in session.slots.all():
         attendance.record_roll_call(slot=slot, entries=dict.fromkeys(rows, (True, None)), user=user)
         attendance.sign(slot=slot, signatory="Dr Roux")

@@ -33,7 +33,8 @@ def session(site, course, committed):
     """A one-seat session, held by a hospital employee, with one person on the waiting list."""
     new_session = making.session(course, capacity=1)
     hospital = factories.OrganisationFactory(display_name="CH d’essai")
-    first, second = professional(1), professional(2)
+    first = professional(1)
+    second = professional(2)
     factories.affiliation(first, hospital, main=True)
     with committed():
         holder, _ = signed_up(new_session, first, second)

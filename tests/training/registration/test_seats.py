@@ -53,8 +53,10 @@ def test_seat_count_adds_seats_reserved_for_waiting_list_until_start(course, day
 
 
 def test_hold_counts_until_its_deadline_in_its_own_limited_session(course, now):
-    session, unlimited = bare_session(course, capacity=5), bare_session(course)
-    running, ended = hold(session, minutes=1), hold(session, minutes=0)
+    session = bare_session(course, capacity=5)
+    unlimited = bare_session(course)
+    running = hold(session, minutes=1)
+    ended = hold(session, minutes=0)
     hold(unlimited)
     assert (seats.count_holds(session), seats.count_holds(unlimited)) == (1, 0)
     assert (running.holds_seat(now), ended.holds_seat(now)) == (True, False)
@@ -83,7 +85,8 @@ def test_hold_comes_before_waiting_list_but_never_overbooks(course, minutes, ext
 
 def test_person_has_one_registration_until_they_withdraw(course):
     session = bare_session(course)
-    waiting, cancelled = stored(session, "waiting"), stored(session, "cancelled")
+    waiting = stored(session, "waiting")
+    cancelled = stored(session, "cancelled")
     assert registering.register(session=session, person=waiting.person) == (waiting, False)
     assert register(session, cancelled.person).state == "confirmed"
 
@@ -121,7 +124,8 @@ def test_person_who_leaves_registers_only_for_a_session_until_their_last_day(cou
 def test_moderated_request_takes_no_seat_until_approved_and_staff_skip_moderation(course):
     SignUpTerms.objects.create(course=course, is_moderated=True)
     session = bare_session(course, capacity=3, external_seats_taken=1)
-    first, second = register(session), register(session)
+    first = register(session)
+    second = register(session)
     register(session, by_staff=True)
     assert get_seats(session) == [("pending", None), ("pending", None), ("confirmed", 1)]
     registering.approve(registration=first)

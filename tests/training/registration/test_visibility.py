@@ -44,7 +44,8 @@ def get_page_context(registration, **submitted):
         pass
 
     page = Page()
-    page.registration, page.request = registration, RequestFactory().post("/", submitted)
+    page.registration = registration
+    page.request = RequestFactory().post("/", submitted)
     return page.get_context_data()
 
 
@@ -57,7 +58,8 @@ def test_user_sees_only_their_own_registrations(course, person):
 
 
 def test_representative_reaches_only_the_named_registrations_of_their_organisation(course, person):
-    session, hospital = bare_session(course), factories.representative(person).organisation
+    session = bare_session(course)
+    hospital = factories.representative(person).organisation
     employee = stored(session, organisation=hospital)
     stored(session, organisation=hospital, person=None)
     stored(session, organisation=factories.representative().organisation)
@@ -117,7 +119,8 @@ def test_page_gives_the_video_link_replay_and_other_names_only_with_a_seat(cours
 
 def test_page_names_only_the_other_seated_participants_who_agreed(course):
     session = bare_session(course)
-    own, visible = stored(session, shares_name=True), stored(session, shares_name=True)
+    own = stored(session, shares_name=True)
+    visible = stored(session, shares_name=True)
     stored(session)
     stored(session, "waiting", shares_name=True)
     stored(session, shares_name=True, person=None)
@@ -128,7 +131,8 @@ def test_page_names_only_the_other_seated_participants_who_agreed(course):
 
 
 def test_page_offers_its_forms_until_cancellation_and_shows_a_submitted_one_again(course):
-    session, post = make_congress(course).session, factories.affiliation()
+    session = make_congress(course).session
+    post = factories.affiliation()
     for state in ("cancelled", "confirmed"):
         registration = stored(session, state, person=post.person, organisation=post.organisation)
         forms = get_page_context(registration)["forms"]
@@ -152,10 +156,8 @@ def test_link_of_a_cancelled_registration_leads_only_to_the_same_person_and_sess
         return get_current_registration(Registration.objects.all(), registration.pk)
 
     session = bare_session(course)
-    cancelled, refused = (
-        stored(session, "cancelled", person=person),
-        stored(session, "refused", person=person),
-    )
+    cancelled = stored(session, "cancelled", person=person)
+    refused = stored(session, "refused", person=person)
     stored(session)
     stored(bare_session(course), person=person)
     assert follow(cancelled) == cancelled
@@ -195,7 +197,8 @@ def test_attendance_sheet_is_open_for_a_week_after_a_session_that_took_place(now
 
 
 def test_attendance_sheet_is_closed_to_a_trainer_who_has_left(course):
-    session, trainer = bare_session(course), course.team.get().trainer.person
+    session = bare_session(course)
+    trainer = course.team.get().trainer.person
     link = attendance_sheet_link.AttendanceSheetLink(session, trainer)
     assert link.get_allowed_recipients() == [trainer]
     Person.objects.filter(pk=trainer.pk).update(departed_on=today(), departure_reason="left")

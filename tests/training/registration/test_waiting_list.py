@@ -30,7 +30,8 @@ def get_offer_times(session):
 
 def test_waiting_list_is_ordered_by_priority_then_date(course, now):
     session = bare_session(course)
-    late, early = stored(session, "waiting"), stored(session, "waiting", queued_at=now - SECOND)
+    late = stored(session, "waiting")
+    early = stored(session, "waiting", queued_at=now - SECOND)
     first = stored(session, "waiting", priority=1, queued_at=now + SECOND)
     stored(session, "pending")
     assert list(waiting_list.get_waiting_registrations(session)) == [first, early, late]
@@ -43,7 +44,8 @@ def test_priority_goes_to_members_and_their_sites_or_to_the_department(db):
     employers = (member, site, factories.OrganisationFactory(department=here), None)
 
     def get_priorities(rule, department=here):
-        terms, session = SignUpTerms(priority=rule), CourseSession(department=department)
+        terms = SignUpTerms(priority=rule)
+        session = CourseSession(department=department)
         return [waiting_list.compute_priority(terms, session, employer) for employer in employers]
 
     assert get_priorities("members") == [1, 1, 0, 0]
@@ -136,7 +138,8 @@ def test_offer_is_void_once_the_session_has_started(course):
 
 def test_declined_seat_is_offered_to_the_next_person(course):
     session = bare_session(course, capacity=1)
-    offered, _ = stored(session, "offered"), stored(session, "waiting")
+    offered = stored(session, "offered")
+    _ = stored(session, "waiting")
     cancelling.decline(registration=offered)
     assert get_seats(session) == [("cancelled", None), ("offered", 1)]
 
@@ -179,7 +182,8 @@ def test_first_missed_offer_goes_to_the_end_of_the_list_and_the_second_leaves_it
 
 
 def test_job_expires_offers_as_of_its_time_and_offers_added_seats(course, now):
-    offered, enlarged = bare_session(course, days=0.5), bare_session(course, capacity=1)
+    offered = bare_session(course, days=0.5)
+    enlarged = bare_session(course, capacity=1)
     stored(offered, "offered", offered_until=offered.starts_at)
     stored(enlarged, "waiting")
     assert cancelling.expire_overdue_offers(offered.starts_at) == 1

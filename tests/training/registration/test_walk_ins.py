@@ -38,7 +38,8 @@ def test_walk_in_takes_a_free_seat_or_adds_one_but_leaves_those_booked_elsewhere
 
 def test_walk_in_needs_an_open_check_in_and_an_attended_half_day(course):
     session = making.session(course)
-    slots, opening = session.slots.all()[:1], session.starts_at - CHECK_IN_BEFORE_START
+    slots = session.slots.all()[:1]
+    opening = session.starts_at - CHECK_IN_BEFORE_START
     with (
         time_machine.travel(opening - timedelta(seconds=1), tick=False),
         pytest.raises(BusinessRuleError, match="n’a pas commencé"),

@@ -53,7 +53,9 @@ class RecordAcceptanceForm(forms.Form):
 
 
 class RecordAcceptanceView(BillingDocumentTransition):
-    slug, label, icon = "accord", "Enregistrer l’accord", "check"
+    slug = "accord"
+    label = "Enregistrer l’accord"
+    icon = "check"
     service = staticmethod(issuing.record_acceptance_by_staff)
     form_class = RecordAcceptanceForm
     guard = staticmethod(issuing.check_not_accepted)
@@ -73,7 +75,9 @@ class AttachSignedCopyForm(forms.Form):
 
 
 class AttachSignedCopyView(BillingDocumentTransition):
-    slug, label, icon = "joindre", "Joindre le document signé", "upload"
+    slug = "joindre"
+    label = "Joindre le document signé"
+    icon = "upload"
     service = staticmethod(issuing.attach_signed_copy)
     form_class = AttachSignedCopyForm
     is_primary = True
@@ -91,7 +95,9 @@ class SignedCopyDownloadView(FileView):
 
 
 class ResendDocumentView(BillingDocumentTransition):
-    slug, label, icon = "envoyer", "Renvoyer par e-mail", "mail"
+    slug = "envoyer"
+    label = "Renvoyer par e-mail"
+    icon = "mail"
     service = staticmethod(sending.send_again)
     guard = staticmethod(sending.check_in_force)
     success_message = "l’e-mail est en cours d’envoi."

@@ -19,7 +19,8 @@ class FeeForm(PayerFields):
 
 
 class EditFeeView(ActionView):
-    label, icon = "Prix et payeur", "tag"
+    label = "Prix et payeur"
+    icon = "tag"
     button_label = "Enregistrer"
     permission_required = "manage"
     form_class = FeeForm

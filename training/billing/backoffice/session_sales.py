@@ -61,7 +61,8 @@ def describe_partial_attendance(fee: Fee) -> str:
 class SessionSalesView(ActionView):
     """The view that lists a session's payers and issues one kind of document to all those selected."""
 
-    label, icon = "Devis et factures de la session", "tag"
+    label = "Devis et factures de la session"
+    icon = "tag"
     button_label = "Établir et envoyer"
     permission_required = "manage"
     template_name = "training/billing/backoffice/session.html"

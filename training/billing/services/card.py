@@ -105,7 +105,8 @@ def invoice_paid_purchase(pk: int) -> Invoice | None:
     if not (fee := SeatPaymentLink.get_queryset().filter(pk=pk).first()):
         return None
     lift_card_deadline(fee=fee)
-    order, person = None if fee.payer == Fee.Payer.PERSON else fee.registration.order, fee.registration.person
+    order = None if fee.payer == Fee.Payer.PERSON else fee.registration.order
+    person = fee.registration.person
     if payer := get_card_payer(fee):
         addresses = EmailAddress.objects.filter(email=order.email, verified=True) if order else []
         issue(

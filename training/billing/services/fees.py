@@ -58,7 +58,8 @@ def create_fee(
             Those of get_replacement_fee() also hold the terms that were agreed, which then replace today's.
     """
     if price:
-        course, details = registration.session.course, dict(payer_details or {})
+        course = registration.session.course
+        details = dict(payer_details or {})
         awaits_card = details.pop("by_card", False) and registration.holds_seat and can_take_cards()
         terms = {
             "options_price": sum(option.price for option in registration.options.all()),

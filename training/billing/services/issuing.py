@@ -114,7 +114,8 @@ def issue(
 def _create_document(
     session: CourseSession, payer: Payer, fees: Sequence[Fee], kind: str, on: date, user: User | None
 ) -> BillingDocument:
-    settings, is_quote = FinanceSettings.current(), kind == BillingDocumentKind.QUOTE
+    settings = FinanceSettings.current()
+    is_quote = kind == BillingDocumentKind.QUOTE
     quotes = (line.document for line in payer.issued_lines if line.document.kind == BillingDocumentKind.QUOTE)
     replaced = {old for old in payer.outdated_documents if old.kind in (kind, BillingDocumentKind.QUOTE)} | {
         quote for quote in quotes if not is_quote and quote.is_unanswered
@@ -152,7 +153,8 @@ def _create_document(
 def _issue_invoice(
     session: CourseSession, payer: Payer, fees: Sequence[Fee], on: date | None, send: bool, user: User | None
 ) -> Invoice:
-    course, is_prorated = session.course, any(fee.is_partly_attended for fee in fees)
+    course = session.course
+    is_prorated = any(fee.is_partly_attended for fee in fees)
     lines = [
         InvoiceLine(
             label=fee.registration.participant.formal_name,
@@ -235,7 +237,8 @@ def issue_all(*, session: CourseSession, payers: Iterable[str], kind: str, user:
     Raises:
         BusinessRuleError: No document could be issued. The message gives the reasons.
     """
-    issued, known_payers = [], get_session_payers(session)
+    issued = []
+    known_payers = get_session_payers(session)
     keys, refused = apply_to_each(
         payers, lambda key: issued.append(issue(session=session, payer=key, kind=kind, user=user))
     )
@@ -279,7 +282,8 @@ def accept_document(
     check_not_accepted(document)
     if not document.awaits_agreement(on):
         raise BusinessRuleError(f"« {document} » n’est plus valable.")
-    document.agreed_on, document.agreed_by = on, by.strip()
+    document.agreed_on = on
+    document.agreed_by = by.strip()
     document.save(update_fields=["agreed_on", "agreed_by"])
     changes: dict[str, list] = {
         "agreed_on": [None, document.agreed_on],

@@ -219,7 +219,8 @@ def _get_issued_lines(
     lines_by_registration: dict[int, list[BillingDocumentLine]] = {}
     outdated = set()
     for line in lines:
-        document, holder = line.document, line.registration_id
+        document = line.document
+        holder = line.registration_id
         while successors.get(holder):
             holder = successors[holder]
         lines_by_registration.setdefault(holder, []).append(line)
@@ -282,7 +283,8 @@ def is_paid_by_another(fee: Fee, employer: Organisation | None) -> bool:
 
 def _build_payer(fee: Fee, organisations_by_siret: Mapping[str, Organisation]) -> Payer:
     """Return the Payer of one fee, with an empty list of fees."""
-    person, entered_lines = fee.registration.participant, split_address_lines(fee.billed_to)
+    person = fee.registration.participant
+    entered_lines = split_address_lines(fee.billed_to)
     if not fee.payer:
         return Payer("", "", [])
     if fee.payer == Fee.Payer.PERSON:
@@ -319,7 +321,8 @@ def _build_payer(fee: Fee, organisations_by_siret: Mapping[str, Organisation]) -
         email=fee.billing_email,
     )
     if fee.payer == Fee.Payer.FUND:
-        payer.lines, payer.employer = split_address_lines(fee.fund), employer
+        payer.lines = split_address_lines(fee.fund)
+        payer.employer = employer
     return payer
 
 

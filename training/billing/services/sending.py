@@ -114,7 +114,8 @@ def notify_payers(*, session: CourseSession) -> set[str]:
         return set()
     session = lock_session(session.pk)
     details = {} if session.cancelled_on else get_session_details(session)
-    stale, addresses = announced.exclude(announced_session=details).in_bulk(), set()
+    stale = announced.exclude(announced_session=details).in_bulk()
+    addresses = set()
     for payer in get_session_payers(session) if stale else []:
         before = next((fee.announced_session for fee in payer.fees if fee.pk in stale), details)
         recipient = None if payer.person or before == details else recipient_for(payer)

@@ -18,7 +18,8 @@ class DetailPart:
     """The base class for content added to a record's detail page, as seen by one user."""
 
     def __init__(self, record: Model, user: User) -> None:
-        self.record, self.user = record, user
+        self.record = record
+        self.user = user
 
     def notices(self) -> list[Notice]:
         return []

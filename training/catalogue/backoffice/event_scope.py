@@ -28,7 +28,8 @@ class EventScopeFormMixin:
     """A mixin that keeps a form from creating a training course, or from attaching a record to one."""
 
     def get_form(self, form_class=None):
-        form, user = super().get_form(form_class), self.request.user
+        form = super().get_form(form_class)
+        user = self.request.user
         if "course" in form.fields:
             form.fields["course"].queryset = filter_allowed(Course.objects.all(), user)
         if self.model is Course and self.permission_policy.is_limited_to_events(user, "change"):

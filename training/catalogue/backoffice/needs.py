@@ -43,9 +43,12 @@ class SettleNeedForm(forms.Form):
 
 
 class SettleNeedView(TransitionView):
-    slug, label, icon = "suite", "Donner suite", "check"
+    slug = "suite"
+    label = "Donner suite"
+    icon = "check"
     form_class = SettleNeedForm
-    service, service_argument = staticmethod(services.settle_need), "need"
+    service = staticmethod(services.settle_need)
+    service_argument = "need"
     success_message = "la suite donnée est enregistrée."
 
     @classmethod

@@ -48,7 +48,8 @@ class NeedsAndOfferReport(reports.ReportView):
         if not self.form.is_valid():
             raise UnknownChoiceError(format_unknown_choice(self.form[next(iter(self.form.errors))].label))
         filters = self.form.cleaned_data
-        department, profession = filters.get("departement"), filters.get("profession")
+        department = filters.get("departement")
+        profession = filters.get("profession")
         return get_theme_balances(
             timezone.now(),
             department=department and department.pk,

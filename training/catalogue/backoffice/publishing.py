@@ -138,7 +138,8 @@ class PublishForm(forms.Form):
 class PublishView(MissingSectionMixin, EventScopeFormMixin, ActionView):
     """The one screen that creates a course or an event with its session, and publishes it."""
 
-    label, button_label = "Publier une formation ou un événement", "Publier"
+    label = "Publier une formation ou un événement"
+    button_label = "Publier"
     permission_required = "add"
     form_class = PublishForm
     template_name = "training/catalogue/backoffice/publish.html"
@@ -182,7 +183,8 @@ class DeclarationForm(forms.Form):
 class DeclareNoFundingView(MissingSectionMixin, TransitionView):
     """The action that publishes a saved course, or its latest changes, on the user's declaration."""
 
-    label, button_label = "Publier sans financement industriel", "Publier"
+    label = "Publier sans financement industriel"
+    button_label = "Publier"
     form_class = DeclarationForm
     success_message = "la page est en ligne."
     consequences = [
@@ -207,7 +209,9 @@ class DuplicateForm(forms.Form):
 
 
 class DuplicateCourseView(TransitionView):
-    slug, label, icon = "dupliquer", "Dupliquer", "copy"
+    slug = "dupliquer"
+    label = "Dupliquer"
+    icon = "copy"
     permission_required = "add"
     form_class = DuplicateForm
     success_message = "la copie est créée. Vérifiez-la, puis publiez-la."

@@ -40,7 +40,9 @@ class RepeatSessionForm(forms.Form):
 
 
 class RepeatSessionView(TransitionView):
-    slug, label, icon = "reprendre", "Dupliquer la session", "copy"
+    slug = "reprendre"
+    label = "Dupliquer la session"
+    icon = "copy"
     permission_required = "add"
     form_class = RepeatSessionForm
     guard = staticmethod(services.check_is_dated)
@@ -80,10 +82,13 @@ class CancelSessionForm(forms.Form):
 
 
 class CancelSessionView(TransitionView):
-    slug, label, icon = "annuler", "Annuler la session", "cross"
+    slug = "annuler"
+    label = "Annuler la session"
+    icon = "cross"
     is_destructive = True
     form_class = CancelSessionForm
-    service, service_argument = staticmethod(services.cancel_session), "session"
+    service = staticmethod(services.cancel_session)
+    service_argument = "session"
     guard = staticmethod(services.check_can_cancel)
     success_message = "la session est annulée."
 
@@ -109,7 +114,8 @@ class BaseSessionInspectView(RecordInspectView):
         )
 
     def get_notices(self):
-        session, notices = self.object, []
+        session = self.object
+        notices = []
         if session.cancelled_on:
             notices.append(
                 Notice(f"Annulée le {french_date(session.cancelled_on)} : {session.cancellation_reason}")
@@ -133,7 +139,8 @@ class BaseSessionInspectView(RecordInspectView):
 
     def get_duration_notices(self) -> list[Notice]:
         """Warn when the half-days do not add up to the length that the catalogue announces."""
-        planned, announced = self.object.hours, self.object.course.hours
+        planned = self.object.hours
+        announced = self.object.course.hours
         if planned == announced or not self.object.course.provider.is_network:
             return []
         return [
@@ -235,7 +242,8 @@ class SessionFilterSet(WagtailFilterSet):
         )
 
     def filter_when(self, queryset, name, value):
-        now, sessions = timezone.now(), CourseSession.objects
+        now = timezone.now()
+        sessions = CourseSession.objects
         conditions = {
             "week": Q(pk__in=sessions.this_week().values("pk")),
             "ahead": Q(ends_at__gt=now),
@@ -285,7 +293,8 @@ class SessionViewSet(EventScopeViewSet):
 
     def get_queryset(self, request):
         """Annotate `rank`, which sorts upcoming sessions first, then undated ones, then past ones."""
-        upcoming, ended = Q(ends_at__gt=timezone.now()), Q(ends_at__lte=timezone.now())
+        upcoming = Q(ends_at__gt=timezone.now())
+        ended = Q(ends_at__lte=timezone.now())
         rank = Case(When(upcoming, then=0), When(ended, then=2), default=1)
         sessions = super().get_queryset(request).prefetch_related("slots__trainers__person")
         return sessions.annotate(rank=rank)

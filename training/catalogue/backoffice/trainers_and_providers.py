@@ -28,7 +28,8 @@ from training.catalogue.backoffice.detail_parts import DetailPartsMixin
 from training.catalogue.models import Trainer, TrainingProvider
 
 #: A larger image would take too much memory to decode. A stamp is printed about 6 cm wide.
-MAX_STAMP_PIXELS, STAMP_SIZE = 30_000_000, (900, 900)
+MAX_STAMP_PIXELS = 30_000_000
+STAMP_SIZE = (900, 900)
 
 
 class NewTrainerForm(NewPersonForm):
@@ -139,7 +140,8 @@ class TrainerChooserViewSet(RecordChooserViewSet):
 class ProviderForm(WagtailAdminModelForm):
     def clean_stamp(self):
         """Convert a new stamp to a small PNG, so that no upload can prevent certificates from printing."""
-        upload, png = self.cleaned_data["stamp"], BytesIO()
+        upload = self.cleaned_data["stamp"]
+        png = BytesIO()
         if not isinstance(upload, UploadedFile):
             return upload
         convert_heic_upload(upload)

@@ -116,7 +116,8 @@ class CourseSession(Venue, QuickClusterableModel):
         """The dates in French: « le 12/03/2027 », « du 12/03/2027 au 14/03/2027 » or « date à fixer »."""
         if self.starts_at is None:
             return "date à fixer"
-        first, last = timezone.localdate(self.starts_at), timezone.localdate(self.ends_at)
+        first = timezone.localdate(self.starts_at)
+        last = timezone.localdate(self.ends_at)
         return f"le {first:%d/%m/%Y}" if first == last else f"du {first:%d/%m/%Y} au {last:%d/%m/%Y}"
 
     @property

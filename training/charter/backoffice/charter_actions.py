@@ -51,10 +51,13 @@ class CharterTransitionView(TransitionView):
 
 
 class DeclareBudgetView(TransitionView):
-    slug, label, icon = "budget", "Budget et engagements", "edit"
+    slug = "budget"
+    label = "Budget et engagements"
+    icon = "edit"
     button_label = "Enregistrer"
     form_class = forms.BudgetForm
-    service, service_argument = staticmethod(funding.declare_budget), "charter"
+    service = staticmethod(funding.declare_budget)
+    service_argument = "charter"
     guard = staticmethod(check_unsigned)
     success_message = "le budget et les engagements sont enregistrés."
     consequences = [
@@ -80,7 +83,9 @@ class DeclareBudgetView(TransitionView):
 class AddLineView(CharterActionView):
     """The action that adds a funding line. On a signed charter, it opens an amendment and redirects there."""
 
-    slug, label, icon = "financement", "Ajouter un financement", "plus"
+    slug = "financement"
+    label = "Ajouter un financement"
+    icon = "plus"
     states = CharterState.unpublished_states() | {CharterState.PUBLISHED}
     form_class = forms.FundingLineForm
     success_message = "le financement est ajouté."
@@ -99,7 +104,9 @@ class AddLineView(CharterActionView):
 
 
 class RequestInterestsView(TransitionView):
-    slug, label, icon = "demander", "Demander les liens d’intérêts", "mail"
+    slug = "demander"
+    label = "Demander les liens d’intérêts"
+    icon = "mail"
     guard = staticmethod(interests.check_accepts_declarations)
     success_message = "les déclarations sont demandées."
     consequences = [
@@ -141,7 +148,9 @@ def describe_obstacles(charter: FundingCharter) -> list[str]:
 
 
 class SubmitCharterView(CharterTransitionView):
-    slug, label, icon = "declarer", "Envoyer en relecture", "check"
+    slug = "declarer"
+    label = "Envoyer en relecture"
+    icon = "check"
     transition = CharterAction.SUBMIT
     is_primary = True
     service = staticmethod(approval.submit)
@@ -180,7 +189,9 @@ class CharterApprovalView(ContentApprovalView, CharterTransitionView):
 
 
 class ReviewCharterView(CharterApprovalView):
-    slug, label, icon = "relire", "Relire", "glasses"
+    slug = "relire"
+    label = "Relire"
+    icon = "glasses"
     transition = CharterAction.REVIEW
     permission_required = "review"
     form_class = forms.ReviewCharterForm
@@ -210,7 +221,9 @@ class ReviewCharterView(CharterApprovalView):
 
 
 class SignCharterView(MissingSectionMixin, CharterApprovalView):
-    slug, label, icon = "signer", "Signer", "check"
+    slug = "signer"
+    label = "Signer"
+    icon = "check"
     transition = CharterAction.SIGN
     permission_required = "sign"
     is_primary = True
@@ -247,9 +260,12 @@ class SignCharterView(MissingSectionMixin, CharterApprovalView):
 class PublishCharterView(MissingSectionMixin, TransitionView):
     """The action that publishes a charter which could not be published when it was signed."""
 
-    slug, label, icon = "publier", "Mettre en ligne", "view"
+    slug = "publier"
+    label = "Mettre en ligne"
+    icon = "view"
     is_primary = True
-    service, service_argument = staticmethod(approval.publish), "charter"
+    service = staticmethod(approval.publish)
+    service_argument = "charter"
     guard = staticmethod(approval.check_can_publish)
     success_message = "la formation est en ligne."
 
@@ -269,7 +285,9 @@ class PublishCharterView(MissingSectionMixin, TransitionView):
 class AmendCharterView(CharterActionView):
     """The action that opens the next version, which also lets a closed charter's course go back online."""
 
-    slug, label, icon = "avenant", "Créer une nouvelle version", "copy"
+    slug = "avenant"
+    label = "Créer une nouvelle version"
+    icon = "copy"
     states = (CharterState.PUBLISHED, CharterState.CLOSED)
     success_message = "la nouvelle version est créée."
     consequences = [
@@ -282,7 +300,9 @@ class AmendCharterView(CharterActionView):
 
 
 class RenewCharterView(CharterActionView):
-    slug, label, icon = "renouveler", "Préparer une autre année", "date"
+    slug = "renouveler"
+    label = "Préparer une autre année"
+    icon = "date"
     states = (CharterState.PUBLISHED, CharterState.CLOSED)
     form_class = forms.RenewCharterForm
     success_message = "le dossier de l’année est créé."
@@ -301,7 +321,9 @@ class RenewCharterView(CharterActionView):
 
 
 class CloseCharterView(CharterActionView):
-    slug, label, icon = "clore", "Retirer du site", "cross"
+    slug = "clore"
+    label = "Retirer du site"
+    icon = "cross"
     states = (CharterState.PUBLISHED,)
     is_destructive = True
     form_class = forms.CloseCharterForm
@@ -324,14 +346,17 @@ class CloseCharterView(CharterActionView):
 
 
 class DiscardSignedVersionView(CloseCharterView):
-    slug, label = "renoncer", "Renoncer à cette version"
+    slug = "renoncer"
+    label = "Renoncer à cette version"
     states = (CharterState.SIGNED,)
     success_message = "cette version ne sera pas mise en ligne."
     consequences = ["Le site reste inchangé. Une nouvelle version devra être relue et signée."]
 
 
 class AbandonCharterVersionView(TransitionView):
-    slug, label, icon = "abandonner", "Abandonner cette version", "bin"
+    slug = "abandonner"
+    label = "Abandonner cette version"
+    icon = "bin"
     is_destructive = True
     guard = staticmethod(versions.check_can_abandon)
     success_message = "la version en préparation est abandonnée."

@@ -71,7 +71,8 @@ class CharterInspectView(RecordInspectView):
         return " · ".join(part for part in (charter.get_state_display(), charter.reason.rstrip(".")) if part)
 
     def get_notices(self):
-        charter, notices = self.object, []
+        charter = self.object
+        notices = []
         if (
             charter.state == CharterState.PUBLISHED
             and FundingCharter.objects.filter(course=charter.course, version__gt=charter.version).exists()

@@ -11,7 +11,8 @@ from training.charter.backoffice.content_approval import ContentApprovalForm
 from training.charter.backoffice.funders import funder_chooser
 from training.charter.models import FundingLine, ProgrammeInterest
 
-Relevance, Mitigation = ProgrammeInterest.Relevance, ProgrammeInterest.Mitigation
+Relevance = ProgrammeInterest.Relevance
+Mitigation = ProgrammeInterest.Mitigation
 
 
 class BudgetForm(forms.Form):

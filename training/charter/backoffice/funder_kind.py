@@ -41,9 +41,12 @@ class RequestKindChangeForm(forms.Form):
 
 
 class RequestKindChangeView(TransitionView):
-    slug, label, icon = "nature", "Modifier la nature", "edit"
+    slug = "nature"
+    label = "Modifier la nature"
+    icon = "edit"
     form_class = RequestKindChangeForm
-    service, service_argument = staticmethod(funders.request_kind_change), "funder"
+    service = staticmethod(funders.request_kind_change)
+    service_argument = "funder"
     success_message = "un collègue doit confirmer cette nature."
     consequences = [
         "Une autre personne devra confirmer la nouvelle nature à partir du n° SIREN.",
@@ -63,7 +66,9 @@ class ReviewKindChangeForm(ContentApprovalForm):
 
 
 class ReviewKindChangeView(ContentApprovalView):
-    slug, label, icon = "confirmer-nature", "Confirmer la nature", "check"
+    slug = "confirmer-nature"
+    label = "Confirmer la nature"
+    icon = "check"
     permission_required = "review"
     is_primary = True
     form_class = ReviewKindChangeForm

@@ -36,7 +36,9 @@ class SignTextForm(forms.Form):
 
 
 class SignTextView(TransitionView):
-    slug, label, icon = "signature", "Enregistrer sa signature de la charte", "check"
+    slug = "signature"
+    label = "Enregistrer sa signature de la charte"
+    icon = "check"
     form_class = SignTextForm
     success_message = "la signature est enregistrée."
 

@@ -12,7 +12,9 @@ from training.charter.services import received
 
 
 class RecordReceivedView(TransitionView):
-    slug, label, icon = "recu", "Saisir les montants reçus", "edit"
+    slug = "recu"
+    label = "Saisir les montants reçus"
+    icon = "edit"
     form_class = forms.ReceivedAmountsForm
     guard = staticmethod(received.check_can_record)
     success_message = "les montants doivent maintenant être relus par une autre personne."
@@ -43,7 +45,9 @@ class RecordReceivedView(TransitionView):
 
 
 class ReviewReceivedView(ContentApprovalView):
-    slug, label, icon = "relire-recu", "Relire les montants reçus", "glasses"
+    slug = "relire-recu"
+    label = "Relire les montants reçus"
+    icon = "glasses"
     permission_required = "review"
     is_primary = True
     form_class = forms.ReviewReceivedForm

@@ -58,7 +58,8 @@ class FundingLineActionView(CharterRowActionView):
 
 
 class ChangeLineView(FundingLineActionView):
-    label, icon = "Modifier ce financement", "edit"
+    label = "Modifier ce financement"
+    icon = "edit"
     form_class = forms.FundingLineForm
     success_message = "le financement est modifié."
     edits_record = True
@@ -73,7 +74,8 @@ class ChangeLineView(FundingLineActionView):
 
 
 class RemoveLineView(FundingLineActionView):
-    label, icon = "Retirer ce financement", "bin"
+    label = "Retirer ce financement"
+    icon = "bin"
     is_destructive = True
     success_message = "le financement est retiré."
 
@@ -87,7 +89,8 @@ class InterestActionView(CharterRowActionView):
 
 
 class RequestDeclarationView(InterestActionView):
-    label, icon = "Demander sa déclaration", "mail"
+    label = "Demander sa déclaration"
+    icon = "mail"
     success_message = "sa déclaration lui est demandée."
     consequences = [
         "La personne recevra un lien personnel pour déclarer ses liens avec des entreprises de santé, ou "
@@ -103,7 +106,8 @@ READ_DECLARATIONS_PERMISSION = "people.read_interestdeclaration"
 
 
 class UsePaperDeclarationView(InterestActionView):
-    label, icon = "Utiliser sa déclaration papier", "doc-full-inverse"
+    label = "Utiliser sa déclaration papier"
+    icon = "doc-full-inverse"
     success_message = "sa déclaration est rattachée à cette formation."
     consequences = [
         "Sa dernière déclaration, saisie sur sa fiche depuis un formulaire signé, sera utilisée pour cette "
@@ -121,7 +125,8 @@ class UsePaperDeclarationView(InterestActionView):
 
 
 class ExamineInterestsView(InterestActionView):
-    label, icon = "Examiner ses liens", "glasses"
+    label = "Examiner ses liens"
+    icon = "glasses"
     form_class = forms.ExamineInterestsForm
     success_message = "les liens sont examinés."
 

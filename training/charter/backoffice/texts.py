@@ -42,11 +42,14 @@ class AdoptCharterTextForm(forms.Form):
 
 
 class AdoptCharterTextView(TransitionView):
-    slug, label, icon = "adopter", "Enregistrer l’adoption", "check"
+    slug = "adopter"
+    label = "Enregistrer l’adoption"
+    icon = "check"
     permission_required = "adopt"
     is_primary = True
     form_class = AdoptCharterTextForm
-    service, service_argument = staticmethod(texts.adopt), "text"
+    service = staticmethod(texts.adopt)
+    service_argument = "text"
     guard = staticmethod(texts.check_not_adopted)
     success_message = "la version est en vigueur."
     consequences = [

@@ -40,7 +40,8 @@ def get_main_companies() -> dict[str, str]:
 @lru_cache(maxsize=2000)
 def get_usual_name(name: str) -> str:
     """Return the shipped name of a company (« MSD » for « Merck Sharp & Dohme SAS »), or else its own."""
-    companies, words = get_main_companies(), get_short_name(name).split()
+    companies = get_main_companies()
+    words = get_short_name(name).split()
     starts = (" ".join(words[:count]) for count in range(len(words), 0, -1))
     return next(
         (companies[key] for key in (normalize_with_homoglyphs(name), *starts) if key in companies), name
@@ -72,7 +73,8 @@ def find_companies(text: str, companies: Collection[str]) -> list[str]:
         for name in (normalize_with_homoglyphs(company), get_short_name(company))
     }
     found = {name for name in names if (f" {name} " in phrase if " " in name else name in proper_nouns)}
-    known, known_words = {names[name] for name in found}, set(" ".join(found).split())
+    known = {names[name] for name in found}
+    known_words = set(" ".join(found).split())
     unknown = {
         name
         for name in UNKNOWN_COMPANY_PATTERN.findall(text)

@@ -17,7 +17,8 @@ def describe_programme_changes(before: dict, after: dict) -> list[str]:
     old_team, new_team = ({member["name"] for member in content["team"]} for content in (before, after))
     sentences += [f"{name} n’intervient plus." for name in sorted(old_team - new_team)]
     sentences += [f"{name} rejoint les intervenants." for name in sorted(new_team - old_team)]
-    old_totals, new_totals = _total_by_funder(before), _total_by_funder(after)
+    old_totals = _total_by_funder(before)
+    new_totals = _total_by_funder(after)
     sentences += [
         f"{payer} finance désormais cette formation."
         for payer in sorted(new_totals.keys() - old_totals.keys())

@@ -324,7 +324,8 @@ def close(*, charter: FundingCharter, note: str = "", user: User | None = None) 
         BusinessRuleError: The charter was published after the caller loaded it, so closing it would take the
             course off the site unintentionally.
     """
-    state_before_lock, charter = charter.state, lock_charter(charter)
+    state_before_lock = charter.state
+    charter = lock_charter(charter)
     if (state_before_lock, charter.state) == (CharterState.SIGNED, CharterState.PUBLISHED):
         raise BusinessRuleError("Cette version vient d’être mise en ligne.")
     return apply_charter_action(

@@ -118,7 +118,9 @@ def build_content_to_sign(charter: FundingCharter) -> dict:
 
     Its format is public (docs/funding-charter.md). The course page and the register are rendered from it.
     """
-    course, text, funding = charter.course, get_applicable_text(charter), get_year_funding(charter)
+    course = charter.course
+    text = get_applicable_text(charter)
+    funding = get_year_funding(charter)
     budget = charter.budget or Decimal(0)
     industry_funding = measure_industry_funding(budget, get_counted_contributions(funding))
     return {
@@ -225,11 +227,11 @@ def _format_iso_date(day: date | None) -> str:
 
 def build_checklist(charter: FundingCharter) -> completeness.CharterChecklist:
     """Collect the input of the completeness rules for a charter."""
-    course, text, lines = charter.course, get_applicable_text(charter), get_charter_lines(charter)
-    team, contributions = (
-        get_team_with_interests(charter),
-        get_counted_contributions(get_year_funding(charter)),
-    )
+    course = charter.course
+    text = get_applicable_text(charter)
+    lines = get_charter_lines(charter)
+    team = get_team_with_interests(charter)
+    contributions = get_counted_contributions(get_year_funding(charter))
     signed_funder_ids = set(text.signatures.values_list("funder", flat=True)) if text else set()
     industry_lines = [line for line in lines if line.funder.kind == Funder.Kind.INDUSTRY]
     members = {

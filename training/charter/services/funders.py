@@ -85,7 +85,9 @@ def request_kind_change(
         )
     if Funder.objects.exclude(pk=funder.pk).filter(siren=siren).exists():
         raise BusinessRuleError("Un autre financeur a ce n° SIREN.")
-    funder.requested_kind, funder.requested_siren, funder.asked_by = kind, siren, user
+    funder.requested_kind = kind
+    funder.requested_siren = siren
+    funder.asked_by = user
     funder.request_reason = check_length(reason, 300)
     funder.save()
     audit.record(funder, "charter.ask_nature", user=user, changes=_get_audit_changes(funder))

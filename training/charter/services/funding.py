@@ -82,7 +82,9 @@ def declare_budget(
             today().isoformat(),
         ]
         charter.budget_changes = [*charter.budget_changes, correction]
-    charter.budget, charter.nothing_received, charter.commitments = budget, nothing_received, ticked
+    charter.budget = budget
+    charter.nothing_received = nothing_received
+    charter.commitments = ticked
     reset_checks(charter)
     audit.record(charter, "charter.change_funding", user=user, changes=changes)
     return charter
@@ -166,7 +168,8 @@ def change_line(*, line: FundingLine, user: User | None = None, **values: Any) -
 def remove_line(*, line: FundingLine, user: User | None = None) -> FundingCharter:
     """Remove a funding line and return the charter it was removed from: an amendment if it was signed."""
     line = _get_editable_line(line, user)
-    charter, changes = line.charter, {"amount": [line.amount, None]}
+    charter = line.charter
+    changes = {"amount": [line.amount, None]}
     line.delete()
     _reset_after_funding_change(charter)
     audit.record(charter, "charter.remove_line", user=user, changes=changes)

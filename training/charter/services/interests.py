@@ -241,7 +241,8 @@ def _attach_declaration(
 ) -> ProgrammeInterest:
     """Attach a declaration and clear the previous examination, which no longer applies."""
     row = charter.interests.get(pk=interest.pk)
-    row.declaration, row.answered_at = declaration, timezone.now()
+    row.declaration = declaration
+    row.answered_at = timezone.now()
     row.relevance = row.mitigation = row.note = ""
     row.examined_by = row.examined_on = None
     row.save()
@@ -282,9 +283,11 @@ def examine(
         raise BusinessRuleError("Vous ne pouvez pas examiner vos propres liens d’intérêts.")
     if relevance == Relevance.RELATED and not mitigation:
         raise BusinessRuleError("Indiquez la mesure prise pour un lien en rapport avec le sujet.")
-    row.relevance, row.note = relevance, check_length(note, 200)
+    row.relevance = relevance
+    row.note = check_length(note, 200)
     row.mitigation = mitigation if relevance == Relevance.RELATED else ""
-    row.examined_by, row.examined_on = user, today()
+    row.examined_by = user
+    row.examined_on = today()
     row.save()
     reset_checks(charter)
     audit.record(charter, "charter.examine_interests", user=user, data={"person": row.person_id})

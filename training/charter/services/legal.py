@@ -17,7 +17,8 @@ if TYPE_CHECKING:
     from training.catalogue.models import CourseSession
 
 
-Use, Category = LegalFigure.Use, FundingLine.Category
+Use = LegalFigure.Use
+Category = FundingLine.Category
 #: The legal limit that applies to each category. The law considers what a benefit pays for, not its name.
 LIMIT_BY_CATEGORY: dict[str, LegalFigure.Use] = {
     Category.GRANT: Use.GIVEN,
@@ -29,7 +30,8 @@ LIMIT_BY_CATEGORY: dict[str, LegalFigure.Use] = {
     Category.HOSPITALITY: Use.HOSPITALITY,
     Category.SPEAKER: Use.SPEAKER,
 }
-DECLARATION_DAYS, AUTHORISATION_MONTHS = 8, 2
+DECLARATION_DAYS = 8
+AUTHORISATION_MONTHS = 2
 
 
 def get_required_filings(lines: Sequence[FundingLine]) -> list[tuple[FundingLine, RequiredFiling]]:
@@ -53,7 +55,8 @@ def get_required_filings(lines: Sequence[FundingLine]) -> list[tuple[FundingLine
         if line.funder.kind != Funder.Kind.INDUSTRY:
             filings.append((line, RequiredFiling(FilingKind.NONE)))
             continue
-        use, day = LIMIT_BY_CATEGORY[line.category], line.given_on or next_day
+        use = LIMIT_BY_CATEGORY[line.category]
+        day = line.given_on or next_day
         if day not in figures:
             figures[day] = LegalFigure.objects.get_values_by_use(day)
         department = _get_department(sessions, day)

@@ -60,8 +60,10 @@ def record_received_amounts(
     }
     if not noted:
         raise BusinessRuleError("Aucun montant n’a été modifié.")
-    charter.received_pending, charter.received_source = noted, check_length(source, 300)
-    charter.received_noted_by, charter.received_confirmed_by = user, None
+    charter.received_pending = noted
+    charter.received_source = check_length(source, 300)
+    charter.received_noted_by = user
+    charter.received_confirmed_by = None
     charter.save()
     changes = {reference: [known[reference], amount] for reference, amount in noted.items()}
     audit.record(charter, "charter.note_received", user=user, changes=changes)

@@ -73,7 +73,8 @@ def adopt(
     check_not_future(on, "La date d’adoption")
     if CharterText.objects.filter(adopted_on__gte=on).exists():
         raise BusinessRuleError("La date d’adoption doit être postérieure à celle de la version en vigueur.")
-    text.adopted_on, text.decision = on, decision.strip()
+    text.adopted_on = on
+    text.decision = decision.strip()
     text.save()
     audit.record(text, "charter.adopt_text", user=user, changes={"adopted_on": [None, on]})
     return text

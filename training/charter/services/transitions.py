@@ -56,7 +56,8 @@ def apply_charter_action(
     Raises:
         BusinessRuleError: The charter's state does not allow the action.
     """
-    before, after = charter.state, check_action_allowed(charter, action)
+    before = charter.state
+    after = check_action_allowed(charter, action)
     charter.state = after
     for name, value in values.items():
         setattr(charter, name, value)
@@ -73,5 +74,7 @@ def reset_checks(charter: FundingCharter) -> None:
     if charter.is_signed:
         raise ValueError("A signed charter does not change.")
     charter.state = CharterState.DRAFT
-    charter.reviewed_by, charter.reviewed_at, charter.reviewed_checksum = None, None, ""
+    charter.reviewed_by = None
+    charter.reviewed_at = None
+    charter.reviewed_checksum = ""
     charter.save()

@@ -57,7 +57,8 @@ def notify_approvers(charter: FundingCharter, user: User | None) -> None:
 
 def notify_preparers(charter: FundingCharter, template: str, **context: object) -> None:
     """E-mail those who prepared the charter or, if none of them may edit it, all the users who may."""
-    editors, preparer_ids = _get_permitted_users("change"), get_preparer_ids(charter)
+    editors = _get_permitted_users("change")
+    preparer_ids = get_preparer_ids(charter)
     _notify([user for user in editors if user.pk in preparer_ids] or editors, charter, template, context)
 
 

@@ -13,7 +13,8 @@ def verify_signed_charters() -> tuple[list[tuple[FundingCharter, str]], int]:
         The altered charters, each with a French description of the problem, and the number of charters
         checked.
     """
-    problems, checked_count = [], 0
+    problems = []
+    checked_count = 0
     for charter in FundingCharter.objects.filter(state__in=CharterState.signed_states()).iterator():
         checked_count += 1
         if problem := _find_problem(charter):

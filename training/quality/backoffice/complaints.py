@@ -38,10 +38,13 @@ class AnswerComplaintForm(forms.Form):
 
 
 class AnswerComplaintView(TransitionView):
-    slug, label, icon = "repondre", "Répondre", "mail"
+    slug = "repondre"
+    label = "Répondre"
+    icon = "mail"
     is_primary = True
     form_class = AnswerComplaintForm
-    service, service_argument = staticmethod(services.answer_complaint), "complaint"
+    service = staticmethod(services.answer_complaint)
+    service_argument = "complaint"
     guard = staticmethod(services.check_unanswered)
     success_message = "la réponse est enregistrée."
 

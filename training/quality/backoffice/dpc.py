@@ -64,7 +64,8 @@ class SessionDpcView(CourseSessionActionView):
 
     model = Registration
     permission_policy = ModelPermissionPolicy(Registration)  # Managing events is not enough.
-    label, icon = "Liste pour l’ANDPC", "group"
+    label = "Liste pour l’ANDPC"
+    icon = "group"
     button_label = "Enregistrer"
     template_name = "training/quality/backoffice/dpc.html"
     form_class = DpcNumberForm
@@ -75,7 +76,8 @@ class SessionDpcView(CourseSessionActionView):
         kind = request.GET.get("export")
         if kind not in ("csv", "xlsx"):
             return super().get(request, *args, **kwargs)
-        course, number = self.session.course, self.number()
+        course = self.session.course
+        number = self.number()
         rows = [
             [course.dpc_action, number, *get_attendee_row(registration)]
             for registration in get_attendees(self.session)

@@ -51,7 +51,8 @@ class ImprovementAddView(RecordCreateView):
         )
         improvement = Improvement(responsible=self.request.user)
         if complaint:
-            improvement.complaint, improvement.origin = complaint, Improvement.Origin.COMPLAINT
+            improvement.complaint = complaint
+            improvement.origin = Improvement.Origin.COMPLAINT
             improvement.course_id = complaint.session.course_id if complaint.session else None
         return improvement
 
@@ -66,18 +67,24 @@ class FinishImprovementForm(forms.Form):
 
 
 class FinishImprovementView(TransitionView):
-    slug, label, icon = "faite", "Marquer comme réalisée", "check"
+    slug = "faite"
+    label = "Marquer comme réalisée"
+    icon = "check"
     is_primary = True
     form_class = FinishImprovementForm
-    service, service_argument = staticmethod(services.finish_improvement), "improvement"
+    service = staticmethod(services.finish_improvement)
+    service_argument = "improvement"
     allows_bulk = True
     guard = staticmethod(services.check_not_done)
     success_message = "l’action est marquée comme réalisée."
 
 
 class ReopenImprovementView(TransitionView):
-    slug, label, icon = "rouvrir", "Rouvrir", "resubmit"
-    service, service_argument = staticmethod(services.reopen_improvement), "improvement"
+    slug = "rouvrir"
+    label = "Rouvrir"
+    icon = "resubmit"
+    service = staticmethod(services.reopen_improvement)
+    service_argument = "improvement"
     guard = staticmethod(services.check_done)
     success_message = "l’action est de nouveau à faire."
     consequences = ["Le résultat sera retiré de la fiche et conservé dans l’historique."]

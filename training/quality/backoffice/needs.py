@@ -80,9 +80,11 @@ class AnswerAccessibilityNeedForm(forms.Form):
 class AnswerAccessibilityNeedView(ActionView):
     model = Registration
     permission_required = "change"
-    label, icon = ANSWER_ACTION_LABEL, "mail"
+    label = ANSWER_ACTION_LABEL
+    icon = "mail"
     form_class = AnswerAccessibilityNeedForm
-    index_url_name, inspect_url_name = "training_needs", "registration:inspect"
+    index_url_name = "training_needs"
+    inspect_url_name = "registration:inspect"
     success_message = "la réponse est enregistrée."
 
     @cached_property
@@ -94,7 +96,8 @@ class AnswerAccessibilityNeedView(ActionView):
         return str(self.registration)
 
     def get_consequences(self):
-        person, needs = self.registration.person, self.registration.needs
+        person = self.registration.person
+        needs = self.registration.needs
         if not services.can_answer_needs(self.registration):
             return [services.TOO_LATE_TO_ANSWER_MESSAGE]
         delivery = "recevra votre réponse par e-mail et la retrouvera sur la page de son inscription"

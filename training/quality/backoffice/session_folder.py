@@ -22,7 +22,8 @@ from training.registration.models import Registration
 
 #: The registration app already lists the tasks for this evidence on the same page.
 LISTED_ALREADY = (ProofKind.NAMES, ProofKind.ATTENDANCE, ProofKind.INVOICES)
-COMPLETE, LACKING = status_tag("Complet", Tone.SUCCESS), status_tag("À compléter", Tone.WARNING)
+COMPLETE = status_tag("Complet", Tone.SUCCESS)
+LACKING = status_tag("À compléter", Tone.WARNING)
 
 
 class ProofsPart(DetailPart):

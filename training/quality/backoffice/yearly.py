@@ -45,7 +45,8 @@ if TYPE_CHECKING:
 
 TRAINING_OBJECTIVE_LABEL = "d. Autres formations professionnelles"
 TRAINING_SPECIALITY_LABEL = "331. Santé"
-INTERNAL, EXTERNAL = "Personnes de votre organisme", "Personnes extérieures, en sous-traitance"
+INTERNAL = "Personnes de votre organisme"
+EXTERNAL = "Personnes extérieures, en sous-traitance"
 UNKNOWN_STATUS_LABEL = "Statut à préciser"
 
 
@@ -109,7 +110,8 @@ class YearlyReport(reports.ReportView):
     @property
     def year(self) -> int:
         requested = self.request.GET.get("annee", "")
-        current, month = timezone.localdate().year, timezone.localdate().month
+        current = timezone.localdate().year
+        month = timezone.localdate().month
         return (
             int(requested)
             if requested.isdecimal() and len(requested) == 4 and current - 10 <= int(requested) <= current

@@ -59,7 +59,9 @@ class RegistrationTransitionView(TransitionView):
 
 
 class ApproveRegistrationView(RegistrationTransitionView):
-    slug, label, icon = "valider", "Valider", "check"
+    slug = "valider"
+    label = "Valider"
+    icon = "check"
     guard = staticmethod(registering.check_can_approve)
     is_primary = True
 
@@ -80,8 +82,11 @@ class ApproveRegistrationView(RegistrationTransitionView):
 
 
 class MarkNotifiedView(TransitionView):
-    slug, label, icon = "prevenue", "Marquer la personne comme prévenue", "check"
-    service, service_argument = staticmethod(changes.mark_as_notified), "registration"
+    slug = "prevenue"
+    label = "Marquer la personne comme prévenue"
+    icon = "check"
+    service = staticmethod(changes.mark_as_notified)
+    service_argument = "registration"
     allows_bulk = True
     guard = staticmethod(changes.check_needs_notification)
     success_message = "la personne est prévenue."
@@ -102,7 +107,9 @@ class GiveSeatForm(forms.Form):
 
 
 class GiveSeatView(RegistrationTransitionView):
-    slug, label, icon = "placer", "Attribuer une place", "plus"
+    slug = "placer"
+    label = "Attribuer une place"
+    icon = "plus"
     form_class = GiveSeatForm
     guard = staticmethod(registering.check_can_place)
     service = staticmethod(registering.place)
@@ -111,7 +118,9 @@ class GiveSeatView(RegistrationTransitionView):
 
 
 class RefuseRegistrationView(RegistrationTransitionView):
-    slug, label, icon = "refuser", "Refuser", "cross"
+    slug = "refuser"
+    label = "Refuser"
+    icon = "cross"
     guard = staticmethod(partial(check_transition_allowed, transition=RegistrationTransition.REFUSE))
     service = staticmethod(registering.refuse)
     is_destructive = True
@@ -129,7 +138,9 @@ class LateCancellationForm(forms.Form):
 
 
 class CancelRegistrationView(RegistrationTransitionView):
-    slug, label, icon = "annuler", "Annuler l’inscription", "bin"
+    slug = "annuler"
+    label = "Annuler l’inscription"
+    icon = "bin"
     guard = staticmethod(partial(check_transition_allowed, transition=RegistrationTransition.CANCEL))
     is_destructive = True
     success_message = "l’inscription est annulée."
@@ -178,7 +189,9 @@ class MessageForm(forms.Form):
 class WriteToRegistrantsView(ListActionView):
     """The form that e-mails the people of the list, whose status and workshop filters it shows."""
 
-    label, button_label, icon = "Écrire aux inscrits", "Envoyer", "mail"
+    label = "Écrire aux inscrits"
+    button_label = "Envoyer"
+    icon = "mail"
     form_class = MessageForm
     template_name = "training/registration/backoffice/write.html"
 
@@ -224,8 +237,10 @@ class WriteToRegistrantsView(ListActionView):
 class ReissueCertificateView(TransitionView):
     """The action that reissues a certificate after a name on it was corrected."""
 
-    slug, label = "refaire-le-certificat", "Délivrer de nouveau le certificat"
-    service, service_argument = staticmethod(certificates.reissue_certificate), "registration"
+    slug = "refaire-le-certificat"
+    label = "Délivrer de nouveau le certificat"
+    service = staticmethod(certificates.reissue_certificate)
+    service_argument = "registration"
     guard = staticmethod(certificates.get_certificate_to_reissue)
     success_message = "le certificat est délivré de nouveau."
     consequences = [

@@ -18,7 +18,8 @@ def get_count_sections(session: CourseSession) -> list[TableSection]:
     questions = [question for question in get_questions(session) if question.kind != Question.Kind.TEXT]
     if not questions:
         return []
-    seated, taken = session.registrations.holding(), count_places_taken(session)
+    seated = session.registrations.holding()
+    taken = count_places_taken(session)
     chosen = Counter(seated.values_list("options", flat=True))
     answers = Counter(tuple(pair) for pairs in seated.values_list("answers", flat=True) for pair in pairs)
     rows = []
@@ -26,7 +27,8 @@ def get_count_sections(session: CourseSession) -> list[TableSection]:
         if question.kind == Question.Kind.YES_NO:
             rows.append([question.label, "Oui", str(answers[question.label, "Oui"]), "", ""])
         for option in question.options.all():
-            number, seats = chosen[option.pk], format_seats(taken[option.pk], option.capacity)
+            number = chosen[option.pk]
+            seats = format_seats(taken[option.pk], option.capacity)
             rows.append([question.label, option.label, str(number), str(taken[option.pk] - number), seats])
     return [
         TableSection("Ateliers et options", ["Question", "Choix", "Inscrits", "En attente", "Places"], rows)

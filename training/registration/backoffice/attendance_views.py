@@ -34,7 +34,8 @@ if TYPE_CHECKING:
 
 
 class SendAttendanceSheetView(CourseSessionActionView):
-    label, icon = "Envoyer la feuille de présence", "mail"
+    label = "Envoyer la feuille de présence"
+    icon = "mail"
 
     def get_consequences(self):
         unreachable = [
@@ -57,7 +58,8 @@ class SendAttendanceSheetView(CourseSessionActionView):
 
 
 class CloseAttendanceView(CourseSessionActionView):
-    label, icon = "Clôturer les présences", "check"
+    label = "Clôturer les présences"
+    icon = "check"
     consequences = [
         "Les personnes présentes reçoivent leur certificat et un court questionnaire anonyme.",
         "Les personnes absentes ne reçoivent pas de certificat.",
@@ -124,7 +126,8 @@ def get_pending_session_tasks(session: CourseSession) -> list[tuple[str, str]]:
     """Return the remaining tasks for a session, as (label, URL name)."""
     if session.starts_at is None or session.cancelled_on or session.course.is_for_general_public:
         return []
-    now, has_participants = timezone.now(), attendance.get_expected_registrations(session).exists()
+    now = timezone.now()
+    has_participants = attendance.get_expected_registrations(session).exists()
     if now <= session.ends_at:
         soon = has_participants and session.starts_at - SHEET_REMINDER_LEAD_TIME < now
         if not (soon and session.course.is_training and get_trainers_without_link(session)):
@@ -138,7 +141,8 @@ def get_pending_session_tasks(session: CourseSession) -> list[tuple[str, str]]:
 
 def get_pending_closing_tasks(session: CourseSession) -> list[tuple[str, str]]:
     """Return the remaining tasks, as (label, URL name), for a past session with named participants."""
-    tasks, presences = [], attendance.get_presences(session)
+    tasks = []
+    presences = attendance.get_presences(session)
     slots = list(session.slots.select_related("signature"))
     if any(
         (registration.pk, slot.pk) not in presences

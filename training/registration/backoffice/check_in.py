@@ -44,7 +44,8 @@ class CheckInView(CourseSessionActionView):
     `?q=` searches names and workplaces. `?inscription=` shows one person, whose badge has been scanned.
     """
 
-    label, icon = "Accueil des participants", "group"
+    label = "Accueil des participants"
+    icon = "group"
     form_class = CheckInForm
     template_name = "training/registration/backoffice/check_in.html"
 
@@ -63,10 +64,8 @@ class CheckInView(CourseSessionActionView):
         return super().get_form_kwargs() | {"registrations": registrations}
 
     def get_context_data(self, **kwargs):
-        expected, presences = (
-            attendance.get_expected_registrations(self.session),
-            attendance.get_presences(self.session),
-        )
+        expected = attendance.get_expected_registrations(self.session)
+        presences = attendance.get_presences(self.session)
         is_present = {pk: presences.get((pk, self.slot.pk)) for pk in expected.values_list("pk", flat=True)}
         query = self.request.GET.get("q", "")[:100]
         matches = search_words(expected, SEARCH_FIELDS, query) if query else expected
@@ -95,7 +94,8 @@ class CheckInView(CourseSessionActionView):
             )
             self.success_message = "les présences du matin sont reprises."
             return self.session
-        registration, present = data["present"] or data["absent"], bool(data["present"])
+        registration = data["present"] or data["absent"]
+        present = bool(data["present"])
         attendance.record_attendance(
             registration=registration,
             slot=self.slot,
@@ -129,7 +129,8 @@ class ReplayForm(forms.Form):
 
 
 class ShareReplayView(CourseSessionActionView):
-    label, icon = "Partager le replay", "link"
+    label = "Partager le replay"
+    icon = "link"
     form_class = ReplayForm
     consequences = [
         "Les personnes inscrites, présentes ou non, trouvent le lien sur la page de leur inscription.",

@@ -127,7 +127,9 @@ class RegistrationsPart(DetailPart):
 
     def get_add_person_actions(self) -> list[dict[str, str]]:
         """Return the actions that add a walk-in (once started) or a registration (while half-days remain)."""
-        session, status, screens = self.record, self.record.status(), []
+        session = self.record
+        status = self.record.status()
+        screens = []
         begun = len(walk_ins.get_started_slots(session))
         if begun:
             screens.append(("registration:walk_in", "Ajouter un participant non inscrit"))

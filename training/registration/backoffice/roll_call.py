@@ -129,7 +129,8 @@ class RollCallForm(forms.Form):
         data = super().clean()
         presences = {}
         for row in self.rows:
-            present, minutes = data.get(f"came_{row.pk}"), data.get(f"minutes_{row.pk}")
+            present = data.get(f"came_{row.pk}")
+            minutes = data.get(f"minutes_{row.pk}")
             if not present and data.get(f"similar_{row.pk}"):
                 minutes = data.get(f"certain_{row.pk}")  # The similar names were somebody else's.
             if present is not None:
@@ -138,7 +139,8 @@ class RollCallForm(forms.Form):
 
 
 class RollCallView(CourseSessionActionView):
-    label, icon = "Saisir les présences", "check"
+    label = "Saisir les présences"
+    icon = "check"
     form_class = RollCallForm
     template_name = "training/registration/backoffice/roll.html"
     log = None

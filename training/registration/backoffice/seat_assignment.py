@@ -17,7 +17,9 @@ class ReplaceParticipantForm(forms.Form):
 
 
 class ReplaceParticipantView(TransitionView):
-    slug, label, icon = "remplacer", "Remplacer par un collègue", "rotate"
+    slug = "remplacer"
+    label = "Remplacer par un collègue"
+    icon = "rotate"
     permission_required = "add"
     form_class = ReplaceParticipantForm
     success_message = "la place est transférée."
@@ -77,7 +79,8 @@ class WalkInView(CourseSessionActionView):
     """The action that adds walk-ins during or after a session, for certificates and annual figures."""
 
     permission_required = "add"
-    label, icon = "Ajouter un participant non inscrit", "plus"
+    label = "Ajouter un participant non inscrit"
+    icon = "plus"
     form_class = WalkInForm
     template_name = "training/registration/backoffice/walk_in.html"
 
@@ -106,7 +109,8 @@ class WalkInView(CourseSessionActionView):
 
     @transaction.atomic
     def perform(self, data):
-        people, slots = data.pop("people"), list(data.pop("slots"))
+        people = data.pop("people")
+        slots = list(data.pop("slots"))
         registrations = [
             walk_ins.add_walk_in(
                 session=self.session, person=person, slots=slots, user=self.request.user, **data

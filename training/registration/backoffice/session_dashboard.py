@@ -7,7 +7,8 @@ from training.catalogue.models import CourseSession
 from training.registration.backoffice.attendance_views import get_pending_session_tasks
 
 #: The number of sessions shown in the "this week" panel and in the "attendance to close" panel.
-MAX_WEEK_SESSIONS, MAX_SESSIONS_TO_CLOSE = 4, 5
+MAX_WEEK_SESSIONS = 4
+MAX_SESSIONS_TO_CLOSE = 5
 
 
 @dashboard.register(permission="registration.change_registration", priority=dashboard.Priority.HIGH)

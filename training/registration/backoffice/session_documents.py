@@ -41,7 +41,8 @@ class SessionDocumentForm(forms.Form):
 class UploadSessionDocumentView(CourseSessionActionView):
     """The upload page. The quality dashboard preselects the missing kind, as in ?nature=attendance."""
 
-    label, icon = "Joindre un document signé", "upload"
+    label = "Joindre un document signé"
+    icon = "upload"
     form_class = SessionDocumentForm
     success_message = "le document est joint."
     consequences = [
@@ -58,7 +59,8 @@ class UploadSessionDocumentView(CourseSessionActionView):
 
 
 class RemoveSessionDocumentView(CourseSessionActionView):
-    label, icon = "Supprimer ce document", "bin"
+    label = "Supprimer ce document"
+    icon = "bin"
     is_destructive = True
     success_message = "le document est supprimé."
     consequences = ["Le fichier sera définitivement supprimé. La session n’est pas modifiée."]

@@ -52,7 +52,8 @@ class StaffRegistrationView(CourseSessionActionView):
     """The action that registers a person who called or wrote, even outside the registration period."""
 
     permission_required = "add"
-    label, icon = "Inscrire une personne", "plus"
+    label = "Inscrire une personne"
+    icon = "plus"
     form_class = StaffRegistrationForm
 
     def get_consequences(self):
@@ -84,7 +85,8 @@ class StaffRegistrationView(CourseSessionActionView):
 class NotifyChangesView(CourseSessionActionView):
     """The action that e-mails the changes to a session now instead of waiting for the periodic job."""
 
-    label, icon = "Prévenir maintenant", "mail"
+    label = "Prévenir maintenant"
+    icon = "mail"
     success_message = "les e-mails partent dans un instant."
 
     def get_consequences(self):

@@ -55,7 +55,8 @@ class TermsForm(WagtailAdminModelForm):
     def clean(self):
         for question in self.formsets["questions"].forms:
             question.is_valid()  # This cleans the question and its options.
-            is_deleted, choice_count = question.cleaned_data.get("DELETE"), 0
+            is_deleted = question.cleaned_data.get("DELETE")
+            choice_count = 0
             for form in question.formsets["options"].forms:
                 option = form.instance
                 if not (is_deleted or form.cleaned_data.get("DELETE")):

@@ -36,7 +36,8 @@ if TYPE_CHECKING:
 
 #: This cookie holds the token of the attendance sheet opened on the phone, for use by the badge pages.
 SHEET_TOKEN_COOKIE = cookies.add_secure_prefix("sheet")
-BADGE_COOKIE_PATH, COOKIE_MAX_AGE = "/presence/code/", timedelta(days=7)
+BADGE_COOKIE_PATH = "/presence/code/"
+COOKIE_MAX_AGE = timedelta(days=7)
 Method = AttendanceMark.Method
 
 
@@ -83,9 +84,12 @@ class AttendanceSheetView(PersonalLinkMixin, TemplateView):
         )
 
     def get_context_data(self, **kwargs):
-        now, slot, slots = timezone.now(), self.slot, self.session.slots.all()
+        now = timezone.now()
+        slot = self.slot
+        slots = self.session.slots.all()
         # The last mark id is read first, so that a mark recorded between the two queries counts as unseen.
-        seen, presences = attendance.get_last_mark_id(self.session), attendance.get_presences(self.session)
+        seen = attendance.get_last_mark_id(self.session)
+        presences = attendance.get_presences(self.session)
         rows = (
             [
                 (row, presences.get((row.pk, slot.pk)))
@@ -169,7 +173,8 @@ class ScannedBadgeView(TemplateView):
             has_permission(request.user, Registration, "change") and allowed.exists()
         ):
             return super().get(request, code=code)
-        session_id, query = self.registration.session_id, {"inscription": self.registration.pk}
+        session_id = self.registration.session_id
+        query = {"inscription": self.registration.pk}
         return redirect(reverse("registration:check_in", args=[session_id], query=query))
 
     def get_context_data(self, **kwargs):

@@ -50,7 +50,8 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         return self.render_form(self.get_form())
 
     def post(self, request, token):
-        form, act = self.get_form(), self.change_person if self.order.confirmed_at else self.confirm
+        form = self.get_form()
+        act = self.change_person if self.order.confirmed_at else self.confirm
         try:
             if act(form):
                 return redirect(request.path)
@@ -82,7 +83,8 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         """
         if form.is_draft or not form.is_valid():
             return {}
-        people, free = len(form.lines), self.session.places_left
+        people = len(form.lines)
+        free = self.session.places_left
         is_pending = orders.needs_approval(self.order, people, form.employer, self.account)
         seated = people if free is None else min(people, max(free - seats.count_holds(self.session), 0))
         return {

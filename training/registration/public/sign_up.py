@@ -128,7 +128,8 @@ class SignUpView(SignUpPage):
         return self.start_order(request.POST) if "plusieurs" in request.GET else self.render_form(None)
 
     def post(self, request):
-        data, is_order = request.POST, "line_keys" in request.POST
+        data = request.POST
+        is_order = "line_keys" in request.POST
         if "add" in data and not is_order:
             return self.start_order(data)
         person = None if is_order or "email" in data else get_linked_person(request.user)

@@ -4,7 +4,8 @@ from datetime import datetime, timedelta
 from decimal import Decimal
 
 #: Check-in opens shortly before a half-day starts and closes shortly after it ends.
-CHECK_IN_BEFORE_START, CHECK_IN_AFTER_END = timedelta(minutes=45), timedelta(minutes=45)
+CHECK_IN_BEFORE_START = timedelta(minutes=45)
+CHECK_IN_AFTER_END = timedelta(minutes=45)
 #: A remote participant must be connected for at least this share of a half-day to count as present.
 MIN_CONNECTION_RATIO = Decimal("0.8")
 

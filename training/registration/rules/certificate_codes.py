@@ -4,7 +4,8 @@ import secrets
 
 #: The look-alike characters 0, O, 1, I and L are left out.
 CODE_ALPHABET = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
-LENGTH, GROUP = 12, 4
+LENGTH = 12
+GROUP = 4
 
 
 def generate_code() -> str:

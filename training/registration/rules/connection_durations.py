@@ -58,7 +58,8 @@ def count_minutes(connections: Iterable[Connection], start: datetime, end: datet
     certain = uncertain = minimum = timedelta()
     counted_until = start
     for connection in sorted(connections, key=lambda connection: connection.start):
-        first, last = max(connection.start, start), min(connection.end, end)
+        first = max(connection.start, start)
+        last = min(connection.end, end)
         if last <= first:
             continue
         breaks = connection.end - connection.start - connection.duration

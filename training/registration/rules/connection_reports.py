@@ -110,7 +110,9 @@ def parse_report(rows: list[tuple[int, list[str]]]) -> ConnectionReport:
     Raises:
         UnreadableReportError: No table gives names and durations, or a line of the table is unreadable.
     """
-    report, columns, in_new_section = ConnectionReport(), None, False
+    report = ConnectionReport()
+    columns = None
+    in_new_section = False
     people: list[ReportLine] = []
     for number, row in rows:
         cells = [CELL_NOISE_PATTERN.sub(r"\1", cell) for cell in row[:MAX_COLUMNS]]
@@ -119,11 +121,14 @@ def parse_report(rows: list[tuple[int, list[str]]]) -> ConnectionReport:
             normalize_for_search(cell) if cell and not re.search(r"\d", cell) else "" for cell in cells
         ]
         if SECTION_TITLE_PATTERN.match(cells[0]) and not any(cells[1:]):
-            columns, in_new_section = None, True
+            columns = None
+            in_new_section = True
         elif new_columns := _find_columns(headings):
             if in_new_section:  # The next section of Teams lists the same people, connection by connection.
-                people, report.lines = report.lines, []
-            columns, in_new_section = new_columns, False
+                people = report.lines
+                report.lines = []
+            columns = new_columns
+            in_new_section = False
             report.zone = UTC if re.search(r"\b(utc|gmt)\b", " ".join(headings)) else None
         elif columns is None:
             report.summary_timestamps += filter(_match_timestamp, cells)
@@ -164,10 +169,8 @@ def _find_columns(headings: list[str]) -> ColumnPositions | None:
         or (duration := find(DURATION_HEADING_PATTERN, OTHER_DURATION_HEADING_PATTERN, start)) is None
     ):
         return None
-    first_name, last_name = (
-        find(FIRST_NAME_HEADING_PATTERN, start=start),
-        find(LAST_NAME_HEADING_PATTERN, start=start),
-    )
+    first_name = find(FIRST_NAME_HEADING_PATTERN, start=start)
+    last_name = find(LAST_NAME_HEADING_PATTERN, start=start)
     names = [] if first_name is None or last_name is None else [first_name, last_name]
     displayed_name = find(NAME_HEADING_PATTERN, OTHER_NAME_HEADING_PATTERN, start)
     email = find(EMAIL_HEADING_PATTERN, start=start)
@@ -291,7 +294,8 @@ def _parse_day(text: str, month_first: bool) -> date:
     # The last name wins, because « mardi » begins like « mars ».
     months = [rank for word in words for rank, name in enumerate(MONTH_PREFIXES, 1) if re.match(name, word)]
     if months:
-        (day, year), month = numbers, months[-1]
+        (day, year) = numbers
+        month = months[-1]
     elif numbers[0] > 31:
         year, month, day = numbers
     elif month_first:

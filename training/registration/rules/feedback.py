@@ -95,7 +95,8 @@ def compute_objective_progress(
     before: Iterable[Ratings], after: Iterable[Ratings]
 ) -> list[tuple[str, Decimal, Decimal]]:
     """Return each objective with its averages before and after a course, if both can be published."""
-    averages_before, averages_after = compute_average_ratings(before), compute_average_ratings(after)
+    averages_before = compute_average_ratings(before)
+    averages_after = compute_average_ratings(after)
     return [
         (objective, averages_before[objective], average)
         for objective, average in averages_after.items()

@@ -153,7 +153,8 @@ def expire_offer(*, registration: Registration, now: datetime | None = None) -> 
     session, registration = lock_and_reload(registration)
     if not registration.has_expired_offer(now):
         return None
-    missed, begun = registration.missed_offer_count + 1, session.has_started(now)
+    missed = registration.missed_offer_count + 1
+    begun = session.has_started(now)
     if begun or has_missed_too_many_offers(missed):
         apply_transition(
             registration,

@@ -108,12 +108,14 @@ def record_verified_names() -> None:
         certificate = find_certificate(code)
         if certificate and not certificate.has_self_declared_name:
             certificate.content["declared"] = False
-            certificate.checksum, certificate.file = compute_checksum(certificate.content), ""
+            certificate.checksum = compute_checksum(certificate.content)
+            certificate.file = ""
             certificate.save(update_fields=["content", "checksum", "file"])
 
 
 def _revoke(certificate: Certificate, reason: str, user: User | None) -> None:
-    certificate.revoked_at, certificate.revocation_reason = timezone.now(), reason
+    certificate.revoked_at = timezone.now()
+    certificate.revocation_reason = reason
     certificate.save(update_fields=["revoked_at", "revocation_reason"])
     audit.record(certificate.registration, "registration.revoke_certificate", user=user)
 
@@ -157,10 +159,12 @@ def build_certificate_content(registration: Registration, slots: list[SessionSlo
     The dates, places and hours are those of `slots`, the half-days attended, in order. The key "declared" is
     true if the name is self-declared and not verified by staff.
     """
-    session, person = registration.session, registration.participant
+    session = registration.session
+    person = registration.participant
     all_slots = list(session.slots.all())
     timetable = get_attended_timetable(all_slots, slots)
-    course, first_day = session.course, timezone.localdate(session.starts_at)
+    course = session.course
+    first_day = timezone.localdate(session.starts_at)
     courses = Course.objects.filter(pk=course.pk)
     programme = (courses.signed_programmes(first_day) or courses.signed_programmes()).get(course.pk)
     return get_holder_names(registration) | {

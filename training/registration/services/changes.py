@@ -137,7 +137,8 @@ def mark_as_notified(*, registration: Registration, user: User | None = None) ->
         get_session_snapshot(session), registration.agreed_price
     )
     if registration.state == State.CONFIRMED and registration.convened_at is None:
-        registration.convened_at, registration.is_convened_orally = timezone.now(), True
+        registration.convened_at = timezone.now()
+        registration.is_convened_orally = True
     registration.save(
         update_fields=["needs_notification", "notified_snapshot", "convened_at", "is_convened_orally"]
     )

@@ -24,7 +24,8 @@ if TYPE_CHECKING:
 
 Stage = FeedbackInvitation.Stage
 #: The delay between a session and its follow-up questionnaire, and how long a questionnaire link stays valid.
-FOLLOW_UP_DELAY, RESPONSE_PERIOD = timedelta(days=90), timedelta(days=60)
+FOLLOW_UP_DELAY = timedelta(days=90)
+RESPONSE_PERIOD = timedelta(days=60)
 #: How long before a session the self-assessment questionnaire is sent.
 PRE_SESSION_LEAD_TIME = timedelta(days=5)
 QUESTIONS_BY_STAGE: dict[str, tuple[str, ...]] = {

@@ -111,7 +111,8 @@ def request_sign_up(
     Raises:
         BusinessRuleError: The session is not open, or too many requests are unconfirmed.
     """
-    is_moderated, now = get_sign_up_terms(session.course).is_moderated, timezone.now()
+    is_moderated = get_sign_up_terms(session.course).is_moderated
+    now = timezone.now()
     if SignUpRequest.objects.filter(ip_key=ip_key).count() >= MAX_UNCONFIRMED_PER_IP_ADDRESS:
         raise BusinessRuleError(
             "Trop d’inscriptions venant de votre connexion Internet n’ont pas été confirmées. "
@@ -233,7 +234,8 @@ def _get_or_create_guest(
     The name matters because colleagues share mailboxes. An address that is already somebody else's is
     recorded as given by a third party.
     """
-    email, name_key = sign_up_request.email, make_person_name_key(last_name, first_name)
+    email = sign_up_request.email
+    name_key = make_person_name_key(last_name, first_name)
     owners = list(Person.objects.not_erased().with_email(email).order_by("pk"))
     if namesakes := [person for person in owners if is_same_name(name_key, person.name_key)]:
         return min(namesakes, key=lambda person: (person.name_key != name_key, person.may_be_impostor))

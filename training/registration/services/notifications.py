@@ -133,7 +133,8 @@ def send_registration_email(
         days_known: The number of calendar events in the previous e-mail. Those that no longer exist are
             cancelled.
     """
-    person, session = registration.person, registration.session
+    person = registration.person
+    session = registration.session
     email = person.preferred_contact if person else None
     if email is None:
         return None
@@ -227,7 +228,8 @@ def build_calendar_files(
 
     Each day has its own file because many calendar applications read only the first event of a file.
     """
-    sittings, title = session.sittings, session.course.public_title()
+    sittings = session.sittings
+    title = session.course.public_title()
     if not sittings or registration.state not in (State.CONFIRMED, State.CANCELLED):
         return []
     removed_days = [sittings[-1]] * (days_known - len(sittings))

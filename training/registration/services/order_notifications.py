@@ -25,7 +25,8 @@ def notify_payers_and_orderers(*, session: CourseSession) -> int:
 
     Call it before cancelling the registrations.
     """
-    notified, upcoming = notify_payers(session=session), session.registrations.upcoming()
+    notified = notify_payers(session=session)
+    upcoming = session.registrations.upcoming()
     details = {} if session.cancelled_on else get_session_details(session)
     stale = SignUpRequest.objects.filter(pk__in=upcoming.values("order")).exclude(announced_session=details)
     orders = {order.email: order for order in stale.select_for_update()}

@@ -109,7 +109,8 @@ def confirm_order(
         ip_key="",
         announced_session=get_session_details(order.session),
     )
-    is_pending, existing = needs_approval(order, len(lines), organisation, user), []
+    is_pending = needs_approval(order, len(lines), organisation, user)
+    existing = []
     is_by_employer = is_placed_by_employer(order, organisation, user)
     for details, choices in lines:
         registration, is_new = register(
@@ -150,7 +151,8 @@ def get_ordered_person(
     source = Person.GENERAL_PUBLIC if order.session.course.is_for_general_public else Person.SIGNED_UP
     employer = organisation if is_placed_by_employer(order, organisation, user) else None
     if employer:
-        known, source = known | Person.objects.verified_working_at(employer), PersonEmail.FROM_TRAINING
+        known = known | Person.objects.verified_working_at(employer)
+        source = PersonEmail.FROM_TRAINING
     details = details | {"email": details["email"] or order.email}
     return get_or_create_colleague(known, source=source, organisation=employer, user=user, **details)
 

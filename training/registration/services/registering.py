@@ -99,7 +99,8 @@ def register(
         raise BusinessRuleError(
             "Cette formation n’est pas ouverte : son dossier de financement n’est pas signé."
         )
-    course, terms = session.course, get_sign_up_terms(session.course)
+    course = session.course
+    terms = get_sign_up_terms(session.course)
     # A self-declared employer gives no priority until staff verify the person or the employer registers them.
     is_own_request = sign_up_request is not None or (user is not None and user.pk == person.user_id)
     is_self_declared = is_own_request and person.needs_staff_confirmation

@@ -33,7 +33,8 @@ def register_rows(
     people = Person.objects.in_bulk({row.values["person"] for row in rows})
     sessions = CourseSession.objects.in_bulk({row.values["session"] for row in rows})
     organisations = Organisation.objects.in_bulk({row.values["organisation"] for row in rows} - {None})
-    effects, entries = [], []
+    effects = []
+    entries = []
     for row in rows:
         values = row.values
         session = sessions[values["session"]]

@@ -42,7 +42,8 @@ def can_transfer_own_seat(registration: Registration) -> bool:
     Their identity must be verified and they must work at the organisation. Otherwise a stranger could fill a
     session with invented colleagues at the expense of any hospital.
     """
-    person, employer = registration.participant, registration.organisation
+    person = registration.participant
+    employer = registration.organisation
     return (
         employer is not None
         and can_be_replaced_without_staff(registration)
@@ -80,7 +81,8 @@ def replace(
         raise BusinessRuleError(f"{person} a déjà cette place.")
     if person.has_departed(session.starts_at and timezone.localdate(session.starts_at)):
         raise BusinessRuleError(person.departure_message)
-    seat, reason = cast(int, registration.seat), Registration.CancellationReason.REPLACED
+    seat = cast(int, registration.seat)
+    reason = Registration.CancellationReason.REPLACED
     apply_transition(
         registration, RegistrationTransition.REPLACE, State.CANCELLED, user=user, cancellation_reason=reason
     )

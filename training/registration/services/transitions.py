@@ -76,7 +76,9 @@ def apply_transition(
     if not can_lead_to(registration.state, transition, target):
         raise ValueError(f"{transition} does not lead from {registration.state} to {target}")
     before = State(registration.state)
-    registration.state, registration.seat, registration.offered_until = target, seat, offered_until
+    registration.state = target
+    registration.seat = seat
+    registration.offered_until = offered_until
     for name, value in values.items():
         setattr(registration, name, value)
     registration.offered_to_all_at = None

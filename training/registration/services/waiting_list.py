@@ -57,7 +57,8 @@ def compute_priority(terms: SignUpTerms, session: CourseSession, organisation: O
 
 def get_offer_deadline(session: CourseSession, now: datetime | None = None) -> datetime | None:
     """Return the deadline of an individual offer made now, or None if seats are now offered to all."""
-    now, starts_at = timezone.localtime(now), timezone.localtime(session.starts_at)
+    now = timezone.localtime(now)
+    starts_at = timezone.localtime(session.starts_at)
     return compute_offer_deadline(
         now, starts_at, get_sign_up_terms(session.course).deadline_settings, session.department_id
     )

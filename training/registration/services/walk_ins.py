@@ -59,10 +59,8 @@ def _assign_late_seat(
     """Give a person a seat in a locked session that has started, without sending an e-mail."""
     if person.has_departed(timezone.localdate(session.starts_at)):
         raise BusinessRuleError(person.departure_message)
-    seat, employment = (
-        seats.allocate_late_seat(session, user=user),
-        get_employment_fields(person, organisation),
-    )
+    seat = seats.allocate_late_seat(session, user=user)
+    employment = get_employment_fields(person, organisation)
     registration = assign_seat(
         session=session, person=person, seat=seat, user=user, notify=False, **employment
     )

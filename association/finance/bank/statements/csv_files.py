@@ -71,7 +71,9 @@ def _read_row(statement: Statement, layout: CsvLayout, row: list[str], account: 
     def get(index: int | None) -> str:
         return row[index] if index is not None and index < len(row) else ""
 
-    day, status, label = get(layout.day), fold_text(get(layout.status)), join_label(*map(get, layout.labels))
+    day = get(layout.day)
+    status = fold_text(get(layout.status))
+    label = join_label(*map(get, layout.labels))
     if PENDING_PATTERN.match(status):
         statement.pending_count += 1
         return

@@ -46,7 +46,8 @@ def read_ofx(text: str) -> Statement:
         raise BusinessRuleError(DAMAGED_MESSAGE)
     statement = Statement("ofx")
     header: dict[str, str] = defaultdict(str)
-    current, entries = header, []
+    current = header
+    entries = []
     for name, verbatim, escaped in OFX_TAG_PATTERN.findall(text):
         tag = name.upper()
         if tag == "STMTTRN":
@@ -62,7 +63,8 @@ def read_ofx(text: str) -> Statement:
         with statement.reading(f"Opération {number} ({label[:40]})"):
             # Under ORIGCURRENCY the amount is already converted. Under CURRENCY it is not.
             check_currency(entry["CURSYM"] if "CURRENCY" in entry else entry["currency"])
-            day, amount = parse_date(entry["DTPOSTED"][:8], ("%Y%m%d",)), parse_decimal(entry["TRNAMT"])
+            day = parse_date(entry["DTPOSTED"][:8], ("%Y%m%d",))
+            amount = parse_decimal(entry["TRNAMT"])
             kind = KINDS_BY_CODE.get(entry["TRNTYPE"].upper(), Kind.ORDINARY)
             statement.transactions.append(Transaction(day, amount, label, kind, entry["account"]))
     return statement
@@ -91,7 +93,8 @@ def read_camt(content: bytes, message: str) -> Statement:
 def _read_camt_entry(entry: Element, account: str) -> list[Transaction]:
     """Return one transaction per detail of a batch if they add up to the entry, and else the entry whole."""
     day = parse_date(_find_text(entry, "BookgDt/*", "ValDt/*")[:10])
-    direction, details = _find_text(entry, "CdtDbtInd"), _find_all(entry, ".//TxDtls")
+    direction = _find_text(entry, "CdtDbtInd")
+    details = _find_all(entry, ".//TxDtls")
     if direction not in ("CRDT", "DBIT") or (total := _read_camt_amount(entry, direction)) is None:
         raise BusinessRuleError("Le montant ou son sens manque.")
     for amount in _find_all(entry, "Amt"):
@@ -154,7 +157,8 @@ def read_cfonb(text: str) -> Statement:
     for number, record, texts in movements:
         with statement.reading(f"Ligne {number}"):
             check_currency(record[16:19])
-            day, amount = parse_date(record[34:40], ("%d%m%y",)), _parse_cfonb_amount(record)
+            day = parse_date(record[34:40], ("%d%m%y",))
+            amount = _parse_cfonb_amount(record)
             kind = KINDS_BY_CFONB_CODE.get(record[32:34], Kind.ORDINARY)
             statement.transactions.append(Transaction(day, amount, join_label(*texts), kind, record[21:32]))
     if not records[-1].startswith("07"):

@@ -122,7 +122,9 @@ class CreateDefaultBodiesView(ActionView):
 class CreateSeatsView(TransitionView):
     """The action that creates a number of seats for each college, on one page."""
 
-    slug, label, icon = "creer-sieges", "Créer des sièges", "circle-plus"
+    slug = "creer-sieges"
+    label = "Créer des sièges"
+    icon = "circle-plus"
     form_class = CreateSeatsForm
     success_message = "les sièges sont créés."
     template_name = "association/governance/bodies/backoffice/create_seats.html"
@@ -145,7 +147,8 @@ class CreateSeatsView(TransitionView):
         return super().get_initial() | {"start_on": get_default_seat_start(self.object)}
 
     def perform(self, data):
-        numbers, user = self.form.numbers(), self.request.user
+        numbers = self.form.numbers()
+        user = self.request.user
         create_seats(body=self.object, numbers=numbers, start_on=data["start_on"], user=user)
         return self.object
 
@@ -156,7 +159,9 @@ class AppointView(TransitionView):
     `?qualite=deputy` names their deputies instead, and `?siege=` keeps one seat.
     """
 
-    slug, label, icon = "mandats", "Saisir les mandats", "group"
+    slug = "mandats"
+    label = "Saisir les mandats"
+    icon = "group"
     button_label = "Enregistrer"
     form_class = AppointmentForm
     success_message = "les mandats sont enregistrés."
@@ -209,7 +214,9 @@ class AppointView(TransitionView):
 class BodyDatePollView(DatePollMixin, TransitionView):
     """The date poll of a body that has seats. The chosen date becomes a draft meeting."""
 
-    slug, label, icon = "sondage", "Sondage de dates", "calendar-alt"
+    slug = "sondage"
+    label = "Sondage de dates"
+    icon = "calendar-alt"
     template_name = "association/governance/bodies/backoffice/date_poll.html"
 
     guard = staticmethod(check_takes_seats)
@@ -292,7 +299,8 @@ class BodyInspectView(RecordInspectView):
         return " · ".join([*kind, body.get_role_display(), format_seat_count(body)])
 
     def get_notices(self):
-        body, notices = self.object, []
+        body = self.object
+        notices = []
         if not body.in_use:
             notices.append(Notice("Cette instance n’est plus en vigueur.", tone="info"))
         elif not (body.is_assembly or self.places):
@@ -300,7 +308,8 @@ class BodyInspectView(RecordInspectView):
         return notices
 
     def get_action_buttons(self):
-        body, user = self.object, self.request.user
+        body = self.object
+        user = self.request.user
         actions = super().get_action_buttons()
         if not body.is_assembly and user.has_perm("governance.add_seat"):
             url = reverse("seat:add", query={"body": body.pk})
@@ -316,7 +325,8 @@ class BodyInspectView(RecordInspectView):
         return actions
 
     def get_sections(self):
-        body, user = self.object, self.request.user
+        body = self.object
+        user = self.request.user
         sections = []
         if body.is_assembly:
             sections.append(build_colleges_section())

@@ -16,7 +16,9 @@ from cms.core.dated import today
 class ReplaceMandateView(term_actions.UnfinishedTermActionView):
     """The action that replaces a holder or deputy, possibly from a day after this mandate ends."""
 
-    slug, label, icon = "remplacer", "Remplacer", "resubmit"
+    slug = "remplacer"
+    label = "Remplacer"
+    icon = "resubmit"
     is_primary = True
     form_class = forms.AppointmentForm
     template_name = "association/governance/bodies/backoffice/appoint.html"

@@ -56,7 +56,9 @@ class RuleSetActionView(TransitionView):
 class EditDraftView(RuleSetActionView):
     """The page that edits a version that no meeting has used. « Relire » previews it unsaved."""
 
-    slug, label, icon = "modifier", "Modifier les règles", "edit"
+    slug = "modifier"
+    label = "Modifier les règles"
+    icon = "edit"
     button_label = "Enregistrer les règles"
     form_class = forms.DraftRuleSetForm
     template_name = "association/governance/bodies/backoffice/edit_rules.html"
@@ -97,7 +99,8 @@ class EditDraftView(RuleSetActionView):
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs) | {"changes": None}
-        form, chapters_by_key = context["form"], {}
+        form = context["form"]
+        chapters_by_key = {}
         readable = not form.is_bound or form.is_valid()
         if readable:
             if form.is_bound:
@@ -113,7 +116,9 @@ class EditDraftView(RuleSetActionView):
 class AdoptRuleSetView(RuleSetActionView):
     """The action that gives a version its date: it adopts a draft, or corrects an adopted version."""
 
-    slug, label, icon = "adopter", "Fixer la date d’effet", "check"
+    slug = "adopter"
+    label = "Fixer la date d’effet"
+    icon = "check"
     permission_required = "adopt"
     form_class = forms.AdoptRuleSetForm
     template_name = "association/governance/bodies/backoffice/adopt.html"
@@ -141,10 +146,13 @@ class AdoptRuleSetView(RuleSetActionView):
 
 
 class DiscardDraftRuleSetView(RuleSetActionView):
-    slug, label, icon = "abandonner", "Abandonner cette version", "bin"
+    slug = "abandonner"
+    label = "Abandonner cette version"
+    icon = "bin"
     guard = staticmethod(services.check_is_draft)
     is_destructive = True
-    service, service_argument = staticmethod(services.discard_rules), "rule_set"
+    service = staticmethod(services.discard_rules)
+    service_argument = "rule_set"
     success_message = "la version en préparation est abandonnée."
     consequences = [
         "La version en préparation sera supprimée. Les règles en vigueur restent inchangées.",

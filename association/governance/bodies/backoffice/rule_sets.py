@@ -47,7 +47,8 @@ class RuleSetInspectView(RecordInspectView):
         )
 
     def get_notices(self):
-        rule_set, notices = self.object, []
+        rule_set = self.object
+        notices = []
         if not rule_set.adopted:
             notices.append(
                 Notice(
@@ -78,7 +79,8 @@ class RuleSetInspectView(RecordInspectView):
 
     def get_action_buttons(self):
         """Offer the next version. It is the next step only for proposed rules that a meeting has used."""
-        rule_set, buttons = self.object, super().get_action_buttons()
+        rule_set = self.object
+        buttons = super().get_action_buttons()
         if self.user_has_permission("add") and not rule_set.has_draft:
             url = reverse("ruleset:add", query={"body": rule_set.body_id})
             is_next_step = rule_set.is_used and rule_set.adopted_by == PROPOSED_RULES_NOTE

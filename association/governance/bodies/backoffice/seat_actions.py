@@ -25,7 +25,8 @@ from cms.core.dated import has_ended, today
 
 DECISION_HELP = "Instance, date et numéro (« AG du 12 mars 2026, n° 4 »), ou référence du courrier."
 LAST_DAY_HELP = "Dernier jour du mandat, inclus."
-Origin, EndReason = Mandate.Origin, Mandate.EndReason
+Origin = Mandate.Origin
+EndReason = Mandate.EndReason
 
 
 class CreateSeatsForm(forms.Form):
@@ -233,7 +234,9 @@ def get_seat_chart_url(seat: Seat) -> str:
 
 
 class CloseSeatView(TransitionView):
-    slug, label, icon = "supprimer", "Supprimer le siège", "circle-xmark"
+    slug = "supprimer"
+    label = "Supprimer le siège"
+    icon = "circle-xmark"
     is_destructive = True
     form_class = CloseSeatForm
     success_message = "le siège est supprimé."

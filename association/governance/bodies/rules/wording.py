@@ -131,7 +131,8 @@ def build_chapters(statutes: Statutes) -> list[StatutesChapter]:
 
 def compare_statutes(before: Statutes, after: Statutes) -> list[ClauseChange]:
     """Return the clauses that differ between two versions, in chapter order, with removed clauses last."""
-    old, new = _index_clauses(before), _index_clauses(after)
+    old = _index_clauses(before)
+    new = _index_clauses(after)
     differences = []
     for key in [*new, *(key for key in old if key not in new)]:
         heading, new_clause = new.get(key, ("", None))
@@ -185,7 +186,8 @@ def _describe_patient_slot(statutes: Statutes) -> Clause:
 
 
 def _build_decision_chapter(rule: DecisionRule) -> StatutesChapter:
-    first, majority = rule.quorum_rule(), rule.majority_rule
+    first = rule.quorum_rule()
+    majority = rule.majority_rule
     clauses = [Clause("quorum", _describe_quorum(first), rule.quorum_article, rule.regime)]
     if first.share:
         clauses.append(Clause("second", _describe_second_call(rule), rule.quorum_article, rule.regime))
@@ -294,7 +296,8 @@ def _describe_casting_vote(rules: RuleSet) -> Clause:
 
 
 def _describe_secret_ballot(rules: RuleSet) -> Clause:
-    min_requests, method = rules.secret_ballot_min_requests, "à main levée"
+    min_requests = rules.secret_ballot_min_requests
+    method = "à main levée"
     if min_requests == 1:
         method += ", ou au scrutin secret dès qu’un membre le demande"
     elif min_requests:

@@ -90,7 +90,8 @@ class MandateService(TermService[Mandate, Seat]):
             raise BusinessRuleError("Un mandat commence sur ce siège à cette date ou plus tard.")
         for mandate in seat.mandates.active(on):
             self.end_locked(mandate, on, user, EndReason.SEAT)
-        before, seat.end_on = seat.end_on, on
+        before = seat.end_on
+        seat.end_on = on
         seat.save(update_fields=["end_on"])
         audit.record(seat, "governance.close_seat", user=user, changes={"end_on": [before, on]})
         return seat

@@ -14,7 +14,8 @@ from django.db import transaction
 from association.governance.models import Body, DecisionRule, ItemKind, RuleSet, UsualItem
 from cms.core.errors import BusinessRuleError
 
-Kind, Regime = Body.Kind, DecisionRule.Regime
+Kind = Body.Kind
+Regime = DecisionRule.Regime
 #: The `adopted_by` text of each default rule set, shown until the network adopts its own.
 PROPOSED_RULES_NOTE = "Règles proposées à la création du site, à vérifier dans vos statuts"
 

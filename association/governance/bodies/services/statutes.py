@@ -164,7 +164,8 @@ def change_rules(
     """
     draft = _lock_rule_set(rule_set)
     check_is_unused(draft)
-    before, draft = load_statutes(draft), copy(draft)
+    before = load_statutes(draft)
+    draft = copy(draft)
     for name, value in values.items():
         setattr(draft, name, value)
     draft.decision_rules.all().delete()
@@ -236,7 +237,8 @@ def adopt_rules(
         raise BusinessRuleError("Indiquez la décision qui adopte ces règles.")
     _check_effective_date(draft, effective_on)
     changes = {"effective_on": [draft.effective_on, effective_on]}
-    draft.effective_on, draft.adopted_by = effective_on, check_length(adopted_by, 200)
+    draft.effective_on = effective_on
+    draft.adopted_by = check_length(adopted_by, 200)
     draft.save(update_fields=["effective_on", "adopted_by", "updated_at"])
     draft_meetings = Meeting.objects.filter(
         body=draft.body_id, state=Meeting.State.DRAFT, first_call=None, starts_at__date__gte=effective_on

@@ -58,7 +58,8 @@ class NotifyParticipantsView(NotifyInviteesView, MeetingActionView):
 
 def _make_addressee(recipient: Recipient, colleges: dict[int, str]) -> Addressee:
     """Describe a recipient by their name and the member that they represent, under its college."""
-    participant, person = recipient.participant, recipient.person
+    participant = recipient.participant
+    person = recipient.person
     heading = GUESTS if participant.is_guest else colleges.get(participant.college_id, EX_OFFICIO)
     if person is None:
         return Addressee(str(participant), "personne ne représente ce membre", "", "", heading)
@@ -108,7 +109,9 @@ def get_plan_meeting_buttons(record: Model, user: User) -> list[Button]:
 
 
 class EditMeetingView(MeetingActionView):
-    slug, label, icon = "modifier", "Modifier la séance", "edit"
+    slug = "modifier"
+    label = "Modifier la séance"
+    icon = "edit"
     meeting_action = MeetingAction.PREPARE
     form_class = forms.MeetingForm
     success_message = "la séance est modifiée."
@@ -123,7 +126,9 @@ class EditMeetingView(MeetingActionView):
 
 
 class RecordPastMeetingView(MeetingActionView):
-    slug, label, icon = "enregistrer", "Joindre le procès-verbal signé", "upload"
+    slug = "enregistrer"
+    label = "Joindre le procès-verbal signé"
+    icon = "upload"
     guard = staticmethod(past_meetings.check_can_record)
     is_primary = True
     form_class = forms.PastMeetingForm
@@ -139,7 +144,9 @@ class RecordPastMeetingView(MeetingActionView):
 class InviteGuestView(NotifyParticipantsView):
     """The action that invites a guest, who attends without a vote."""
 
-    slug, label, icon = "inviter", "Ajouter un invité", "user"
+    slug = "inviter"
+    label = "Ajouter un invité"
+    icon = "user"
     guard = staticmethod(convocation.check_can_invite)
     form_class = forms.InviteGuestForm
     service = staticmethod(convocation.invite_guest)

@@ -150,7 +150,9 @@ class EditAgendaView(MeetingActionView):
     the page again with errors.
     """
 
-    slug, label, icon = "ordre-du-jour", "Ordre du jour", "list-ol"
+    slug = "ordre-du-jour"
+    label = "Ordre du jour"
+    icon = "list-ol"
     template_name = "association/governance/meetings/backoffice/agenda.html"
 
     #: The page stays available after the convocation, because documents and texts can still be added.
@@ -180,7 +182,8 @@ class EditAgendaView(MeetingActionView):
         try:
             anchor = handler() if handler else ""
         except BusinessRuleError as error:
-            self.rule_error, anchor = str(error), None
+            self.rule_error = str(error)
+            anchor = None
         if anchor is None:
             return self.render_to_response(self.get_context_data())
         return redirect(f"{request.path}#{anchor}")
@@ -194,7 +197,8 @@ class EditAgendaView(MeetingActionView):
         )
         if not form.is_valid():
             return self.redisplay(form)
-        text, user = form.cleaned_data.pop("text").replace("\r\n", "\n"), self.request.user
+        text = form.cleaned_data.pop("text").replace("\r\n", "\n")
+        user = self.request.user
         if after is None:
             items = self.object.items.filter(regime=form.instance.regime)
             pairs = pairwise(items)
@@ -279,7 +283,8 @@ class EditAgendaView(MeetingActionView):
         return f"point-{item.pk}"
 
     def rename(self) -> str:
-        document, title = self.get_posted_document(), self.request.POST.get("title", "")
+        document = self.get_posted_document()
+        title = self.request.POST.get("title", "")
         agenda_documents.rename_document(
             document=document, title=normalize_text(title), user=self.request.user
         )
@@ -302,7 +307,8 @@ class EditAgendaView(MeetingActionView):
         )
 
     def get_posted_item(self) -> AgendaItem:
-        items, number = self.object.items.all(), self.request.POST.get("item")
+        items = self.object.items.all()
+        number = self.request.POST.get("item")
         return get_submitted_record(items, number, "Ce point n’est plus à l’ordre du jour.")
 
     def redisplay(self, form: forms.BaseForm) -> None:
@@ -327,7 +333,8 @@ class EditAgendaView(MeetingActionView):
 
     def parts(self) -> list[tuple[str, list[AgendaRow]]]:
         """Return the rows grouped by regime, as (heading, rows), each with its planned start time."""
-        rows_by_regime, begins = {}, self.object.starts_at
+        rows_by_regime = {}
+        begins = self.object.starts_at
         removed_documents = AgendaDocument.with_removed.exclude(removed_at=None)
         items = self.object.items.prefetch_related(
             "documents",
@@ -345,7 +352,9 @@ class EditAgendaView(MeetingActionView):
         ]
 
     def row(self, item: AgendaItem, begins: datetime, first: bool) -> AgendaRow:
-        change, follow, join = f"item-{item.pk}", f"after-{item.pk}", f"paper-{item.pk}"
+        change = f"item-{item.pk}"
+        follow = f"after-{item.pk}"
+        join = f"paper-{item.pk}"
         edit_form = insert_form = None
         if self.editable:
             edit_form = self.invalid_forms.get(change) or AgendaItemForm(
@@ -369,7 +378,8 @@ class EditAgendaView(MeetingActionView):
         )
 
     def get_context_data(self, **kwargs):
-        meeting, parts = self.object, self.parts()
+        meeting = self.object
+        parts = self.parts()
         rows = [row for _, part_rows in parts for row in part_rows]
         planned = timedelta(minutes=sum(row.item.minutes for row in rows))
         length = meeting.ends_at - meeting.starts_at

@@ -45,7 +45,9 @@ class RecordAnswerForm(ConvocationAnswerForm):
 class RecordConvocationAnswerView(MeetingActionView):
     """The action that records an answer. Its URL holds the meeting's id, then the participant's."""
 
-    slug, label, icon = "reponse", "Saisir une réponse", "edit"
+    slug = "reponse"
+    label = "Saisir une réponse"
+    icon = "edit"
     meeting_action = MeetingAction.ANSWER
     form_class = RecordAnswerForm
     success_message = "la réponse est enregistrée."

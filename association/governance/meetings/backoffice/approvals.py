@@ -76,7 +76,9 @@ def _describe_recipient(person: Person | None) -> str:
 
 
 class RequestAgendaApprovalView(MeetingActionView):
-    slug, label, icon = "faire-valider", "Faire valider l’ordre du jour", "mail"
+    slug = "faire-valider"
+    label = "Faire valider l’ordre du jour"
+    icon = "mail"
     success_message = "la validation de l’ordre du jour est demandée à la présidence."
     meeting_action = MeetingAction.PREPARE
 
@@ -93,7 +95,9 @@ class RequestAgendaApprovalView(MeetingActionView):
 
 
 class RequestSignatureView(MeetingActionView):
-    slug, label, icon = "faire-signer", "Faire signer le procès-verbal", "mail"
+    slug = "faire-signer"
+    label = "Faire signer le procès-verbal"
+    icon = "mail"
     is_primary = True
     guard = staticmethod(approvals.check_awaits_signers)
     service = staticmethod(approvals.request_signatures)
@@ -109,7 +113,9 @@ class RequestSignatureView(MeetingActionView):
 
 
 class SignAsSecretaryView(MeetingActionView):
-    slug, label, icon = "signer", "Signer comme secrétaire de séance", "edit"
+    slug = "signer"
+    label = "Signer comme secrétaire de séance"
+    icon = "edit"
     guard = staticmethod(approvals.check_staff_can_sign)
     form_class = SignMinutesForm
     template_name = "association/governance/meetings/backoffice/sign_minutes.html"
@@ -130,7 +136,9 @@ class SignAsSecretaryView(MeetingActionView):
 
 
 class AttachSignedMinutesView(MeetingActionView):
-    slug, label, icon = "exemplaire-signe", "Joindre l’exemplaire signé sur papier", "upload"
+    slug = "exemplaire-signe"
+    label = "Joindre l’exemplaire signé sur papier"
+    icon = "upload"
     meeting_action = MeetingAction.APPROVE_MINUTES
     form_class = SignedMinutesForm
     service = staticmethod(minutes.attach_signed_minutes)
@@ -145,7 +153,9 @@ class AttachSignedMinutesView(MeetingActionView):
 
 
 class SendMinutesView(NotifyParticipantsView):
-    slug, label, icon = "envoyer", "Envoyer le procès-verbal", "mail"
+    slug = "envoyer"
+    label = "Envoyer le procès-verbal"
+    icon = "mail"
     service = staticmethod(minutes_distribution.send_minutes)
     guard = staticmethod(minutes_distribution.check_can_send)
     success_message = "l’envoi du procès-verbal est enregistré."

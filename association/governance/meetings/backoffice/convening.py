@@ -45,7 +45,9 @@ class ParticipantListView(RecipientListView, NotifyParticipantsView):
 
 
 class ConveneMeetingView(ParticipantListView):
-    slug, label, icon = "convoquer", "Convoquer", "mail"
+    slug = "convoquer"
+    label = "Convoquer"
+    icon = "mail"
     meeting_action = MeetingAction.CONVENE
     service = staticmethod(convocation.convene)
     success_message = "la séance est convoquée."
@@ -98,7 +100,9 @@ class ConveneMeetingView(ParticipantListView):
 
 
 class OutsideConvocationView(MeetingActionView):
-    slug, label, icon = "deja-convoquee", "Tenir sans envoyer de convocation", "clipboard-list"
+    slug = "deja-convoquee"
+    label = "Tenir sans envoyer de convocation"
+    icon = "clipboard-list"
     button_label = "Continuer"
     meeting_action = MeetingAction.CONVENE
     form_class = forms.OutsideConvocationForm
@@ -128,7 +132,9 @@ class OutsideConvocationView(MeetingActionView):
 class UpdateParticipantsView(ParticipantListView):
     """The decision to apply to a meeting what has changed in its body since the convocation."""
 
-    slug, label, icon = "nouveaux", "Mettre la liste à jour", "user"
+    slug = "nouveaux"
+    label = "Mettre la liste à jour"
+    icon = "user"
     meeting_action = MeetingAction.UPDATE_ROLL
     service = staticmethod(roll_updates.update_roll)
     success_message = "la liste des convoqués est à jour."
@@ -162,7 +168,8 @@ class UpdateParticipantsView(ParticipantListView):
         form = super().get_form(form_class)
         if rule_set := self.new_rule_set:
             help_text = "Elles fixeront le quorum, les majorités, les pouvoirs et les voix."
-            known, changes = set(map(str, self.changes)), roll_updates.get_roll_changes(self.object, rule_set)
+            known = set(map(str, self.changes))
+            changes = roll_updates.get_roll_changes(self.object, rule_set)
             if others := [change for change in changes if str(change) not in known]:
                 set_aside = roll_updates.describe_votes_set_aside(self.object, others)
                 help_text += f" Avec elles, {' ; '.join(map(str, others))}. {set_aside}"
@@ -204,7 +211,9 @@ class RemindParticipantsView(BaseRemindView, ParticipantListView):
 
 
 class RescheduleMeetingView(NotifyParticipantsView):
-    slug, label, icon = "deplacer", "Changer la date ou le lieu", "date"
+    slug = "deplacer"
+    label = "Changer la date ou le lieu"
+    icon = "date"
     meeting_action = MeetingAction.MOVE
     service = staticmethod(rescheduling.move_meeting)
     form_class = forms.RescheduleForm

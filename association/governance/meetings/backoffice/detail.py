@@ -277,9 +277,11 @@ class MeetingInspectView(RecordInspectView):
 def _describe_quorum(meeting: Meeting) -> str:
     """Return the quorum of each part of a meeting: expected from the answers, or as it was last checked."""
     if meeting.state == State.CONVENED:
-        when, counts = "d’après les réponses", build_quorum_records(meeting, get_expected_quorums(meeting))
+        when = "d’après les réponses"
+        counts = build_quorum_records(meeting, get_expected_quorums(meeting))
     else:
-        when, counts = "à la dernière vérification", meeting.quorum_records.all()
+        when = "à la dernière vérification"
+        counts = meeting.quorum_records.all()
     latest = {count.regime: count for count in counts}.values()
     return display_value("\n".join(describe_quorum_record(count, when) for count in latest))
 

@@ -70,7 +70,9 @@ class AgendaNotesForm(forms.Form):
 
 
 class EditAgendaNotesView(MeetingActionView):
-    slug, label, icon = "notes", "Résumé des débats", "edit"
+    slug = "notes"
+    label = "Résumé des débats"
+    icon = "edit"
     button_label = "Enregistrer"
     guard = staticmethod(minutes.check_takes_notes)
     form_class = AgendaNotesForm
@@ -120,7 +122,9 @@ class EditAgendaNotesView(MeetingActionView):
 
 
 class GenerateMinutesView(MeetingActionView):
-    slug, label, icon = "proces-verbal", "Établir le procès-verbal", "doc-full"
+    slug = "proces-verbal"
+    label = "Établir le procès-verbal"
+    icon = "doc-full"
     meeting_action = MeetingAction.DRAFT_MINUTES
     service = staticmethod(minutes.draft_minutes)
     success_message = "le procès-verbal est établi. Vous pouvez le faire signer."
@@ -151,7 +155,9 @@ class GenerateMinutesView(MeetingActionView):
 
 
 class ApproveMinutesView(MeetingActionView):
-    slug, label, icon = "approuver", "Approuver le procès-verbal", "check"
+    slug = "approuver"
+    label = "Approuver le procès-verbal"
+    icon = "check"
     meeting_action = MeetingAction.APPROVE_MINUTES
     is_primary = True
     form_class = ApproveMinutesForm
@@ -191,7 +197,9 @@ class ApproveMinutesView(MeetingActionView):
 
 
 class SecondCallView(MeetingActionView):
-    slug, label, icon = "seconde", "Convoquer une seconde fois", "redirect"
+    slug = "seconde"
+    label = "Convoquer une seconde fois"
+    icon = "redirect"
     guard = staticmethod(second_call.check_can_call_again)
     is_primary = True
     form_class = SecondCallForm

@@ -34,7 +34,8 @@ def get_next_meetings_panel(user: User) -> dashboard.DashboardPanel:
         Q(state=State.DRAFT, starts_at__gt=timezone.now()) | Q(state__in=(State.CONVENED, State.OPEN))
     )
     today = timezone.localdate()
-    to_hold, upcoming = [], []
+    to_hold = []
+    upcoming = []
     for meeting in sorted(meetings.select_related("body", "rule_set"), key=_get_deadline):
         is_due = meeting.state != State.DRAFT and meeting.day <= today and not meeting.is_consultation
         (to_hold if is_due else upcoming).append(meeting)

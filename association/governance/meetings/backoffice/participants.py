@@ -42,7 +42,8 @@ class ParticipantSections:
     """The builder of the sections about participants. It runs a constant number of queries."""
 
     def __init__(self, meeting: Meeting, user: User) -> None:
-        self.meeting, self.user = meeting, user
+        self.meeting = meeting
+        self.user = user
 
     @cached_property
     def lines(self) -> list[Participant]:

@@ -41,7 +41,9 @@ class ParticipantForm(forms.Form):
 class ReplaceLinkView(MeetingActionView):
     """The action that replaces a participant's link to the convocation or, later, to the minutes."""
 
-    slug, label, icon = "remplacer-un-lien", "Remplacer un lien personnel", "link"
+    slug = "remplacer-un-lien"
+    label = "Remplacer un lien personnel"
+    icon = "link"
     guard = staticmethod(check_has_links)
     form_class = ParticipantForm
     service = staticmethod(replace_links)

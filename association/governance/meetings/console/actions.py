@@ -52,7 +52,8 @@ class ConsoleActionView(ConsoleMixin, View):
         try:
             message = self.perform()
         except BusinessRuleError as error:
-            message, level = str(error), "error"
+            message = str(error)
+            level = "error"
         return (
             self.render_fragment(message, level) if self.is_htmx else self.respond_with_page(message, level)
         )
@@ -160,7 +161,8 @@ class RecordPresenceView(ConsoleActionView):
         if line.presence:
             since = french_time(line.presence.arrived_at)
             return f"{line.title} est déjà dans la salle depuis {since}."
-        user, is_remote = self.request.user, self.is_remote
+        user = self.request.user
+        is_remote = self.is_remote
         attendance.record_arrival(participant=line.participant, person=person, remote=is_remote, user=user)
         self.undoable = line.pk
         message = f"{line.title} : arrivée enregistrée" + (", à distance" if is_remote else "")
@@ -179,10 +181,8 @@ class RecordPresenceView(ConsoleActionView):
         if giver_names := [
             proxy.giver.title for proxy in self.roll.proxies if proxy.counted and proxy.holder is line
         ]:
-            number, verb_suffix = (
-                format_count(len(giver_names), "pouvoir"),
-                "nt" if len(giver_names) > 1 else "",
-            )
+            number = format_count(len(giver_names), "pouvoir")
+            verb_suffix = "nt" if len(giver_names) > 1 else ""
             message += f" {number} ne compte{verb_suffix} plus : {format_list(giver_names)}."
             message += " L’onglet « Pouvoirs » permet de changer de mandataire."
         if chair and chair.presence.participant_id == line.pk:
@@ -200,7 +200,8 @@ class RunMeetingView(ConsoleActionView):
     """The actions on the meeting itself: open it, change item, assign blank proxies, record the quorum."""
 
     def perform(self) -> str:
-        data, user = self.request.POST, self.request.user
+        data = self.request.POST
+        user = self.request.user
         if "ouvrir" in data:
             if is_action_allowed(self.meeting, MeetingAction.OPEN) and officers.needs_chair(self.meeting):
                 self.needs_chair = True

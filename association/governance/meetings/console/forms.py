@@ -113,7 +113,8 @@ class RecordProxyView(ConsoleFormView):
         }
 
     def perform(self) -> str:
-        data, user = self.request.POST, self.request.user
+        data = self.request.POST
+        user = self.request.user
         if "reprendre" in data:
             proxies.revoke_proxy(giver=self.subject, user=user)
             return f"{self.giver.title} : le pouvoir est retiré."

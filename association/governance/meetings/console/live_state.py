@@ -26,7 +26,9 @@ from cms.core.french import french_date, french_time
 from cms.core.models import AuditEntry
 from cms.core.primary_keys import parse_pk
 
-AWAITED, PRESENT, PROXIES = "attendus", "presents", "pouvoirs"
+AWAITED = "attendus"
+PRESENT = "presents"
+PROXIES = "pouvoirs"
 #: The console shows only this many recent quorum records. The others are in the minutes.
 MAX_QUORUM_RECORDS = 4
 #: A meeting of up to this many people is held around a table.

@@ -29,7 +29,8 @@ class AutosaveNoteView(ConsoleMixin, View):
         )
         should_append = "ajouter" in request.POST
         if should_append:
-            text, previous_text = f"{item.notes}\n{text}", item.notes
+            text = f"{item.notes}\n{text}"
+            previous_text = item.notes
         error_message = ""
         try:
             item = save_item_notes(

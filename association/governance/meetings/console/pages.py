@@ -131,7 +131,8 @@ def get_search_context(roll: ParticipantList, params: QueryDict) -> dict:
     Args:
         params: Either "q", the search text, or "membre", the id of one participant.
     """
-    typed, chosen = params.get("q", "").strip(), params.get("membre", "")
+    typed = params.get("q", "").strip()
+    chosen = params.get("membre", "")
     if chosen:
         line = roll.get_line(parse_pk(chosen))
         matches = [line] if line else []

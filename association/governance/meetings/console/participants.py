@@ -183,7 +183,8 @@ def _attach_proxies(
     )
     statuses = []
     for proxy, obstacle in [*uncounted, *((proxy, None) for proxy in counting)]:
-        giver, holder = lines.get(proxy.giver), lines.get(proxy.holder)
+        giver = lines.get(proxy.giver)
+        holder = lines.get(proxy.holder)
         if giver is None:
             continue
         reason = OBSTACLE_LABELS[obstacle] if obstacle else ""

@@ -69,7 +69,9 @@ class ShortMeetingView(BaseConsolePageView):
 
     def save_and_perform(self, action: str, argument: str) -> str:
         """Save the form, perform the action of the button, and return the URL to redirect to."""
-        form, user, path = self.form, self.request.user, self.request.path
+        form = self.form
+        user = self.request.user
+        path = self.request.path
         if not form.is_valid():
             raise BusinessRuleError(
                 " ".join(form.non_field_errors()) or "Corrigez les champs signalés ci-dessous."
@@ -106,7 +108,9 @@ class ShortMeetingView(BaseConsolePageView):
 
     def save_attendance(self, row: AttendanceRow, *, is_forced: bool) -> None:
         """Record an arrival or a departure. An arrival on which nothing depends yet is undone instead."""
-        form, user, line = self.form, self.request.user, row.line
+        form = self.form
+        user = self.request.user
+        line = row.line
         is_changed = form.is_changed(row.present, row.attendee, row.remote)
         if not (is_changed or is_forced):
             return
@@ -129,7 +133,9 @@ class ShortMeetingView(BaseConsolePageView):
 
     def save_officers(self, *, opens: bool) -> None:
         """Open the meeting with the chosen officers, or replace those of an open meeting."""
-        live_meeting, data, user = LiveMeeting(self.meeting), self.form.cleaned_data, self.request.user
+        live_meeting = LiveMeeting(self.meeting)
+        data = self.form.cleaned_data
+        user = self.request.user
         opens = opens and not live_meeting.is_running
         if not (opens or live_meeting.is_running and {"chair", "secretary"} & set(self.form.changed_data)):
             return
@@ -175,7 +181,8 @@ class ShortMeetingView(BaseConsolePageView):
 
         A text that the page proposed, and that nobody edited, is created only to be voted on.
         """
-        text, user = self.form.get_value(row.text), self.request.user
+        text = self.form.get_value(row.text)
+        user = self.request.user
         if not (self.form.is_changed(row.text) or (is_voted and text and row.resolution is None)):
             return row.resolution
         if row.resolution is None:
@@ -196,7 +203,8 @@ class ShortMeetingView(BaseConsolePageView):
             raise BusinessRuleError(
                 f"« {row.item} » : le texte a été modifié entre-temps. Relisez-le avant de le faire voter."
             )
-        against, abstentions = self.form.get_value(row.against), self.form.get_value(row.abstentions)
+        against = self.form.get_value(row.against)
+        abstentions = self.form.get_value(row.abstentions)
         if is_unanimous == bool(against or abstentions):
             raise BusinessRuleError(
                 f"« {row.item} » : un vote unanime n’a ni voix contre ni abstention. Pour un vote partagé, "

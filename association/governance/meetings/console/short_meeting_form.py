@@ -83,7 +83,9 @@ class ShortMeetingForm(forms.Form):
         return self[name]
 
     def _add_attendance(self, line: ParticipantLine) -> AttendanceRow:
-        presence, attendee, remote = line.presence, None, None
+        presence = line.presence
+        attendee = None
+        remote = None
         present = self._add(f"present_{line.pk}", forms.BooleanField, initial=presence is not None)
         if len(line.possible_attendees) > 1:
             attendee = self._add(
@@ -129,7 +131,8 @@ class ShortMeetingForm(forms.Form):
         )
 
     def _add_item(self, item: AgendaItem) -> ItemRow:
-        meeting, notes = self.meeting, None
+        meeting = self.meeting
+        notes = None
         if not get_refusal(check_takes_notes, meeting):
             widget = forms.Textarea(attrs={"rows": 2})
             notes = self._add(

@@ -13,7 +13,8 @@ from association.people.models import Person
 from cms.core.account_field import account_field
 
 #: Headings for the participants who belong to no college, in lists grouped by college.
-EX_OFFICIO, GUESTS = "Sièges de droit", "Invités, sans droit de vote"
+EX_OFFICIO = "Sièges de droit"
+GUESTS = "Invités, sans droit de vote"
 
 
 class Participant(models.Model):

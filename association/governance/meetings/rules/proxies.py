@@ -96,7 +96,8 @@ def partition_proxies(
     for proxy in given:
         latest_by_giver.pop(proxy.giver, None)  # The new proxy goes to the end of the order.
         latest_by_giver[proxy.giver] = proxy
-    counting, uncounted = [], []
+    counting = []
+    uncounted = []
     held: Counter[int | None] = Counter()
     for proxy in latest_by_giver.values():
         reason = _get_uncounted_reason(roll, present, proxy, rule)
@@ -115,7 +116,8 @@ def _get_uncounted_reason(
 ) -> UncountedReason | None:
     if proxy.holder is None:
         return UncountedReason.BLANK
-    giver, holder = roll.get(proxy.giver), roll.get(proxy.holder)
+    giver = roll.get(proxy.giver)
+    holder = roll.get(proxy.holder)
     if proxy.giver == proxy.holder:
         return UncountedReason.SELF
     if proxy.giver in present:
@@ -169,7 +171,8 @@ def choose_blank_proxy_holders(
     the first on the roll. A proxy assigned earlier is assigned again if its holder has left. Proxies that
     nobody may take are left out.
     """
-    present, given = set(present), list(given)
+    present = set(present)
+    given = list(given)
     attendees = [key for key in roll if key in present]
     held, gave = _count_proxies(given)
     holders = {}

@@ -182,7 +182,8 @@ def explain_quorum(result: Quorum, *, rule: QuorumRule, names: Mapping[Hashable,
 
 
 def _describe_attendance(result: Quorum, rule: QuorumRule) -> str:
-    count, e = result.whole, "e" if result.by_weight else ""
+    count = result.whole
+    e = "e" if result.by_weight else ""
 
     def state(number: int, participle: str) -> str:
         if number > 1:

@@ -61,7 +61,8 @@ def rename_document(*, document: AgendaDocument, title: str, user: User | None =
     if not title:
         raise BusinessRuleError("Donnez un titre au document.")
     if title != current.title:
-        former, current.title = current.title, title
+        former = current.title
+        current.title = title
         current.save(update_fields=["title"])
         _log(meeting, current, user, [former, title])
 

@@ -153,7 +153,8 @@ def restore_item(*, item: AgendaItem, user: User | None = None) -> AgendaItem:
     meeting = lock_meeting(item.meeting, MeetingAction.PREPARE)
     row = AgendaItem.with_removed.get(pk=item.pk)
     if row.removed_at is not None:
-        removed_at, row.removed_at = row.removed_at, None
+        removed_at = row.removed_at
+        row.removed_at = None
         AgendaDocument.with_removed.filter(item=row, removed_at=removed_at).update(removed_at=None)
         withdrawn = row.resolutions.filter(state=VoteState.WITHDRAWN, updated_at=removed_at)
         withdrawn.update(state=VoteState.PREPARED)

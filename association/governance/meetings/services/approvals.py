@@ -264,8 +264,10 @@ def _record_approval(approval: Approval, name: str, content_hash: str, user: Use
     meeting = approval.meeting
     if content_hash != get_content_hash(meeting, approval.subject):
         raise BusinessRuleError("Ce texte vient d’être modifié. Relisez-le avant de confirmer.")
-    approval.approved_at, approval.name = timezone.now(), name
-    approval.content_hash, approval.comment = content_hash, ""
+    approval.approved_at = timezone.now()
+    approval.name = name
+    approval.content_hash = content_hash
+    approval.comment = ""
     approval.save()
     log_meeting_action(
         meeting, "governance.sign_minutes" if approval.is_signature else "governance.approve_agenda", user

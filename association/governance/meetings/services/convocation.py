@@ -186,7 +186,8 @@ def send_convocation_preview(
     *, meeting: Meeting, user: User, note: str = "", short_notice_reason: str = ""
 ) -> str:
     """E-mail a preview of the convocation to the user only, and return their e-mail address."""
-    meeting.convocation_note, meeting.short_notice_reason = note.strip(), short_notice_reason
+    meeting.convocation_note = note.strip()
+    meeting.short_notice_reason = short_notice_reason
     queue_email(
         kind="governance.convocation_copy",
         to=user.email,

@@ -40,7 +40,8 @@ def get_bundle_path(meeting: Meeting, audiences: Collection[str]) -> str | None:
 @task(backend="background")
 def build_document_bundles() -> None:
     """Build the missing bundles of convened and open meetings, and delete all other bundles."""
-    storage, wanted = storages["private"], set()
+    storage = storages["private"]
+    wanted = set()
     for meeting, documents in _iter_bundle_contents():
         path = _make_bundle_path(meeting, documents)
         wanted.add(path)

@@ -45,10 +45,12 @@ def replace_links(*, meeting: Meeting, participant: Participant, user: User | No
         raise BusinessRuleError("Personne ne représente ce membre : il n’y a aucun lien à remplacer.")
     if meeting.minutes_sent_at:
         meeting_emails.MinutesLink.revoke(meeting, people)
-        kind, recipients = "minutes", get_minutes_recipients(meeting)
+        kind = "minutes"
+        recipients = get_minutes_recipients(meeting)
     else:
         meeting_emails.ConvocationLink.revoke(meeting, people)
-        kind, recipients = "new_link", meeting_emails.get_meeting_recipients(meeting)
+        kind = "new_link"
+        recipients = meeting_emails.get_meeting_recipients(meeting)
         recipients += meeting_emails.get_expected_deputies(meeting)
     data = {"participant": participant.pk, "people": [person.pk for person in people]}
     entry = log_meeting_action(meeting, "governance.replace_links", user, data=data)

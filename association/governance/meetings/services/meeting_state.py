@@ -80,7 +80,8 @@ def change_state(
         **values: Other fields to save with the new state.
     """
     check_action_allowed(meeting, action)
-    before, meeting.state = meeting.state, TARGET_STATES[action]
+    before = meeting.state
+    meeting.state = TARGET_STATES[action]
     for name, value in values.items():
         setattr(meeting, name, value)
     meeting.save(update_fields=["state", "updated_at", *values])

@@ -167,10 +167,12 @@ def replace_minutes_file(
         signed_hash: If the new file is signed, the hash of its content.
     """
     if text_hash != meeting.minutes_hash:
-        meeting.minutes_hash, meeting.minutes_drafted_at = text_hash, timezone.now()
+        meeting.minutes_hash = text_hash
+        meeting.minutes_drafted_at = timezone.now()
         if meeting.minutes_approved_on:
             _date_approval(meeting, None, user)
-    former, meeting.signed_hash = meeting.minutes.name, signed_hash
+    former = meeting.minutes.name
+    meeting.signed_hash = signed_hash
     meeting.minutes.save(f"seance-{meeting.pk}.pdf", ContentFile(content))
     if former and not meeting.replaced_minutes.filter(file=former).exists():
         transaction.on_commit(partial(meeting.minutes.storage.delete, former))

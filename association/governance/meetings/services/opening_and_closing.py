@@ -123,7 +123,8 @@ def save_item_notes(
     meeting = lock_meeting(item.meeting)
     if meeting.state not in (Meeting.State.OPEN, Meeting.State.CLOSED, Meeting.State.DRAFTED):
         check_action_allowed(meeting, MeetingAction.RUN)
-    row, notes = meeting.items.get(pk=item.pk), notes.strip()
+    row = meeting.items.get(pk=item.pk)
+    notes = notes.strip()
     if original_notes is not None and row.notes not in (original_notes.strip(), notes):
         raise BusinessRuleError(
             "Quelqu’un vient de modifier cette note : relisez-la, complétez-la, puis enregistrez de nouveau."
@@ -137,7 +138,8 @@ def save_item_notes(
     if not notes and needs_notes and meeting.state != Meeting.State.OPEN:
         raise BusinessRuleError(_get_missing_notes_message(row))
     if row.notes != notes:
-        former, row.notes = row.notes, notes
+        former = row.notes
+        row.notes = notes
         row.save(update_fields=["notes"])
         if not typing:
             changes = {"notes": [former, notes]}

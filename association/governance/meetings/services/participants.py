@@ -149,7 +149,8 @@ def _build_assembly_participants(meeting: Meeting) -> list[Participant]:
         .filter(kind=Representative.Kind.HOLDER, organisation__in=organisations)
         .values_list("organisation", "person")
     )
-    college_weights, votes = get_weights_by_college(meeting.rule_set), get_voting_rights(organisations, on=on)
+    college_weights = get_weights_by_college(meeting.rule_set)
+    votes = get_voting_rights(organisations, on=on)
     weights_by_type = {row.type_id: row.vote_weight for row in meeting.rule_set.type_weights.all()}
     no_vote_reasons = {
         pk: "" if verdict.may_vote else verdict.explanation[:300] for pk, verdict in votes.items()

@@ -188,7 +188,8 @@ def reinstate_proxy(meeting: Meeting, giver: Participant, *, ended_since: dateti
     if not get_proxy_denial_reason(
         snapshot.roll, snapshot.given, GivenProxy(giver.pk, proxy.holder_id), meeting.rule_set.proxy_rule
     ):
-        proxy.ended_at, proxy.end_reason = None, ""
+        proxy.ended_at = None
+        proxy.end_reason = ""
         proxy.save(update_fields=["ended_at", "end_reason"])
         notify_vote_activity(giver, None, f"again{timezone.now().timestamp()}", given=proxy)
 
@@ -246,8 +247,11 @@ def assign_blank_proxies(*, meeting: Meeting, user: User | None = None) -> int:
             proxy.holder_id
         ):  # A new row is created, so that the minutes can say until when the previous holder had the proxy.
             _end_proxies([proxy], Proxy.EndReason.REPLACED)
-            proxy.pk, proxy.ended_at, proxy.end_reason = None, None, ""
-        proxy.holder_id, proxy.assigned_at = holders[proxy.giver_id], timezone.now()
+            proxy.pk = None
+            proxy.ended_at = None
+            proxy.end_reason = ""
+        proxy.holder_id = holders[proxy.giver_id]
+        proxy.assigned_at = timezone.now()
         proxy.save()
     log_meeting_action(
         meeting, "governance.assign_proxies", user, data={"proxies": [proxy.pk for proxy in proxies]}
@@ -261,7 +265,8 @@ def get_possible_holders(giver: Participant) -> list[Participant]:
     Each gets a `is_attending` attribute: whether it is present or has answered that it will attend.
     """
     meeting = giver.meeting
-    snapshot, answers = get_attendance_snapshot(meeting), get_latest_answers(meeting)
+    snapshot = get_attendance_snapshot(meeting)
+    answers = get_latest_answers(meeting)
     roll = snapshot.roll
     rule = meeting.rule_set.proxy_rule
     allowed = [
@@ -323,5 +328,6 @@ def _check_holder_is_willing(
 
 def _end_proxies(proxies: list[Proxy], reason: Proxy.EndReason) -> None:
     for proxy in proxies:
-        proxy.ended_at, proxy.end_reason = timezone.now(), reason
+        proxy.ended_at = timezone.now()
+        proxy.end_reason = reason
     Proxy.objects.bulk_update(proxies, ["ended_at", "end_reason"])

@@ -151,7 +151,8 @@ def get_current_quorums(meeting: Meeting, now: AttendanceSnapshot | None = None)
     Args:
         now: The attendance snapshot, if the caller already has it.
     """
-    now, proxies = now or get_attendance_snapshot(meeting), meeting.rule_set.proxy_rule
+    now = now or get_attendance_snapshot(meeting)
+    proxies = meeting.rule_set.proxy_rule
     statuses = []
     for rule in get_applicable_decision_rules(meeting):
         quorum_rule = rule.quorum_rule(second_call=meeting.is_second_call)

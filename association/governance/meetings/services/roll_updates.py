@@ -81,7 +81,8 @@ class RollChange:
         return self.old is not None and self.old.seat_id != self.new.seat_id
 
     def __str__(self) -> str:
-        new, name = self.new, add_article(format_participant(self.new))
+        new = self.new
+        name = add_article(format_participant(self.new))
         votes = f"avec {new.vote_weight} voix" if new.has_vote else "sans voix délibérative"
         if new.removed_at:
             return f"{name} quitte le siège « {new.seat.label} »" if new.seat else f"{name} ne siège plus"
@@ -117,7 +118,8 @@ def get_roll_changes(meeting: Meeting, rule_set: RuleSet | None = None) -> list[
             saved[new_seats.pop(old.person_id)] = old
         else:
             new = copy(old)
-            new.removed_at, new.no_vote_reason = timezone.now(), old.no_vote_reason or Participant.REMOVED
+            new.removed_at = timezone.now()
+            new.no_vote_reason = old.no_vote_reason or Participant.REMOVED
             changes.append(RollChange(old, new))
     changes += [RollChange(saved.get(key), new) for key, new in expected.items()]
     return [change for change in changes if change.changes_vote or change.is_newcomer or change.changes_seat]
@@ -224,8 +226,10 @@ def _apply(meeting: Meeting, change: RollChange, occasion: str, user: User | Non
 
     If it loses its vote or changes college, those whose proxies it holds are notified too.
     """
-    old, new = change.old, change.new
-    new.pk, new.invited_at = old.pk if old else None, old.invited_at if old else None
+    old = change.old
+    new = change.new
+    new.pk = old.pk if old else None
+    new.invited_at = old.invited_at if old else None
     if change.is_newcomer and meeting.convened_at:
         new.invited_at = timezone.now()
     new.save()

@@ -19,7 +19,9 @@ class ResolutionActionView(TransitionView):
 
 
 class AddCandidateView(ResolutionActionView):
-    slug, label, icon = "candidat", "Ajouter un candidat", "user"
+    slug = "candidat"
+    label = "Ajouter un candidat"
+    icon = "user"
     guard = staticmethod(resolutions.check_takes_candidates)
     is_primary = True
     form_class = forms.CandidateForm
@@ -32,7 +34,9 @@ class AddCandidateView(ResolutionActionView):
 
 
 class WithdrawCandidateView(ResolutionActionView):
-    slug, label, icon = "desistement", "Retirer un candidat", "cross"
+    slug = "desistement"
+    label = "Retirer un candidat"
+    icon = "cross"
     guard = staticmethod(resolutions.check_has_candidates)
     form_class = forms.WithdrawCandidateForm
     success_message = "la candidature est retirée."
@@ -45,7 +49,9 @@ class WithdrawCandidateView(ResolutionActionView):
 
 
 class EditResolutionTextView(ResolutionActionView):
-    slug, label, icon = "modifier", "Modifier le texte", "edit"
+    slug = "modifier"
+    label = "Modifier le texte"
+    icon = "edit"
     guard = staticmethod(resolutions.check_unvoted)
     form_class = forms.ResolutionTextForm
     success_message = "le texte est modifié."
@@ -62,7 +68,9 @@ class EditResolutionTextView(ResolutionActionView):
 
 
 class WithdrawResolutionView(ResolutionActionView):
-    slug, label, icon = "retirer", "Retirer du vote", "circle-xmark"
+    slug = "retirer"
+    label = "Retirer du vote"
+    icon = "circle-xmark"
     guard = staticmethod(resolutions.check_unvoted)
     service = staticmethod(resolutions.withdraw)
     is_destructive = True
@@ -74,7 +82,9 @@ class WithdrawResolutionView(ResolutionActionView):
 
 
 class AssignFollowUpView(ResolutionActionView):
-    slug, label, icon = "suivi", "Désigner un responsable", "user"
+    slug = "suivi"
+    label = "Désigner un responsable"
+    icon = "user"
     guard = staticmethod(resolutions.check_to_carry_out)
     form_class = forms.DecisionFollowUpForm
     service = staticmethod(resolutions.assign_follow_up)
@@ -89,7 +99,9 @@ class AssignFollowUpView(ResolutionActionView):
 
 
 class MarkCarriedOutView(ResolutionActionView):
-    slug, label, icon = "faite", "Marquer comme exécutée", "check"
+    slug = "faite"
+    label = "Marquer comme exécutée"
+    icon = "check"
     guard = staticmethod(resolutions.check_to_carry_out)
     service = staticmethod(resolutions.mark_implemented)
     success_message = "la décision est marquée comme exécutée à la date d’aujourd’hui."
@@ -100,7 +112,9 @@ class MarkCarriedOutView(ResolutionActionView):
 
 
 class MarkNotCarriedOutView(ResolutionActionView):
-    slug, label, icon = "a-faire", "Marquer comme non exécutée", "rotate"
+    slug = "a-faire"
+    label = "Marquer comme non exécutée"
+    icon = "rotate"
     guard = staticmethod(resolutions.check_carried_out)
     service = staticmethod(partial(resolutions.mark_implemented, done=False))
     success_message = "la décision est de nouveau à exécuter."
@@ -109,7 +123,9 @@ class MarkNotCarriedOutView(ResolutionActionView):
 class PrepareElectionView(MeetingActionView):
     """The action on a meeting that creates an election, then shows its detail page."""
 
-    slug, label, icon = "election", "Préparer une élection", "group"
+    slug = "election"
+    label = "Préparer une élection"
+    icon = "group"
     meeting_action = MeetingAction.PREPARE_VOTE
     form_class = forms.ElectionForm
     template_name = "association/governance/votes/backoffice/prepare_vote.html"

@@ -84,7 +84,8 @@ class ConsultationForm(forms.Form):
 
 class StartConsultationView(ActionView):
     model = Meeting
-    label, button_label = START_LABEL, "Envoyer la consultation"
+    label = START_LABEL
+    button_label = "Envoyer la consultation"
     permission_required = "add"
     form_class = ConsultationForm
     template_name = "association/governance/votes/backoffice/consultation.html"
@@ -133,7 +134,9 @@ class ReceivedVoteForm(WrittenVoteForm):
 
 
 class RecordWrittenVoteView(MeetingActionView):
-    slug, label, icon = "vote-recu", "Saisir un vote reçu", "edit"
+    slug = "vote-recu"
+    label = "Saisir un vote reçu"
+    icon = "edit"
     guard = staticmethod(written_votes.check_written_voting_open)
     form_class = ReceivedVoteForm
     success_message = "le vote est enregistré."
@@ -162,7 +165,9 @@ class ExtensionForm(forms.Form):
 
 
 class ExtendConsultationView(NotifyParticipantsView):
-    slug, label, icon = "prolonger", "Prolonger", "date"
+    slug = "prolonger"
+    label = "Prolonger"
+    icon = "date"
     guard = staticmethod(consultations.check_is_in_progress)
     service = staticmethod(consultations.extend_consultation)
     form_class = ExtensionForm
@@ -178,7 +183,9 @@ class ExtendConsultationView(NotifyParticipantsView):
 
 
 class CloseConsultationView(NotifyParticipantsView):
-    slug, label, icon = "clore", "Clore la consultation", "check"
+    slug = "clore"
+    label = "Clore la consultation"
+    icon = "check"
     guard = staticmethod(consultations.check_is_in_progress)
     service = staticmethod(consultations.close_consultation)
     is_primary = True

@@ -73,7 +73,8 @@ class ProclaimElectionView(ConsoleFormView):
     @cached_property
     def terms(self) -> forms.Form:
         """The form with the last day of each winner's term, in a field named after the candidate's ID."""
-        form, ends = forms.Form(self.request.POST or None), elections.get_default_term_ends(self.subject)
+        form = forms.Form(self.request.POST or None)
+        ends = elections.get_default_term_ends(self.subject)
         for candidate in self.subject.candidates.filter(pk__in=ends).select_related("person"):
             form.fields[str(candidate.pk)] = LastDayField(
                 f"{candidate} : dernier jour du mandat",

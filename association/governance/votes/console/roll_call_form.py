@@ -75,7 +75,8 @@ class RollCallView(BallotConsoleView):
         ]
 
     def perform(self):
-        data, user = self.request.POST, self.request.user
+        data = self.request.POST
+        user = self.request.user
         if "fin" in data:
             ballot = roll_call.end_roll_call(ballot=self.subject, user=user)
             self.ended = True

@@ -33,7 +33,8 @@ class VoteActionsView(ConsoleActionView):
     clears_side_panel = True
 
     def perform(self) -> str:
-        data, user = self.request.POST, self.request.user
+        data = self.request.POST
+        user = self.request.user
         if "unanimite" in data:
             ballot = counting.adopt_unanimously(
                 ballot=get_submitted_ballot(self.meeting, data["unanimite"]), user=user

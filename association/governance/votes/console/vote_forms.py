@@ -71,7 +71,8 @@ class ResolutionTextView(EditLockMixin, CurrentItemFormView):
         return super().get_context_data(**kwargs) | {"resolution": self.resolution, "form": self.form}
 
     def perform(self) -> str:
-        data, user = self.request.POST, self.request.user
+        data = self.request.POST
+        user = self.request.user
         if "retirer" in data and self.resolution:
             resolutions.withdraw(resolution=self.resolution, user=user)
             return "Ce texte est retiré : il ne sera pas voté."
@@ -119,7 +120,8 @@ class ConflictOfInterestView(CurrentItemFormView):
         }
 
     def perform(self) -> str:
-        data, user = self.request.POST, self.request.user
+        data = self.request.POST
+        user = self.request.user
         members = self.meeting.participants.filter(is_guest=False)
         participant = get_submitted_record(members, data.get("membre"), "Choisissez le membre concerné.")
         interest = interests.declare_interest(

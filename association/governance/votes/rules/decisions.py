@@ -30,7 +30,8 @@ def decide_outcome(rule: MajorityRule, votes: Tally, *, present: int, casting: b
         casting: Whether the chair has a casting vote. A tie exists only under a simple majority of the votes
             for and against: a qualified majority, such as two thirds, is either reached or not.
     """
-    for_, against = votes.get_votes(FOR), votes.get_votes(AGAINST)
+    for_ = votes.get_votes(FOR)
+    against = votes.get_votes(AGAINST)
     if is_majority_reached(rule, for_=for_, against=against, blank=votes.blank + votes.void, present=present):
         return BallotOutcome.ADOPTED
     return (
@@ -40,14 +41,18 @@ def decide_outcome(rule: MajorityRule, votes: Tally, *, present: int, casting: b
 
 def get_majority_threshold(rule: MajorityRule, votes: Tally, *, present: int) -> tuple[int, int]:
     """Return (votes in favour required, votes on which the majority is calculated)."""
-    for_, against, blank = votes.get_votes(FOR), votes.get_votes(AGAINST), votes.blank + votes.void
+    for_ = votes.get_votes(FOR)
+    against = votes.get_votes(AGAINST)
+    blank = votes.blank + votes.void
     base_votes = count_base_votes(rule, for_=for_, against=against, blank=blank, present=present)
     return rule.needed(base_votes), base_votes
 
 
 def explain_majority(rule: MajorityRule, votes: Tally, *, present: int) -> list[str]:
     """Explain the result in three French lines: votes counted, majority required and votes in favour."""
-    for_, against, blank = votes.get_votes(FOR), votes.get_votes(AGAINST), votes.blank + votes.void
+    for_ = votes.get_votes(FOR)
+    against = votes.get_votes(AGAINST)
+    blank = votes.blank + votes.void
     needed, base_votes = get_majority_threshold(rule, votes, present=present)
     sums: dict[str, str] = {
         MajorityBase.CAST: f"{for_} pour + {against} contre = {base_votes}",

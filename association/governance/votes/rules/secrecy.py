@@ -131,7 +131,8 @@ def _get_safe_minority(people: Counter[int]) -> int | None:
     from the totals, nor from their being withheld, since a smaller minority could still include both.
     """
     weights = sorted(people.elements())
-    lightest, heaviest = weights[0], weights[-1]
+    lightest = weights[0]
+    heaviest = weights[-1]
     if any(weight % lightest for weight in weights) or people[lightest] * lightest < 3 * heaviest:
         return None
     return heaviest + weights[-2] + lightest

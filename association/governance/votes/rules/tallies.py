@@ -9,7 +9,8 @@ from dataclasses import dataclass, field
 from cms.core.french import format_count as number_of
 
 #: The options of a vote on a text. In an election, the options are the keys of the candidates.
-FOR, AGAINST = "for", "against"
+FOR = "for"
+AGAINST = "against"
 
 
 @dataclass(frozen=True)
@@ -75,7 +76,8 @@ def sum_tallies(boxes: Iterable[BallotBox], tallies: Iterable[Tally]) -> tuple[T
     Args:
         tallies: One per ballot box, in the order of `boxes`.
     """
-    ballots, votes = Tally(), Tally()
+    ballots = Tally()
+    votes = Tally()
     for box, box_tally in zip(boxes, tallies, strict=True):
         ballots += box_tally
         votes += box_tally.apply_weight(box.vote_weight)

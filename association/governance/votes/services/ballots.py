@@ -216,7 +216,8 @@ def _check_can_be_cast(
 
     A recorded vote on a text is always possible: its answers can be taken by roll call.
     """
-    rules, has_roll_call = meeting.rule_set, not (secret or resolution.is_election)
+    rules = meeting.rule_set
+    has_roll_call = not (secret or resolution.is_election)
     if (
         has_roll_call
         or (by_phone and rules.remote_voting)
@@ -328,18 +329,17 @@ def cancel_ballot(*, ballot: Ballot, because: str, user: User | None = None) -> 
     locked_ballot.secret_votes.all().delete()
     locked_ballot.counts.all().delete()
     locked_ballot.electors.update(choice=None)
-    locked_ballot.state, locked_ballot.void_reason, locked_ballot.closed_at = (
-        State.VOID,
-        check_length(because, 300),
-        timezone.now(),
-    )
+    locked_ballot.state = State.VOID
+    locked_ballot.void_reason = check_length(because, 300)
+    locked_ballot.closed_at = timezone.now()
     locked_ballot.save(update_fields=["state", "void_reason", "closed_at"])
     if (
         former := locked_ballot.resolution.ballots.filter(state=State.REDONE, round=locked_ballot.round)
         .order_by("pk")
         .last()
     ):
-        former.state, former.void_reason = State.CLOSED, ""
+        former.state = State.CLOSED
+        former.void_reason = ""
         former.save(update_fields=["state", "void_reason"])
         apply_result(former)
     log_meeting_action(

@@ -168,7 +168,9 @@ def extend_consultation(
     """
     meeting = lock_meeting(meeting)
     check_is_in_progress(meeting)
-    today, former_day, reason = timezone.localdate(), meeting.day, " ".join(reason.split()).rstrip(".")
+    today = timezone.localdate()
+    former_day = meeting.day
+    reason = " ".join(reason.split()).rstrip(".")
     if last_day <= former_day or last_day < today:
         raise BusinessRuleError(f"Choisissez un jour à venir, postérieur au {french_date(former_day)}.")
     _set_last_day(meeting, last_day)

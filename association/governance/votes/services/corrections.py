@@ -95,12 +95,10 @@ def reopen_count(*, ballot: Ballot, because: str, user: User | None = None) -> B
         *locked_ballot.corrections,
         [describe_ballot_result(locked_ballot), check_length(because, 300)],
     ]
-    locked_ballot.state, locked_ballot.outcome, locked_ballot.result_sheet, locked_ballot.closed_at = (
-        State.COUNTING,
-        "",
-        {},
-        None,
-    )
+    locked_ballot.state = State.COUNTING
+    locked_ballot.outcome = ""
+    locked_ballot.result_sheet = {}
+    locked_ballot.closed_at = None
     locked_ballot.save(update_fields=["corrections", "state", "outcome", "result_sheet", "closed_at"])
     log_meeting_action(
         locked_ballot.resolution.item.meeting,
@@ -163,7 +161,8 @@ def repeat_vote(
         raise BusinessRuleError(error)
     if not because.strip():
         raise BusinessRuleError("Indiquez le motif du nouveau vote : il figurera au procès-verbal.")
-    locked_ballot.state, locked_ballot.void_reason = State.REDONE, check_length(because, 300)
+    locked_ballot.state = State.REDONE
+    locked_ballot.void_reason = check_length(because, 300)
     locked_ballot.save(update_fields=["state", "void_reason"])
     revert_result(locked_ballot)
     log_meeting_action(

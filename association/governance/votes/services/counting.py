@@ -181,7 +181,8 @@ def _is_cut_short(ballot: Ballot) -> bool:
     """Return whether too few people voted to keep their votes secret, while many others have not voted."""
     casters = get_live_electors(ballot).order_by().values("caster").distinct()
     voters = casters.filter(voted=True)
-    voted, seats = voters.count(), dict(get_attendees_since_opening(ballot, voters))
+    voted = voters.count()
+    seats = dict(get_attendees_since_opening(ballot, voters))
     people = voted - len(seats) + len(set(seats.values()))  # One person may represent several members.
     return people < MIN_VOTERS_FOR_SECRECY and casters.count() - voted >= MIN_NON_VOTERS_IF_CUT_SHORT
 
@@ -298,7 +299,8 @@ def _close_ballot(
         by_phone + manual for by_phone, manual in zip(_tally_phone_votes(ballot), manual_tallies, strict=True)
     ]
     ballots, votes = sum_tallies(ballot.boxes, tallies)
-    ballot.state, ballot.closed_at = Ballot.State.CLOSED, timezone.now()
+    ballot.state = Ballot.State.CLOSED
+    ballot.closed_at = timezone.now()
     ballot.result_sheet = build_result_sheet(
         ballot, tallies, manual_tallies, list(assessors)
     ) | compute_ballot_result(ballot, votes)

@@ -57,7 +57,8 @@ def proclaim(
     decision = f"{meeting.body}, {format_long_date(meeting.starts_at)}"[:200]
     with notify_on_mandate_change(*election.seats.all()):
         new_mandates = _create_mandates(election, day, ends, decision, user)
-    election.state, election.decided_at = Resolution.State.PROCLAIMED, timezone.now()
+    election.state = Resolution.State.PROCLAIMED
+    election.decided_at = timezone.now()
     election.save(update_fields=["state", "decided_at", "updated_at"])
     log_meeting_action(
         meeting, "governance.proclaim", user, data={"mandates": [mandate.pk for mandate in new_mandates]}
@@ -70,7 +71,8 @@ def get_default_term_ends(resolution: Resolution) -> dict[int, date | None]:
 
     Whoever replaces a holder who was not yet due for renewal finishes that term. The others get a full one.
     """
-    day, ends = resolution.item.meeting.day, {}
+    day = resolution.item.meeting.day
+    ends = {}
     unfinished = Mandate.objects.active(day).filter(kind=Kind.HOLDER, end_on__gt=day + EXPIRING_WITHIN)
     for candidate, seat in _assign_seats(resolution, day):
         replaced = unfinished.filter(seat=seat).exclude(person=candidate.person_id).first()

@@ -56,7 +56,8 @@ def settle_interest(*, interest: Interest, withdraws: bool, user: User | None = 
     meeting = lock_meeting(interest.item.meeting, MeetingAction.PREPARE_VOTE)
     current = Interest.objects.select_related("item").get(pk=interest.pk)
     _check_voting_not_started(current.item)
-    before, current.withdraws = current.withdraws, withdraws
+    before = current.withdraws
+    current.withdraws = withdraws
     current.save(update_fields=["withdraws"])
     changes = {"withdraws": [before, withdraws]}
     entry = log_meeting_action(

@@ -41,7 +41,8 @@ if TYPE_CHECKING:
     from association.organisations.models import Organisation
 
 
-Kind, State = Resolution.Kind, Resolution.State
+Kind = Resolution.Kind
+State = Resolution.State
 
 
 def check_unvoted(resolution: Resolution) -> None:
@@ -109,7 +110,8 @@ def allow_vote(*, item: AgendaItem, because: str, user: User | None = None) -> A
         raise BusinessRuleError("Ce point est déjà soumis au vote.")
     if not because.strip():
         raise BusinessRuleError("Indiquez le motif de la mise aux voix : il figurera au procès-verbal.")
-    announced_kind, current.kind = current.get_kind_display(), ItemKind.DECISION
+    announced_kind = current.get_kind_display()
+    current.kind = ItemKind.DECISION
     current.save(update_fields=["kind"])
     message = f"Annoncé comme « {announced_kind} », ce point est mis aux voix : {because.strip()}"
     save_item_notes(item=current, notes=f"{current.notes}\n\n{message}", user=user)
@@ -202,14 +204,17 @@ def reword(*, resolution: Resolution, text: str, user: User | None = None) -> Re
     meeting = current.item.meeting
     announced_at = meeting.opened_at or meeting.convened_at
     if (announced_at and current.created_at <= announced_at) or current.written_votes.exists():
-        current.initial_text, current.amended_at = current.initial_text or current.text, timezone.now()
+        current.initial_text = current.initial_text or current.text
+        current.amended_at = timezone.now()
     if is_written_voting_open(meeting):
         voters = (
             meeting.participants.voting().with_names().filter(written_votes__in=current.written_votes.valid())
         )
-        recipients, occasion = get_meeting_recipients(meeting, voters), str(timezone.now().timestamp())
+        recipients = get_meeting_recipients(meeting, voters)
+        occasion = str(timezone.now().timestamp())
         send_emails(meeting, "text_changed", recipients, occasion=occasion, item_title=current.item.title)
-    before, current.text = current.text, text
+    before = current.text
+    current.text = text
     current.save(update_fields=["text", "initial_text", "amended_at", "updated_at"])
     _log(current, "governance.reword_resolution", user, meeting, text=[before, text])
     return current
@@ -309,7 +314,8 @@ def withdraw_candidate(*, candidate: Candidate, user: User | None = None) -> Res
     """
     election = _lock(candidate.resolution, check_has_candidates)
     current = election.candidates.get(pk=candidate.pk)
-    current.withdrawn, current.elected = True, False
+    current.withdrawn = True
+    current.elected = False
     current.save(update_fields=["withdrawn", "elected"])
     _log(election, "governance.stand_down", user, election.item.meeting, candidate=[str(current), None])
     if (
@@ -340,7 +346,8 @@ def assign_follow_up(
         "owner": [str(decision.owner or ""), str(owner or "")],
         "due_on": [decision.due_on, due_on],
     }
-    decision.owner, decision.due_on = owner, due_on
+    decision.owner = owner
+    decision.due_on = due_on
     decision.save(update_fields=["owner", "due_on", "updated_at"])
     _log(decision, "governance.follow_decision", user, decision.item.meeting, **changes)
     return decision
@@ -350,7 +357,8 @@ def assign_follow_up(
 def mark_implemented(*, resolution: Resolution, done: bool = True, user: User | None = None) -> Resolution:
     """Mark an adopted decision as implemented today, or clear that date if `done` is false."""
     decision = _lock(resolution, check_to_carry_out if done else check_carried_out)
-    before, decision.done_on = decision.done_on, today() if done else None
+    before = decision.done_on
+    decision.done_on = today() if done else None
     decision.save(update_fields=["done_on", "updated_at"])
     _log(decision, "governance.carry_out", user, decision.item.meeting, done_on=[before, decision.done_on])
     return decision

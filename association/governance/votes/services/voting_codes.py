@@ -82,7 +82,8 @@ def redeem_code(entered_code: str, telephone: str, user: User | None = None) -> 
             "autre."
         )
     if not voting_code.used:
-        voting_code.used, voting_code.device_hash = True, telephone
+        voting_code.used = True
+        voting_code.device_hash = telephone
         voting_code.save(update_fields=["used", "device_hash"])
         data = {"participant": voting_code.participant_id}
         log_meeting_action(voting_code.participant.meeting, "governance.use_voting_code", user, data=data)

@@ -84,7 +84,8 @@ def cast_written_votes(
     texts = {text.pk: text.text for text in get_texts_to_vote(meeting)}
     if not texts or texts != {text.pk: text.text for text in choices}:
         raise BusinessRuleError("Les textes viennent d’être modifiés : relisez-les, puis votez de nouveau.")
-    by_staff, votes = via == Answer.Via.STAFF, participant.written_votes
+    by_staff = via == Answer.Via.STAFF
+    votes = participant.written_votes
     if by_staff and votes.valid().filter(by_staff=False).exists():
         raise BusinessRuleError("Ce membre a voté lui-même : lui seul peut modifier son vote.")
     former = dict(votes.valid().filter(by_staff=by_staff).values_list("resolution", "choice"))

@@ -96,7 +96,9 @@ class OpenCampaignView(RecipientPreviewMixin, ActionView):
 
 
 class SendConfirmationRemindersView(RecipientPreviewMixin, TransitionView):
-    slug, label, icon = "relancer", "Relancer les adhérents sans réponse", "mail"
+    slug = "relancer"
+    label = "Relancer les adhérents sans réponse"
+    icon = "mail"
     service = staticmethod(services.send_confirmation_reminders)
     guard = staticmethod(services.check_accepts_answers)
     service_argument = "campaign"
@@ -117,7 +119,9 @@ class SendConfirmationRemindersView(RecipientPreviewMixin, TransitionView):
 
 
 class CloseCampaignView(TransitionView):
-    slug, label, icon = "clore", "Clôturer", "lock"
+    slug = "clore"
+    label = "Clôturer"
+    icon = "lock"
     service = staticmethod(services.close_campaign)
     guard = staticmethod(services.check_not_closed)
     service_argument = "campaign"
@@ -156,7 +160,8 @@ class CampaignInspectView(RecordInspectView):
     def progress_section(self) -> TableSection:
         """Return the table of answer counts by college, in which each college links to its answers."""
         answers = self.object.confirmations.with_progress().with_college(self.object.opened_on)
-        counts, colleges = {}, {}
+        counts = {}
+        colleges = {}
         for college, name, status in answers.order_by("pk").values_list(
             "college_id", "college_name", "progress"
         ):
@@ -228,7 +233,9 @@ class SettleRemarksForm(forms.Form):
 
 
 class SettleRemarksView(TransitionView):
-    slug, label, icon = "traiter", "Traiter les changements de personnes", "check"
+    slug = "traiter"
+    label = "Traiter les changements de personnes"
+    icon = "check"
     service = staticmethod(services.settle)
     guard = staticmethod(services.check_to_settle)
     service_argument = "confirmation"

@@ -124,7 +124,9 @@ class BaseAnswerProposalView(TransitionView):
 
 
 class AcceptProposalView(BaseAnswerProposalView):
-    slug, label, icon = "accepter", "Accepter", "check"
+    slug = "accepter"
+    label = "Accepter"
+    icon = "check"
     form_class = AcceptProposalForm
     is_primary = True
 
@@ -155,7 +157,9 @@ class AcceptProposalView(BaseAnswerProposalView):
 
 
 class DeclineProposalView(BaseAnswerProposalView):
-    slug, label, icon = "refuser", "Refuser", "cross"
+    slug = "refuser"
+    label = "Refuser"
+    icon = "cross"
     form_class = AnswerProposalForm
     is_destructive = True
     consequences = ["La fiche ne change pas. Le représentant reçoit votre réponse par e-mail."]

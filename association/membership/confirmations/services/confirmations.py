@@ -129,7 +129,8 @@ def close_campaign(*, campaign: ConfirmationCampaign, user: User | None = None) 
     """Close a campaign, which disables its links. Raise BusinessRuleError if it is already closed."""
     campaign = _lock_campaign(campaign)
     check_not_closed(campaign)
-    campaign.closed_at, campaign.closed_by = timezone.now(), user
+    campaign.closed_at = timezone.now()
+    campaign.closed_by = user
     campaign.save(update_fields=["closed_at", "closed_by"])
     audit.record(campaign, "membership.close_confirmation", user=user)
     return campaign
@@ -143,7 +144,8 @@ def confirm(*, confirmation: Confirmation) -> Confirmation:
         BusinessRuleError: The member has already answered, or the campaign is no longer open.
     """
     confirmation = _lock_unanswered(confirmation)
-    confirmation.answered_at, confirmation.is_exact = timezone.now(), True
+    confirmation.answered_at = timezone.now()
+    confirmation.is_exact = True
     confirmation.save(update_fields=["answered_at", "is_exact"])
     mark_parts_confirmed(confirmation.organisation)
     audit.record(confirmation, "membership.confirm", data={"organisation": confirmation.organisation_id})
@@ -173,7 +175,8 @@ def correct(
     except proposals.NoChangeError:
         if not remarks:
             raise BusinessRuleError("Vous n’avez rien modifié : choisissez « Tout est exact ».") from None
-    confirmation.answered_at, confirmation.remarks = timezone.now(), remarks
+    confirmation.answered_at = timezone.now()
+    confirmation.remarks = remarks
     confirmation.save(update_fields=["answered_at", "remarks", "proposal"])
     data = {"organisation": confirmation.organisation_id, "proposal": confirmation.proposal_id}
     audit.record(confirmation, "membership.correct", data=data)
@@ -189,7 +192,8 @@ def settle(*, confirmation: Confirmation, settlement: str, user: User | None = N
     """
     confirmation = _lock_confirmation(confirmation)
     check_to_settle(confirmation)
-    confirmation.settled_at, confirmation.settled_by = timezone.now(), user
+    confirmation.settled_at = timezone.now()
+    confirmation.settled_by = user
     confirmation.settlement = settlement.strip()
     confirmation.save(update_fields=["settled_at", "settled_by", "settlement"])
     audit.record(confirmation, "membership.settle_confirmation", user=user)

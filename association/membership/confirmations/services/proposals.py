@@ -123,7 +123,8 @@ def revise(
     proposal = _lock_pending_proposal(proposal)
     _check_is_representative(proposal.organisation, user)
     proposal.values = _diff_with_organisation(proposal.organisation, values)
-    proposal.comment, proposal.proposed_by = comment.strip(), user
+    proposal.comment = comment.strip()
+    proposal.proposed_by = user
     proposal.save(update_fields=["values", "comment", "proposed_by"])
     _log(proposal, "membership.edit_proposal", user)
     return proposal
@@ -162,7 +163,8 @@ def decide(
             explanation is missing, or a value is no longer valid.
     """
     proposal = _lock_pending_proposal(proposal)
-    accepted, answer = sort_field_names(proposal.values.keys() & set(accepted)), answer.strip()
+    accepted = sort_field_names(proposal.values.keys() & set(accepted))
+    answer = answer.strip()
     if len(accepted) < len(proposal.values) and not answer:
         raise BusinessRuleError(
             "Indiquez au représentant pourquoi les modifications non cochées sont refusées."
@@ -180,8 +182,10 @@ def decide(
             proposal.organisation, "membership.apply_proposal", user=user, data=data, changes=changes
         )
     proposal.state = get_decided_state(proposal.values, accepted)
-    proposal.accepted, proposal.answer = accepted, answer
-    proposal.decided_by, proposal.decided_at = user, timezone.now()
+    proposal.accepted = accepted
+    proposal.answer = answer
+    proposal.decided_by = user
+    proposal.decided_at = timezone.now()
     proposal.save(update_fields=["state", "accepted", "answer", "decided_by", "decided_at"])
     _log(proposal, "membership.decide_proposal", user)
     _notify_author(proposal)
@@ -276,7 +280,8 @@ def _update_department(organisation: Organisation) -> dict[str, list]:
     department = find_department(organisation.postcode)
     if department is None or department.pk == organisation.department_id:
         return {}
-    before, organisation.department = organisation.department, department
+    before = organisation.department
+    organisation.department = department
     return {"department": [before, department]}
 
 

@@ -97,7 +97,9 @@ class DueTransitionView(TransitionView):
 
 
 class CallDueView(PaymentInstructionsMixin, DueTransitionView):
-    slug, label, icon = "appeler", "Envoyer l’appel", "mail"
+    slug = "appeler"
+    label = "Envoyer l’appel"
+    icon = "mail"
     service = staticmethod(dues.call_due)
     guard = staticmethod(dues.check_to_call)
     form_class = CallDueForm
@@ -116,7 +118,9 @@ class CallDueView(PaymentInstructionsMixin, DueTransitionView):
 
 
 class ReduceDueView(DueTransitionView):
-    slug, label, icon = "reduire", "Réduire le montant", "edit"
+    slug = "reduire"
+    label = "Réduire le montant"
+    icon = "edit"
     service = staticmethod(dues.reduce_due)
     guard = staticmethod(dues.check_reducible)
     form_class = ReductionForm
@@ -138,7 +142,9 @@ class ReduceDueView(DueTransitionView):
 
 
 class ExemptFromDueView(DueTransitionView):
-    slug, label, icon = "exonerer", "Exonérer", "minus"
+    slug = "exonerer"
+    label = "Exonérer"
+    icon = "minus"
     service = staticmethod(dues.exempt_due)
     guard = staticmethod(dues.check_exemptible)
     form_class = ReasonForm
@@ -150,7 +156,9 @@ class ExemptFromDueView(DueTransitionView):
 
 
 class LiftExemptionView(DueTransitionView):
-    slug, label, icon = "lever", "Lever l’exonération", "rotate"
+    slug = "lever"
+    label = "Lever l’exonération"
+    icon = "rotate"
     service = staticmethod(dues.lift_exemption)
     guard = staticmethod(dues.check_exempt)
     success_message = "la cotisation est de nouveau à appeler."

@@ -228,7 +228,9 @@ class DuesYearActionView(DuesYearMixin, ActionView):
 
 
 class CopyRatesView(DuesYearActionView):
-    name, label, icon = "copy_rates", "Reprendre les montants de l’an dernier", "copy"
+    name = "copy_rates"
+    label = "Reprendre les montants de l’an dernier"
+    icon = "copy"
     form_class = forms.DecisionForm
     headings = ("Collège", "L’an dernier", "Cette année")
     consequences = [
@@ -236,7 +238,8 @@ class CopyRatesView(DuesYearActionView):
     ]
 
     def rows(self):
-        current_rates, previous_rates = dues.get_rates(self.year), dues.get_rates(self.year - 1)
+        current_rates = dues.get_rates(self.year)
+        previous_rates = dues.get_rates(self.year - 1)
         return [
             [
                 str(college),
@@ -260,7 +263,9 @@ def describe_new_rate(current: DuesRate | None, previous: DuesRate | None) -> st
 
 
 class PrepareDuesView(DuesYearActionView):
-    name, label, icon = "prepare", "Préparer l’année", "list-ul"
+    name = "prepare"
+    label = "Préparer l’année"
+    icon = "list-ul"
     headings = ("Adhérent", "Collège", "Montant")
 
     def get_form_class(self):
@@ -332,7 +337,9 @@ class PrepareDuesView(DuesYearActionView):
 
 
 class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
-    name, label, icon = "call_all", "Appeler les cotisations", "mail"
+    name = "call_all"
+    label = "Appeler les cotisations"
+    icon = "mail"
     form_class = forms.DeadlineForm
     headings = ("Adhérent", "Montant", "Destinataire", "À compléter")
 

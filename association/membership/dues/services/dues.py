@@ -169,12 +169,17 @@ def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparati
     frozen_ids = (
         set(Due.objects.filter(year=year).values_list("membership", flat=True)) - updatable_dues.keys()
     )
-    by_price, without_college, changed, existing_count = defaultdict(list), [], [], len(frozen_ids)
-    brackets, without_number = {}, {}
+    by_price = defaultdict(list)
+    without_college = []
+    changed = []
+    existing_count = len(frozen_ids)
+    brackets = {}
+    without_number = {}
     for membership in members.order_by("organisation__search_text", "pk"):
         if membership.pk in frozen_ids:
             continue
-        rate, due = rates.get(membership.college_id), updatable_dues.get(membership.pk)
+        rate = rates.get(membership.college_id)
+        due = updatable_dues.get(membership.pk)
         amount, bracket = rate.get_price(membership.organisation) if rate else (None, "")
         brackets[membership.pk] = bracket
         existing_count += due is not None
@@ -435,7 +440,9 @@ def lift_exemption(*, due: Due, user: User | None = None) -> Due:
     """
     due = lock_due(due)
     check_exempt(due)
-    due.invoice, due.reduction, due.reduction_reason = None, ZERO_EUROS, ""
+    due.invoice = None
+    due.reduction = ZERO_EUROS
+    due.reduction_reason = ""
     due.save(update_fields=["invoice", "reduction", "reduction_reason", "updated_at"])
     audit.record(due, "membership.lift_exemption", user=user, changes={"amount": [ZERO_EUROS, due.amount]})
     return due

@@ -126,7 +126,9 @@ class ApplicationTransition(TransitionView):
 
 
 class AcceptApplicationView(ApplicationTransition):
-    slug, label, icon = "transmettre", "Transmettre pour décision", "check"
+    slug = "transmettre"
+    label = "Transmettre pour décision"
+    icon = "check"
     transition = ApplicationAction.ACCEPT
     is_primary = True
     form_class = AcceptApplicationForm

@@ -43,7 +43,9 @@ class AnswerApplicantForm(forms.Form):
 
 
 class AskCorrectionView(ApplicationTransition):
-    slug, label, icon = "corriger", "Demander une correction", "edit"
+    slug = "corriger"
+    label = "Demander une correction"
+    icon = "edit"
     service = staticmethod(services.ask_correction)
     transition = ApplicationAction.ASK_CORRECTION
     form_class = AnswerApplicantForm
@@ -58,7 +60,9 @@ class AskCorrectionView(ApplicationTransition):
 
 
 class RefuseApplicationView(ApplicationTransition):
-    slug, label, icon = "refuser", "Refuser", "cross"
+    slug = "refuser"
+    label = "Refuser"
+    icon = "cross"
     service = staticmethod(services.refuse)
     transition = ApplicationAction.REFUSE
     is_destructive = True

@@ -53,7 +53,9 @@ class CampaignMailingView(SignatureCampaignTransitionView):
 
 
 class OpenCampaignView(CampaignMailingView):
-    slug, label, icon = "ouvrir", "Envoyer les e-mails", "mail"
+    slug = "ouvrir"
+    label = "Envoyer les e-mails"
+    icon = "mail"
     service = staticmethod(services.open_campaign)
     required_state = CampaignState.DRAFT
     success_prefix = "la campagne est ouverte, "
@@ -88,7 +90,9 @@ class OpenCampaignView(CampaignMailingView):
 
 
 class RemindUnsignedMembersView(CampaignMailingView):
-    slug, label, icon = "relancer", "Relancer", "resubmit"
+    slug = "relancer"
+    label = "Relancer"
+    icon = "resubmit"
     service = staticmethod(services.remind)
     consequences = [
         ("Un rappel est envoyé aux membres qui n’ont pas signé, et un premier e-mail aux nouveaux membres."),
@@ -97,7 +101,9 @@ class RemindUnsignedMembersView(CampaignMailingView):
 
 
 class CloseCampaignView(SignatureCampaignTransitionView):
-    slug, label, icon = "clore", "Clôturer", "cross"
+    slug = "clore"
+    label = "Clôturer"
+    icon = "cross"
     service = staticmethod(services.close_campaign)
     is_destructive = True
     success_message = "la campagne est close."

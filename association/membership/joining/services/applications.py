@@ -129,10 +129,8 @@ def correct(*, application: Application, values: Mapping[str, object]) -> Applic
     check_action_allowed(application, ApplicationAction.CORRECT)
     changes = {}
     for name in CORRECTABLE_FIELDS:
-        old, new = (
-            getattr(application, name),
-            values.get(name) or ("" if name not in ("type", "college") else None),
-        )
+        old = getattr(application, name)
+        new = values.get(name) or ("" if name not in ("type", "college") else None)
         if old != new:
             changes[name] = [old, new]
             setattr(application, name, new)
@@ -249,9 +247,11 @@ def accept(
     applicant_representatives.designate_from_application(
         application, organisation, holder=holder, deputy=deputy, user=user
     )
-    application.organisation, application.membership = organisation, membership
+    application.organisation = organisation
+    application.membership = membership
     application.answer = ""
-    application.decided_by, application.decided_at = user, timezone.now()
+    application.decided_by = user
+    application.decided_at = timezone.now()
     return _apply_transition(
         application,
         ApplicationAction.ACCEPT,
@@ -339,7 +339,8 @@ def _record_staff_answer(
     application: Application, transition: ApplicationAction, action: str, answer: str, user: User
 ) -> Application:
     application.answer = answer.strip()
-    application.decided_by, application.decided_at = user, timezone.now()
+    application.decided_by = user
+    application.decided_at = timezone.now()
     return _apply_transition(
         application, transition, action, user, changes={"answer": [None, application.answer]}
     )
@@ -354,7 +355,8 @@ def _apply_transition(
     changes: dict | None = None,
 ) -> Application:
     """Save the state that a transition leads to, and add `action` to the audit log."""
-    before, application.state = application.get_state_display(), APPLICATION_TRANSITIONS[transition][1]
+    before = application.get_state_display()
+    application.state = APPLICATION_TRANSITIONS[transition][1]
     application.save()
     _log(application, action, user, {"from": before, **(data or {})}, changes)
     return application

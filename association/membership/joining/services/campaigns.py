@@ -93,7 +93,8 @@ def open_campaign(*, campaign: SignatureCampaign, user: User | None) -> int:
         raise BusinessRuleError("Une version plus récente de ce texte est adoptée : faites signer celle-là.")
     if campaign.deadline <= today:
         raise BusinessRuleError("La date limite est passée : choisissez-en une autre.")
-    campaign.state, campaign.opened_at = CampaignState.OPEN, timezone.now()
+    campaign.state = CampaignState.OPEN
+    campaign.opened_at = timezone.now()
     campaign.save(update_fields=["state", "opened_at"])
     sent = _send_links(campaign, [member for member in get_campaign_members(campaign) if not member.signed])
     audit.record(campaign, "membership.open_campaign", user=user, data={"letters": sent})
@@ -146,7 +147,8 @@ def close_campaign(*, campaign: SignatureCampaign, user: User | None) -> Signatu
     campaign = _lock_campaign(campaign)
     check_state(campaign, CampaignState.OPEN)
     now = timezone.now()
-    campaign.state, campaign.closed_at = CampaignState.CLOSED, now
+    campaign.state = CampaignState.CLOSED
+    campaign.closed_at = now
     campaign.save(update_fields=["state", "closed_at"])
     campaign.links.filter(revoked_at=None).update(revoked_at=now)
     audit.record(campaign, "membership.close_campaign", user=user)

@@ -245,7 +245,8 @@ def renew_link(*, link: SigningLink, recipient: SigningRecipient) -> SigningLink
         recipient.address,
         recipient.person and recipient.person.pk,
     ):
-        link.email_count, link.sent_at = link.email_count + 1, now
+        link.email_count = link.email_count + 1
+        link.sent_at = now
         link.save(update_fields=["email_count", "sent_at"])
         return link
     if link.revoked_at is None:

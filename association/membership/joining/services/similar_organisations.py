@@ -46,7 +46,8 @@ def find_similar_organisations(application: Application) -> list[tuple[Organisat
             for name in ("finess", "siret")
         )
         if same_number:
-            score, reasons = 100, ("same_number",)
+            score = 100
+            reasons = ("same_number",)
         if score >= MIN_DUPLICATE_SCORE or row["pk"] == application.organisation_id:
             matches[row["pk"]] = (score, reasons)
     best_ids = sorted(matches, key=lambda key: (key != application.organisation_id, -matches[key][0]))[

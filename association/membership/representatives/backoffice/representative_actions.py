@@ -62,7 +62,8 @@ HOLDER_NOTIFIED_MESSAGE = "Le représentant actuel, s’il y en a un, est préve
 
 
 class DesignateRepresentativeView(term_actions.BaseStartTermView):
-    model, terms = Representative, representatives
+    model = Representative
+    terms = representatives
     label = "Désigner un représentant"
     form_class = DesignateRepresentativeForm
     success_message = "la désignation est enregistrée."

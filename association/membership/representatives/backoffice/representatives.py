@@ -18,7 +18,8 @@ class InviteAllView(ActionView):
     """The action that invites every representative who has no account to create one."""
 
     model = Representative
-    label, icon = "Inviter les représentants", "mail"
+    label = "Inviter les représentants"
+    icon = "mail"
     permission_required = "add"
     template_name = "association/membership/backoffice/dues_action.html"
     reject_stale_preview = True

@@ -92,7 +92,8 @@ class StaffActionView(ActionView):
 
 
 class InviteView(ReauthenticationRequiredMixin, StaffActionView):
-    label, icon = "Inviter un collègue", "plus"
+    label = "Inviter un collègue"
+    icon = "plus"
     form_class = InvitationForm
     success_message = "L’invitation est envoyée."
     consequences = [
@@ -124,7 +125,8 @@ class AccountActionView(StaffActionView):
 
 
 class GrantRoleView(ReauthenticationRequiredMixin, AccountActionView):
-    label, icon = "Attribuer un rôle", "plus"
+    label = "Attribuer un rôle"
+    icon = "plus"
     form_class = GrantRoleForm
     success_message = "Le rôle est attribué."
     consequences = [
@@ -143,7 +145,9 @@ class GrantRoleView(ReauthenticationRequiredMixin, AccountActionView):
 
 
 class CloseAccountView(ReauthenticationRequiredMixin, AccountActionView):
-    label, icon, is_destructive = "Fermer le compte", "cross", True
+    label = "Fermer le compte"
+    icon = "cross"
+    is_destructive = True
     success_message = "Le compte est fermé."
     consequences = [
         "Personne ne peut plus s’y connecter.",
@@ -155,7 +159,8 @@ class CloseAccountView(ReauthenticationRequiredMixin, AccountActionView):
 
 
 class ReopenAccountView(ReauthenticationRequiredMixin, AccountActionView):
-    label, icon = "Rouvrir le compte", "check"
+    label = "Rouvrir le compte"
+    icon = "check"
     success_message = "Le compte est rouvert."
 
     def get_consequences(self) -> list[str]:
@@ -189,7 +194,9 @@ class IdentityCheckForm(forms.Form):
 
 
 class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
-    label, icon, is_destructive = "Réinitialiser l’accès", "resubmit", True
+    label = "Réinitialiser l’accès"
+    icon = "resubmit"
+    is_destructive = True
     form_class = IdentityCheckForm
     success_message = "L’accès est réinitialisé."
     consequences = [
@@ -239,7 +246,9 @@ def get_account_buttons(record: Model, user: User) -> list[Button]:
 
 
 class EndRoleView(ReauthenticationRequiredMixin, StaffActionView):
-    label, icon, is_destructive = "Terminer le rôle", "cross", True
+    label = "Terminer le rôle"
+    icon = "cross"
+    is_destructive = True
     subject_model = RoleAssignment
     success_message = "Le rôle est terminé."
 
@@ -259,7 +268,8 @@ class EndRoleView(ReauthenticationRequiredMixin, StaffActionView):
 
 class InviteAgainView(ReauthenticationRequiredMixin, StaffActionView):
     subject_model = Invitation
-    label, icon = "Renvoyer l’invitation", "resubmit"
+    label = "Renvoyer l’invitation"
+    icon = "resubmit"
     success_message = "L’invitation est renvoyée."
     consequences = ["Un nouveau lien est envoyé ; l’ancien n’est plus valable."]
 
@@ -269,7 +279,9 @@ class InviteAgainView(ReauthenticationRequiredMixin, StaffActionView):
 
 class RevokeInvitationView(StaffActionView):
     subject_model = Invitation
-    label, icon, is_destructive = "Annuler l’invitation", "cross", True
+    label = "Annuler l’invitation"
+    icon = "cross"
+    is_destructive = True
     success_message = "L’invitation est annulée."
     consequences = ["Le lien envoyé n’est plus valable."]
 

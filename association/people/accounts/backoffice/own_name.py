@@ -20,7 +20,8 @@ class OwnNameForm(NameEmailForm):
         super().__init__(*args, **kwargs)
         if self.instance.last_name and not self.instance.is_superuser:
             for field in self.fields.values():
-                field.disabled, field.required = True, False
+                field.disabled = True
+                field.required = False
             self.fields["last_name"].help_text = READ_ONLY_NAME_HELP_TEXT
 
     def save(self, commit: bool = True) -> User:

@@ -58,10 +58,8 @@ class EditUserView(AtomicUserFormMixin, users.EditView):
     def get_form(self, form_class: type[BaseForm] | None = None) -> Any:
         form = super().get_form(form_class)
         if is_active_field := form.fields.get("is_active"):
-            is_active_field.disabled, is_active_field.help_text = (
-                True,
-                "Pour fermer ou rouvrir un compte, allez dans « Équipe ».",
-            )
+            is_active_field.disabled = True
+            is_active_field.help_text = "Pour fermer ou rouvrir un compte, allez dans « Équipe »."
         return form
 
     def save_instance(self) -> Any:

@@ -145,7 +145,8 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         if sociallogin.account.provider == PSC_PROVIDER_ID:
             _, user.first_name, user.last_name = get_login_identity(sociallogin)
         # An e-mail claim is not trusted: the user types their address and verifies it.
-        user.email, sociallogin.email_addresses = "", []
+        user.email = ""
+        sociallogin.email_addresses = []
         return user
 
     def save_user(self, request: HttpRequest, sociallogin: SocialLogin, form: BaseForm | None = None) -> User:

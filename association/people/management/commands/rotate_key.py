@@ -47,7 +47,8 @@ class Command(BaseCommand):
                 "installe un autre."
             )
             return
-        reencrypted_count, unreadable_ids = 0, []
+        reencrypted_count = 0
+        unreadable_ids = []
         for factor in encrypted.select_for_update():
             try:
                 factor.data = reencrypt_authenticator_data(factor.data)

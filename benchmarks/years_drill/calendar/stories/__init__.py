@@ -30,7 +30,8 @@ STORIES = (
     meetings.hold_eventful_meeting,
 )
 #: The first and the last day of the network's life on which a story may start.
-FIRST_DAY, LAST_DAY = 90, 600
+FIRST_DAY = 90
+LAST_DAY = 600
 #: How many stories a seed draws. Each costs three seconds or so.
 STORIES_PER_SEED = 11
 

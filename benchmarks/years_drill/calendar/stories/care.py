@@ -30,7 +30,8 @@ def _get_manager(drill: Drill) -> Browser:
 
 def collect_figures(drill: Drill) -> None:
     """Record a 3C, ask it for the figures of last year, and enter what it answered by post."""
-    name, title = f"3C {drill.values.last_name()}", drill.values.title()
+    name = f"3C {drill.values.last_name()}"
+    title = drill.values.title()
     centre = {
         "name": name,
         "type": OrganisationType.objects.get(code=CENTRE_TYPE_CODE),
@@ -59,19 +60,22 @@ def collect_figures(drill: Drill) -> None:
 
 def consult_sentinels(drill: Drill) -> None:
     """Name sentinels, ask them how things stand, and publish the synthesis. One of them names a successor."""
-    manager, since = _get_manager(drill), drill.now
+    manager = _get_manager(drill)
+    since = drill.now
     members = Membership.objects.active().exclude(organisation__in=Sentinel.objects.values("organisation"))
     for member in members.order_by("pk")[:SENTINEL_COUNT]:
         manager.submit(
             url("sentinel:add"), {"organisation": member.organisation, "person": create_person(drill)}
         )
     manager.submit(url("cycle:add"))
-    cycle, links = Cycle.objects.latest("pk"), list(find_links(drill, "/sentinelle/", since=since).values())
+    cycle = Cycle.objects.latest("pk")
+    links = list(find_links(drill, "/sentinelle/", since=since).values())
     for link in links:
         drill.visitor().submit(link, button="Rien à signaler")
     with watching(drill, "/observatoire/"):
         manager.submit(url("cycle:synthese", cycle))
-    sentinel, successor = drill.visitor(), drill.values.person()
+    sentinel = drill.visitor()
+    successor = drill.values.person()
     sentinel.submit(
         f"{choose(drill, links, 'sentinel').partition('?')[0]}relais/",
         {"name": " ".join(successor[:2]), "email": successor[2]},

@@ -37,7 +37,9 @@ def _publish(drill: Drill, day: date, values: dict[str, object]) -> CourseSessio
 
 def fund_course(drill: Drill) -> None:
     """Declare a company's grant and the speaker's interests, then have the charter reviewed and signed."""
-    manager, speaker, since = _get_manager(drill), create_person(drill), drill.now
+    manager = _get_manager(drill)
+    speaker = create_person(drill)
+    since = drill.now
     funder = _enrol_funder(drill)
     manager.submit(url("trainer:add"), {"person": speaker})
     form = manager.get(url("course:publish")).form(field="themes")
@@ -69,7 +71,8 @@ def fund_course(drill: Drill) -> None:
 
 def _enrol_funder(drill: Drill) -> Funder:
     """Record a company, and its signature of the charter's text, which the board adopts if it has not."""
-    administrator, name = drill.as_role(Role.NETWORK_ADMINISTRATOR), f"Laboratoire {drill.values.last_name()}"
+    administrator = drill.as_role(Role.NETWORK_ADMINISTRATOR)
+    name = f"Laboratoire {drill.values.last_name()}"
     if not CharterText.objects.filter(adopted_on__lte=drill.today).exists():
         administrator.submit(
             url("chartertext:adopter", CharterText.objects.earliest("pk")), {"adopted_on": drill.today}
@@ -91,7 +94,8 @@ def record_grant(drill: Drill, charter: FundingCharter) -> None:
 
 def welcome_participants(drill: Drill) -> None:
     """Fill a small paid session from the back office, send its quotes, move it, and moderate its sign-ups."""
-    manager, day = _get_manager(drill), drill.today + timedelta(days=10)
+    manager = _get_manager(drill)
+    day = drill.today + timedelta(days=10)
     session = _publish(drill, day, {"funding": "none", "price": 60, "capacity": 1})
     for _ in range(3):
         payer = {"payer": "person", "billed_to": "3 rue Haute\n21000 Dijon"}

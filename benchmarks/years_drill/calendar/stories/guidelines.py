@@ -28,7 +28,9 @@ def _get_editor(drill: Drill) -> Browser:
 
 def write_guideline(drill: Drill) -> None:
     """Write a guideline, have it reviewed twice, validate it and publish it."""
-    editor, author, slug = _get_editor(drill), create_person(drill), drill.values.code()
+    editor = _get_editor(drill)
+    author = create_person(drill)
+    slug = drill.values.code()
     index = Page.objects.get(slug="referentiels")
     form = editor.get(url("wagtailadmin_pages:add", "knowledge", "guidelinepage", index)).form(field="title")
     form.add_row("authors")
@@ -40,7 +42,8 @@ def write_guideline(drill: Drill) -> None:
     }
     origin = {"family": "procedure", "derivation": "regional", "authors-0-person": author}
     editor.submit(form, text | origin, button="Enregistrer le brouillon")
-    guideline, since = GuidelineLifecycle.objects.get(page__slug=slug), drill.now
+    guideline = GuidelineLifecycle.objects.get(page__slug=slug)
+    since = drill.now
     editor.submit(url("guideline:declarations", guideline))
     declaration = find_link(drill, "/declaration/", since=since, to=author.preferred_email)
     drill.visitor().submit(declaration, {"nothing": True}, fill=False)
@@ -63,7 +66,8 @@ def write_guideline(drill: Drill) -> None:
 
 def revise_guideline(drill: Drill, guideline: GuidelineLifecycle) -> None:
     """Open a revision that waits for a reviewer, and leave it to the staff."""
-    editor, reviewer = _get_editor(drill), create_person(drill)
+    editor = _get_editor(drill)
+    reviewer = create_person(drill)
     with watching(drill, "/referentiels/"):
         editor.submit(url("guideline:reviser", guideline), {"reason": drill.values.sentence()})
     editor.submit(url("guideline:demander-relecture", guideline), {"stage": "internal", "person": reviewer})

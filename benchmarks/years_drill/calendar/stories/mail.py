@@ -23,7 +23,8 @@ def _get_addresses() -> list[str]:
 
 def lose_emails(drill: Drill) -> None:
     """Write to the members while the mail server misbehaves, and leave the failed e-mails to the staff."""
-    since, secretary = drill.now, drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
+    since = drill.now
+    secretary = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     mishaps = [
         MessageRefusedError(552, "5.2.2 Mailbox full"),
         MessageRefusedError(451, "4.3.0 Try again later"),

@@ -32,7 +32,8 @@ def _get_secretary(drill: Drill) -> Browser:
 
 def move_meeting(drill: Drill) -> None:
     """Move a board meeting that was convened by post, and record an answer given by phone."""
-    secretary, day = _get_secretary(drill), drill.today + timedelta(days=20)
+    secretary = _get_secretary(drill)
+    day = drill.today + timedelta(days=20)
     meeting = prepare_meeting(drill, Body.Kind.BOARD, day)
     secretary.submit(url("meeting:deja-convoquee", meeting), {"sent_on": drill.today})
     day += timedelta(days=2)
@@ -95,7 +96,8 @@ def use_console(drill: Drill, meeting: Meeting) -> None:
 
 def convene_group(drill: Drill) -> None:
     """Set up a working group, and convene its first meeting."""
-    secretary, name = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR), drill.values.title()
+    secretary = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
+    name = drill.values.title()
     secretary.submit(url("group:add"), {"name": name, "kind": "transversal"})
     group = WorkingGroup.objects.get(name=name)
     for person in get_representatives().filter(to_confirm="")[:2]:

@@ -57,7 +57,8 @@ def _choose_college(drill: Drill) -> College:
 
 def import_members(drill: Drill) -> None:
     """Correct and import a spreadsheet, import it again, undo that, and leave a third one in preview."""
-    college, rows = _choose_college(drill).name, []
+    college = _choose_college(drill).name
+    rows = []
     for _ in range(3):
         first_name, last_name, email = drill.values.person()
         member = [f"Centre {drill.values.last_name()}", drill.values.siret(), "21000", "Dijon", college]
@@ -105,7 +106,8 @@ def _confirm(drill: Drill, batch: ImportBatch) -> None:
 
 def receive_applications(drill: Drill) -> None:
     """Have an applicant correct their application when asked, and leave it to the staff with two others."""
-    secretary, since = _get_secretary(drill), drill.now
+    secretary = _get_secretary(drill)
+    since = drill.now
     first, *others = [_apply(drill) for _ in range(3)]
     secretary.submit(url("application:corriger", first))
     link = find_link(drill, "/adherer/suivi/", since=since, to=first.contact_email)
@@ -115,7 +117,9 @@ def receive_applications(drill: Drill) -> None:
 
 
 def _apply(drill: Drill) -> Application:
-    applicant, email, since = drill.visitor(), drill.values.email(), drill.now
+    applicant = drill.visitor()
+    email = drill.values.email()
+    since = drill.now
     values = {
         "name": f"Maison {drill.values.last_name()}",
         "college": _choose_college(drill),
@@ -139,7 +143,8 @@ def receive_proposals(drill: Drill) -> None:
 def merge_by_mistake(drill: Drill) -> None:
     """Merge two namesakes and undo it. They then wait among the possible duplicates."""
     administrator = drill.as_role(Role.NETWORK_ADMINISTRATOR)
-    first, second = create_person(drill), create_person(drill)
+    first = create_person(drill)
+    second = create_person(drill)
     administrator.submit(
         url("person:edit", second), {"first_name": first.first_name, "last_name": first.last_name}
     )
@@ -157,7 +162,9 @@ def review_duplicates(drill: Drill) -> None:
 
 def chase_members(drill: Drill) -> None:
     """Ask the members to confirm their record and to sign new rules. One answers, with a remark."""
-    secretary, since, deadline = _get_secretary(drill), drill.now, drill.today + timedelta(days=30)
+    secretary = _get_secretary(drill)
+    since = drill.now
+    deadline = drill.today + timedelta(days=30)
     secretary.submit(url("confirmationcampaign:add"), {"deadline": deadline})
     link = choose(drill, find_links(drill, "/confirmation/", since=since).values(), "member to confirm")
     member = drill.visitor()

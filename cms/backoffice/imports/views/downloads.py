@@ -58,7 +58,8 @@ class OriginalFileView(BatchMixin, View):
             counter.add(list(cells.values()), find_name_columns(cells))
         counter.add_opaque_rows(max(self.batch.rows_total - counter.rows, 0))
         if self.format.is_streamed:
-            file, name = self.batch.file.open("rb"), self.batch.file_name
+            file = self.batch.file.open("rb")
+            name = self.batch.file_name
             return FileResponse(file, as_attachment=True, filename=name, headers=NO_STORE_HEADERS)
         with self.batch.file.open("rb") as file:
             return generated_file_response(file.read(), self.batch.file_name, "application/octet-stream")

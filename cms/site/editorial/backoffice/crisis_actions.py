@@ -125,7 +125,8 @@ class AnnounceCrisisView(AnnouncementMixin, ActionView):
     While a crisis is on, it redirects to that crisis's update view, because there is only one banner.
     """
 
-    label, icon = "Annoncer une crise", "warning"
+    label = "Annoncer une crise"
+    icon = "warning"
     permission_required = "switch"
     is_destructive = True
     success_message = "l’annonce est en ligne."
@@ -145,7 +146,9 @@ class CrisisTransitionView(TransitionView):
 
 
 class StartCrisisView(AnnouncementMixin, CrisisTransitionView):
-    slug, label, icon = "declencher", "Annoncer la crise", "warning"
+    slug = "declencher"
+    label = "Annoncer la crise"
+    icon = "warning"
     guard = staticmethod(services.check_prepared)
     is_primary = True
     success_message = "l’annonce est en ligne."
@@ -158,7 +161,9 @@ class StartCrisisView(AnnouncementMixin, CrisisTransitionView):
 
 
 class UpdateCrisisView(AnnouncementMixin, CrisisTransitionView):
-    slug, label, icon = "mettre-a-jour", "Mettre à jour", "edit"
+    slug = "mettre-a-jour"
+    label = "Mettre à jour"
+    icon = "edit"
     is_primary = True
     success_message = "la mise à jour est en ligne."
 
@@ -170,7 +175,9 @@ class UpdateCrisisView(AnnouncementMixin, CrisisTransitionView):
 
 
 class EndCrisisView(CrisisTransitionView):
-    slug, label, icon = "terminer", "Terminer la crise", "check"
+    slug = "terminer"
+    label = "Terminer la crise"
+    icon = "check"
     success_message = "le bandeau est retiré, la page reste consultable."
 
     def get_consequences(self):

@@ -23,7 +23,8 @@ class PublishingRulesForm(forms.Form):
 
 class PublishingRulesView(TopLevelPageMixin, ActionView):
     model = PublishingRules
-    label, page_title = "Définir les droits de publication", "Droits de publication"
+    label = "Définir les droits de publication"
+    page_title = "Droits de publication"
     header_icon = "check"
     permission_required = "change"
     form_class = PublishingRulesForm

@@ -7,7 +7,9 @@ from cms.site.pages.blocks.figures import PASTE_HELP, clean_pasted_table
 from cms.site.pages.blocks.groups import FIGURES_BLOCK_GROUP
 from cms.site.pages.blocks.links import make_block_error
 
-MAX_BARS, MAX_POINTS, MAX_CHART_LINES = 15, 40, 4
+MAX_BARS = 15
+MAX_POINTS = 40
+MAX_CHART_LINES = 4
 
 
 class ChartBlock(blocks.StructBlock):

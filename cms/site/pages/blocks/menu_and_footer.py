@@ -5,7 +5,8 @@ from wagtail import blocks
 from cms.site.pages.blocks.links import LinkBlock, make_block_error
 
 #: The most entries of the main menu, and links of a submenu. Whatever writes a menu must respect them.
-MAX_ENTRIES, MAX_SUBENTRIES = 8, 15
+MAX_ENTRIES = 8
+MAX_SUBENTRIES = 15
 #: (value, label) pairs. Each value is also the name of an icon in templates/icons/.
 SOCIAL_NETWORKS = [
     ("linkedin", "LinkedIn"),

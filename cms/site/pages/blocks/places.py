@@ -8,7 +8,8 @@ from cms.site.pages import rules
 from cms.site.pages.blocks.groups import LINKS_BLOCK_GROUP
 from cms.site.pages.layout import map_outlines
 
-WIDTH, MARGIN = 640, 26
+WIDTH = 640
+MARGIN = 26
 
 
 def _make_coordinate_block(label: str, max_degrees: int, help_text: str) -> blocks.DecimalBlock:

@@ -56,7 +56,8 @@ class PageForm(WagtailAdminPageForm):
 
         An address that was typed, or that a published page had, is never changed in silence.
         """
-        slug, page = self.cleaned_data["slug"], self.instance
+        slug = self.cleaned_data["slug"]
+        page = self.instance
         if not (slug and self.parent_page):
             return slug
         from_title = slugify(fold_text(self.cleaned_data.get("title", "")))

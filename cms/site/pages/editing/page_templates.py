@@ -86,7 +86,8 @@ class NewPageView(CreateView):
     """The editor of a new page, filled with the blocks of the chosen template or with a text area."""
 
     def get(self, request: HttpRequest) -> HttpResponse:
-        page_type, template = self.page_content_type.model, PAGE_TEMPLATES.get(request.GET.get("modele", ""))
+        page_type = self.page_content_type.model
+        template = PAGE_TEMPLATES.get(request.GET.get("modele", ""))
         if page_type == "landingpage" and template:
             self.page.body = [{"type": name, "value": value} for name, value in template.blocks]
         elif page_type in TEXT_PAGE_TYPES:

@@ -19,7 +19,9 @@ from cms.core.symbol_fonts import PRIVATE_USE_SIGN_PATTERN, translate_private_us
 #: The maximum nesting depth of a list. The editor itself produces four levels.
 MAX_LIST_DEPTH = 6
 #: The maximum paragraphs per text, style and link ranges per paragraph, and characters of data per link.
-MAX_PARAGRAPHS, MAX_RANGES_PER_PARAGRAPH, MAX_LINK_LENGTH = 5_000, 500, 5_000
+MAX_PARAGRAPHS = 5_000
+MAX_RANGES_PER_PARAGRAPH = 500
+MAX_LINK_LENGTH = 5_000
 #: The exceptions raised when the JSON does not have the expected structure.
 MALFORMED_CONTENT_ERRORS = (AttributeError, LookupError, RecursionError, TypeError, ValueError)
 
@@ -56,7 +58,8 @@ def enforce_content_limits(content: dict) -> dict:
     Raises:
         ValueError: Another limit is exceeded, or the id of a page, document or image is not a number.
     """
-    paragraphs, links = content.get("blocks", []), content.get("entityMap", {}).values()
+    paragraphs = content.get("blocks", [])
+    links = content.get("entityMap", {}).values()
     if len(paragraphs) > MAX_PARAGRAPHS or any(len(str(link)) > MAX_LINK_LENGTH for link in links):
         raise ValueError("too many paragraphs, or too long a link")
     if not all(re.fullmatch("[0-9]{1,9}", str(link.get("data", {}).get("id") or 0)) for link in links):

@@ -14,7 +14,8 @@ PORTRAIT_POINT = (0.5, 0.24)
 
 def set_focal_point(image: Image, x: float, y: float) -> None:
     """Centre the image's focal area on a point, given as shares (0 to 1) of its width and height."""
-    width, height = image.width, image.height
+    width = image.width
+    height = image.height
     area = Rect.from_point(x * width, y * height, FOCAL_AREA_SHARE * width, FOCAL_AREA_SHARE * height)
     image.set_focal_point(area.move_to_clamp(Rect(0, 0, width, height)).round())
 

@@ -19,9 +19,11 @@ from cms.site.pages.models import NetworkSettings
 from cms.site.pages.rules import get_colour_tokens
 
 #: The size, in pixels, that LinkedIn and Facebook recommend.
-WIDTH, HEIGHT = 1200, 630
+WIDTH = 1200
+HEIGHT = 630
 #: The height of the white band that holds the logo and the official label, and the side margins.
-BAND_HEIGHT, MARGIN = 190, 80
+BAND_HEIGHT = 190
+MARGIN = 80
 FONT_PATH = Path(settings.BASE_DIR, "static", "fonts", "atkinson-hyperlegible-next-bold.ttf")
 
 
@@ -59,7 +61,8 @@ def draw_share_card(network: NetworkSettings) -> bytes:
     card = Image.new("RGB", (WIDTH, HEIGHT), colour)
     draw = ImageDraw.Draw(card)
     draw.rectangle((0, HEIGHT - BAND_HEIGHT, WIDTH, HEIGHT), "white")
-    left, band_middle = MARGIN, HEIGHT - BAND_HEIGHT // 2
+    left = MARGIN
+    band_middle = HEIGHT - BAND_HEIGHT // 2
     if content := get_logo_png(network):
         logo = Image.open(BytesIO(content))
         logo.thumbnail((320, BAND_HEIGHT - 50))

@@ -33,7 +33,8 @@ def get_site_map_tree(request: HttpRequest) -> list[SiteMapNode]:
     home = site.root_page
     pages = filter_public_pages(home.get_descendants().filter(depth__lte=home.depth + MAX_TREE_DEPTH))
     root_node = SiteMapNode(home.title, home.get_url(request))
-    by_path, page_count = {home.path: root_node}, 0
+    by_path = {home.path: root_node}
+    page_count = 0
     for page in pages.defer("search_description").order_by("depth", "path"):
         parent = by_path.get(page.path[: -page.steplen])
         model = page.specific_class

@@ -109,7 +109,8 @@ class SiteFrame:
 
     def _build_entry(self, entry: dict) -> MenuItem | None:
         """Build a menu item from raw block data, or return None if it has neither a URL nor links."""
-        page, links = self._items.get(entry.get("page")), tuple(self._build_links(entry.get("links") or []))
+        page = self._items.get(entry.get("page"))
+        links = tuple(self._build_links(entry.get("links") or []))
         url = page.url if page else ""
         return MenuItem(entry["label"], url, children=links) if url or links else None
 

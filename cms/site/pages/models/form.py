@@ -182,7 +182,8 @@ class FormPage(FormMixin, IntroducedPage):
         """Map the name of each field to its label, numbered if several fields have the same one."""
         questions = {}
         for field in self.get_form_fields():
-            label, number = field.label, 1
+            label = field.label
+            number = 1
             while label in questions.values():
                 number += 1
                 label = f"{field.label} ({number})"

@@ -66,7 +66,8 @@ class FaqPage(ListingPage):
 def make_unique_anchor(text: str, used_anchors: set[str]) -> str:
     """Make an HTML id from a heading, numbered if it is already used, and add it to used_anchors."""
     base = f"q-{slugify(text)[:60].strip('-') or 'question'}"
-    anchor, number = base, 1
+    anchor = base
+    number = 1
     while anchor in used_anchors:
         number += 1
         anchor = f"{base}-{number}"

@@ -93,7 +93,8 @@ class SubmissionsView(SubmissionsListView):
         if self.is_export:
             return context
         submissions = list(self.object_list.values_list("form_data", flat=True))
-        fields, questions = self.form_page.get_form().fields, self.form_page.get_questions()
+        fields = self.form_page.get_form().fields
+        questions = self.form_page.get_questions()
         totals = [count_answers(question, fields[name], submissions) for name, question in questions.items()]
         totals = [question_totals for question_totals in totals if question_totals]
         return context | {"totals": totals, "is_survey": 2 * len(totals) >= len(questions)}

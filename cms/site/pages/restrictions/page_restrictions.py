@@ -73,7 +73,8 @@ def get_page_restrictions(page: Page) -> QuerySet[PageViewRestriction]:
 
 def get_subtree_and_alias_ids(page: Page) -> set[int]:
     """Return the ids of the page, its descendants, and recursively their aliases with their descendants."""
-    page_ids, paths = set(), [page.path]
+    page_ids = set()
+    paths = [page.path]
     while paths:
         subtree_ids = set()
         for path in paths:

@@ -15,13 +15,18 @@ register = template.Library()
 #: The height in pixels of one bar with its label. Only widths are responsive.
 BAR_ROW_HEIGHT = 46
 #: Heights in pixels in a line chart: the top margin, the plot area, and the x-axis labels below it.
-TOP_MARGIN, PLOT_HEIGHT, X_AXIS_HEIGHT = 14, 220, 34
+TOP_MARGIN = 14
+PLOT_HEIGHT = 220
+X_AXIS_HEIGHT = 34
 #: Percentages of the width: for the y-axis labels on the left, and for the margin on the right.
-LEFT_MARGIN_PERCENT, RIGHT_MARGIN_PERCENT = 13, 4
+LEFT_MARGIN_PERCENT = 13
+RIGHT_MARGIN_PERCENT = 4
 #: How many x-axis labels, and how many characters in total, fit side by side on a phone.
-MAX_AXIS_LABELS, MAX_AXIS_CHARACTERS = 6, 28
+MAX_AXIS_LABELS = 6
+MAX_AXIS_CHARACTERS = 28
 #: In a curve over the years, the pixels from the top to zero, and from zero to the highest value.
-CURVE_ZERO, CURVE_HEIGHT = 96, 72
+CURVE_ZERO = 96
+CURVE_HEIGHT = 72
 
 
 @dataclass(frozen=True)
@@ -92,7 +97,8 @@ def line_chart(
         provisional: How many of the last points may still change. Their area is hatched.
         latest_first: Reverse the order of the table's rows.
     """
-    headers, points = rows[0], rows[1:]
+    headers = rows[0]
+    points = rows[1:]
     series = [[rules.parse_number(row[column]) for row in points] for column in range(1, len(headers))]
     ticks = rules.get_axis_ticks([number for line in series for number in line if number is not None])
     xs = [_get_x(index, len(points)) for index in range(len(points))]
@@ -195,7 +201,8 @@ def _get_hatched_area(provisional: int, count: int) -> dict[str, str] | None:
 
 def _get_y(number: Decimal, ticks: Sequence[Decimal]) -> str:
     """Return a value's vertical position, in pixels from the top."""
-    low, high = ticks[0], ticks[-1]
+    low = ticks[0]
+    high = ticks[-1]
     return f"{TOP_MARGIN + PLOT_HEIGHT * (high - number) / (high - low):.1f}"
 
 
@@ -214,7 +221,8 @@ def _get_segments(
 
 def _get_labelled_indexes(labels: Sequence[str]) -> list[int]:
     """Return the indexes of the points labelled on the x-axis: evenly spaced, first and last included."""
-    count, max_length = len(labels), max(map(len, labels), default=0)
+    count = len(labels)
+    max_length = max(map(len, labels), default=0)
     label_count = min(count, MAX_AXIS_LABELS, max(MAX_AXIS_CHARACTERS // max(max_length, 1), 2))
     return sorted(
         {round(position * (count - 1) / max(label_count - 1, 1)) for position in range(label_count)}

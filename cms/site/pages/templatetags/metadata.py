@@ -24,13 +24,17 @@ def metadata(context: template.Context, content: str, title: str = "") -> str:
     The content of the tag is the description. A view served under a page, such as a course under the
     catalogue, is named by its last breadcrumb, and may give its own `structured_data` in the context.
     """
-    request, network, page = context["request"], context["network"], context.get("page")
-    url, description = absolute_url(request.path), unescape(content).strip()
+    request = context["request"]
+    network = context["network"]
+    page = context.get("page")
+    url = absolute_url(request.path)
+    description = unescape(content).strip()
     if page and request.path == page.get_url(request):
         title = page.seo_title or (network.name if isinstance(page, HomePage) else page.title)
     elif not title and (breadcrumbs := context.get("breadcrumbs")):
         title = breadcrumbs[-1][0]
-    image_url, data = get_share_card_url(network), None
+    image_url = get_share_card_url(network)
+    data = None
     if not getattr(request, "is_preview", False):  # A draft may be incomplete, and nobody shares it.
         if page and (image := page.metadata_image or page.get_body_image()):
             image_url = absolute_url(get_rendition_or_not_found(image, SHARE_IMAGE_SPEC).url)

@@ -16,7 +16,8 @@ from urllib.parse import parse_qs, urlencode, urlsplit
 import jwt
 from cryptography.hazmat.primitives.asymmetric import rsa
 
-CLIENT_ID, CLIENT_SECRET = "maillage", "secret-du-reseau"
+CLIENT_ID = "maillage"
+CLIENT_SECRET = "secret-du-reseau"
 NUMBER = "99700024450"
 
 
@@ -55,8 +56,13 @@ class FakeService(ThreadingHTTPServer):
     def __init__(self):
         super().__init__(("127.0.0.1", 0), Handler)
         self.person = claims()
-        self.tokens, self.userinfo, self.configured = {}, {}, {}
-        self.asked, self.visits, self.codes, self.access = [], [], {}, {}
+        self.tokens = {}
+        self.userinfo = {}
+        self.configured = {}
+        self.asked = []
+        self.visits = []
+        self.codes = {}
+        self.access = {}
         self.key = self.signing_key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
         self.thread = threading.Thread(target=self.serve_forever, kwargs={"poll_interval": 0.05}, daemon=True)
         self.thread.start()
@@ -77,10 +83,8 @@ class FakeService(ThreadingHTTPServer):
 
 class Handler(BaseHTTPRequestHandler):
     def do_GET(self):
-        path, query = (
-            urlsplit(self.path).path,
-            {k: v[0] for k, v in parse_qs(urlsplit(self.path).query).items()},
-        )
+        path = urlsplit(self.path).path
+        query = {k: v[0] for k, v in parse_qs(urlsplit(self.path).query).items()}
         self.server.asked.append(path)
         if path == "/.well-known/wallet-openid-configuration":
             self.answer(self.configuration() | self.server.configured)

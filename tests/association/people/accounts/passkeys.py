@@ -12,8 +12,11 @@ from fido2.webauthn import AttestationObject, AttestedCredentialData, Authentica
 
 HOST = "testserver"
 ORIGIN = f"https://{HOST}"
-PRESENT, VERIFIED, ATTESTED = 0x01, 0x04, 0x40
-ADD, LOGIN = "/compte/second-facteur/webauthn/add/", "/compte/second-facteur/webauthn/login/"
+PRESENT = 0x01
+VERIFIED = 0x04
+ATTESTED = 0x40
+ADD = "/compte/second-facteur/webauthn/add/"
+LOGIN = "/compte/second-facteur/webauthn/login/"
 
 
 class Passkey:

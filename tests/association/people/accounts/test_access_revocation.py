@@ -13,11 +13,9 @@ pytestmark = pytest.mark.django_db
 
 
 def test_password_change_cancels_sent_invitations(client, staff):
-    administrator, old, new = (
-        staff(Role.NETWORK_ADMINISTRATOR),
-        "Une phrase assez longue 1",
-        "Une autre bien longue 22",
-    )
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    old = "Une phrase assez longue 1"
+    new = "Une autre bien longue 22"
     administrator.set_password(old)
     administrator.save()
     invitee = {"first_name": "Un", "last_name": "Intrus", "roles": [Role.MEMBERSHIP_ADMINISTRATOR]}
@@ -33,7 +31,8 @@ def test_password_change_cancels_sent_invitations(client, staff):
 
 
 def test_change_user_permission_does_not_open_user_edit_view(client, staff):
-    user, group = staff(Role.TRAINING_MANAGER), Group.objects.create(name="Comptes")
+    user = staff(Role.TRAINING_MANAGER)
+    group = Group.objects.create(name="Comptes")
     group.permissions.add(Permission.objects.get(codename="change_user", content_type__app_label="people"))
     user.groups.add(group)
     client.force_login(user)
@@ -41,7 +40,8 @@ def test_change_user_permission_does_not_open_user_edit_view(client, staff):
 
 
 def test_reverting_death_keeps_account_closed_by_administrator(staff):
-    administrator, person = staff(Role.NETWORK_ADMINISTRATOR), factories.person(user=factories.UserFactory())
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    person = factories.person(user=factories.UserFactory())
     departures.record_departure(person=person, reason=Person.DepartureReason.DIED, on=factories.today())
     close_account(user=reopen_account(user=person.user, by=administrator), by=administrator)
     departures.cancel_departure(person=person)

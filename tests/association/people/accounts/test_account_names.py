@@ -48,7 +48,8 @@ def test_unconfirmed_name_is_not_shown_until_staff_confirm_it(signs_up_as_anne):
 
 
 def test_new_staff_user_gets_name_from_invitation(signs_up_as_anne, staff):
-    account, names = signs_up_as_anne(), {"first_name": "Max", "last_name": "Invité"}
+    account = signs_up_as_anne()
+    names = {"first_name": "Max", "last_name": "Invité"}
     administrator = staff(Role.NETWORK_ADMINISTRATOR)
     invitations.invite(email=ADDRESS, roles=[Role.COMMUNICATION_OFFICER], by=administrator, **names)
     key = link_in(mailed(ADDRESS)[-1], "/compte/invitation/").split("/")[-2]
@@ -75,7 +76,8 @@ def test_former_staff_keep_own_name_rather_than_linked_record_name(client, staff
 
 def test_colleague_is_notified_of_invitation_under_their_name(site, staff):
     karim = staff(Role.TRAINING_MANAGER, first_name="Karim", last_name="Bousquet")
-    names, administrator = {"first_name": "karim", "last_name": "BOUSQUET"}, staff(Role.NETWORK_ADMINISTRATOR)
+    names = {"first_name": "karim", "last_name": "BOUSQUET"}
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
     invitations.invite(email=ADDRESS, roles=[Role.TRAINING_MANAGER], by=administrator, **names)
     key = link_in(mailed(ADDRESS)[-1], "/compte/invitation/").split("/")[-2]
     invitations.accept_invitation(key=key, password="une longue phrase que personne ne devine")

@@ -189,7 +189,9 @@ def test_adding_another_persons_email_does_not_use_their_rate_limit(anne, set_ra
 @pytest.mark.parametrize("locks", [True, False])
 def test_email_is_not_removed_while_becoming_primary(anne, user, locks):
     EmailAddress.objects.create(user=user, email=NEW, verified=True)
-    other, writes, as_primary = Client(), [], EmailAddress.set_as_primary
+    other = Client()
+    writes = []
+    as_primary = EmailAddress.set_as_primary
     other.cookies = anne.cookies
     remove = partial(other.post, "/compte/email/", {"email": NEW, "action_remove": ""})
     # The second request is refused or finds no row, so both writes run only without locks.

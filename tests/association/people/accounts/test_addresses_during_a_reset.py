@@ -26,7 +26,8 @@ def read_then_reset(staff, **fields):
 
 
 def test_email_is_not_confirmed_during_access_reset(site, staff, rf):
-    stale_email, request = read_then_reset(staff), rf.post("/")
+    stale_email = read_then_reset(staff)
+    request = rf.post("/")
     request.user = stale_email.user
     with context.request_context(request):
         assert not get_adapter().confirm_email(request, stale_email)

@@ -16,7 +16,8 @@ from tests.factories import UserFactory
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 # Both addresses have the same length, so any difference comes from the account's existence.
-KNOWN, UNKNOWN = "anne.martin@chu.invalid", "jean.dupond@chu.invalid"
+KNOWN = "anne.martin@chu.invalid"
+UNKNOWN = "jean.dupond@chu.invalid"
 VARYING_HEADERS = ("X-Request-Reference", "Content-Security-Policy", "Set-Cookie", "Expires")
 
 
@@ -71,7 +72,8 @@ def test_responses_are_identical_for_known_and_unknown_emails(entry_point):
 
 def test_hash_and_message_counts_match_for_known_and_unknown_emails(entry_point):
     """Hashing dominates sign-in time, so equal hash counts give equal response times."""
-    hash_counts, message_counts = {}, {}
+    hash_counts = {}
+    message_counts = {}
     for email in (KNOWN, UNKNOWN):
         before = CountingHasher.worked
         entry_point(Client(), email)

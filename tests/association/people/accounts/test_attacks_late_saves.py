@@ -90,8 +90,10 @@ def test_factor_removed_during_sign_in_is_refused(client, site, meanwhile):
 
 
 def test_intruder_adds_no_invitation_passkey_or_card_during_reset(client, rf, staff, florence):
-    request, role = rf.post("/"), Role.NETWORK_ADMINISTRATOR
-    request.user, request.session = (victim := staff(role)), client.session
+    request = rf.post("/")
+    role = Role.NETWORK_ADMINISTRATOR
+    request.user = (victim := staff(role))
+    request.session = client.session
     recover_account(user=victim, confirmed_addresses=[victim.email], by=florence)
     with pytest.raises(PermissionDenied):
         invite(email="intrus@ailleurs.invalid", first_name="", last_name="Intrus", roles=[role], by=victim)

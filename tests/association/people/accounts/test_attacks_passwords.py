@@ -19,7 +19,8 @@ pytestmark = pytest.mark.slow
 
 PER_ACCOUNT = 5
 PER_ADDRESS = 10
-PROCESSES, THREADS = 4, 13
+PROCESSES = 4
+THREADS = 13
 
 
 @pytest.fixture
@@ -63,11 +64,9 @@ def test_rate_limit_holds_across_processes(tmp_path, options, holds):
 
 @pytest.mark.django_db
 def test_attacker_failures_do_not_lock_out_owner(site):
-    user, attacker, owner = (
-        UserFactory(),
-        Client(REMOTE_ADDR="203.0.113.7"),
-        Client(REMOTE_ADDR="198.51.100.4"),
-    )
+    user = UserFactory()
+    attacker = Client(REMOTE_ADDR="203.0.113.7")
+    owner = Client(REMOTE_ADDR="198.51.100.4")
     post_wrong_passwords(attacker, user, PER_ACCOUNT + 1)
     assert "Trop de tentatives" in sign_in(attacker, user).text
     sign_in(owner, user)
@@ -76,7 +75,8 @@ def test_attacker_failures_do_not_lock_out_owner(site):
 
 @pytest.mark.django_db
 def test_sustained_attacker_failures_do_not_lock_out_owner(site):
-    user, owner = UserFactory(), Client(REMOTE_ADDR="198.51.100.4")
+    user = UserFactory()
+    owner = Client(REMOTE_ADDR="198.51.100.4")
     with time_machine.travel(timezone.now(), tick=False) as clock:
         for _ in range(11):
             clock.shift(301)
@@ -88,7 +88,8 @@ def test_sustained_attacker_failures_do_not_lock_out_owner(site):
 @pytest.mark.django_db
 def test_distributed_guessing_is_blocked_except_for_known_browser(site, set_rate_limit):
     set_rate_limit("login_failed_for_account", "8/h/key")
-    user, known_browser = UserFactory(), Client(REMOTE_ADDR="198.51.100.4")
+    user = UserFactory()
+    known_browser = Client(REMOTE_ADDR="198.51.100.4")
     sign_in(known_browser, user)
     known_browser.post("/compte/logout/")
     for number in range(8):
@@ -101,7 +102,8 @@ def test_distributed_guessing_is_blocked_except_for_known_browser(site, set_rate
 @pytest.mark.django_db
 def test_ongoing_attack_does_not_block_browser_that_reset_password(site, set_rate_limit):
     set_rate_limit("login_failed_for_account", "3/h/key")
-    user, owner_client = UserFactory(), Client(REMOTE_ADDR="198.51.100.4")
+    user = UserFactory()
+    owner_client = Client(REMOTE_ADDR="198.51.100.4")
     owner_client.post("/compte/password/reset/", {"email": user.email})
     form = owner_client.get(link_in(mailed(user.email)[-1], "/compte/password/reset/key/"), follow=True)
     owner_client.post(form.request["PATH_INFO"], {"password1": CHOSEN, "password2": CHOSEN})
@@ -114,7 +116,8 @@ def test_ongoing_attack_does_not_block_browser_that_reset_password(site, set_rat
 @pytest.mark.django_db
 def test_known_browser_is_not_blocked_by_failures_from_same_ip(site, low_ip_limit):
     """Everybody in a hospital or at an assembly shares one IP address."""
-    user, known_browser = UserFactory(), Client()
+    user = UserFactory()
+    known_browser = Client()
     sign_in(known_browser, user)
     known_browser.post("/compte/logout/")
     post_wrong_passwords(Client(), user, PER_ACCOUNT)
@@ -128,7 +131,8 @@ def test_known_browser_is_not_blocked_by_failures_from_same_ip(site, low_ip_limi
 def test_known_browser_is_also_rate_limited(site, set_rate_limit):
     """A stolen known-browser cookie must not allow unlimited guesses."""
     set_rate_limit("login_failed_for_account", "4/h/key")
-    user, known_browser = UserFactory(), Client()
+    user = UserFactory()
+    known_browser = Client()
     sign_in(known_browser, user)
     known_browser.post("/compte/logout/")
     for number in range(4):
@@ -144,7 +148,8 @@ def test_known_browser_is_also_rate_limited(site, set_rate_limit):
 @pytest.mark.django_db
 def test_signing_in_elsewhere_does_not_reset_failure_count(client, site):
     """An attacker must not reset their failure count by signing in to their own account (allauth 65.8.1)."""
-    target, own = UserFactory(), UserFactory()
+    target = UserFactory()
+    own = UserFactory()
     post_wrong_passwords(client, target, PER_ACCOUNT - 1)
     sign_in(Client(), own)
     post_wrong_passwords(client, target, 1)
@@ -161,7 +166,8 @@ def test_spoofed_ip_address_does_not_bypass_limit(site, settings, low_ip_limit, 
         post_wrong_passwords(
             Client(), UserFactory(), HTTP_X_FORWARDED_FOR=f"198.51.100.{number}{proxy_suffix}"
         )
-    user, client = UserFactory(), Client()
+    user = UserFactory()
+    client = Client()
     client.post(
         "/compte/login/",
         {"login": user.email, "password": PASSWORD},
@@ -175,7 +181,8 @@ def test_visitors_behind_the_same_proxy_do_not_lock_one_another_out(site, settin
     settings.ALLAUTH_TRUSTED_PROXY_COUNT = 1
     for _ in range(PER_ADDRESS + 1):
         post_wrong_passwords(Client(), UserFactory(), HTTP_X_FORWARDED_FOR="203.0.113.9")
-    user, client = UserFactory(), Client()
+    user = UserFactory()
+    client = Client()
     data = {"login": user.email, "password": PASSWORD}
     client.post("/compte/login/", data, HTTP_X_FORWARDED_FOR="203.0.113.10")
     assert is_signed_in(client)
@@ -202,7 +209,8 @@ def test_rate_limit_uses_site_template(client, site, settings):
 @pytest.mark.django_db
 def test_browsers_known_under_old_password_share_one_limit(site, set_rate_limit):
     set_rate_limit("login_failed_for_account", "3/h/key")
-    user, browsers = UserFactory(), [Client() for _ in range(3)]
+    user = UserFactory()
+    browsers = [Client() for _ in range(3)]
     for browser in browsers:
         sign_in(browser, user)
     owner_client, attacker, second_attacker = browsers
@@ -218,7 +226,8 @@ def test_browsers_known_under_old_password_share_one_limit(site, set_rate_limit)
 @pytest.mark.django_db
 def test_colleagues_who_mistype_once_behind_one_ip_address_all_sign_in(site):
     for _ in range(PER_ADDRESS + 2):
-        user, client = UserFactory(), Client()
+        user = UserFactory()
+        client = Client()
         post_wrong_passwords(client, user)
         sign_in(client, user)
         assert is_signed_in(client)
@@ -234,7 +243,8 @@ def test_correct_passwords_count_against_no_limit(site, set_rate_limit):
 
 @pytest.mark.django_db
 def test_guesses_through_added_email_count_against_account(site):
-    user, attacker = UserFactory(), Client()
+    user = UserFactory()
+    attacker = Client()
     EmailAddress.objects.create(user=user, email="ajoutee@exemple.invalid")
     post_wrong_passwords(attacker, User(email="ajoutee@exemple.invalid"), PER_ACCOUNT)
     assert "Trop de tentatives" in sign_in(attacker, user).text

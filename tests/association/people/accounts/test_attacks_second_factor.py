@@ -156,7 +156,8 @@ def test_session_older_than_second_factor_must_verify_it(client, site, staff, tw
 
 @pytest.mark.django_db(transaction=True)
 def test_password_only_session_cannot_read_recovery_codes(client, site):
-    user, thief = UserFactory(), Client()
+    user = UserFactory()
+    thief = Client()
     sign_in(thief, user)
     sign_in(client, user)
     reauthenticate(client)
@@ -221,7 +222,8 @@ def test_code_cannot_be_replayed(site):
     activate_totp(user)
     with time_machine.travel(timezone.now(), tick=False) as clock:
         totp_code = totp.format_hotp_value(totp.hotp_value(SECRET, int(time.time()) // 30 + 1))
-        owner_client, thief = Client(), Client()
+        owner_client = Client()
+        thief = Client()
         sign_in(owner_client, user)
         sign_in(thief, user)
         owner_client.post(AUTHENTICATE, {"code": totp_code})
@@ -252,7 +254,9 @@ def test_recovery_code_is_single_use(site):
     user = UserFactory()
     activate_totp(user)
     first_code, second_code, *_ = give_recovery_codes(user)
-    first, second, third = Client(), Client(), Client()
+    first = Client()
+    second = Client()
+    third = Client()
     for client, recovery_code, is_accepted in (
         (first, first_code, True),
         (second, first_code, False),
@@ -290,7 +294,8 @@ def test_secrets_are_not_stored_in_plain_text(site):
 
 def test_abandoned_sign_in_does_not_authenticate_next_one(site, staff, two_proofs):
     """Factors verified for one account must not count for another account (allauth 65.20)."""
-    attacker, victim = UserFactory(), staff(Role.NETWORK_ADMINISTRATOR)
+    attacker = UserFactory()
+    victim = staff(Role.NETWORK_ADMINISTRATOR)
     for user in (attacker, victim):
         activate_totp(user)
     client = signed_in_fully(attacker)
@@ -318,10 +323,12 @@ def test_passkey_removal_ends_other_sessions_but_last_factor_is_kept(site, staff
 
 
 def test_cookie_or_code_stolen_during_setup_gives_no_access(client, site):
-    user, thief = UserFactory(), Client()
+    user = UserFactory()
+    thief = Client()
     sign_in(client, user)
     reauthenticate(client)
-    cookie, setup_code = client.session.session_key, code(client.get(ACTIVATE).context["form"].secret)
+    cookie = client.session.session_key
+    setup_code = code(client.get(ACTIVATE).context["form"].secret)
     client.post(ACTIVATE, {"code": setup_code})
     assert is_signed_in(client) and client.session.session_key != cookie
     thief.post(sign_in(thief, user).url, {"code": setup_code})
@@ -329,7 +336,9 @@ def test_cookie_or_code_stolen_during_setup_gives_no_access(client, site):
 
 
 def test_attacker_with_password_cannot_exhaust_known_browser_attempts(site):
-    user, owner_client, attacker = UserFactory(), Client(), Client()
+    user = UserFactory()
+    owner_client = Client()
+    attacker = Client()
     sign_in(owner_client, user)
     owner_client.post("/compte/logout/")
     activate_totp(user)
@@ -344,7 +353,8 @@ def test_attacker_with_password_cannot_exhaust_known_browser_attempts(site):
 def test_new_recovery_codes_end_sessions_opened_with_old_ones(site, django_capture_on_commit_callbacks):
     user = UserFactory()
     activate_totp(user)
-    thief, owner_client = Client(), Client()
+    thief = Client()
+    owner_client = Client()
     for client, recovery_code in zip((thief, owner_client), give_recovery_codes(user), strict=False):
         sign_in(client, user)
         client.post(AUTHENTICATE, {"code": recovery_code})

@@ -137,7 +137,8 @@ def test_active_session_expires_at_maximum_age(site, staff, role, days):
 
 def test_user_can_list_sessions_and_close_one(site):
     user = UserFactory()
-    computer, telephone = sign_in_with_browser(user), sign_in_with_browser(user, IPHONE)
+    computer = sign_in_with_browser(user)
+    telephone = sign_in_with_browser(user, IPHONE)
     page = computer.get("/compte/sessions/")
     assert "Firefox sur Windows" in page.text
     assert "Safari sur iPhone" in page.text
@@ -184,13 +185,15 @@ def test_nginx_subrequest_after_key_rotation_signs_nobody_out(site, settings):
 
 def test_closing_session_requires_reauthentication(site):
     user = UserFactory()
-    current, other = sign_in_with_browser(user), sign_in_with_browser(user)
+    current = sign_in_with_browser(user)
+    other = sign_in_with_browser(user)
     assert current.post("/compte/sessions/").headers["Location"].startswith("/compte/reauthenticate/")
     assert is_signed_in(other)
 
 
 def test_another_users_session_cannot_be_closed(site):
-    attacker, victim = sign_in_with_browser(UserFactory()), sign_in_with_browser(UserFactory())
+    attacker = sign_in_with_browser(UserFactory())
+    victim = sign_in_with_browser(UserFactory())
     session = victim.get("/compte/sessions/").context["sessions"][0][0]
     reauthenticate(attacker)
     assert attacker.post("/compte/sessions/", {"session": session.pk}).status_code == 404
@@ -198,7 +201,8 @@ def test_another_users_session_cannot_be_closed(site):
 
 
 def test_reopening_account_does_not_restore_sessions(site, staff):
-    user, by = UserFactory(), staff(Role.NETWORK_ADMINISTRATOR)
+    user = UserFactory()
+    by = staff(Role.NETWORK_ADMINISTRATOR)
     client = sign_in_with_browser(user)
     team.close_account(user=user, by=by)
     team.reopen_account(user=user, by=by)
@@ -207,7 +211,8 @@ def test_reopening_account_does_not_restore_sessions(site, staff):
 
 def test_password_change_ends_other_sessions_and_notifies_owner(site):
     user = UserFactory()
-    current, other = sign_in_with_browser(user), sign_in_with_browser(user)
+    current = sign_in_with_browser(user)
+    other = sign_in_with_browser(user)
     current.post("/compte/password/change/", {"oldpassword": PASSWORD, "password1": NEW, "password2": NEW})
     assert is_signed_in(current)
     assert not is_signed_in(other)
@@ -270,7 +275,8 @@ class TestForgottenPassword:
 @pytest.mark.parametrize("path", ["reauthenticate", "password/change", "second-facteur/reauthenticate"])
 def test_exhausting_password_attempts_ends_session(site, path):
     user = UserFactory()
-    thief, owner = sign_in_with_browser(user), sign_in_with_browser(user, IPHONE)
+    thief = sign_in_with_browser(user)
+    owner = sign_in_with_browser(user, IPHONE)
     for _ in range(21):
         assert is_signed_in(thief)
         thief.post(f"/compte/{path}/")

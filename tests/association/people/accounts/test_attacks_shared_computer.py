@@ -64,7 +64,8 @@ def test_copied_cookie_does_not_gain_later_psc_identity(client, service):
 def test_copied_cookie_does_not_gain_password_reset_link(client, site, left_signed_in):
     if left_signed_in:
         sign_in(client, UserFactory())
-    user, thief = UserFactory(), copy_of_session(client)
+    user = UserFactory()
+    thief = copy_of_session(client)
     form = client.get(link_in(ask_reset(user), "/compte/password/reset/key/")).url
     for browser, is_chosen in ((thief, False), (client, True)):
         browser.post(form, {"password1": CHOSEN, "password2": CHOSEN})

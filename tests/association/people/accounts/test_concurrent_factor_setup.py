@@ -22,7 +22,8 @@ ACTIVATE = "/compte/second-facteur/totp/activate/"
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("locks", [True, False], ids=["with locks", "negative control"])
 def test_concurrent_setup_keeps_one_factor_and_signs_out_other_session(florence, locks):
-    browsers, forms = (Client(), Client()), []
+    browsers = (Client(), Client())
+    forms = []
     for browser in browsers:
         sign_in(browser, florence)
         reauthenticate(browser)
@@ -37,12 +38,14 @@ def test_concurrent_setup_keeps_one_factor_and_signs_out_other_session(florence,
 @pytest.mark.postgresql
 @pytest.mark.django_db(transaction=True)
 def test_account_closure_during_factor_setup_does_not_deadlock(florence, staff):
-    intruder, browser = staff(Role.EDITOR_IN_CHIEF), Client()
+    intruder = staff(Role.EDITOR_IN_CHIEF)
+    browser = Client()
     sign_in(browser, intruder)
     reauthenticate(browser)
     add_factor = partial(browser.post, ACTIVATE, {"code": code(browser.get(ACTIVATE).context["form"].secret)})
     close_account = partial(team.close_account, user=intruder, by=florence)
-    staff_locked, lock_staff = Event(), team.lock_staff
+    staff_locked = Event()
+    lock_staff = team.lock_staff
 
     def lock_and_linger():
         lock_staff()

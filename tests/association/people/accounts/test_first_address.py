@@ -35,7 +35,8 @@ def test_account_opened_with_victim_email_is_not_linked_to_record(client, servic
 
 
 def test_attacker_psc_card_loses_access_after_victim_sets_password(client, service):
-    odile, victim_client = factories.person(first_name="Odile", last_name="Gleizes", email=ADDRESS), Client()
+    odile = factories.person(first_name="Odile", last_name="Gleizes", email=ADDRESS)
+    victim_client = Client()
     sign_in_with_psc(client)
     give_address(client)
     victim_client.post("/compte/password/reset/", {"email": ADDRESS})
@@ -56,7 +57,8 @@ def test_attacker_psc_card_loses_access_after_victim_sets_password(client, servi
 
 def test_attacker_account_with_own_email_is_not_linked_to_record(site):
     """If the victim's click confirmed the address, the attacker who added it would get her record."""
-    odile, stranger = factories.person(first_name="Odile", last_name="Gleizes", email=ADDRESS), Client()
+    odile = factories.person(first_name="Odile", last_name="Gleizes", email=ADDRESS)
+    stranger = Client()
     sign_in(stranger, factories.UserFactory())
     reauthenticate(stranger)
     stranger.post("/compte/email/", {"email": ADDRESS, "action_add": ""})
@@ -79,7 +81,9 @@ def test_password_prompt_discloses_action_started_by_someone_else(client, site):
 
 def test_attacker_account_does_not_block_victim_account(site):
     """Otherwise she would be told that she has an account, and would set a password on the attacker's."""
-    odile, stranger, victim_client = factories.person(email=ADDRESS), Client(), Client()
+    odile = factories.person(email=ADDRESS)
+    stranger = Client()
+    victim_client = Client()
     sign_in(stranger, factories.UserFactory())
     reauthenticate(stranger)
     stranger.post("/compte/email/", {"email": ADDRESS, "action_add": ""})
@@ -91,7 +95,8 @@ def test_attacker_account_does_not_block_victim_account(site):
 
 
 def test_victim_gets_no_reset_link_for_attacker_account(site):
-    stranger, other = factories.UserFactory(), Client()
+    stranger = factories.UserFactory()
+    other = Client()
     EmailAddress.objects.create(user=stranger, email=ADDRESS)
     other.post("/compte/password/reset/", {"email": ADDRESS})
     assert "/compte/password/reset/key/" not in mailed(ADDRESS)[-1].text

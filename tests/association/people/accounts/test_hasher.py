@@ -22,7 +22,8 @@ def test_new_hash_has_the_costs_of_django_and_its_own_salt():
 
 
 def test_hash_of_version_1_0_is_verified_and_kept():
-    encoded, replaced = make_password(PASSWORD, hasher=Argon2PasswordHasher()), []
+    encoded = make_password(PASSWORD, hasher=Argon2PasswordHasher())
+    replaced = []
     assert check_password(PASSWORD, encoded, setter=replaced.append)
     assert not check_password(PASSWORD.partition("\x00")[0], encoded)
     assert not replaced

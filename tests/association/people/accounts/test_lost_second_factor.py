@@ -39,7 +39,8 @@ def colleague(site, staff):
 
 
 def test_administrator_removes_factor_after_identity_check(client, staff, colleague):
-    colleague_client, administrator = Client(), staff(Role.NETWORK_ADMINISTRATOR)
+    colleague_client = Client()
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
     colleague_client.force_login(colleague)
     client.force_login(administrator)
     reauthenticate(client)
@@ -118,7 +119,8 @@ THIEF = "intrus@ailleurs.invalid"
 
 @pytest.mark.parametrize("made_main", [False, True])
 def test_intruder_cannot_return_through_added_email(office, colleague, made_main):
-    own_email, record = colleague.email, person(email=THIEF, user=colleague)
+    own_email = colleague.email
+    record = person(email=THIEF, user=colleague)
     if made_main:
         colleague.emailaddress_set.update(primary=False)
         type(colleague).objects.filter(pk=colleague.pk).update(email=THIEF)

@@ -36,7 +36,8 @@ def rendered():
 
 def visitors():
     """Return four clients: anonymous, awaiting a TOTP code, signed in, and with second factors set up."""
-    plain, totp_user = factories.UserFactory(), factories.UserFactory()
+    plain = factories.UserFactory()
+    totp_user = factories.UserFactory()
     activate_totp(totp_user)
     awaiting_code = Client()
     sign_in(awaiting_code, totp_user)

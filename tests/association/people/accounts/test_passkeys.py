@@ -36,7 +36,8 @@ def passkey(user):
 
 
 def added(user, **how):
-    client, key = Client(), Passkey(user, **how)
+    client = Client()
+    key = Passkey(user, **how)
     sign_in(client, user)
     reauthenticate(client)
     add(client, key)
@@ -44,13 +45,15 @@ def added(user, **how):
 
 
 def test_a_passkey_alone_signs_in_and_opens_the_back_office(site, staff, two_proofs):
-    key, client = added(staff(Role.TRAINING_MANAGER)), Client()
+    key = added(staff(Role.TRAINING_MANAGER))
+    client = Client()
     send(client, key.signed(get_sign_in_challenge(client)))
     assert client.get("/admin/").status_code == 200
 
 
 def test_replayed_assertion_is_refused(passkey):
-    client, thief = Client(), Client()
+    client = Client()
+    thief = Client()
     assertion = passkey.signed(get_sign_in_challenge(client))
     send(client, assertion)
     assert is_signed_in(client)
@@ -78,7 +81,8 @@ def test_assertion_for_another_site_is_refused(passkey, origin):
 
 
 def test_passkey_cannot_sign_in_to_another_account(passkey, user):
-    other, client = UserFactory(), Client()
+    other = UserFactory()
+    client = Client()
     other_passkey = added(other)
     other_passkey.holder = passkey.holder
     send(client, other_passkey.signed(get_sign_in_challenge(client)))
@@ -86,7 +90,8 @@ def test_passkey_cannot_sign_in_to_another_account(passkey, user):
 
 
 def test_passkey_without_user_verification_cannot_replace_password(user):
-    client, key = Client(), Passkey(user, verifies=False)
+    client = Client()
+    key = Passkey(user, verifies=False)
     sign_in(client, user)
     reauthenticate(client)
     credential = json.dumps(key.created(get_registration_challenge(client)))
@@ -100,7 +105,8 @@ def test_passkey_without_user_verification_cannot_replace_password(user):
 def test_removed_passkey_is_refused(passkey, user):
     key = Authenticator.objects.get(user=user, type="webauthn")
     url = f"/compte/second-facteur/webauthn/keys/{key.pk}/remove/"
-    stranger, client = Client(), Client()
+    stranger = Client()
+    client = Client()
     sign_in(stranger, UserFactory())
     reauthenticate(stranger)
     assert stranger.post(url).status_code == 404
@@ -183,7 +189,9 @@ def test_passkeys_per_account_are_capped(user, passkey, monkeypatch):
 
 
 def test_second_factor_key_cannot_sign_in_alone(user):
-    client, key, other_client = Client(), Passkey(user), Client()
+    client = Client()
+    key = Passkey(user)
+    other_client = Client()
     sign_in(client, user)
     reauthenticate(client)
     client.post(
@@ -204,7 +212,8 @@ def test_passkey_with_unstorable_data_is_refused(client, user, odd):
 
 
 def test_concurrent_replay_opens_one_session(passkey):
-    client, thief = Client(), Client()
+    client = Client()
+    thief = Client()
     assertion = passkey.signed(get_sign_in_challenge(client))
     copy = thief.session  # The session as the second request read it, before the first one ended.
     copy.update(dict(client.session))

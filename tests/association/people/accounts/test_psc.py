@@ -59,7 +59,8 @@ def assert_psc_callback_refused(client, path, why="Connexion impossible"):
 
 
 def test_same_card_in_two_browsers_creates_one_account(service):
-    first, second = Client(), Client()
+    first = Client()
+    second = Client()
     for browser in (first, second):
         browser.get(authorize_at_psc(browser))
     give_address(first)
@@ -306,7 +307,8 @@ class TestTampering:
     @pytest.fixture(autouse=True)
     def failures(self, monkeypatch):
         """Record why each sign-in failed, because the visitor is shown the same page whatever the reason."""
-        failures, log_failure = [], SocialAccountAdapter.on_authentication_error
+        failures = []
+        log_failure = SocialAccountAdapter.on_authentication_error
 
         def record(adapter, request, provider, error=None, exception=None, extra_context=None):
             is_state_unknown = "state_id" in (extra_context or {})

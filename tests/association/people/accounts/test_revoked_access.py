@@ -16,7 +16,9 @@ from tests.cms.mail.reading import link_in, mailed
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
-ROLE, FORMER, NEW = Role.TRAINING_MANAGER, "anne@ancien.invalid", "anne@nouveau.invalid"
+ROLE = Role.TRAINING_MANAGER
+FORMER = "anne@ancien.invalid"
+NEW = "anne@nouveau.invalid"
 
 
 @pytest.fixture
@@ -120,7 +122,8 @@ def test_copy_view_cannot_overwrite_account(superuser):
 
 @pytest.mark.parametrize(("action", "kind"), [("edit", "account_edited"), ("delete", "role_ended")])
 def test_security_log_names_user_whose_group_changed(superuser, action, kind):
-    user, form = factories.UserFactory(), {"name": "Invités"}
+    user = factories.UserFactory()
+    form = {"name": "Invités"}
     for part in ("page", "image", "document", "collection"):
         form |= {f"{part}_permissions-{count}_FORMS": 0 for count in ("TOTAL", "INITIAL")}
     superuser.post(

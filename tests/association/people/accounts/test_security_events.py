@@ -83,7 +83,8 @@ def test_second_factor_attempts_are_logged(site):
 
 
 def test_slow_code_guessing_blocks_attacker_but_not_owner(site):
-    user, thief = UserFactory(), Client()
+    user = UserFactory()
+    thief = Client()
     activate_totp(user)
     owner_client = signed_in_fully(user)
     sign_in(thief, user)
@@ -124,7 +125,8 @@ def test_password_reset_and_change_are_logged(client, site):
 
 
 def test_role_and_account_events_record_the_actor(client, site, staff):
-    administrator, colleague = staff(Role.NETWORK_ADMINISTRATOR), UserFactory()
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    colleague = UserFactory()
     factories.person(user=colleague)
     sign_in(Client(), colleague)
     client.force_login(administrator)
@@ -142,7 +144,8 @@ def test_role_and_account_events_record_the_actor(client, site, staff):
 
 
 def test_other_administrators_are_notified_of_new_administrator(site, staff):
-    actor, other = staff(Role.NETWORK_ADMINISTRATOR), staff(Role.NETWORK_ADMINISTRATOR)
+    actor = staff(Role.NETWORK_ADMINISTRATOR)
+    other = staff(Role.NETWORK_ADMINISTRATOR)
     team.grant_role(user=UserFactory(), role=Role.TRAINING_MANAGER, by=actor)
     team.grant_role(user=UserFactory(email="moi@exemple.invalid"), role=Role.NETWORK_ADMINISTRATOR, by=actor)
     alert = Message.objects.get(kind="backoffice.security_alert")
@@ -167,7 +170,8 @@ def test_removal_from_role_group_is_logged(staff):
 
 
 def test_only_new_browser_triggers_notification(site):
-    user, known_browser = UserFactory(), Client()
+    user = UserFactory()
+    known_browser = Client()
     for _ in range(2):
         sign_in(known_browser, user)
         known_browser.post("/compte/logout/")
@@ -193,7 +197,8 @@ def test_personal_data_export_is_logged(client, site):
 
 
 def test_repeated_failures_alert_owner_and_administrators_once(site, staff):
-    administrator, user = staff(Role.NETWORK_ADMINISTRATOR), UserFactory()
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    user = UserFactory()
     for number in range(alerts.ACCOUNT_FAILURE_THRESHOLD + 3):
         bad_password(Client(REMOTE_ADDR=f"203.0.113.{number}"), user.email)
     (owner_alert,) = mailed(user.email)
@@ -267,7 +272,8 @@ def test_reset_email_to_unknown_address_does_not_leak_invitation_key(client, sit
 
 
 def test_user_erased_during_sign_in_is_refused_and_logged_anonymously(client, site, monkeypatch):
-    user, still_opens = UserFactory(), second_factors.is_sign_in_still_valid
+    user = UserFactory()
+    still_opens = second_factors.is_sign_in_still_valid
 
     def erased_meanwhile(request):
         erase_person(user=user)

@@ -113,7 +113,9 @@ def test_email_verified_by_predecessor_creates_separate_account(office):
 
 
 def test_accepting_invitation_revokes_access_left_by_predecessor(office):
-    user, lea, predecessor_client = make_predecessor_account(), Client(), Client()
+    user = make_predecessor_account()
+    lea = Client()
+    predecessor_client = Client()
     invite(office)
     for client in (lea, predecessor_client):
         sign_in(client, user)
@@ -136,7 +138,8 @@ def test_accepting_invitation_revokes_access_left_by_predecessor(office):
 
 def test_invitation_is_refused_to_other_signed_in_user(office):
     invite(office)
-    client, user = Client(), factories.UserFactory()
+    client = Client()
+    user = factories.UserFactory()
     EmailAddress.objects.create(user=user, email=ADDRESS, verified=False)
     sign_in(client, user)
     page = client.get(link())
@@ -164,7 +167,8 @@ def test_mismatched_passwords_create_no_account(office):
 
 
 def test_former_email_gets_no_personal_links_after_joining(office):
-    user, client = make_predecessor_account(), Client()
+    user = make_predecessor_account()
+    client = Client()
     person = factories.person(email=user.email, user=user)
     PersonEmail.objects.create(
         person=person,
@@ -189,7 +193,8 @@ def test_pending_invitation_does_not_reactivate_closed_account(office, florence)
 
 def test_unattended_session_cannot_drop_second_factor_by_invitation(office):
     invite(office)
-    client, user = Client(), factories.UserFactory(email=ADDRESS)
+    client = Client()
+    user = factories.UserFactory(email=ADDRESS)
     client.force_login(user)
     activate_totp(user)
     accept(client=client)

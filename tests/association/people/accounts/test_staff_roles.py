@@ -21,7 +21,8 @@ from tests.cms.backoffice.forms import shown
 pytestmark = pytest.mark.django_db
 
 TODAY = date(2026, 6, 15)
-ADMINISTRATOR, MANAGER = Role.NETWORK_ADMINISTRATOR, Role.TRAINING_MANAGER
+ADMINISTRATOR = Role.NETWORK_ADMINISTRATOR
+MANAGER = Role.TRAINING_MANAGER
 
 
 @pytest.fixture(autouse=True)
@@ -43,7 +44,8 @@ def can_access_back_office(user):
 
 class TestRoleScreens:
     def test_first_role_notifies_user_and_forces_new_sign_in(self, office):
-        doctor, client = factories.UserFactory(), Client()
+        doctor = factories.UserFactory()
+        client = Client()
         factories.person(user=doctor)
         sign_in(client, doctor)
         office.post(f"/admin/equipe/{doctor.pk}/role/", {"role": MANAGER})

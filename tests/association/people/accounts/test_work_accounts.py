@@ -25,7 +25,8 @@ EMAIL = "lea@reseau.invalid"
 
 
 def configure_provider(settings, issuer=ISSUER, client_id="maillage", secret="secret"):
-    settings.OIDC_ISSUER, settings.OIDC_CLIENT_ID = issuer, client_id
+    settings.OIDC_ISSUER = issuer
+    settings.OIDC_CLIENT_ID = client_id
     settings.SOCIALACCOUNT_PROVIDERS = add_work_provider(
         {}, issuer=issuer, client_id=client_id, secret=secret
     )
@@ -40,7 +41,8 @@ def lea(site, staff, settings):
 def identify(sub="AAAA-lea", **claims):
     """Return the account that claims shaped like Entra ID's open, or the text of the refusal."""
     request = RequestFactory().get("/")
-    request.user, request.session = AnonymousUser(), {}
+    request.user = AnonymousUser()
+    request.session = {}
     with request_context(request):
         provider = get_adapter().get_provider(request, "equipe")
         token = {"sub": sub, "aud": provider.app.client_id, "nonce": "n", "email": EMAIL, "xms_edov": True}
@@ -100,7 +102,8 @@ def test_new_registration_at_the_provider_links_again(lea, settings):
 
 def test_link_survives_the_invitation_to_another_role(lea, staff):
     identify()
-    administrator, names = staff(Role.NETWORK_ADMINISTRATOR), {"first_name": "Léa", "last_name": "Roux"}
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    names = {"first_name": "Léa", "last_name": "Roux"}
     invitations.invite(email=EMAIL, roles=[Role.COMMUNICATION_OFFICER], by=administrator, **names)
     key = link_in(mailed(EMAIL)[-1], "/compte/invitation/").split("/")[-2]
     invitations.join_with_account(key=key, user=lea, password="une longue phrase que nul ne devine")

@@ -210,7 +210,8 @@ def test_public_profile_shows_selected_items_only(client, person):
 
 def test_confirmed_person_cannot_change_own_name(client, person):
     """A new name would appear at once on boards, guidelines and certificates."""
-    url, data = "/espace/profil/modifier/", {"first_name": "Anne", "last_name": "Martin"}
+    url = "/espace/profil/modifier/"
+    data = {"first_name": "Anne", "last_name": "Martin"}
     for change in ({"last_name": "Célèbre"}, {"title": "pr"}, {"last_name": "Martin \U0001f17f"}):
         assert client.post(url, data | change).status_code == 200, change
     assert client.post(url, data | {"last_name": "MARTIN"}).status_code == 302

@@ -125,7 +125,8 @@ def newsletter_contacts(bounds):
             make("audiences.SubscriptionPreference", contact=contact, **values)
         return contact
 
-    subscribed, of_a_person = (True, bounds.expired_at - DAY), make_contact()
+    subscribed = (True, bounds.expired_at - DAY)
+    of_a_person = make_contact()
     make("people.PersonEmail", address=of_a_person.address)
     return Case(
         expired=[make_contact(), make_contact(subscribed, (False, bounds.expired_at))],
@@ -239,8 +240,10 @@ def make_batch(created_at, **values):
 
 @case("backoffice.imports", months=12)
 def imports(bounds):
-    old, erased_name = bounds.expired_at, "Fichier effacé (import n° 1)"
-    with_rows, recent = make_batch(old, file="", file_name=erased_name), make_batch(bounds.kept_at)
+    old = bounds.expired_at
+    erased_name = "Fichier effacé (import n° 1)"
+    with_rows = make_batch(old, file="", file_name=erased_name)
+    recent = make_batch(bounds.kept_at)
     return Case(
         expired=[with_rows, make_batch(old, file=""), make_batch(old, file_name=erased_name)],
         kept=[recent, make("imports.ImportRow", batch=recent), make_batch(old, status="undoing")],

@@ -55,7 +55,8 @@ def anonymised_records(bounds):
 
 
 def make_staff_accounts(**values):
-    with_role, in_group = make("people.User", **values), make("people.User", **values)
+    with_role = make("people.User", **values)
+    in_group = make("people.User", **values)
     make("people.RoleAssignment", user=with_role)
     in_group.groups.add(Group.objects.first())
     return [with_role, in_group, make("people.User", is_superuser=True, **values)]
@@ -227,7 +228,8 @@ def make_payment(received_on, *invoices, **values):
 
 @case("finance.invoices", years=10)
 def invoices(bounds):
-    old, recent = bounds.expired_on, bounds.kept_on
+    old = bounds.expired_on
+    recent = bounds.kept_on
     settled, shares_old_payment, *kept = (make("finance.Invoice", issued_on=old) for _ in range(7))
     credited, written_off, paid_late, refunded, shares_recent_payment = kept
     recent_invoice = make("finance.Invoice", issued_on=recent)
@@ -256,8 +258,10 @@ def invoices(bounds):
 
 @case("finance.payments", years=10)
 def payments_without_invoice(bounds):
-    old, recent = bounds.expired_on, bounds.kept_on
-    expired, refunded = make_payment(old), make_payment(old)
+    old = bounds.expired_on
+    recent = bounds.kept_on
+    expired = make_payment(old)
+    refunded = make_payment(old)
     allocated = make_payment(old, make("finance.Invoice"))
     return Case(
         expired=[expired],

@@ -5,8 +5,11 @@ from django.contrib.contenttypes.models import ContentType
 from cms.privacy.table_policies import get_table_policies
 
 POLICIES = {policy.model: policy for policy in get_table_policies()}
-NAME, EMAIL, OTHER_EMAIL = "Zoé Canari", "zoe@chu.invalid", "paul@chu.invalid"
-MENTION, REDACTED = f"Voir {NAME}", "Voir [effacé]"
+NAME = "Zoé Canari"
+EMAIL = "zoe@chu.invalid"
+OTHER_EMAIL = "paul@chu.invalid"
+MENTION = f"Voir {NAME}"
+REDACTED = "Voir [effacé]"
 WARNING = "governance.seat_changed"
 
 

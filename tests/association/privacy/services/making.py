@@ -14,7 +14,8 @@ from wagtail.models import Page
 
 from association.people.models import ConsentText
 
-MINUTE, DAY = timedelta(minutes=1), timedelta(days=1)
+MINUTE = timedelta(minutes=1)
+DAY = timedelta(days=1)
 #: The values that the constraints of a table require. A function receives the row.
 CONSISTENT_VALUES = {
     "care.TumorBoard": {"organisation": lambda row: make("organisations.Organisation")},

@@ -72,7 +72,8 @@ def test_full_export_and_its_archive_are_deleted_after_one_day(now, empty_storag
 
 
 def test_wordpress_upload_is_kept_only_for_recent_preview_or_running_import(now, empty_storages):
-    old, recent = now - 7 * DAY - MINUTE, now - 7 * DAY + MINUTE
+    old = now - 7 * DAY - MINUTE
+    recent = now - 7 * DAY + MINUTE
     imports = expired, done, preview, running = [
         make("wordpress.WordPressImport", status=status, created_at=created_at)
         for status, created_at in (("ready", old), ("done", old), ("ready", recent), ("running", old))
@@ -95,7 +96,8 @@ def test_signed_copy_is_deleted_with_its_quote(empty_storages, django_capture_on
 def test_file_is_deleted_when_replaced_or_with_its_row(empty_storages, django_capture_on_commit_callbacks):
     names = [store("note.pdf") for _ in range(3)]
     deleted, replaced, renamed = (make("groups.GroupDocument", file=name) for name in names)
-    replaced.file, renamed.title = "autre.pdf", "Autre titre"
+    replaced.file = "autre.pdf"
+    renamed.title = "Autre titre"
     with django_capture_on_commit_callbacks(execute=True):
         deleted.delete()
         replaced.save()
@@ -120,7 +122,8 @@ def test_erasure_notice_is_anonymised_once_it_cannot_be_resent(now):
 
     old = now - 7 * DAY - MINUTE
     settled = [*map(make_notice, ("accepted", "rejected", "cancelled")), make_notice("uncertain", old)]
-    resendable, resent = make_notice("uncertain", old + 2 * MINUTE), make_notice("queued", old)
+    resendable = make_notice("uncertain", old + 2 * MINUTE)
+    resent = make_notice("queued", old)
     with unchanged(resendable, resent, make_notice("accepted", kind="outbox.other")):
         assert [anonymise_settled_notices() for _ in range(2)] == [4, 0]
     for notice in settled:
@@ -143,7 +146,9 @@ def test_only_uncertain_secret_loses_its_text_after_a_week(settings, is_expired)
 
 
 def test_sign_up_request_is_deleted_when_unconfirmed_anonymised_or_a_year_old(now):
-    week_ago, year_ago, person = now - 7 * DAY, now - 365 * DAY, make("people.Person")
+    week_ago = now - 7 * DAY
+    year_ago = now - 365 * DAY
+    person = make("people.Person")
 
     def make_confirmed(created_at, ends_at, person=person):
         session = make("catalogue.CourseSession", ends_at=ends_at)
@@ -210,7 +215,8 @@ class TestListingRequests:
             purge_old_listing_requests()
 
     def test_refused_request_is_withdrawn_after_ninety_days_without_correction(self, today):
-        old, recent = today - 91 * DAY, today - 90 * DAY
+        old = today - 91 * DAY
+        recent = today - 90 * DAY
         abandoned, just_refused, corrected = (self.make_request(changed_on=old) for _ in range(3))
         for service, decided_on in ((abandoned, old), (just_refused, recent)):
             make("care.Change", entry=service, state="refused", reason="Sans diplôme", decided_on=decided_on)

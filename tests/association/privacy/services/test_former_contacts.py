@@ -68,7 +68,8 @@ def test_every_table_that_keeps_a_person_has_a_case():
 
 @pytest.mark.parametrize("label", LINKS)
 def test_person_is_former_contact_only_once_link_has_ended(label, now):
-    cutoff, (column,) = now - 1000 * DAY, POLICIES[label].person
+    cutoff = now - 1000 * DAY
+    (column,) = POLICIES[label].person
 
     def make_person(link=None):
         person = make("people.Person", created_at=cutoff - DAY, updated_at=cutoff - DAY)

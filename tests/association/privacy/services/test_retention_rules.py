@@ -25,7 +25,8 @@ def test_every_retention_rule_has_a_case():
 
 @pytest.mark.parametrize("code", RULES)
 def test_rule_purges_expired_rows_and_keeps_the_others(code, now):
-    rule, (period, build) = RULES[code], CASES[code]
+    rule = RULES[code]
+    (period, build) = CASES[code]
     start = now - period
     rows = build(Bounds(start - MINUTE, start + MINUTE, start.date() - DAY, start.date()))
     assert type(rows.expired[0]) in map(type, rows.kept), "a case has a row on each side"

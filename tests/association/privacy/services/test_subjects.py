@@ -16,7 +16,9 @@ from tests import factories
 from tests.association.privacy.services.making import make
 
 EMAIL = "zoe@chu.invalid"
-BY_STAFF, BY_HERSELF, BY_A_MEMBER = "Import", PersonEmail.FROM_SPACE, PersonEmail.FROM_TRAINING
+BY_STAFF = "Import"
+BY_HERSELF = PersonEmail.FROM_SPACE
+BY_A_MEMBER = PersonEmail.FROM_TRAINING
 
 
 def make_person(source=BY_STAFF, **values):
@@ -31,7 +33,8 @@ def merge_accounts_into(person, *users, **values):
 
 
 def test_person_and_account_give_the_same_subject():
-    stranger, user = factories.UserFactory(), factories.UserFactory(email="compte@chu.invalid")
+    stranger = factories.UserFactory()
+    user = factories.UserFactory(email="compte@chu.invalid")
     factories.person(user=stranger, email="autre@chu.invalid")
     person = make_person(first_name="Zoé", last_name="Canari", rpps="10001234567", user=user)
     make("account.EmailAddress", user=user, verified=False)
@@ -68,7 +71,8 @@ def test_address_of_an_organisation_identifies_a_person_only_if_reliable(source,
 
 
 def test_address_of_an_unlinked_account_is_the_persons_unless_the_account_is_staff():
-    person, account = make_person(), factories.UserFactory(email=EMAIL)
+    person = make_person()
+    account = factories.UserFactory(email=EMAIL)
     assert build_subject(person=person).emails == (EMAIL,)
     account.groups.add(Group.objects.first())
     assert build_subject(person=person).emails == ()
@@ -77,20 +81,23 @@ def test_address_of_an_unlinked_account_is_the_persons_unless_the_account_is_sta
 
 
 def test_address_of_a_second_account_is_the_persons_only_after_a_merge():
-    person, second = make_person(user=make("people.User")), factories.UserFactory(email=EMAIL)
+    person = make_person(user=make("people.User"))
+    second = factories.UserFactory(email=EMAIL)
     assert build_subject(person=person).emails == ()
     merge_accounts_into(person, second)
     assert build_subject(person=person).emails == (EMAIL,)
 
 
 def test_only_closed_unlinked_accounts_of_merged_records_are_erased_too():
-    person, active = factories.person(), make("people.User")
+    person = factories.person()
+    active = make("people.User")
     closed, relinked, of_another = (make("people.User", is_active=False) for _ in range(3))
     factories.person(user=relinked)
     merge_accounts_into(person, closed, active, relinked)
     merge_accounts_into(person, journal=None)
     merge_accounts_into(person, of_another, content_type=ContentType.objects.get_for_model(Organisation))
     merge_accounts_into(factories.person(), of_another, absorbed_id=9_000_002)
-    subject, signed_in = Subject(person.pk), Subject(person.pk, is_self_service=True)
+    subject = Subject(person.pk)
+    signed_in = Subject(person.pk, is_self_service=True)
     assert get_linked_subjects(subject) == [subject, Subject(user_id=closed.pk)]
     assert get_linked_subjects(signed_in) == [signed_in]

@@ -245,10 +245,8 @@ class TestGovernance:
                 participant=make("governance.Participant", meeting=meeting),
                 person=attendee,
             )
-        created, named = (
-            make("governance.Meeting", created_by=user),
-            make("governance.Meeting", title=MENTION),
-        )
+        created = make("governance.Meeting", created_by=user)
+        named = make("governance.Meeting", title=MENTION)
         assert find("governance.Meeting", subject) == {convened, attended, created, named}
         assert find("governance.Meeting", Subject()) == set()
         entry, _ = (make("governance.RegisterEntry", meeting=meeting) for meeting in (convened, unrelated))
@@ -334,10 +332,8 @@ class TestGroups:
         make("groups.Invitee", meeting=unrelated)
         for meeting, owner in ((in_charge, person), (unrelated, make("people.Person"))):
             make("groups.Action", meeting=meeting, owner=owner)
-        created, named = (
-            make("groups.GroupMeeting", created_by=user),
-            make("groups.GroupMeeting", title=MENTION),
-        )
+        created = make("groups.GroupMeeting", created_by=user)
+        named = make("groups.GroupMeeting", title=MENTION)
         assert find("groups.GroupMeeting", subject) == {invited, in_charge, created, named}
         assert find("groups.GroupMeeting", replace(subject, include_mentions=False)) == {created}
         assert find("groups.GroupMeeting", Subject()) == set()

@@ -134,7 +134,8 @@ class TestSecurityEvents:
         return make("security.SecurityEvent", kind=kind, ip="192.0.2.1", details={"path": path}, **values)
 
     def test_event_loses_account_and_ip_address_unless_it_exported_other_people(self, subject, user):
-        other, exported = make("people.User", was_staff=True), "exported"
+        other = make("people.User", was_staff=True)
+        exported = "exported"
         own = [self.make_event(user=user), self.make_event(exported, "/espace/donnees/tout/", user=user)]
         export = self.make_event(exported, user=user)
         acted = self.make_event(exported, user=other, actor=user)
@@ -147,7 +148,8 @@ class TestSecurityEvents:
 
     def test_events_of_former_staff_keep_ip_address_and_account_id(self):
         former = make("people.User", was_staff=True)
-        own, acted = self.make_event(user=former), self.make_event(actor=former)
+        own = self.make_event(user=former)
+        acted = self.make_event(actor=former)
         erase("security.SecurityEvent", Subject(user_id=former.pk))
         assert_stored(own, ip="192.0.2.1", details={"path": "/admin/", "account": former.pk})
         assert_stored(acted, ip="192.0.2.1", details={"path": "/admin/", "by": former.pk})
@@ -200,7 +202,8 @@ class TestBackOffice:
             return make("imports.ImportRow", batch=batch, **{"raw": {"Téléphone": "05"}} | values)
 
         make("merging.Merge", survivor_id=person.pk, absorbed_id=9_000_001)
-        creating, other = make_row(), make_row(object_id=9_000_002)
+        creating = make_row()
+        other = make_row(object_id=9_000_002)
         effect, _ = (
             make("imports.ImportEffect", row=row, object_id=pk)
             for row, pk in ((creating, person.pk), (other, 9_000_002))
@@ -227,8 +230,10 @@ class TestBackOffice:
             file = storages["private"].save("import.csv", ContentFile(f"Nom;Prénom\n{content}\n".encode()))
             return make("imports.ImportBatch", status=status, **{"file": file} | values)
 
-        pending, named = make_batch("ready", "Canari;Zoé"), make_batch("confirmed", file_name=f"{NAME}.csv")
-        with_row, unreadable = make_batch("confirmed", file=""), make_batch("ready", file="absent.csv")
+        pending = make_batch("ready", "Canari;Zoé")
+        named = make_batch("confirmed", file_name=f"{NAME}.csv")
+        with_row = make_batch("confirmed", file="")
+        unreadable = make_batch("ready", file="absent.csv")
         make("imports.ImportRow", batch=with_row, raw={"Téléphone": "05"}, object_id=person.pk)
         assert find("imports.ImportBatch", signed_in) == {with_row}
         with unchanged(
@@ -319,7 +324,8 @@ class TestNewsletters:
     def test_address_is_suppressed_only_after_an_opt_out(
         self, subject, person, is_subscribed, consent, suppressed
     ):
-        own, other = self.make_preference(is_subscribed, person=person), make("people.Person")
+        own = self.make_preference(is_subscribed, person=person)
+        other = make("people.Person")
         if consent is not None:
             make("people.Consent", person=person, purpose="newsletters", given=consent)
         make("people.Consent", person=person, purpose="surveys", given=False)
@@ -341,7 +347,8 @@ class TestNewsletters:
         def make_delivery(address, state="accepted", **values):
             return make("sending.Delivery", campaign=campaign, address=address, state=state, **values)
 
-        queued, to_person = make_delivery(EMAIL, "queued"), make_delivery("a@chu.invalid", person=person)
+        queued = make_delivery(EMAIL, "queued")
+        to_person = make_delivery("a@chu.invalid", person=person)
         to_contact = make_delivery("b@chu.invalid", contact=make("audiences.Contact", address=EMAIL))
         mentioning = make_delivery("c@chu.invalid", values={"texte": f"Voir {EMAIL}"})
         assert find("sending.Delivery", signed_in) == {queued, to_person}

@@ -18,7 +18,8 @@ def store(monkeypatch):
     """Return a mock of an empty, versioned bucket that has no lifecycle rule."""
     mock_bucket = MagicMock()
     mock_bucket.meta.client.meta.endpoint_url = "https://s3.example"
-    mock_bucket.Versioning().status, mock_bucket.LifecycleConfiguration().rules = "Enabled", []
+    mock_bucket.Versioning().status = "Enabled"
+    mock_bucket.LifecycleConfiguration().rules = []
     storage = SimpleNamespace(bucket=mock_bucket, location="private")
     monkeypatch.setattr(bucket, "get_storage", lambda alias: storage)
     return mock_bucket
@@ -59,7 +60,8 @@ def test_unreachable_storage_does_not_pass_check(store):
 
 
 def test_old_versions_of_deleted_full_export_are_removed(db, store):
-    present, removed = MagicMock(is_latest=True), MagicMock(is_latest=False)
+    present = MagicMock(is_latest=True)
+    removed = MagicMock(is_latest=False)
     store.object_versions.filter.return_value = [present, removed]
     delete_expired_exports()
     store.object_versions.filter.assert_called_once_with(Prefix="private/exports/")
@@ -72,7 +74,8 @@ def test_local_storage_skips_bucket_check():
 
 def test_orphan_cleanup_refuses_bucket_of_another_database(store):
     storage = bucket.get_storage("private")
-    storage.exists, storage.open = lambda name: True, lambda name: BytesIO(b"db1:5432:maillage")
+    storage.exists = lambda name: True
+    storage.open = lambda name: BytesIO(b"db1:5432:maillage")
     with pytest.raises(BackupError, match="d’une autre base"):
         orphan_files.delete_orphan_files()
     assert not store.put_object.called

@@ -42,7 +42,8 @@ def test_trial_moves_to_postgresql(tmp_path):
         secret = Message(address="eva@chu.invalid", message_id="<2@reseau>", is_secret=True)
         secret.save(using=scratch.ALIAS)
         Attachment(message=secret, name="rappel.ics", content=b"URL:lien").save(using=scratch.ALIAS)
-        archive, people = trial.back_up(), read_people()
+        archive = trial.back_up()
+        people = read_people()
         Person.objects.using(scratch.ALIAS).update(last_name="Trop long" * 100)
         invalid_archive = trial.back_up()
 

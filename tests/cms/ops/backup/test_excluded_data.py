@@ -59,7 +59,8 @@ def lived_in(house):
     UserSession(user=user, session_key=SESSION, ip="192.0.2.1", user_agent="", data={}).save(
         using=scratch.ALIAS
     )
-    ordinary, queued = message(False), message(True)
+    ordinary = message(False)
+    queued = message(True)
     claimed = message(True, State.CLAIMED, lease_owner=uuid.uuid4(), lease_until=tomorrow)
     sent = message(True, State.ACCEPTED, settled_at=timezone.now())
     MessageEvent(message=sent, kind="accepted").save(using=scratch.ALIAS)
@@ -73,7 +74,8 @@ def test_archive_excludes_sessions_and_confidential_text(lived_in):
     assert SESSION.encode() not in archive.read_bytes()
     # Only the ordinary message keeps the link, in its text, HTML and attachment. PostgreSQL dumps binary
     # content in hexadecimal.
-    archive_bytes, link = archive.read_bytes(), LINK.encode()
+    archive_bytes = archive.read_bytes()
+    link = LINK.encode()
     assert archive_bytes.count(link) + archive_bytes.count(link.hex().encode()) == 3
     code, output = house.restore(archive, "--force")
     assert code == 0, output
@@ -151,7 +153,8 @@ def test_archive_excludes_votes_of_open_secret_ballot(house):
 def test_encrypted_archive_is_restored_only_with_its_private_key(house):
     import pyrage
 
-    right_key, wrong_key = pyrage.x25519.Identity.generate(), pyrage.x25519.Identity.generate()
+    right_key = pyrage.x25519.Identity.generate()
+    wrong_key = pyrage.x25519.Identity.generate()
     keys = {"mine": right_key, "other": wrong_key}
     for name, key in keys.items():
         (house.folder / name).write_text(f"# public key: {key.to_public()}\n{key}\n")

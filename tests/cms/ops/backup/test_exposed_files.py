@@ -13,7 +13,8 @@ def data_dir(settings, tmp_path, monkeypatch):
     """Return a data folder that anybody can traverse, as nginx needs, so only the modes inside it matter."""
     monkeypatch.setattr(exposed_files, "get_private_paths", lambda: [tmp_path])
     monkeypatch.setattr(exposed_files, "_can_others_traverse", lambda folder: True)
-    settings.DATA_DIR, settings.PAGES_DIR = tmp_path, tmp_path / "pages"
+    settings.DATA_DIR = tmp_path
+    settings.PAGES_DIR = tmp_path / "pages"
     tmp_path.chmod(0o711)
     return tmp_path
 

@@ -106,7 +106,8 @@ def inflate_manifest_row_count(manifest):
     manifest.tables["people_person"][0] += 1
 
 
-FORMER, NEW = {"images/a.png": "former", "a.txt": "former"}, {"images/b.png": "new", "b.txt": "new"}
+FORMER = {"images/a.png": "former", "a.txt": "former"}
+NEW = {"images/b.png": "new", "b.txt": "new"}
 
 
 def test_killed_file_swap_rolls_back_even_if_rollback_is_killed(tmp_path):
@@ -135,7 +136,8 @@ def dies_at(move, action, folder):
     """
     if pid := os.fork():
         return os.WIFSIGNALED(os.waitpid(pid, 0)[1])
-    moves, rename = itertools.count(1), Path.rename
+    moves = itertools.count(1)
+    rename = Path.rename
 
     def rename_or_die(source, target):
         if next(moves) == move:

@@ -29,7 +29,8 @@ SSHD = Path("/usr/sbin/sshd")
 
 @pytest.fixture(autouse=True)
 def _local_folders(settings, tmp_path):
-    settings.DATA_DIR, settings.BACKUP_DIR = tmp_path / "the data", str(tmp_path / "the backups")
+    settings.DATA_DIR = tmp_path / "the data"
+    settings.BACKUP_DIR = str(tmp_path / "the backups")
 
 
 @pytest.fixture
@@ -54,7 +55,9 @@ def sftp_folder(settings, tmp_path):
         pytest.skip("needs an SSH server: apt-get install openssh-server")
     if os.getuid() == 0:
         Path("/run/sshd").mkdir(exist_ok=True)  # sshd needs this folder when root runs it.
-    port, host_key, authorized_keys = free_port(), tmp_path / "host_key", tmp_path / "authorized_keys"
+    port = free_port()
+    host_key = tmp_path / "host_key"
+    authorized_keys = tmp_path / "authorized_keys"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", host_key], check=True)
     (tmp_path / "sshd_config").write_text(
         f"ListenAddress 127.0.0.1:{port}\nHostKey {host_key}\nAuthorizedKeysFile {authorized_keys}\n"

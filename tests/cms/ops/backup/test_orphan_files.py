@@ -43,7 +43,8 @@ def test_only_orphan_files_are_deleted_after_one_day(site):
 
 
 def test_cleanup_needs_confirmation_when_no_file_is_referenced():
-    name, output = written("documents/statuts.pdf"), StringIO()
+    name = written("documents/statuts.pdf")
+    output = StringIO()
     with in_two_days():
         with pytest.raises(BackupError, match="est-ce la bonne"):
             orphan_files.delete_orphan_files()

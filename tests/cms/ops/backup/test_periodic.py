@@ -48,7 +48,8 @@ def test_backup_job_is_registered_only_when_backup_dir_is_set():
 
 
 def test_daily_backup_keeps_only_latest_archives(backed_up_to, settings, tmp_path):
-    settings.BACKUP_DIR, settings.BACKUP_KEEP = str(tmp_path), 3
+    settings.BACKUP_DIR = str(tmp_path)
+    settings.BACKUP_KEEP = 3
     for day in range(1, 7):
         (tmp_path / f"maillage-2026-11-{day:02}-030000.tar").touch()
     (tmp_path / "somebody-else.tar").touch()
@@ -61,7 +62,8 @@ def test_daily_backup_keeps_only_latest_archives(backed_up_to, settings, tmp_pat
 
 
 def test_safety_archives_expire_by_age_not_by_number(backed_up_to, settings, tmp_path):
-    settings.BACKUP_DIR, settings.BACKUP_KEEP = str(tmp_path), 2
+    settings.BACKUP_DIR = str(tmp_path)
+    settings.BACKUP_KEEP = 2
     (tmp_path / "safety").mkdir()
     days = [timezone.localdate() - timedelta(days=age) for age in (3, 2, 1, 0)]
     archives = [tmp_path / "safety" / f"maillage-{day}-120000.tar" for day in days]
@@ -73,7 +75,9 @@ def test_safety_archives_expire_by_age_not_by_number(backed_up_to, settings, tmp
 
 @pytest.mark.django_db
 def test_backup_command_keeps_only_latest_archives_in_default_folder(settings, tmp_path, monkeypatch):
-    settings.BACKUP_DIR, settings.DATA_DIR, settings.BACKUP_KEEP = "", tmp_path, 3
+    settings.BACKUP_DIR = ""
+    settings.DATA_DIR = tmp_path
+    settings.BACKUP_KEEP = 3
     (tmp_path / "backups").mkdir()
     for day in range(1, 7):
         (tmp_path / "backups" / f"maillage-2026-11-{day:02}-030000.tar").touch()

@@ -98,7 +98,8 @@ def assert_archive_is_stored_safely(house, archive):
 
 def test_backup_of_live_site_is_consistent_snapshot(house):
     """A thread keeps inserting two rows per transaction. The archive never holds only one of a pair."""
-    stop, main_connection = threading.Event(), connections[scratch.ALIAS]
+    stop = threading.Event()
+    main_connection = connections[scratch.ALIAS]
 
     def write_pairs():
         connections[scratch.ALIAS] = main_connection.copy(scratch.ALIAS)

@@ -38,7 +38,8 @@ def test_second_attempt_of_a_migration_replaces_its_file():
 
 
 def test_administrator_is_told_then_downloads_and_deletes_the_file(staff_client):
-    client, url = staff_client(Role.NETWORK_ADMINISTRATOR), reverse("removed_data")
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    url = reverse("removed_data")
     OrganisationFactory(display_name="Clinique A")
     save_organisations()
     assert "Organisations retirées.csv" in client.get(reverse("wagtailadmin_home")).text

@@ -74,7 +74,8 @@ def test_readme_command_passes_the_check_on_this_folder():
 
 
 def test_release_is_named_by_its_version_and_its_commit_or_else_its_files(copy):
-    version, unpacked = get_product_version(), check(copy)
+    version = get_product_version()
+    unpacked = check(copy)
     assert unpacked.startswith(f"{version}-copie-")
     first = commit(copy)
     assert check(copy) == f"{version}-{first}"

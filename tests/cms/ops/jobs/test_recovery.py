@@ -108,7 +108,8 @@ def test_failing_recovery_callback_defers_only_its_task(notifications, monkeypat
     other_path = "cms.essai.tasks.autre"
     monkeypatch.setattr(recovery, "_resumable", {PATH, other_path})
     monkeypatch.setitem(recovery._recovery_callbacks, PATH, broken)
-    deferred_task, other_task = running("parti"), running("parti", path=other_path)
+    deferred_task = running("parti")
+    other_task = running("parti", path=other_path)
     recover_lost_tasks()
     assert status(deferred_task) == "RUNNING"
     assert status(other_task) == "READY"

@@ -190,7 +190,8 @@ def test_expired_entries_leave_the_cache_table_even_if_nobody_reads_them():
 
 
 def test_frequent_jobs_do_not_wait_for_nightly_jobs(calls, monkeypatch):
-    quick_ran, waited = threading.Event(), []
+    quick_ran = threading.Event()
+    waited = []
 
     def run(worker, jobs):
         if [job.name for job in jobs] == ["a"]:

@@ -25,8 +25,11 @@ class Inbox(list):
 def inbox(settings, tmp_path):
     """Run the SMTP server through which errors are reported, and yield its messages."""
     server = Controller(Inbox(), hostname="127.0.0.1", port=free_port())
-    settings.OUTBOX_TRANSPORT, settings.SMTP_HOST, settings.SMTP_PORT = "smtp", server.hostname, server.port
-    settings.ADMIN_EMAILS, settings.DEFAULT_FROM_EMAIL = ["root@reseau.example"], "site@reseau.example"
+    settings.OUTBOX_TRANSPORT = "smtp"
+    settings.SMTP_HOST = server.hostname
+    settings.SMTP_PORT = server.port
+    settings.ADMIN_EMAILS = ["root@reseau.example"]
+    settings.DEFAULT_FROM_EMAIL = "site@reseau.example"
     settings.DATA_DIR = tmp_path
     server.start()
     yield server.handler

@@ -12,11 +12,9 @@ AUTHORIZATION = {"Authorization": "Bearer only-for-the-tests"}
 def _strict_site(settings):
     """Probes use an IP address and plain HTTP, and go on during maintenance."""
     settings.METRICS_TOKEN = "only-for-the-tests"
-    settings.ALLOWED_HOSTS, settings.SECURE_SSL_REDIRECT, settings.MAINTENANCE = (
-        ["reseau.example"],
-        True,
-        True,
-    )
+    settings.ALLOWED_HOSTS = ["reseau.example"]
+    settings.SECURE_SSL_REDIRECT = True
+    settings.MAINTENANCE = True
 
 
 def test_liveness_needs_only_database(client, monkeypatch):
@@ -35,7 +33,8 @@ def test_metrics_refuse_wrong_token(client, authorization):
 
 
 def test_metrics_do_not_exist_without_token(client, site, settings):
-    settings.METRICS_TOKEN, settings.MAINTENANCE = "", False
+    settings.METRICS_TOKEN = ""
+    settings.MAINTENANCE = False
     headers = {"Authorization": "Bearer ", "Host": "reseau.example"}
     assert client.get("/metrics", headers=headers, secure=True, follow=True).status_code == 404
 

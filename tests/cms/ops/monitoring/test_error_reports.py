@@ -44,7 +44,8 @@ def report(handler, job="backup"):
 
 def test_broken_page_is_emailed_once_without_personal_data(break_page, inbox, add_handler):
     add_handler(EmailHandler())
-    first, _second = break_page(), break_page()
+    first = break_page()
+    _second = break_page()
     (message,) = inbox.read()
     assert message["Subject"] == "[testserver] ValueError dans django.request"
     for expected in (first["X-Request-Reference"], "/declaration/<str:token>/", "test_error_reports.py:"):
@@ -56,7 +57,8 @@ def test_maintenance_and_forged_host_are_not_emailed(client, db, inbox, add_hand
     add_handler(EmailHandler())
     settings.MAINTENANCE = True
     assert client.get("/").status_code == 503
-    settings.MAINTENANCE, settings.ALLOWED_HOSTS = False, ["testserver"]
+    settings.MAINTENANCE = False
+    settings.ALLOWED_HOSTS = ["testserver"]
     assert client.get("/", HTTP_HOST="forged.example").status_code == 400
     assert inbox.read() == []
 
@@ -75,7 +77,8 @@ def test_processes_share_daily_limits(inbox):
 
 
 def test_error_is_emailed_later_after_mail_outage(inbox, settings):
-    port, settings.SMTP_PORT = settings.SMTP_PORT, free_port()
+    port = settings.SMTP_PORT
+    settings.SMTP_PORT = free_port()
     report(EmailHandler())
     assert inbox.read() == []
     settings.SMTP_PORT = port

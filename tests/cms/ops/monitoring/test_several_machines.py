@@ -71,8 +71,11 @@ def is_closed(port):
 @pytest.fixture
 def cluster(s3, inbox, settings, tmp_path):
     """Start the servers. The test process shares their services, as one more machine."""
-    port, cache_port, node_ports = free_port(), free_port(), [free_port(), free_port()]
-    cache_url, bucket = f"redis://127.0.0.1:{cache_port}/0", s3.create_bucket(Bucket="cluster").name
+    port = free_port()
+    cache_port = free_port()
+    node_ports = [free_port(), free_port()]
+    cache_url = f"redis://127.0.0.1:{cache_port}/0"
+    bucket = s3.create_bucket(Bucket="cluster").name
     endpoint = s3.meta.client.meta.endpoint_url
     options = {"bucket_name": bucket, "endpoint_url": endpoint, "location": "media"}
     options |= {"access_key": ACCESS_KEY, "secret_key": SECRET_KEY}

@@ -36,7 +36,8 @@ def serve_external_site(**answers):
     returns one of those.
     """
     server = ThreadingHTTPServer(("127.0.0.1", 0), OtherSite)
-    server.asked, server.answers = [], {f"/{name}": response for name, response in answers.items()}
+    server.asked = []
+    server.answers = {f"/{name}": response for name, response in answers.items()}
     server.url = f"http://127.0.0.1:{server.server_port}"
     thread = Thread(target=server.serve_forever, kwargs={"poll_interval": 0.05})
     thread.start()

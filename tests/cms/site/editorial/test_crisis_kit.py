@@ -26,7 +26,8 @@ class EmailPart(CrisisPart):
     """A fake newsletter plugged into the crisis kit, which records its calls or raises `failure`."""
 
     def __init__(self):
-        self.done, self.failure = [], None
+        self.done = []
+        self.failure = None
 
     def describe_announcement(self, crisis, announcement):
         return ["La lettre de crise part à 412 abonnés."]
@@ -185,7 +186,8 @@ def test_crisis_is_started_updated_and_ended_in_admin(officer, client, site):
     assert "/admin/crisis/annoncer/" in officer.get("/admin/").text
     form_data = WRITTEN | {"text": rich_text_payload("Venez aux heures prévues.")}
     response = officer.post("/admin/crisis/annoncer/", form_data)
-    preview_html, form_data = response.text, dict(response.context["sent"])
+    preview_html = response.text
+    form_data = dict(response.context["sent"])
     for expected in (
         "Une page « Panne informatique » est créée et publiée",
         "Un bandeau s’affiche",

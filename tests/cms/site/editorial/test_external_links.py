@@ -164,7 +164,8 @@ def test_invalid_url_is_reported(url):
 
 @given(st.lists(st.booleans(), max_size=20))
 def test_url_is_dead_after_three_consecutive_failures(answers):
-    failures, dead = 0, False
+    failures = 0
+    dead = False
     for failed in answers:
         failures, dead, next_check_delay = plan_next_check(failures, failed)
         assert next_check_delay.days in (1, 7)

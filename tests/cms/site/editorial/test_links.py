@@ -212,7 +212,8 @@ def test_url_is_dead_after_failing_on_three_days(site, outside, staff, client):
 
 
 def test_requests_are_limited_to_one_per_second_per_site(site, outside, monkeypatch):
-    now, waits = [100.0], []
+    now = [100.0]
+    waits = []
 
     def sleep(seconds):
         waits.append(seconds)

@@ -73,8 +73,10 @@ def test_scheduled_item_is_editable_and_dated_by_go_live(client, staff, draft):
     assert NewsPage.objects.get().scheduled_revision == first_scheduled_revision
     publishes(client, draft, summary="Sans faute.", go_live_at=LATER)
 
-    revision, past = NewsPage.objects.get().scheduled_revision, timezone.now() - timedelta(minutes=1)
-    revision.approved_go_live_at, revision.content["go_live_at"] = past, past.isoformat()
+    revision = NewsPage.objects.get().scheduled_revision
+    past = timezone.now() - timedelta(minutes=1)
+    revision.approved_go_live_at = past
+    revision.content["go_live_at"] = past.isoformat()
     revision.save()
     call_command("publish_scheduled")
     page = NewsPage.objects.get()
@@ -82,7 +84,8 @@ def test_scheduled_item_is_editable_and_dated_by_go_live(client, staff, draft):
 
 
 def test_locked_scheduled_page_stays_locked_for_others(client, staff, draft):
-    editor, other = staff(Role.EDITOR_IN_CHIEF), staff(Role.EDITOR_IN_CHIEF)
+    editor = staff(Role.EDITOR_IN_CHIEF)
+    other = staff(Role.EDITOR_IN_CHIEF)
     client.force_login(editor)
     publishes(client, draft, go_live_at=LATER)
     client.post(reverse("wagtailadmin_pages:lock", args=[draft.pk]))

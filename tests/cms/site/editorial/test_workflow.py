@@ -251,8 +251,10 @@ def test_scheduled_page_is_published_automatically(client, site, officer, editor
     (message,) = mailed("anais@reseau.invalid")
     assert message.subject == "Approuvée : Une journée pour tous"
     assert "publish_scheduled" in {job.name for job in registry.get_jobs()}
-    revision, past = draft.latest_revision, timezone.now() - timedelta(minutes=1)
-    revision.approved_go_live_at, revision.content["go_live_at"] = past, past.isoformat()
+    revision = draft.latest_revision
+    past = timezone.now() - timedelta(minutes=1)
+    revision.approved_go_live_at = past
+    revision.content["go_live_at"] = past.isoformat()
     revision.save()
     call_command("publish_scheduled")
     assert client.get("/actualites/journee/").status_code == 200

@@ -121,7 +121,8 @@ def write_nginx_files(folder, configuration):
 @contextmanager
 def run_nginx_and_gunicorn(folder, **more):
     """Run both servers and yield `(nginx port, gunicorn port)`."""
-    gunicorn_port, nginx_port = free_port(), free_port()
+    gunicorn_port = free_port()
+    nginx_port = free_port()
     env = site_environment(folder, gunicorn_port, **more)
     write_configuration(
         folder, env, "--plain", f"127.0.0.1:{nginx_port}", "--upstream", f"127.0.0.1:{gunicorn_port}"

@@ -85,7 +85,10 @@ class Site:
     """Two processes that share a database and the versions."""
 
     def __init__(self, make_store, pages_dir):
-        self.pages_dir, self.numbers, self.during_render, self.renders = pages_dir, count(), None, 0
+        self.pages_dir = pages_dir
+        self.numbers = count()
+        self.during_render = None
+        self.renders = 0
         self.processes = [
             SimpleNamespace(store=make_store(), values=ProcessCache(), serve=PageCacheMiddleware(self.view))
             for _ in range(2)
@@ -96,7 +99,8 @@ class Site:
     def view(self, request):
         self.renders += 1
         text = repr(PAGES[request.path.strip("/")]())
-        write, self.during_render = self.during_render, None
+        write = self.during_render
+        self.during_render = None
         if write:
             self.write(*write)
         return mark_cacheable(HttpResponse(text))
@@ -160,7 +164,8 @@ class Site:
 
 @pytest.fixture(params=["folder", "shared"])
 def site(request, transactional_db, shared_server, settings, pages_dir, monkeypatch):
-    settings.PAGE_FILES, settings.PAGE_CACHE_START = request.param == "folder", "start"
+    settings.PAGE_FILES = request.param == "folder"
+    settings.PAGE_CACHE_START = "start"
     User.objects.create_user("u@exemple.invalid").groups.add(Group.objects.create(name="G"))
     site = Site(FolderStore if request.param == "folder" else SharedStore, pages_dir)
     with monkeypatch.context() as patches:

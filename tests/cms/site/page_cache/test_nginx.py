@@ -273,7 +273,8 @@ def test_nginx_serves_public_documents(visit, site, endpoints, settings):
     """If Django served them, nginx would buffer a copy of a video on disk for each slow client."""
     settings.MEDIA_ROOT = endpoints[0] / "media"
     content = bytes(range(100)) * 1000
-    film, internal = public_document(name="film.mp4", content=content), public_document(reserved=True)
+    film = public_document(name="film.mp4", content=content)
+    internal = public_document(reserved=True)
     response, text = visit(film.url)
     assert (response.status, text) == (200, content.decode())
     assert is_served_by_nginx(response)

@@ -21,7 +21,8 @@ needs_nginx = pytest.mark.skipif(servers.nginx() is None, reason="needs nginx: a
 
 @pytest.fixture
 def localhost(settings):
-    settings.SITE_URL, settings.ALLOWED_HOSTS = "http://localhost", ["localhost"]
+    settings.SITE_URL = "http://localhost"
+    settings.ALLOWED_HOSTS = ["localhost"]
 
 
 @pytest.mark.parametrize(
@@ -64,8 +65,10 @@ def echo():
 )
 @pytest.mark.slow
 def test_forwarded_ip_address_is_trusted_only_from_tls_proxy(settings, tmp_path, echo, front, visitor):
-    settings.SITE_URL, settings.ALLOWED_HOSTS = "https://localhost", ["localhost"]
-    port, output = free_port(), StringIO()
+    settings.SITE_URL = "https://localhost"
+    settings.ALLOWED_HOSTS = ["localhost"]
+    port = free_port()
+    output = StringIO()
     arguments = ("--plain", f"127.0.0.1:{port}", "--upstream", f"127.0.0.1:{echo}", "--logs", str(tmp_path))
     with pytest.raises(CommandError, match="--front"):
         call_command("nginx_conf", *arguments)

@@ -8,7 +8,8 @@ from cms.site.page_cache import process_cache, sql_statements
 from cms.site.page_cache.sql_statements import EVERYTHING, UNTRACKED, get_read_tables, get_written_table
 from newsletter.sending import delivery_sql
 
-THEME, SESSION = "pages_theme", "catalogue_coursesession"
+THEME = "pages_theme"
+SESSION = "catalogue_coursesession"
 SEATS = f"{SESSION}.registered_seats"
 
 

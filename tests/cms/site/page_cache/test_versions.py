@@ -29,7 +29,8 @@ from cms.site.pages.serving import scheduled_changes
 from tests import scratch
 from tests.cms.site.page_cache.servers import site_environment
 
-THEMES, NETWORK = Theme._meta.db_table, NetworkSettings._meta.db_table
+THEMES = Theme._meta.db_table
+NETWORK = NetworkSettings._meta.db_table
 
 
 @pytest.fixture
@@ -98,7 +99,8 @@ def test_version_is_unchanged_until_commit(moved):
 
 def test_row_created_outside_a_transaction_is_visible_before_its_new_version(moved, monkeypatch):
     """SQLite commits INSERT… RETURNING only once its rows have been fetched."""
-    end_write, seen = versions.end_write, []
+    end_write = versions.end_write
+    seen = []
 
     def read():
         seen.extend(Theme.objects.filter(slug="le-sommeil").values_list("pk", flat=True))
@@ -164,7 +166,8 @@ def test_failed_write_reenables_cache(moved):
 
 @pytest.mark.parametrize("table", [EVERYTHING, THEMES])
 def test_no_version_during_write(moved, table):
-    first, second = versions.begin_write([table]), versions.begin_write([table])
+    first = versions.begin_write([table])
+    second = versions.begin_write([table])
     assert versions.get_snapshot()[table] is None
     versions.end_write(first)
     assert versions.get_snapshot()[table] is None
@@ -240,7 +243,8 @@ def test_lost_or_damaged_versions_are_replaced(tmp_path):
 def test_link_for_nginx_follows_a_replaced_file_and_expires(settings, rf, tmp_path, pages_dir, time_machine):
     time_machine.move_to(tmp_path.stat().st_ctime)  # The age of a link is read on the disk.
     settings.PAGE_FILES = True
-    request, path = rf.get("/", headers={"X-Sends-Files": "yes"}), tmp_path / "rapport.pdf"
+    request = rf.get("/", headers={"X-Sends-Files": "yes"})
+    path = tmp_path / "rapport.pdf"
     for text in ("first", "second"):
         path.unlink(missing_ok=True)
         path.write_text(text)
@@ -307,7 +311,8 @@ class TestShared:
 
     @pytest.fixture
     def machines(self, shared_server):
-        here, there = SharedStore(), SharedStore()
+        here = SharedStore()
+        there = SharedStore()
         here.current()
         return here, there
 

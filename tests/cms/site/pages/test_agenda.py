@@ -185,7 +185,8 @@ def test_event_exports_to_icalendar(client, index):
 def test_icalendar_uid_is_stable_and_sequence_increases(client, index):
     event = add_event(index)
     (before,) = calendar_at(client, f"{event.url}rendez-vous.ics").walk("VEVENT")
-    event.title, event.slug = "Nouveau titre", "nouvelle-adresse"
+    event.title = "Nouveau titre"
+    event.slug = "nouvelle-adresse"
     event.save_revision().publish()
     EventPage.objects.filter(pk=event.pk).update(last_published_at=timezone.now() + timedelta(hours=1))
     event.refresh_from_db()

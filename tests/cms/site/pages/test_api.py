@@ -138,7 +138,8 @@ def test_page_author_is_not_exposed(site, read, admin_user):
 
 
 def test_private_collection_documents_are_excluded(site, read):
-    shown, hidden = public_document("Plaquette"), public_document("Compte rendu", reserved=True)
+    shown = public_document("Plaquette")
+    hidden = public_document("Compte rendu", reserved=True)
     items = read("documents/")["items"]
     assert [item["title"] for item in items] == ["Plaquette"]
     assert items[0]["meta"]["credit"] == CREDIT

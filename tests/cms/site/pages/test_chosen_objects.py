@@ -10,7 +10,8 @@ pytestmark = pytest.mark.django_db
 
 
 def test_blocks_of_all_types_share_their_queries_and_nothing_is_kept(site, django_assert_num_queries):
-    first, second = picture(), picture()
+    first = picture()
+    second = picture()
     shown, hidden = (add(site.home, StandardPage(title=slug, slug=slug)) for slug in ("ouverte", "fermee"))
     reserve(hidden)
     raw_data = [

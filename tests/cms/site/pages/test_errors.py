@@ -19,7 +19,8 @@ def test_not_found_page(client, site):
 
 def test_permission_denied_page(rf, site):
     request = rf.get("/")
-    request.user, request.reference = UserFactory(), "ABCD"
+    request.user = UserFactory()
+    request.reference = "ABCD"
     page = permission_denied(request, PermissionDenied())
     assert page.status_code == 403
     assert "Accès refusé" in page.text

@@ -255,7 +255,8 @@ def test_submissions_are_totalled_by_question(staff_client, client, site):
     send(client, survey, ateliers=["A"], note="4", places="0")
     send(client, survey, note="3", places="1")
     FormSubmission.objects.create(page=survey, form_data={"Ateliers": "Retiré", "Places": "deux"})
-    officer, url = staff_client(Role.COMMUNICATION_OFFICER), f"/admin/forms/submissions/{survey.pk}/"
+    officer = staff_client(Role.COMMUNICATION_OFFICER)
+    url = f"/admin/forms/submissions/{survey.pk}/"
     response = officer.get(url)
     workshops, meal, rating, seats = response.context["totals"]
     assert {choice.label: choice.count for choice in workshops.choices} == {
@@ -276,7 +277,8 @@ def test_editing_a_form_keeps_each_answer_under_its_question(staff_client, clien
     form.form_fields.filter(label="Message").delete()
     form.form_fields.filter(label="Vous êtes").update(label="Profession")
     send(client, form, vous_etes="Professionnel")
-    officer, url = staff_client(Role.COMMUNICATION_OFFICER), f"/admin/forms/submissions/{form.pk}/"
+    officer = staff_client(Role.COMMUNICATION_OFFICER)
+    url = f"/admin/forms/submissions/{form.pk}/"
     export = officer.get(url, {"export": "csv"}).getvalue().decode("utf-8-sig")
     old, new = csv.DictReader(export.splitlines(), delimiter=";")
     assert (old["Profession"], old["Vous êtes (ancienne question)"]) == ("", "Patient")

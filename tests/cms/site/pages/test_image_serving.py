@@ -39,7 +39,8 @@ def test_public_image_is_served_to_everyone(client, site):
 
 def test_leftover_file_of_deleted_image_is_not_served(client, site):
     image = public_picture()
-    path, name = get_rendition_url(image), image.renditions.get().file.name
+    path = get_rendition_url(image)
+    name = image.renditions.get().file.name
     image.delete()
     assert default_storage.exists(name)
     assert fetch(client, path).status_code == 404
@@ -53,7 +54,8 @@ def test_conditional_image_request_returns_304(client, site):
 
 
 def test_restricted_collection_image_is_denied(client, site):
-    shown, hidden = public_picture("Affiche"), public_picture("Patiente")
+    shown = public_picture("Affiche")
+    hidden = public_picture("Patiente")
     paths = [get_rendition_url(hidden), get_rendition_url(hidden, "fill-50x50|format-webp")]
     assert fetch(client, paths[0]).status_code == 200
     restrict_image(hidden)
@@ -104,7 +106,8 @@ def test_original_image_is_not_served(client, site):
 def test_image_takes_one_query_without_restrictions(
     client, site, django_assert_num_queries, django_assert_max_num_queries
 ):
-    image, hidden = public_picture(), public_picture("Patiente")
+    image = public_picture()
+    hidden = public_picture("Patiente")
     path = get_rendition_url(image)
     fetch(client, get_rendition_url(hidden))  # One query loads the IDs of all the public images.
     with django_assert_num_queries(1):

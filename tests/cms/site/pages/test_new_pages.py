@@ -70,9 +70,11 @@ def test_draft_saved_at_the_same_instant_does_not_let_an_empty_block_through(mon
     if not is_locked:
         monkeypatch.setattr(forms, "VALIDATION_LOCK", nullcontext())
     data = nested_form_data({"body": streamfield([("quote", {"text": "", "author": ""})])})
-    draft, publication = form_class(data), form_class(data)
+    draft = form_class(data)
+    publication = form_class(data)
     draft.defer_required_fields()
-    other_request, clean = Thread(target=publication.full_clean), QuoteBlock.clean
+    other_request = Thread(target=publication.full_clean)
+    clean = QuoteBlock.clean
 
     def publish_meanwhile(block, value):
         monkeypatch.setattr(QuoteBlock, "clean", clean)

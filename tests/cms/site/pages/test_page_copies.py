@@ -46,7 +46,8 @@ def test_every_type_of_page_is_copied_saved_and_moved(site_with_every_page):
 
 def test_singleton_page_cannot_be_copied_nor_newsletter_issue_aliased(editor, site):
     newsletters(site)
-    issue, section = IssuePage.objects.first(), site.about
+    issue = IssuePage.objects.first()
+    section = site.about
     issue.get_parent().move(section, pos="last-child")
     page_count = Page.objects.count()
     for page, option, message in (
@@ -63,7 +64,9 @@ def test_singleton_page_cannot_be_copied_nor_newsletter_issue_aliased(editor, si
 def test_every_page_type_can_be_restored(site_with_every_page):
     """Rows deleted in cascade are restored too: child pages, guideline follow-up, form fields and so on."""
     making.draft(site_with_every_page)  # A published guideline can be withdrawn but not deleted.
-    superuser, undeletable_types, restored_types = factories.UserFactory(is_superuser=True), set(), set()
+    superuser = factories.UserFactory(is_superuser=True)
+    undeletable_types = set()
+    restored_types = set()
     for model in get_page_models():
         page = model.objects.exact_type(model).order_by("live", "pk").first()
         if page is None or page.depth == 1:

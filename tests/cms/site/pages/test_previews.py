@@ -57,7 +57,8 @@ def stored(model, site):
     """Return a saved page of this type, published unless it is a guideline."""
     if model in THERE:
         return model.objects.first()
-    parent, values = parent_for(model, site), ASKED_FOR.get(model, dict)()
+    parent = parent_for(model, site)
+    values = ASKED_FOR.get(model, dict)()
     page = model(title="Avant", slug="en-ligne", **values)
     return add(parent, page) if model is knowledge.GuidelinePage else publish(parent, page)
 

@@ -79,7 +79,8 @@ def hidden(site):
 
 class TestPages:
     def test_sitemap_api_and_search_hold_only_public_pages(self, site, hidden):
-        request, ids = make_request(), list(Page.objects.values_list("pk", flat=True))
+        request = make_request()
+        ids = list(Page.objects.values_list("pk", flat=True))
         assert set(titles(PagesSitemap(request).items())) == PUBLIC_TITLES
         assert set(titles(PublicPagesViewSet(request=request).get_base_queryset())) == PUBLIC_TITLES
         assert set(titles(get_page_entries(ids))) | {"Accueil"} == PUBLIC_TITLES
@@ -203,13 +204,15 @@ class TestNavigation:
         assert AlertBanner(link_url="https://a.invalid/").get_link_url() == "https://a.invalid/"
 
     def test_banner_is_visible_only_when_enabled_with_a_text_and_within_its_dates(self):
-        now, fields = timezone.now(), {"active": True, "text": "Fermé."}
+        now = timezone.now()
+        fields = {"active": True, "text": "Fermé."}
         assert AlertBanner(**fields, starts_at=now, ends_at=now + HOUR).is_visible_at(now)
         for reason in ({"active": False}, {"text": ""}, {"starts_at": now + HOUR}, {"ends_at": now}):
             assert not AlertBanner(**fields | reason).is_visible_at(now), reason
 
     def test_crisis_banner_shows_from_start_to_end_and_links_only_to_a_public_page(self, site):
-        now, page = timezone.now(), add(site.home, CrisisPage(title="Crise", slug="crise"))
+        now = timezone.now()
+        page = add(site.home, CrisisPage(title="Crise", slug="crise"))
         Crisis.objects.create(title="Préparée", page=page)
         Crisis.objects.create(title="Passée", page=page, state="over", begun_at=now, ended_at=now + HOUR)
         assert get_crisis_banner(now).link_url == get_crisis_banner().link_url == "/crise/"
@@ -222,7 +225,8 @@ class TestBlocks:
     def test_links_related_and_featured_pages_are_public_whether_saved_or_previewed(self, site, hidden):
         pages = [*hidden, site.missions]
         ids = [*(page.pk for page in pages), 0]  # The last page was deleted.
-        related, featured = RelatedPagesBlock(), FeaturedBlock()
+        related = RelatedPagesBlock()
+        featured = FeaturedBlock()
         saved = related.bulk_to_python([{"pages": ids}])[0]
         for value in (saved, {"pages": pages}):
             assert titles(related.get_context(value)["pages"]) == ["Missions"]
@@ -234,7 +238,8 @@ class TestBlocks:
         assert filter_visible_links(links) == [links[len(hidden)], links[-1]]
 
     def test_form_block_shows_only_a_public_form(self, site):
-        form, block = add(site.home, FormPage(title="Nous écrire", slug="ecrire")), FormBlock()
+        form = add(site.home, FormPage(title="Nous écrire", slug="ecrire"))
+        block = FormBlock()
         forms = [*add_hidden_pages(site.home, FormPage), None, form]
         saved = block.bulk_to_python([{"form": page.pk if page else 0} for page in forms])
         for values in (saved, [{"form": page} for page in forms]):
@@ -279,13 +284,13 @@ class TestNewsAndEvents:
         def find(**criteria):
             return list(EventPage.objects.for_agenda(AgendaQuery(now, **criteria)))
 
-        now, theme = timezone.now(), Theme.objects.get(slug="thorax")
+        now = timezone.now()
+        theme = Theme.objects.get(slug="thorax")
         index = add(site.home, EventIndexPage(title="Agenda", slug="agenda"))
-        later, ongoing = (
-            event("demain", now + 24 * HOUR, audience="patients"),
-            event("en-cours", now, themes=[theme]),
-        )
-        older, past = event("hier", now - 24 * HOUR), event("fini", now - HOUR)
+        later = event("demain", now + 24 * HOUR, audience="patients")
+        ongoing = event("en-cours", now, themes=[theme])
+        older = event("hier", now - 24 * HOUR)
+        past = event("fini", now - HOUR)
         add_hidden_pages(index, EventPage, starts_at=now, ends_at=now + HOUR)
         assert find() == [ongoing, later]
         assert find(past=True) == [past, older]
@@ -318,7 +323,8 @@ class TestFiles:
             response.file_to_stream.close()
             return response
 
-        outer, image = restricted_collection(), public_picture()
+        outer = restricted_collection()
+        image = public_picture()
         picture("Autre").get_rendition("width-10")
         name = image.get_rendition("width-10").file.name.removeprefix("images/")
         users = _, visitor, officer = None, factories.UserFactory(), staff(Role.COMMUNICATION_OFFICER)

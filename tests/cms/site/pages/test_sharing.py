@@ -78,7 +78,8 @@ def get_version_links(client, page):
 
 
 def test_public_versions_link_to_each_other(client, site):
-    english, easy = add_version(site, "en"), add_version(site, "falc")
+    english = add_version(site, "en")
+    easy = add_version(site, "falc")
     add_version(site, "es", live=False)
     reserve(add_version(site, "de"))
     assert get_version_links(client, site.missions) == [("en", "English"), ("fr", "Version facile à lire")]

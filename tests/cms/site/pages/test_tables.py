@@ -60,7 +60,8 @@ def test_no_cell_is_lost_whatever_is_merged(spans):
 
 
 def test_tab_separated_table_reads_the_same_once_edited():
-    block, former = TableBlock(), "Seuil\tDose\nPNN <b 1\t1 200"
+    block = TableBlock()
+    former = "Seuil\tDose\nPNN <b 1\t1 200"
     edited = block.child_blocks["cells"].value_for_form(former)
     assert edited.startswith("<table><thead><tr><th>Seuil")
     before, after = (block.render(block.to_python({"cells": cells})) for cells in (former, edited))

@@ -14,7 +14,8 @@ def make_pdf(*pages):
 
 
 def make_docx(paragraph_xml):
-    document, file = docx.Document(), BytesIO()
+    document = docx.Document()
+    file = BytesIO()
     document.element.body.insert(0, parse_xml(f"<w:p {nsdecls('w')}>{paragraph_xml}</w:p>"))
     document.save(file)
     return file.getvalue()

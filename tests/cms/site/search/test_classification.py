@@ -89,7 +89,8 @@ def test_document_is_indexed_with_library_metadata_and_date(client, leaflet, ind
 
 def test_document_entry_follows_library_record(site, leaflet, now):
     with now():
-        leaflet.audience, leaflet.published_on = "professionals", None
+        leaflet.audience = "professionals"
+        leaflet.published_on = None
         leaflet.save()
     assert (entry("Traitement à domicile").audience, entry("Traitement à domicile").date) == (
         "professionals",

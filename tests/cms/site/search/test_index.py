@@ -38,7 +38,8 @@ def test_reindex_is_idempotent(site, index):
 def test_an_interrupted_run_is_finished_by_the_next(site, index, monkeypatch):
     add_news(site, 12)
     monkeypatch.setattr(indexing, "BATCH_SIZE", 4)
-    written_batches, original_write = [], indexing._write
+    written_batches = []
+    original_write = indexing._write
 
     def dying(*lots):
         if len(written_batches) == 2:

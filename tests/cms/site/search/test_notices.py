@@ -42,7 +42,8 @@ def test_guideline_is_dated_by_its_validation(site, client, index):
 
 def test_withdrawn_guideline_is_labelled_and_ranked_last(site, client, now):
     with now():
-        current, withdrawn = guideline(site, "Cancer du côlon"), published(site, title="Cancer du côlon")
+        current = guideline(site, "Cancer du côlon")
+        withdrawn = published(site, title="Cancer du côlon")
     assert {row.notice for row in SearchEntry.objects.filter(title="Cancer du côlon")} == {""}
     with now():
         withdraw(lifecycle=withdrawn, reason="Contredit par une étude.")

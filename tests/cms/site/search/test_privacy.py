@@ -145,7 +145,8 @@ def test_scheduled_page_is_found_once_live(site, now):
     assert_not_indexed()
     past = timezone.now() - timedelta(minutes=1)
     revision = page.get_latest_revision()
-    revision.content["go_live_at"], revision.approved_go_live_at = past.isoformat(), past
+    revision.content["go_live_at"] = past.isoformat()
+    revision.approved_go_live_at = past
     revision.save()
     with now():
         call_command("publish_scheduled")
@@ -246,7 +247,8 @@ def test_only_consenting_people_are_found_by_public_fields(client, site, now):
 
 
 def test_consent_withdrawn_by_staff_removes_person(site, now):
-    person, user = factories.person(last_name="Canari"), factories.UserFactory()
+    person = factories.person(last_name="Canari")
+    user = factories.UserFactory()
     with now():
         set_public_profile(person=person, published=True, user=user)
     assert len(titles()) == 1
@@ -256,7 +258,8 @@ def test_consent_withdrawn_by_staff_removes_person(site, now):
 
 
 def test_person_entry_follows_position_changes(site, now):
-    person, user = factories.person(last_name="Canari"), factories.UserFactory()
+    person = factories.person(last_name="Canari")
+    user = factories.UserFactory()
     with now():
         set_public_profile(person=person, published=True, user=user, show_affiliations=True)
     organisation = factories.OrganisationFactory(name="Hôpital Zirconium", display_name="Hôpital Zirconium")

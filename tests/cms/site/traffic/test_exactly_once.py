@@ -18,7 +18,9 @@ VISITS = 400
 
 class Drill:
     def __init__(self, folder, url, page):
-        self.page, self.folder, self.line = page, folder / "traffic", folder
+        self.page = page
+        self.folder = folder / "traffic"
+        self.line = folder
         self.env = scratch.environment(folder, url)
 
     def write(self, visits=VISITS):

@@ -65,7 +65,8 @@ def test_opted_out_visitors_and_bots_are_not_counted(site, visit, headers):
 
 
 def test_members_are_counted_but_staff_are_not(site, visit, staff):
-    officer, member = Client(), Client()
+    officer = Client()
+    member = Client()
     officer.force_login(staff(Role.COMMUNICATION_OFFICER))
     member.force_login(UserFactory())
     assert visit(site.home, by=officer).status_code == 204

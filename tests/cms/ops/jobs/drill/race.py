@@ -41,7 +41,8 @@ def rush(kind, start):
 if __name__ == "__main__":
     if "unclaimed" in sys.argv:
         runner.claim_job = claim_by_looking_only
-    kind, start = sys.argv[1], float(sys.argv[2])
+    kind = sys.argv[1]
+    start = float(sys.argv[2])
     threads = [threading.Thread(target=rush, args=(kind, start)) for _ in range(THREADS)]
     for thread in threads:
         thread.start()

@@ -22,7 +22,8 @@ def visit(page, number):
 
 
 if __name__ == "__main__":
-    page, visits = int(sys.argv[1]), int(sys.argv[2])
+    page = int(sys.argv[1])
+    visits = int(sys.argv[2])
     at_the_line()
     threads = [threading.Thread(target=visit, args=(page, visits // THREADS)) for _ in range(THREADS)]
     for thread in threads:
