@@ -87,7 +87,8 @@ check-imports: $(VENV)/.dev
 	$(BIN)/lint-imports
 
 check-types: $(VENV)/.dev
-	$(TEST_ENV) $(BIN)/mypy
+	$(RUN_MYPY)
+	$(BIN)/mypy-baseline filter < $(MYPY_REPORT)
 
 check-django: $(VENV)/.dev
 	$(TEST_ENV) $(MANAGE) makemigrations --check --dry-run
@@ -153,6 +154,11 @@ test-next: ## Run the quick tests on the newest Django and Wagtail, in var/next 
 	$(NEXT)/venv/bin/pip install --quiet --disable-pip-version-check --upgrade django wagtail
 	PYTEST_ADDOPTS="$(LIST_DEPRECATIONS)" $(MAKE) $(IN_NEXT) test
 
+.PHONY: mypy-baseline
+mypy-baseline: $(VENV)/.dev ## Rewrite mypy-baseline.txt after fixing or moving a known type error (then read the diff)
+	$(RUN_MYPY)
+	$(BIN)/mypy-baseline sync < $(MYPY_REPORT)
+
 .PHONY: template-digests
 template-digests: $(VENV)/.dev ## Record that our overrides of Wagtail's and allauth's templates were compared with theirs
 	$(TEST_ENV) WRITE_TEMPLATE_DIGESTS=1 $(BIN)/pytest -q tests/project/test_patches.py -k overridden_templates
@@ -207,6 +213,9 @@ COVERAGE := $(BIN)/coverage report --format=total --precision=1
 COMPILE := $(BIN)/uv pip compile --universal --python-version 3.11 --generate-hashes --quiet \
 	--no-header --no-annotate --no-strip-extras $(if $(UPGRADE),--upgrade)
 LOCK := $(COMPILE) pyproject.toml
+MYPY_REPORT := var/mypy.txt
+# Exit code 1 means type errors, which the baseline sorts out. Any other means that mypy did not finish.
+RUN_MYPY := mkdir -p var; $(TEST_ENV) $(BIN)/mypy > $(MYPY_REPORT) || [ $$? = 1 ] || { cat $(MYPY_REPORT); exit 2; }
 NEXT := var/next
 IN_NEXT := --no-print-directory VENV=$(NEXT)/venv TEST_DATA=$(NEXT)/tests
 # What replaces a newly deprecated feature is often missing from the pinned version: list it, but do not fail.

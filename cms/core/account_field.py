@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 def account_field(
-    verbose_name: str, editable: bool = False
+    verbose_name: str | None, editable: bool = False
 ) -> models.ForeignKey[AbstractUser | None, User | None]:
     """Return an optional foreign key to a user, which is set to NULL when the user is deleted."""
     return models.ForeignKey(

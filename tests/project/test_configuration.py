@@ -40,15 +40,9 @@ def test_ruff_requires_a_message_for_every_kind_of_business_rule_error():
     assert set(listed) == {f"*.{name}" for name in names}
 
 
-def test_mypy_exempts_only_existing_modules_and_no_sensitive_one():
-    """A name left behind by a deleted module would exempt the next module of that name."""
-    overrides = [
-        override for override in TOOLS["mypy"]["overrides"] if "follow_untyped_imports" not in override
-    ]
-    names = [name for override in overrides for name in override["module"]]
-    paths = [ROOT / name.removesuffix(".*").replace(".", "/") for name in names]
-    assert [path for path in paths if not (path.is_dir() or path.with_suffix(".py").exists())] == []
-    screens = re.compile(r"[\w.]+\.(backoffice|console|espace|public|views)\.\*")
-    assert [name for name in names if "*" in name and not screens.fullmatch(name)] == []
-    sensitive = re.compile(r"\b(rules|services|querysets|people\.accounts|cms\.security|ops\.backup)\b")
-    assert list(filter(sensitive.search, names)) == []
+def test_mypy_reads_every_module_and_its_baseline_names_no_sensitive_one():
+    assert [override for override in TOOLS["mypy"]["overrides"] if "ignore_errors" in override] == []
+    errors = (ROOT / "mypy-baseline.txt").read_text().splitlines()
+    paths = {error.partition(":")[0] for error in errors}
+    sensitive = re.compile(r"\b(models|rules|services|querysets|people/accounts|cms/security|ops/backup)\b")
+    assert sorted(filter(sensitive.search, paths)) == []

@@ -58,26 +58,31 @@ class BasePage(EditableWhenScheduledMixin, Page):
     #: The result type under which the site search lists this page type. None excludes it from the search.
     search_kind = search_kinds.PAGE_SEARCH_KIND
     #: The fields whose text is indexed by the site search. Never list a field that is not public.
-    searched_fields = DEFAULT_SEARCHED_FIELDS
+    searched_fields: tuple[str, ...] = DEFAULT_SEARCHED_FIELDS
     #: The query parameters that a URL may have and still be stored in the page cache. None disables caching.
-    cacheable_query_params = ()
+    cacheable_query_params: tuple[str, ...] | None = ()
 
     #: The fixed paths that the page serves below its URL and that sitemap.xml lists.
-    sitemap_paths = ()
+    sitemap_paths: tuple[str, ...] = ()
     #: The language of the page's text. Only text pages let editors choose it.
     language = Language.FRENCH
 
     #: The relations that the API shows. They are prefetched once for all the pages of a response.
-    api_related = ()
+    api_related: tuple[str | models.Prefetch, ...] = ()
 
     #: The label for adding a child page (« Écrire une actualité »), on an index page with a single child
     #: type.
     add_label = ""
 
+    # Wagtail has no annotations, and what mypy infers from its defaults is too narrow.
+    subpage_types: list[str]
+    max_count: int | None  # type: ignore[assignment]
+    search_fields: list
+
     base_form_class = PageForm
     show_in_menus_default = False
-    content_panels = [PageHeadPanel(), *Page.content_panels]
-    promote_panels = [
+    content_panels: list = [PageHeadPanel(), *Page.content_panels]
+    promote_panels: list = [
         MultiFieldPanel(["audience", "owner", "review_due"], heading="Public et suivi"),
         *reversed(Page.promote_panels),  # The menu panel comes before the SEO panel.
         MultiFieldPanel(["share_image"], heading="Partage"),
@@ -213,7 +218,7 @@ class IntroducedPage(BasePage):
 
     introduction = models.TextField("chapeau", blank=True, max_length=400)
 
-    content_panels = [*BasePage.content_panels, "introduction"]
+    content_panels: list = [*BasePage.content_panels, "introduction"]
 
     class Meta:
         abstract = True
