@@ -64,9 +64,13 @@ class GapsReport(reports.ReportView):
             )
             for gap in self.gaps.all()
         ]
+        anchors_offering_new_board = []
+        if self.request.user.has_perm("care.add_tumorboard"):
+            anchors_offering_new_board.append("localisations-sans-rcp-de-recours")
         return super().get_context_data(**kwargs) | {
             "figures": FieldsSection("RCP publiées", self.gaps.figures()),
             "parts": parts,
+            "anchors_offering_new_board": anchors_offering_new_board,
         }
 
 

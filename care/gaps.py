@@ -46,10 +46,7 @@ class DirectoryGaps:
                 "Établissements autorisés sans RCP",
                 [(record, record.town) for record in self.facilities_without_board()],
             ),
-            self._build_board_gap(
-                "RCP à compléter pour être publiées",
-                lambda record: not record.validated_on and " ".join(_get_board_problems(record).values()),
-            ),
+            self._build_board_gap("RCP à compléter pour être publiées", _describe_draft_problems),
             self._build_board_gap(
                 "RCP sans quorum complet", lambda record: _get_board_problems(record).get("quorum")
             ),
@@ -58,11 +55,11 @@ class DirectoryGaps:
             ),
             self._build_board_gap(
                 "RCP sans charte signée",
-                lambda record: not record.charter_signed_on and _get_centre_name(record),
+                lambda record: "" if record.charter_signed_on else _get_centre_name(record),
             ),
             self._build_board_gap(
                 "RCP hors du dossier communicant (DCC)",
-                lambda record: not record.uses_dcc and _get_centre_name(record),
+                lambda record: "" if record.uses_dcc else _get_centre_name(record),
             ),
             self._build_board_gap("Statuts de recours à revoir", _describe_overdue_recourse),
             DataGap("Localisations sans RCP de recours", self.sites_without_recourse()),
@@ -107,7 +104,7 @@ class DirectoryGaps:
             ),
         ]
 
-    def _build_board_gap(self, title: str, get_detail: Callable[[TumorBoard], str | bool | None]) -> DataGap:
+    def _build_board_gap(self, title: str, get_detail: Callable[[TumorBoard], str | None]) -> DataGap:
         """Build the gap that lists the boards for which `get_detail` returns a non-empty text."""
         return DataGap(title, [(board, detail) for board in self.boards if (detail := get_detail(board))])
 
@@ -169,9 +166,8 @@ class DirectoryGaps:
                 (owner, board.organisation.city, normalize_for_search(board.title)),
                 (owner, board.kind, sites, board.schedule),
             ]
-            duplicates = [
-                duplicate for key in keys if (duplicate := first_by_key.setdefault(key, board)) is not board
-            ]
+            first_boards = [first_by_key.setdefault(key, board) for key in keys]
+            duplicates = [first for first in first_boards if first is not board]
             rows += [
                 (board, f"Ressemble à « {duplicate} » ({duplicate.reference}).")
                 for duplicate in duplicates[:1]
@@ -205,15 +201,20 @@ def _get_board_problems(board: TumorBoard) -> dict[str, str]:
     )
 
 
-def _describe_overdue_recourse(board: TumorBoard) -> str | bool | None:
-    is_due = board.kind == board.Kind.RECOURSE and board.recourse_until and board.recourse_until <= today()
-    return is_due and f"Depuis le {french_date(board.recourse_until)}."
+def _describe_draft_problems(board: TumorBoard) -> str:
+    return "" if board.validated_on else " ".join(_get_board_problems(board).values())
+
+
+def _describe_overdue_recourse(board: TumorBoard) -> str:
+    if board.kind == board.Kind.RECOURSE and board.recourse_until and board.recourse_until <= today():
+        return f"Depuis le {french_date(board.recourse_until)}."
+    return ""
 
 
 def _describe_phone_number(board: TumorBoard) -> str:
     numbers = (
         ("Secrétariat", board.professional_phone or board.phone),
-        ("3C", board.centre and board.centre.phone),
+        ("3C", board.centre.phone if board.centre else ""),
         ("Standard", board.organisation.phone),
     )
     return next((f"{label} : {number}." for label, number in numbers if number), "Pas de numéro.")

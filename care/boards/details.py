@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from django.utils.text import capfirst
 
+from care.entries.details import Detail
 from cms.core.french import format_count, french_date
 
 if TYPE_CHECKING:
@@ -22,10 +23,8 @@ def format_cutoff(hours: int) -> str:
     return f"Jusqu’à {delay} avant la séance"
 
 
-def get_board_details(board: TumorBoard, *, professional: bool) -> list[tuple[str, str, str]]:
-    """Return the non-empty details of a board as (label, text, kind), where kind is "" for plain text.
-
-    The other kinds are "phone", "email" and "video".
+def get_board_details(board: TumorBoard, *, professional: bool) -> list[Detail]:
+    """Return the non-empty details of a board.
 
     Args:
         professional: Whether to include the contact details reserved for professionals. This flag is their
@@ -37,23 +36,25 @@ def get_board_details(board: TumorBoard, *, professional: bool) -> list[tuple[st
     postal_address = (
         "" if board.modality == board.Modality.REMOTE else ", ".join(board.organisation.address_lines)
     )
+    location = (board.get_modality_display(), board.place, postal_address)
+    registration = (format_cutoff(board.cutoff_hours), board.access)
     details = [
-        ("Rythme", capfirst(board.schedule), ""),
-        ("Lieu", "\n".join(filter(None, (board.get_modality_display(), board.place, postal_address))), ""),
-        ("Visioconférence", board.video_url if professional else "", "video"),
-        ("Inscription", "\n".join(filter(None, (format_cutoff(board.cutoff_hours), board.access))), ""),
-        ("Pièces à joindre", board.required_documents, ""),
-        ("Coût", board.cost, ""),
-        ("Secrétariat", board.secretariat, ""),
-        ("Téléphone", board.phone, "phone"),
-        ("E-mail", board.email, "email"),
-        ("Ligne des professionnels", board.professional_phone if professional else "", "phone"),
-        ("E-mail des professionnels", board.professional_email if professional else "", "email"),
-        ("Coordination", coordinator.formal_name if coordinator else "", ""),
-        ("Localisations", ", ".join(map(str, board.sites.all())), ""),
-        ("Quorum", capfirst(board.quorum_display), ""),
-        ("Dossier communicant (DCC)", "Oui" if board.uses_dcc else "Non", ""),
-        ("Charte", f"Signée le {french_date(signed)}{version}" if signed else "", ""),
-        ("Code officiel", str(board.code or ""), ""),
+        Detail("Rythme", capfirst(board.schedule)),
+        Detail("Lieu", "\n".join(filter(None, location))),
+        Detail("Visioconférence", board.video_url, "video", is_reserved=True),
+        Detail("Inscription", "\n".join(filter(None, registration))),
+        Detail("Pièces à joindre", board.required_documents),
+        Detail("Coût", board.cost),
+        Detail("Secrétariat", board.secretariat),
+        Detail("Téléphone", board.phone, "phone"),
+        Detail("E-mail", board.email, "email"),
+        Detail("Ligne des professionnels", board.professional_phone, "phone", is_reserved=True),
+        Detail("E-mail des professionnels", board.professional_email, "email", is_reserved=True),
+        Detail("Coordination", coordinator.formal_name if coordinator else ""),
+        Detail("Localisations", ", ".join(map(str, board.sites.all()))),
+        Detail("Quorum", capfirst(board.quorum_display)),
+        Detail("Dossier communicant (DCC)", "Oui" if board.uses_dcc else "Non"),
+        Detail("Charte", f"Signée le {french_date(signed)}{version}" if signed else ""),
+        Detail("Code officiel", str(board.code or "")),
     ]
-    return [detail for detail in details if detail[1]]
+    return [detail for detail in details if detail.is_shown(professional=professional)]

@@ -91,27 +91,28 @@ class ManagedBoardPage(PersonalAreaMixin):
 class MyBoardView(ManagedBoardPage, TemplateView):
     template_name = "care/boards/espace/board.html"
 
+    def get_session_actions(self, session):
+        """Return the (label, slug) of the actions that are possible on a session."""
+        actions = {"Déplacer": "deplacer", "Annuler": "annuler", "Rétablir": "retablir"}
+        return [
+            (_get_action_label(label, session), slug)
+            for label, slug in actions.items()
+            if SESSION_FORMS[slug].is_available_for(session)
+        ]
+
     def get_context_data(self, **kwargs):
         board = self.board
         sessions = board.sessions.filter(starts_at__gt=timezone.now()).select_related(
             "substitute_board__organisation"
         )
-        actions = {"Déplacer": "deplacer", "Annuler": "annuler", "Rétablir": "retablir"}
-        rows = [
-            (
-                session,
-                [
-                    (_get_action_label(label, session), slug)
-                    for label, slug in actions.items()
-                    if SESSION_FORMS[slug].is_available_for(session)
-                ],
-            )
-            for session in ([] if board.is_closed else sessions)
-        ]
-        months = [
-            (month, list(month_rows))
-            for month, month_rows in groupby(rows, lambda row: french_date(row[0].day, "F Y"))
-        ]
+
+        if board.is_closed:
+            sessions = []
+        months = []
+        for month, month_sessions in groupby(sessions, lambda session: french_date(session.day, "F Y")):
+            rows = [(session, self.get_session_actions(session)) for session in month_sessions]
+            exception_count = sum(1 for session, _ in rows if session.status_note)
+            months.append((capfirst(month), rows, exception_count))
         return super().get_context_data(**kwargs) | {
             "page_title": board.title,
             "board": board,
@@ -119,10 +120,7 @@ class MyBoardView(ManagedBoardPage, TemplateView):
             "changes": open_changes(board),
             "fortnightly_schedule": self.fortnightly_schedule,
             "facts": get_board_details(board, professional=True),
-            "months": [
-                (capfirst(month), month_rows, sum(bool(session.status_note) for session, _ in month_rows))
-                for month, month_rows in months
-            ],
+            "months": months,
         }
 
 

@@ -56,7 +56,10 @@ class HoursWidget(CellWidget):
 
     def clean(self, value, row=None, **kwargs):
         match = re.fullmatch(r"([0-9]{1,3})\s*(h|heures?|j|jours?)?(?: avant)?", value.lower())
-        hours = int(match[1]) * (24 if (match[2] or "").startswith("j") else 1) if match else None
+        hours = None
+        if match:
+            number, unit = match.groups(default="h")
+            hours = int(number) * 24 if unit.startswith("j") else int(number)
         if hours is None or hours > 720:
             raise ValueError("Indiquez des heures ou des jours, trente jours au plus : 48 h, 2 jours.")
         return hours
@@ -219,7 +222,8 @@ class BoardsFormat(EntriesFormat):
     icon = "group"
     model = TumorBoard
     resource_class = BoardResource
-    singular_noun = plural_noun = "RCP"
+    singular_noun = "RCP"
+    plural_noun = "RCP"
     lookup_columns = (*EntriesFormat.lookup_columns, "frequency", "hour")
 
     def get_reader(self, headings):
@@ -360,8 +364,8 @@ class BoardReader(EntryReader):
         quorum = parse_quorum(code.required.replace(" ", ",")) if code else []
         proposals = {
             "sites": sites,
-            "code": code and code.pk,
-            "quorum": len(quorum) >= MIN_SPECIALTIES and quorum,
+            "code": code.pk if code else None,
+            "quorum": quorum if len(quorum) >= MIN_SPECIALTIES else None,
         }
         proposals = {name: value for name, value in proposals.items() if value and not values[name]}
         for name, value in proposals.items():

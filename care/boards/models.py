@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date
+from typing import Any, ClassVar
 
 from django.core.validators import MaxValueValidator
 from django.db import models
@@ -42,7 +43,7 @@ class BoardCode(ReferenceEntry):
         verbose_name = "code de RCP"
         verbose_name_plural = "codes de RCP"
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.label} ({self.code})"
 
     @property
@@ -121,7 +122,7 @@ class TumorBoard(Entry):
     charter_signed_on = optional_date_field("charte signée le")
     uses_dcc = models.BooleanField("tenue dans le dossier communicant de cancérologie (DCC)", default=False)
 
-    objects = BoardQuerySet.as_manager()
+    objects: ClassVar = BoardQuerySet.as_manager()
 
     class Meta:
         verbose_name = "RCP"
@@ -135,7 +136,8 @@ class TumorBoard(Entry):
 
     @property
     def managing_organisation_ids(self) -> set[int]:
-        return (super().managing_organisation_ids | {self.centre_id}) - {None}
+        ids = super().managing_organisation_ids
+        return ids if self.centre_id is None else ids | {self.centre_id}
 
     @property
     def is_remote(self) -> bool:
@@ -153,33 +155,34 @@ class TumorBoard(Entry):
     @property
     def public_coordinator(self) -> Person | None:
         """The coordinator, if their public profile shows their workplaces and they may still be named."""
-        profile = getattr(self.coordinator, "public_profile", None)
+        coordinator = self.coordinator
+        if coordinator is None:
+            return None
+        profile = getattr(coordinator, "public_profile", None)
         if not (profile and profile.published and profile.show_affiliations):
             return None
-        return (
-            None
-            if self.coordinator.needs_staff_confirmation or self.coordinator.departed_on
-            else self.coordinator
-        )
+        if coordinator.needs_staff_confirmation or coordinator.departed_on:
+            return None
+        return coordinator
 
     @classmethod
-    def get_submission_errors(cls, values: dict[str, object]) -> dict[str, str]:
+    def get_submission_errors(cls, values: dict[str, Any]) -> dict[str, str]:
         return cls.get_publication_errors(values, BoardCode.objects.filter(pk=values["code"]).first())
 
     @classmethod
-    def get_publication_errors(cls, values: Mapping[str, object], code: BoardCode | None) -> dict[str, str]:
+    def get_publication_errors(cls, values: Mapping[str, Any], code: BoardCode | None) -> dict[str, str]:
         """Return what prevents publication as {field: French message}, given an already loaded code.
 
         Args:
             values: The board's "kind", "sites" and "quorum".
         """
-        requires_specialties = code and values["kind"] in (cls.Kind.STANDARD, cls.Kind.RECOURSE)
+        required_specialties = []
+        if code and values["kind"] in (cls.Kind.STANDARD, cls.Kind.RECOURSE):
+            required_specialties = code.required.split()
         errors = {
             "code": code.retirement_error if code else "Le code officiel est obligatoire.",
             "sites": "" if values["sites"] else "La localisation est obligatoire.",
-            "quorum": quorum.get_quorum_error(
-                values["quorum"], code.required.split() if requires_specialties else ()
-            ),
+            "quorum": quorum.get_quorum_error(values["quorum"], required_specialties),
         }
         return {name: message for name, message in errors.items() if message}
 
@@ -227,7 +230,7 @@ class BoardSession(models.Model):
         ]
         indexes = [models.Index(fields=["board", "starts_at"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return french_date(self.starts_at, "l j F Y à H:i")
 
     @property
@@ -241,11 +244,9 @@ class BoardSession(models.Model):
     @property
     def substitute_session(self) -> TumorBoard | None:
         """The board that takes over the session's cases, unless it is suspended or closed on that day."""
-        return (
-            self.substitute_board
-            if self.substitute_board and not self.substitute_board.is_paused(self.day)
-            else None
-        )
+        if self.substitute_board and not self.substitute_board.is_paused(self.day):
+            return self.substitute_board
+        return None
 
     @property
     def status_note(self) -> str:
@@ -290,7 +291,7 @@ class YearlyReview(models.Model):
             models.UniqueConstraint(fields=["board", "year"], name="review_one_per_board_and_year")
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.board}, {self.year}"
 
     @property

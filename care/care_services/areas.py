@@ -44,8 +44,8 @@ def _clean_part(text: str) -> str:
     if DEPARTMENT_CODE_PATTERN.fullmatch(text.upper()) and get_department_towns(text.upper()):
         return text.upper()
     postcode = re.search(r"\b\d{5}\b", text, re.ASCII)
-    town = postcode and parse_town_query(text, ())
-    if not town:
+    town = parse_town_query(text, ()) if postcode else None
+    if not postcode or not town:
         raise ValueError(
             f"« {text} » n’est pas reconnu. Écrivez des numéros de département (48), des codes "
             "postaux (12100), ou des communes avec leur code postal : Meyrueis (48150)."
@@ -64,15 +64,16 @@ def get_parts_covering(town: Town) -> set[str]:
 
 def format_area(area: str) -> str:
     """Format an area for display: « Département 48, code postal 12100, Meyrueis (48150) »."""
-    labels = [
-        f"département {part}"
-        if DEPARTMENT_CODE_PATTERN.fullmatch(part)
-        else f"code postal {part}"
-        if part.isdecimal()
-        else part
-        for part in area.split(", ")
-    ]
+    labels = [_format_part(part) for part in area.split(", ")]
     return capfirst(", ".join(labels))
+
+
+def _format_part(part: str) -> str:
+    if DEPARTMENT_CODE_PATTERN.fullmatch(part):
+        return f"département {part}"
+    if part.isdecimal():
+        return f"code postal {part}"
+    return part
 
 
 def split_area(area: str) -> set[str]:

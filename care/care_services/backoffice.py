@@ -168,17 +168,14 @@ class StaffServiceForm(ServiceForm):
         if "organisation" in self.fields:
             self.fields["organisation"].widget = organisation_chooser.widget_class()
             if self.kind.code == SUPPORT:
-                self.fields[
-                    "organisation"
-                ].help_text = "Un professionnel de ville s’inscrit lui-même, sur le site."
+                organisation_field = self.fields["organisation"]
+                organisation_field.help_text = "Un professionnel de ville s’inscrit lui-même, sur le site."
 
     def get_parts(self, entry):
         (legend, names), *others = super().get_parts(entry)
         is_private_practice = entry and entry.is_private_practice
-        staff_part = (
-            "Informations internes",
-            ("contact_email", *(["rpps"] if is_private_practice else []), "notes"),
-        )
+        identifiers = ["rpps"] if is_private_practice else []
+        staff_part = ("Informations internes", ("contact_email", *identifiers, "notes"))
         return [(legend, names if is_private_practice else ("organisation", *names)), *others, staff_part]
 
 
@@ -238,11 +235,8 @@ class RecordWithdrawalView(TransitionView):
 class ServiceDetailView(EntryDetailView):
     def get_directory_sections(self):
         details = [] if self.object.withdrawn_on else get_service_details(self.object, professional=True)
-        return [
-            FieldsSection(
-                "Aperçu pour les professionnels", [(label, display_value(text)) for label, text, _ in details]
-            )
-        ]
+        fields = [(detail.label, display_value(detail.text)) for detail in details]
+        return [FieldsSection("Aperçu pour les professionnels", fields)]
 
 
 class ServiceFilterSet(EntryFilterSet):

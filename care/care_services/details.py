@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from django.utils.text import capfirst
 
 from care.care_services.areas import format_area
+from care.entries.details import Detail
 from care.entries.values import format_entry_value
 from cms.core.french import format_list
 
@@ -39,36 +40,39 @@ def describe_home_chemotherapy(service: CareService, *, professional: bool) -> s
 
 
 def format_postal_address(service: CareService) -> str:
-    street, postcode, town = service.postal_address
-    return ", ".join(filter(None, (street, f"{postcode} {town}".strip())))
+    address = service.postal_address
+    town_line = f"{address.postcode} {address.town}".strip()
+    return ", ".join(filter(None, (address.street, town_line)))
 
 
-def get_kind_specific_details(service: CareService) -> list[tuple[str, str]]:
-    """Return (label, text) for the non-empty fields that are specific to the service's kind."""
+def get_kind_specific_details(service: CareService) -> list[Detail]:
+    """Return the non-empty details that are specific to the service's kind."""
     details = []
     for name, label in service.kind_definition.fields.items():
         if name not in SPECIALLY_FORMATTED_FIELDS:
             field = service._meta.get_field(name)
             value = getattr(service, name)
-            text = (
-                ", ".join(map(str, value.all()))
-                if field.many_to_many
-                else format_entry_value(service, name, value)
-            )
-            text = format_area(text) if name == "towns_served" else text
-            details.append((capfirst(label or field.verbose_name), text))
+            if field.many_to_many:
+                text = ", ".join(map(str, value.all()))
+            else:
+                text = format_entry_value(service, name, value)
+            if name == "towns_served":
+                text = format_area(text)
+            details.append(Detail(capfirst(label or str(field.verbose_name)), text))
     for label, names in GROUPED_FLAGS.items():
-        if ticked := [
+        ticked = [
             flag_label
             for name, flag_label in names.items()
             if service.has_field(name) and getattr(service, name)
-        ]:
-            details.append((label, capfirst(format_list(ticked)) + " le traitement" * (label == "Quand")))
-    return [detail for detail in details if detail[1]]
+        ]
+        if ticked:
+            suffix = " le traitement" if label == "Quand" else ""
+            details.append(Detail(label, capfirst(format_list(ticked)) + suffix))
+    return [detail for detail in details if detail.text]
 
 
-def get_service_details(service: CareService, *, professional: bool) -> list[tuple[str, str, str]]:
-    """Return the non-empty details of a service as (label, text, kind); kind is "phone", "email" or "".
+def get_service_details(service: CareService, *, professional: bool) -> list[Detail]:
+    """Return the non-empty details of a service.
 
     Args:
         professional: Whether to include the details reserved for professionals. This flag is their only
@@ -76,16 +80,16 @@ def get_service_details(service: CareService, *, professional: bool) -> list[tup
     """
     location = (service.get_modality_display(), service.place, format_postal_address(service))
     details = [
-        ("Lieu", "\n".join(filter(None, location)), ""),
-        ("Jours et heures", service.hours, ""),
-        ("Prix", " : ".join(filter(None, (service.get_price_display(), service.cost))), ""),
-        ("Marche à suivre", service.access, ""),
-        *((label, text, "") for label, text in get_kind_specific_details(service)),
-        ("Traitements", describe_home_chemotherapy(service, professional=professional), ""),
-        ("Téléphone", service.phone, "phone"),
-        ("E-mail", service.email, "email"),
-        ("Pour adresser un patient", service.referral if professional else "", ""),
-        ("Ligne des professionnels", service.professional_phone if professional else "", "phone"),
-        ("E-mail des professionnels", service.professional_email if professional else "", "email"),
+        Detail("Lieu", "\n".join(filter(None, location))),
+        Detail("Jours et heures", service.hours),
+        Detail("Prix", " : ".join(filter(None, (service.get_price_display(), service.cost)))),
+        Detail("Marche à suivre", service.access),
+        *get_kind_specific_details(service),
+        Detail("Traitements", describe_home_chemotherapy(service, professional=professional)),
+        Detail("Téléphone", service.phone, "phone"),
+        Detail("E-mail", service.email, "email"),
+        Detail("Pour adresser un patient", service.referral, is_reserved=True),
+        Detail("Ligne des professionnels", service.professional_phone, "phone", is_reserved=True),
+        Detail("E-mail des professionnels", service.professional_email, "email", is_reserved=True),
     ]
-    return [detail for detail in details if detail[1]]
+    return [detail for detail in details if detail.is_shown(professional=professional)]

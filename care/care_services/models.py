@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+from typing import Any, ClassVar
+
 from django.db import models
 from django.db.models import QuerySet
 
-from association.organisations.models import SupportiveCare, TumourSite
+from association.organisations.models import Organisation, SupportiveCare, TumourSite
 from association.organisations.rules.places import clean_postcode, get_postcode_department
 from association.organisations.towns import Town, find_town, get_official_town_name
 from association.people.rules.rpps import clean_rpps
@@ -25,8 +28,15 @@ NATIONAL_NETWORKS = (
 )  # fmt: skip
 
 
-def _optional_char_field(name: str, length: int = 200, **options) -> models.CharField:
+def _optional_char_field(name: str, length: int = 200, **options: Any) -> models.CharField:
     return models.CharField(name, max_length=length, blank=True, **options)
+
+
+@dataclass(frozen=True)
+class PostalAddress:
+    street: str
+    postcode: str
+    town: str
 
 
 class CareService(Entry):
@@ -129,7 +139,7 @@ class CareService(Entry):
     awaits_email_verification = models.BooleanField("adresse e-mail à vérifier", default=False)
     withdrawn_on = models.DateField("retrait demandé le", null=True, editable=False)
 
-    objects = EntryQuerySet.as_manager()
+    objects: ClassVar = EntryQuerySet.as_manager()
 
     class Meta:
         verbose_name = "offre de soins"
@@ -154,70 +164,74 @@ class CareService(Entry):
         return self.organisation_id is None
 
     @property
-    def _has_own_address(self) -> bool:
-        return bool(self.postcode) or self.is_private_practice
+    def _host(self) -> Organisation | None:
+        """The organisation whose address the service uses, or None if it has an address of its own."""
+        return None if self.postcode else self.organisation
 
     @property
     def map_position(self) -> tuple[float, float] | None:
         """The (latitude, longitude) in degrees of its own town or of its organisation, or None if unknown."""
-        if not self._has_own_address:
-            return self.organisation.map_position
-        return self.known_town and (self.known_town.latitude, self.known_town.longitude)
+        if self._host:
+            return self._host.map_position
+        town = self.known_town
+        return (town.latitude, town.longitude) if town else None
 
     @property
     def known_town(self) -> Town | None:
         """The town where the service is located, or None if it is not recognised."""
-        source = self if self._has_own_address else self.organisation
+        source = self._host or self
         return find_town(source.postcode, source.city)
 
     @property
     def town(self) -> str:
-        return (
-            get_official_town_name(self.postcode, self.city)
-            if self._has_own_address
-            else self.organisation.town
-        )
+        if self._host:
+            return self._host.town
+        return get_official_town_name(self.postcode, self.city)
 
     @property
-    def postal_address(self) -> tuple[str, str, str]:
-        """The (street, postcode, town) of the service, or of its organisation if it has no address."""
-        source = self if self._has_own_address else self.organisation
-        return source.street, source.postcode, self.town
+    def postal_address(self) -> PostalAddress:
+        """The address of the service, or of its organisation if it has none."""
+        source = self._host or self
+        return PostalAddress(source.street, source.postcode, self.town)
 
     @property
     def departments(self) -> set[str]:
         """The codes of the service's own department and of those where it makes home visits."""
-        own = (
-            get_postcode_department(self.postcode)
-            if self._has_own_address
-            else self.organisation.department_id
-        )
-        return {own, *areas.get_area_departments(self.towns_served)} - {None, ""}
+        own = self._host.department_id if self._host else get_postcode_department(self.postcode)
+        visited = areas.get_area_departments(self.towns_served)
+        return {code for code in (own, *visited) if code}
 
     @property
     def telephone(self) -> str:
         """The service's public phone number, or else its organisation's switchboard."""
-        return self.phone or ("" if self.is_private_practice else self.organisation.phone)
+        if self.phone:
+            return self.phone
+        return self.organisation.phone if self.organisation else ""
+
+    @property
+    def has_professional_details(self) -> bool:
+        return bool(self.referral or self.professional_phone or self.professional_email)
 
     @property
     def gives_chemotherapy(self) -> bool:
         return bool(self.chemo_authorised_on) and self.chemo_authorised_on <= today()
 
     @classmethod
-    def get_submission_errors(cls, values: dict[str, object]) -> dict[str, str]:
+    def get_submission_errors(cls, values: dict[str, Any]) -> dict[str, str]:
         kind = SERVICE_KINDS_BY_CODE[values["kind"]]
-        labels = {
-            name: kind.fields.get(name) or cls._meta.get_field(name).verbose_name for name in kind.required
+        verbose_names = {
+            field.name: field.verbose_name for field in (*cls._meta.fields, *cls._meta.many_to_many)
         }
-        errors = {
-            name: f"Le champ « {label} » est obligatoire."
-            for name, label in labels.items()
-            if not values[name]
-        }
+        errors = {}
+        for name in kind.required:
+            if not values[name]:
+                label = kind.fields.get(name) or verbose_names[name]
+                errors[name] = f"Le champ « {label} » est obligatoire."
         is_private_practice = values["organisation"] is None
-        if (is_private_practice or values["postcode"] or values["city"]) and not (
-            values["postcode"] and find_town(values["postcode"], values["city"])
-        ):
+        postcode = values["postcode"]
+        city = values["city"]
+        has_own_address = is_private_practice or postcode or city
+        if has_own_address and not (postcode and find_town(postcode, city)):
             errors["city"] = "Cette commune n’est pas reconnue avec ce code postal."
         if is_private_practice and not values["phone"]:
             errors["phone"] = "Indiquez un numéro de téléphone."
@@ -244,7 +258,7 @@ class ContactLink(models.Model):
         verbose_name_plural = "liens d’annuaire"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Lien du {self.sent_on:%d/%m/%Y}"
 
 
@@ -262,7 +276,7 @@ class CrisisDirectory(models.Model):
         default_permissions = ()
         constraints = [models.UniqueConstraint(fields=["crisis", "kind"], name="crisis_directory_once")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.get_kind_display()
 
     @classmethod

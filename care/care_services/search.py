@@ -33,11 +33,11 @@ def get_similar_services(service: CareService) -> QuerySet[CareService]:
 
     Those of a service for children take children too. The result is empty if the service's town is unknown.
     """
-    same_kind = (
-        get_public_services().filter(Q(for_children=True) if service.for_children else Q(), kind=service.kind)
-        if service.known_town
-        else get_public_services().none()
-    )
+    same_kind = get_public_services().filter(kind=service.kind)
+    if service.for_children:
+        same_kind = same_kind.filter(for_children=True)
+    if not service.known_town:
+        same_kind = same_kind.none()
     care_types = list(service.care_types.all())
     return same_kind.filter(care_types__in=care_types).distinct() if care_types else same_kind
 
@@ -126,32 +126,34 @@ class ServiceSearch(DirectorySearch):
         self.kind = get_chosen("Type", query.get("type"), SERVICE_KINDS_BY_CODE.values(), code)
         super().__init__(query)
         self.department = get_chosen("Département", query.get("departement"), self.departments, code)
-        if not self.town and (
-            matching_departments := [
-                choice
-                for choice in self.departments
-                if normalize_town_name(choice.name) == normalize_town_name(self.town_query)
-            ]
-        ):
-            self.department = matching_departments[0]
-            self.town_query = ""
-        kinds = [self.kind.code] if self.kind else self.need.kinds if self.need else ()
-        is_by_site = any("sites" in SERVICE_KINDS_BY_CODE[kind].fields for kind in kinds)
-        self.sites = (
-            list(
-                TumourSite.objects.filter(in_use=True).annotate(
-                    everyday_label=Case(
-                        *(When(code=site, then=Value(label)) for site, label in EVERYDAY_SITE_LABELS.items()),
-                        default="label",
-                    )
-                )
-            )
-            if is_by_site
-            else []
-        )
+        if not self.town:
+            for department in self.departments:
+                if normalize_town_name(department.name) == normalize_town_name(self.town_query):
+                    self.department = department
+                    self.town_query = ""
+                    break
+        self.sites = []
+        if self._is_by_site():
+            labels = [When(code=site, then=Value(label)) for site, label in EVERYDAY_SITE_LABELS.items()]
+            sites = TumourSite.objects.filter(in_use=True)
+            self.sites = list(sites.annotate(everyday_label=Case(*labels, default="label")))
         self.site = get_chosen("Localisation", query.get("localisation"), self.sites, code)
         self.free = bool(get_chosen("Gratuit", query.get("gratuit"), ["oui"]))
         self.at_home = bool(get_chosen("À domicile", query.get("domicile"), ["oui"]))
+
+    def _serves_territory(self, service: CareService) -> bool:
+        if self.area_parts & areas.split_area(service.towns_served):
+            return True
+        town = service.known_town
+        return town is not None and self.is_in_territory(town.postcode, town.name)
+
+    def _is_by_site(self) -> bool:
+        """Return whether the chosen kind, or else a kind that meets the chosen need, lists tumour sites."""
+        if self.kind:
+            return "sites" in self.kind.fields
+        if self.need:
+            return any("sites" in SERVICE_KINDS_BY_CODE[kind].fields for kind in self.need.kinds)
+        return False
 
     def get_results(self) -> list[ServiceResult]:
         """Return the ranked results."""
@@ -159,12 +161,7 @@ class ServiceSearch(DirectorySearch):
         if self.department:
             services = [service for service in services if self.department.code in service.departments]
         if self.territory:
-            services = [
-                service
-                for service in services
-                if self.area_parts & areas.split_area(service.towns_served)
-                or ((town := service.known_town) and self.is_in_territory(town.postcode, town.name))
-            ]
+            services = [service for service in services if self._serves_territory(service)]
         return rank_services(services, self.town)
 
     def _condition(self) -> Q:
@@ -184,13 +181,15 @@ class ServiceSearch(DirectorySearch):
     @property
     def summary(self) -> str:
         """The filters other than the town, in French."""
-        criteria = [
-            self.need and self.need.label,
-            self.kind and self.kind.label,
-            self.site and self.site.everyday_label,
-            self.free and "gratuit",
-            self.at_home and "à domicile",
-            self.department and self.department.name,
-            self.territory,
-        ]
-        return ", ".join(filter(None, criteria))
+        criteria = [choice.label for choice in (self.need, self.kind) if choice]
+        if self.site:
+            criteria.append(self.site.everyday_label)
+        if self.free:
+            criteria.append("gratuit")
+        if self.at_home:
+            criteria.append("à domicile")
+        if self.department:
+            criteria.append(self.department.name)
+        if self.territory:
+            criteria.append(self.territory)
+        return ", ".join(criteria)

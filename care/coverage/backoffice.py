@@ -63,17 +63,17 @@ class CoverageReport(reports.ReportView):
     def findings(self):
         needs_by_title = {need.title: need for need in documents.open_needs()}
         add_url = reverse("regionalneed:add")
-        return [
-            (
-                measure,
-                finding,
-                link_to_record(needs_by_title[measure.label], "Voir le besoin")
-                if measure.label in needs_by_title
-                else link("Ajouter aux besoins", f"{add_url}?manque={measure.code}"),
-            )
-            for measure in self.coverage.measures
-            if (finding := self.coverage.finding(measure))
-        ]
+        findings = []
+        for measure in self.coverage.measures:
+            finding = self.coverage.finding(measure)
+            if not finding:
+                continue
+            if measure.label in needs_by_title:
+                need_link = link_to_record(needs_by_title[measure.label], "Voir le besoin")
+            else:
+                need_link = link("Ajouter aux besoins", f"{add_url}?manque={measure.code}")
+            findings.append((measure, finding, need_link))
+        return findings
 
     def get_mapped_measure(self):
         """Return the care chosen with `?soin=`, else the worst covered of those that the region offers."""
@@ -87,15 +87,17 @@ class CoverageReport(reports.ReportView):
         )
 
     def get_context_data(self, **kwargs):
-        headings, rows = self.coverage.grid()
+        grid = self.coverage.grid()
+        grid_rows = [[cell or "–" for cell in row] for row in grid.rows]
+        distances = self.coverage.distances()
         return super().get_context_data(**kwargs) | {
             "measures": self.coverage.measures,
             "map": build_coverage_map(self.coverage, self.get_mapped_measure()),
             "findings": self.findings(),
-            "distances": TableSection("Part des habitants loin de chaque soin", *self.coverage.distances()),
-            "grid": TableSection(
-                "Offres par département", headings, [[cell or "–" for cell in row] for row in rows]
+            "distances": TableSection(
+                "Part des habitants loin de chaque soin", distances.headings, distances.rows
             ),
+            "grid": TableSection("Offres par département", grid.headings, grid_rows),
             "departments": self.coverage.departments,
             "method": documents.METHOD_DESCRIPTION,
         }
@@ -226,7 +228,10 @@ class NeedIndexView(RecordIndexView):
         send = HeaderButton(
             SendNeedsView.label, url=reverse("regionalneed:send"), icon_name=SendNeedsView.icon
         )
-        return [*super().header_buttons, *([send] if may_send else [])]
+        buttons = list(super().header_buttons)
+        if may_send:
+            buttons.append(send)
+        return buttons
 
 
 class NeedViewSet(RecordViewSet):

@@ -50,7 +50,7 @@ def build_spreadsheet(needs: Iterable[RegionalNeed]) -> AttachmentFile:
 
 
 def build_pdf(needs: Iterable[RegionalNeed]) -> AttachmentFile:
-    headings, rows = RegionalCoverage().distances()
+    distances = RegionalCoverage().distances()
     parts = [
         (
             "Besoins recensés",
@@ -59,7 +59,7 @@ def build_pdf(needs: Iterable[RegionalNeed]) -> AttachmentFile:
             [[*row[:-1], french_date(row[-1])] for row in _rows(needs)],
         ),
         ("Bilan par année", "", ["Année", "Sujet", "Enregistrés", "Clos depuis"], count_needs_by_year()),
-        ("Part des habitants loin de chaque soin", METHOD_DESCRIPTION, headings, rows),
+        ("Part des habitants loin de chaque soin", METHOD_DESCRIPTION, distances.headings, distances.rows),
     ]
     content = {
         "title": "Besoins de la région",
@@ -73,10 +73,10 @@ def build_pdf(needs: Iterable[RegionalNeed]) -> AttachmentFile:
 
 def count_needs_by_year() -> list[list[str]]:
     """Return rows of [year, topic, needs recorded, of which closed], latest year first."""
-    noted = Counter()
-    closed = Counter()
-    for need in RegionalNeed.objects.all():
-        key = (-need.noted_on.year, need.get_topic_display())
-        noted[key] += 1
-        closed[key] += bool(need.closed_on)
-    return [[str(-key[0]), key[1], str(noted[key]), str(closed[key])] for key in sorted(noted)]
+    needs = RegionalNeed.objects.all()
+    noted = Counter((need.noted_on.year, need.get_topic_display()) for need in needs)
+    closed = Counter((need.noted_on.year, need.get_topic_display()) for need in needs if need.closed_on)
+    latest_first = sorted(noted, key=lambda key: (-key[0], key[1]))
+    return [
+        [str(year), topic, str(noted[year, topic]), str(closed[year, topic])] for year, topic in latest_first
+    ]

@@ -1,5 +1,6 @@
 """The map of the towns that are far from a care, drawn by care/coverage/backoffice/coverage.html."""
 
+from collections.abc import Iterable
 from statistics import fmean
 
 from association.membership.directory.maps import MAP_MARGIN, WIDTH, get_department_rings
@@ -22,42 +23,43 @@ def build_coverage_map(coverage: RegionalCoverage, measure: CoverageMeasure) -> 
     near = measure.reached[NEAR_KM]
     within_reach = measure.reached[FAR_KM]
     beyond = set(range(len(dots))) - within_reach
-    far = measure.population_beyond[FAR_KM]
-    zones = (
-        [("near", "Communes desservies", near), ("far", "Communes non desservies", beyond)]
-        if measure.at_home
-        else [
+    if measure.at_home:
+        towns_by_zone = [("near", "Communes desservies", near), ("far", "Communes non desservies", beyond)]
+    else:
+        towns_by_zone = [
             ("near", f"À moins de {NEAR_KM} km", near),
             ("middle", f"De {NEAR_KM} à {FAR_KM} km", within_reach - near),
             ("far", f"À plus de {FAR_KM} km", beyond),
         ]
-    )
+
+    zones = []
+    for code, label, indexes in towns_by_zone:
+        population = sum(coverage.towns[index].population for index in indexes)
+        path = _to_dots_path(dots[index] for index in sorted(indexes))
+        zones.append({"code": code, "label": label, "population": population, "path": path})
+
+    departments = []
+    for department in coverage.departments:
+        town_dots = [dots[index] for index in coverage.people[department.code]]
+        if not town_dots:
+            continue
+        far = measure.population_beyond[FAR_KM][department.code]
+        share = format_percentage(far, coverage.population[department.code]) if far else 0
+        centre_x = round(fmean(x for x, _ in town_dots))
+        centre_y = round(fmean(y for _, y in town_dots))
+        departments.append({"name": department.name, "share": share, "x": centre_x, "y": centre_y})
+
+    places = [project((longitude, latitude)) for latitude, longitude in sorted(measure.places)]
     return {
         "measure": measure,
         "view_box": f"0 0 {WIDTH} {height:.0f}",
         "outlines": "".join(to_svg_path(ring, project) for ring in rings),
-        "zones": [
-            {
-                "code": code,
-                "label": label,
-                "population": sum(coverage.towns[index].population for index in indexes),
-                # One path of zero-length lines is much lighter than thousands of circles.
-                "path": "".join("M{:.0f} {:.0f}h0".format(*dots[index]) for index in sorted(indexes)),
-            }
-            for code, label, indexes in zones
-        ],
-        "places": "".join(
-            "M{:.0f} {:.0f}h0".format(*project(place[::-1])) for place in sorted(measure.places)
-        ),
-        "departments": [
-            {
-                "name": department.name,
-                "share": far[department.code]
-                and format_percentage(far[department.code], coverage.population[department.code]),
-                "x": round(fmean(dots[index][0] for index in indexes)),
-                "y": round(fmean(dots[index][1] for index in indexes)),
-            }
-            for department in coverage.departments
-            if (indexes := coverage.people[department.code])
-        ],
+        "zones": zones,
+        "places": _to_dots_path(places),
+        "departments": departments,
     }
+
+
+def _to_dots_path(dots: Iterable[tuple[float, float]]) -> str:
+    """Return one SVG path of zero-length lines, which is much lighter than thousands of circles."""
+    return "".join(f"M{x:.0f} {y:.0f}h0" for x, y in dots)

@@ -51,6 +51,12 @@ class CoverageMeasure:
     places: set
 
 
+@dataclass(frozen=True)
+class CoverageTable:
+    headings: list[str]
+    rows: list[list[str | int]]
+
+
 class RegionalCoverage:
     """The coverage of the region by public, unsuspended services, including those outside its borders."""
 
@@ -119,12 +125,12 @@ class RegionalCoverage:
 
     def finding(self, measure: CoverageMeasure) -> str:
         """Name in a French sentence the departments where most people are out of reach; empty if none."""
-        far = [
-            f"{department.name} ({format_percentage(people, population)})"
-            for department in self.departments
-            if 2 * (people := measure.population_beyond[FAR_KM][department.code])
-            > (population := self.population[department.code])
-        ]
+        far = []
+        for department in self.departments:
+            out_of_reach = measure.population_beyond[FAR_KM][department.code]
+            population = self.population[department.code]
+            if 2 * out_of_reach > population:
+                far.append(f"{department.name} ({format_percentage(out_of_reach, population)})")
         predicate = (
             "ne sont pas desservis" if measure.at_home else f"n’ont aucune offre à moins de {FAR_KM} km"
         )
@@ -132,22 +138,25 @@ class RegionalCoverage:
             return f"Dans tous les départements, la plupart des habitants {predicate}."
         return f"La plupart des habitants {predicate} : {format_list(far)}." if far else ""
 
-    def distances(self) -> tuple[list[str], list[list[str]]]:
-        """Return the headings and rows of the table of the population share far from each kind of care."""
-        rows = [
-            [measure.label, *(self.format_share_beyond(measure, limit) for limit in (NEAR_KM, FAR_KM))]
-            if not measure.at_home
-            else [measure.label, f"Non desservis : {self.format_share_beyond(measure, FAR_KM)}", ""]
-            for measure in self.measures
-        ]
-        return ["Soin", f"À plus de {NEAR_KM} km", f"À plus de {FAR_KM} km"], rows
+    def distances(self) -> CoverageTable:
+        """Return the table of the population share far from each kind of care."""
+        rows: list[list[str | int]] = []
+        for measure in self.measures:
+            far_share = self.format_share_beyond(measure, FAR_KM)
+            if measure.at_home:
+                rows.append([measure.label, f"Non desservis : {far_share}", ""])
+            else:
+                rows.append([measure.label, self.format_share_beyond(measure, NEAR_KM), far_share])
+        return CoverageTable(["Soin", f"À plus de {NEAR_KM} km", f"À plus de {FAR_KM} km"], rows)
 
-    def grid(self) -> tuple[list[str], list[list[str | int]]]:
-        """Return the headings and rows of the table of service counts by kind of care and department."""
+    def grid(self) -> CoverageTable:
+        """Return the table of service counts by kind of care and department."""
         codes = [department.code for department in self.departments]
-        return ["Soin", *codes], [
-            [measure.label, *(measure.counts[code] for code in codes)] for measure in self.measures
-        ]
+        rows: list[list[str | int]] = []
+        for measure in self.measures:
+            counts = [measure.counts[code] for code in codes]
+            rows.append([measure.label, *counts])
+        return CoverageTable(["Soin", *codes], rows)
 
 
 def _iter_measured_cares() -> Iterator[tuple]:

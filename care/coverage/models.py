@@ -52,5 +52,5 @@ class RegionalNeed(DetailPageMixin, models.Model):
         verbose_name_plural = "besoins de la région"
         ordering = ["-noted_on", "-pk"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title

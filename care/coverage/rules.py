@@ -24,9 +24,9 @@ def find_towns_within(
     latitude, longitude = place
     radius = limit / KM_PER_DEGREE
     longitude_scale = cos(radians(latitude))
-    first, end = (
-        bisect(towns, longitude + side * radius / longitude_scale, key=itemgetter(1)) for side in (-1, 1)
-    )
+    longitude_radius = radius / longitude_scale
+    first = bisect(towns, longitude - longitude_radius, key=itemgetter(1))
+    end = bisect(towns, longitude + longitude_radius, key=itemgetter(1))
     return {
         index
         for index, (town_latitude, town_longitude) in enumerate(towns[first:end], first)

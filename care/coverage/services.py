@@ -49,7 +49,9 @@ def get_requester_email(need: RegionalNeed) -> str:
         and get_requesting_organisations(requester).filter(pk=need.organisation_id).exists()
     ):
         return requester.email
-    default_recipient = need.organisation and get_organisation_recipient(need.organisation)
+    if need.organisation is None:
+        return ""
+    default_recipient = get_organisation_recipient(need.organisation)
     return default_recipient.address if default_recipient else ""
 
 
@@ -106,6 +108,7 @@ def withdraw_need(*, need: RegionalNeed, user: User) -> None:
 
 
 def check_can_forward(need: RegionalNeed) -> None:
+    """Raise BusinessRuleError unless the need is for INCa, and is neither forwarded nor closed."""
     if need.topic != RegionalNeed.Topic.NATIONAL or need.sent_on or need.closed_on:
         raise BusinessRuleError("Ce besoin est déjà transmis, clos, ou ne concerne pas l’INCa.")
 

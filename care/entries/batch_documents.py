@@ -50,16 +50,13 @@ def format_summary(batch: ValidationBatch, lines: list[Change]) -> str:
 
 
 def get_table_rows(batch: ValidationBatch, lines: list[Change]) -> list[list[str]]:
-    return [
-        [
-            f"{line.entry}. {line.warning}" if line.warning else str(line.entry),
-            line.label,
-            line.before,
-            line.after,
-            f"Refusée : {line.reason}" if line.reason else "Acceptée" if batch.decided_on else "",
-        ]
-        for line in lines
-    ]
+    default_decision = "Acceptée" if batch.decided_on else ""
+    rows = []
+    for line in lines:
+        entry = f"{line.entry}. {line.warning}" if line.warning else str(line.entry)
+        decision = f"Refusée : {line.reason}" if line.reason else default_decision
+        rows.append([entry, line.label, line.before, line.after, decision])
+    return rows
 
 
 def make_download_response(batch: ValidationBatch, file_format: str) -> HttpResponseBase:

@@ -1,5 +1,6 @@
 """The entry form shared by directory contacts and staff, and the form that accepts or refuses changes."""
 
+from collections.abc import Sequence
 from itertools import groupby
 
 from django import forms
@@ -37,8 +38,9 @@ class EntryForm(forms.Form):
         folded_parts: The legends of the fieldsets that are seldom needed. They come last, collapsed.
     """
 
-    model = None
-    parts = folded_parts = ()
+    model: type[Entry]
+    parts: Sequence[tuple[str, Sequence[str]]] = ()
+    folded_parts: Sequence[str] = ()
 
     def __init__(self, *args, entry, user, staff, **kwargs):
         super().__init__(*args, **kwargs)
@@ -122,7 +124,7 @@ class EntryForm(forms.Form):
         Staff may save an incomplete draft. A contact may not, because staff only review a draft once its
         opening is requested.
         """
-        is_public = self.entry and self.entry.validated_on
+        is_public = self.entry is not None and self.entry.validated_on is not None
         if self.staff and not is_public:
             return
         existing_problems = self.model.get_submission_errors(self.requested_values) if is_public else {}
@@ -166,10 +168,11 @@ class ChangeReviewForm(forms.Form):
 
     def by_entry(self):
         """Group the lines by entry, as [(entry, [(line, bound field for its refusal reason)])]."""
-        return [
-            (entry, [(line, self[f"line_{line.pk}"]) for line in entry_lines])
-            for entry, entry_lines in groupby(self.lines, lambda line: line.entry)
-        ]
+        groups = []
+        for entry, lines in groupby(self.lines, lambda line: line.entry):
+            rows = [(line, self[f"line_{line.pk}"]) for line in lines]
+            groups.append((entry, rows))
+        return groups
 
     def other_fields(self):
         return [field for field in self.visible_fields() if not field.name.startswith("line_")]

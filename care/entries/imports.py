@@ -219,7 +219,7 @@ class EntryReader(LineReader):
             f"record:{entry.pk}" if entry else f"entry:{owner.pk}:{normalize_for_search(title)}"
         ]
         line_result.values = values | {"organisation": owner.pk}
-        line_result.object_id = entry and entry.pk
+        line_result.object_id = entry.pk if entry else None
         if entry is None:
             line_result.state = State.NEW
             return

@@ -120,9 +120,8 @@ class BatchValidationView(PersonalLinkMixin, TemplateView):
             return self.render_batch_page(
                 form, totals=batch_documents.format_totals(len(self.lines), len(refused)), refused=refused
             )
-        with suppress(
-            BusinessRuleError
-        ):  # If the batch was answered, withdrawn or sent again meanwhile, the reloaded page explains it.
+        # If the batch was answered, withdrawn or sent again meanwhile, the reloaded page explains it.
+        with suppress(BusinessRuleError):
             batches.record_answer(
                 batch=self.batch,
                 refusal_reasons_by_change_id=refusal_reasons_by_change_id,

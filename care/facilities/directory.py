@@ -60,15 +60,14 @@ class FacilityRow:
     def treatment_labels(self) -> list[str]:
         """The labels of its treatments, such as « Chirurgie (sein) » and « Radiothérapie »."""
         organs = [organ.label for organ, codes in rules.LICENCES_BY_ORGAN.items() if codes & self.codes]
-        organs = (
-            f" ({' ; '.join(name if name.startswith('ORL') else name.lower() for name in organs)})"
-            if organs
-            else ""
-        )
-        return [
-            treatment.label + (organs if treatment == Treatment.SURGERY else "")
-            for treatment in rules.get_licensed_treatments(self.codes)
-        ]
+        organ_names = " ; ".join(name if name.startswith("ORL") else name.lower() for name in organs)
+        labels = []
+        for treatment in rules.get_licensed_treatments(self.codes):
+            if treatment == Treatment.SURGERY and organs:
+                labels.append(f"{treatment.label} ({organ_names})")
+            else:
+                labels.append(treatment.label)
+        return labels
 
 
 class FacilitySearch(DirectorySearch):
@@ -88,6 +87,13 @@ class FacilitySearch(DirectorySearch):
         self.separate_organs = rules.SEPARATELY_LICENSED_ORGANS.get(self.organ, ())
         super().__init__(query)
 
+    @property
+    def includes_adult_organ_surgery(self) -> bool:
+        """Whether an organ is chosen, and the other filters do not rule out surgery for adults."""
+        if not self.organ or self.age == AgeGroup.CHILDREN:
+            return False
+        return not self.treatment or self.treatment == Treatment.SURGERY
+
     def facilities(self) -> list[FacilityRow]:
         """Return the matching facilities, nearest first if a town is given, else by department and name."""
         organisations = Organisation.objects.open()
@@ -98,9 +104,8 @@ class FacilitySearch(DirectorySearch):
         associated = [
             site for site in sites.prefetch_related("partner__licences__activity") if not site.is_suspended
         ]
-        ids = {organisation_id for organisation_id, _ in licences} | {
-            site.organisation_id for site in associated
-        }
+        ids = {organisation_id for organisation_id, _ in licences}
+        ids |= {site.organisation_id for site in associated}
         by_id = {
             organisation.pk: FacilityRow(organisation)
             for organisation in organisations.filter(pk__in=ids).order_by("department", "search_text", "pk")
@@ -121,7 +126,9 @@ class FacilitySearch(DirectorySearch):
     def _matches_filters(self, facility: FacilityRow, age: AgeGroup | None) -> bool:
         # An associated site gives the treatments that its partner may prescribe under the adult drug
         # treatment licence.
-        codes = facility.codes | ({rules.ADULT_DRUG_LICENCE} if facility.partners else set())
+        codes = set(facility.codes)
+        if facility.partners:
+            codes.add(rules.ADULT_DRUG_LICENCE)
         return any(
             rules.is_matching_licence(code, treatment=self.treatment, organ=self.organ, age=age)
             for code in codes

@@ -1,6 +1,7 @@
 """Data about facilities other than their licences: associated sites, declared activity, DCC deployment."""
 
 from datetime import date
+from typing import Any, ClassVar
 
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
@@ -38,7 +39,7 @@ class AssociatedSite(Entry):
     )
     agreed_on = optional_date_field("convention signée le")
 
-    objects = AssociatedSiteQuerySet.as_manager()
+    objects: ClassVar = AssociatedSiteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "site associé"
@@ -60,11 +61,11 @@ class AssociatedSite(Entry):
             for licence in self.partner.licences.all()
             if licence.activity.code in DRUG_LICENCES
         ]
-        licence_end = max(ends) if ends and all(ends) else None
+        licence_end = None if None in ends else max(filter(None, ends), default=None)
         return min(filter(None, (super().closing_date, licence_end)), default=None)
 
     @classmethod
-    def get_submission_errors(cls, values):
+    def get_submission_errors(cls, values: dict[str, Any]) -> dict[str, str]:
         if values["partner"] == values["organisation"]:
             return {"partner": "Un établissement ne peut pas être associé à lui-même."}
         return {} if values["agreed_on"] else {"agreed_on": "Indiquez la date de la convention."}
@@ -104,17 +105,15 @@ class DeclaredActivity(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.organisation}, {self.activity}, {self.year}"
 
     @property
     def minimum(self) -> int | None:
         """The yearly threshold: the one that staff entered, or else the regulatory one if it is known."""
-        return (
-            ACTIVITY_THRESHOLDS.get(self.activity.code)
-            if self.custom_minimum is None
-            else self.custom_minimum
-        )
+        if self.custom_minimum is not None:
+            return self.custom_minimum
+        return ACTIVITY_THRESHOLDS.get(self.activity.code)
 
     @property
     def threshold_status(self) -> str:
@@ -156,5 +155,5 @@ class DccDeployment(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"DCC, {self.organisation}"

@@ -83,7 +83,7 @@ def build_leaflet(name: str) -> Leaflet | None:
         for service in get_public_services().prefetch_related("care_types")
         if not service.is_suspended
     ]
-    return build and build(key, services, url)
+    return build(key, services, url) if build else None
 
 
 def _build_information_document(name: str, page: HelpPage, url: str) -> Leaflet:
@@ -94,32 +94,24 @@ def _build_information_document(name: str, page: HelpPage, url: str) -> Leaflet:
     departments = sorted(by_department, key=lambda department: department.code if department else "~")
     bodies = Body.objects.filter(published=True, in_use=True)
     groups = WorkingGroup.objects.filter(is_published=True).running() if name == "professionnels" else ()
+    if name == "usagers":
+        audience_part = ("Informations utiles", page.for_users)
+    else:
+        audience_part = ("Services proposés", page.for_professionals)
+    body_lines = [" : ".join(filter(None, (body.name, body.mission))) for body in bodies]
+    partners = [str(partnership.organisation) for partnership in members.get_active_partnerships()]
+    member_lines = []
+    for department in departments:
+        place = department.name if department else "Ailleurs"
+        names = " · ".join(sorted(by_department[department]))
+        member_lines.append(f"{place} : {names}.")
     parts = [
         ("Présentation du réseau", page.missions),
-        ("Informations utiles", page.for_users)
-        if name == "usagers"
-        else ("Services proposés", page.for_professionals),
-        (
-            "Son fonctionnement",
-            "\n".join(" : ".join(filter(None, (body.name, body.mission))) for body in bodies),
-        ),
+        audience_part,
+        ("Son fonctionnement", "\n".join(body_lines)),
         ("Ses groupes de travail", " · ".join(group.name for group in groups)),
-        (
-            "Ses partenaires",
-            " · ".join(
-                dict.fromkeys(
-                    str(partnership.organisation) for partnership in members.get_active_partnerships()
-                )
-            ),
-        ),
-        (
-            "Ses membres",
-            "\n".join(
-                f"{department.name if department else 'Ailleurs'} : "
-                f"{' · '.join(sorted(by_department[department]))}."
-                for department in departments
-            ),
-        ),
+        ("Ses partenaires", " · ".join(dict.fromkeys(partners))),
+        ("Ses membres", "\n".join(member_lines)),
     ]
     return Leaflet(LEAFLET_TITLES[name], url, parts)
 
@@ -183,16 +175,13 @@ def _pick_service_per_need(
 ) -> list[tuple[str, CareService]]:
     """Pick, for each everyday need, the first service that meets it and is open to all or is in `own`."""
     offered = [candidate for candidate in services if candidate.open_to_all or candidate in own]
-    lines = [
-        (need.label, next((candidate for candidate in offered if _meets_need(candidate, need)), None))
-        for need in ServiceSearch.common_needs
-    ]
     labels_by_service = defaultdict(list)
-    for label, service in sorted((line for line in lines if line[1]), key=lambda line: line[1] not in own):
-        labels_by_service[service].append(label)
-    return [(" · ".join(labels), service) for service, labels in labels_by_service.items()][
-        :MAX_LEAFLET_LINES
-    ]
+    for need in ServiceSearch.common_needs:
+        service = next((candidate for candidate in offered if _meets_need(candidate, need)), None)
+        if service:
+            labels_by_service[service].append(need.label)
+    own_first = sorted(labels_by_service, key=lambda service: service not in own)
+    return [(" · ".join(labels_by_service[service]), service) for service in own_first[:MAX_LEAFLET_LINES]]
 
 
 def _meets_need(service, need):
@@ -209,7 +198,8 @@ def _meets_need(service, need):
 
 def _format_service_line(service: CareService) -> dict[str, str]:
     owner = truncatechars(str(service.organisation or ""), 52)
-    reach = (service.telephone and phone(service.telephone), service.get_price_display())
+    number = phone(service.telephone) if service.telephone else ""
+    reach = (number, service.get_price_display())
     return {
         "title": truncatechars(service.title, 46),
         "where": format_with_town(owner, truncatechars(service.town, 30)),

@@ -11,7 +11,7 @@ from cms.core.absolute_urls import absolute_url
 def get_directory_urls() -> dict[str, str | None]:
     """Return the absolute URL of each directory by model name, or None for one that is not public."""
     paths = {"careservice": get_public_page_url(HelpPage), "tumorboard": get_public_page_url(BoardsPage)}
-    return {name: path and absolute_url(path) for name, path in paths.items()}
+    return {name: absolute_url(path) if path else path for name, path in paths.items()}
 
 
 def get_news_with_urls(since: date) -> list[tuple[DirectoryChange, str]]:

@@ -65,6 +65,9 @@ def get_rows(services_url: str | None, boards_url: str | None) -> list[dict[str,
 
 def _get_common_fields(entry: Entry, place: CareService | Organisation, url: str) -> dict[str, object]:
     latitude, longitude = place.map_position or (None, None)
+    finess = entry.organisation.finess if entry.organisation else None
+    assured_date = entry.confirmed_on.isoformat() if entry.confirmed_on else None
+    validation_date = None if entry.is_provisional else entry.validated_on.isoformat()
     return {
         "id": entry.reference,
         "name": entry.title,
@@ -74,24 +77,24 @@ def _get_common_fields(entry: Entry, place: CareService | Organisation, url: str
         "email": entry.email,
         "phone": entry.phone,
         "organization_name": str(entry.organisation or ""),
-        "x-finess": (entry.organisation and entry.organisation.finess) or "",
+        "x-finess": finess or "",
         "city": place.town,
         "latitude": latitude,
         "longitude": longitude,
         "application_process": entry.access,
-        "assured_date": entry.confirmed_on and entry.confirmed_on.isoformat(),
-        "x-validated": None if entry.is_provisional else entry.validated_on.isoformat(),
+        "assured_date": assured_date,
+        "x-validated": validation_date,
         "last_modified": entry.changed_on.isoformat(),
     }
 
 
 def _get_service_fields(service: CareService) -> dict[str, str]:
-    street, postcode, _ = service.postal_address
-    details = [f"{label} : {text}" for label, text in get_kind_specific_details(service)]
+    address = service.postal_address
+    details = [f"{detail.label} : {detail.text}" for detail in get_kind_specific_details(service)]
     return {
         "description": service.summary,
-        "address_1": street,
-        "postal_code": postcode,
+        "address_1": address.street,
+        "postal_code": address.postcode,
         "x-kind": service.kind,
         "x-details": "\n".join(
             filter(None, (*details, describe_home_chemotherapy(service, professional=False)))

@@ -44,11 +44,9 @@ def first_days(schedule: str) -> list[date]:
     """
     clauses = get_clauses(schedule)
     start = max([today(), *(clause.first for clause in clauses if clause.first)])
-    return [
-        day
-        for day in get_scheduled_days(clauses, start, start + PLANNING_HORIZON)
-        if not is_public_holiday(day)
-    ][:6]
+    scheduled_days = get_scheduled_days(clauses, start, start + PLANNING_HORIZON)
+    held_days = [day for day in scheduled_days if not is_public_holiday(day)]
+    return held_days[:6]
 
 
 @register.simple_tag

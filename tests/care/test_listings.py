@@ -126,7 +126,7 @@ class TestBoards:
         code = making.BoardCode.objects.get(code="202")
         for board, shown in ((entry(code=code), [str(code)]), (entry(), [])):
             details = get_board_details(board, professional=False)
-            assert [text for label, text, _ in details if label == "Code officiel"] == shown
+            assert [detail.text for detail in details if detail.label == "Code officiel"] == shown
 
     def test_coordinator_is_named_only_if_verified_present_and_consenting(self):
         def coordinator(published=True, show_affiliations=True, **fields):
@@ -245,7 +245,7 @@ def test_contact_details_for_professionals_are_given_to_nobody_else(model, get_d
     reserved = reserved | {"professional_phone": "+33536497777", "professional_email": "direct@x.invalid"}
     row = entry(model, notes="Note interne", **reserved)
     public, professional = (
-        {text for _, text, _ in get_details(row, professional=flag)} for flag in (False, True)
+        {detail.text for detail in get_details(row, professional=flag)} for flag in (False, True)
     )
     assert professional - public == set(reserved.values())
     assert "Note interne" not in professional

@@ -20,7 +20,7 @@ from care.boards.rules.schedule import (
     parse_schedule,
     switch_schedule,
 )
-from care.boards.rules.sessions import ExistingSession, reconcile_sessions
+from care.boards.rules.sessions import ExistingSession, SessionChanges, reconcile_sessions
 from care.entries import rules
 from care.facilities.rules import AgeGroup, Organ, Treatment, distance_km, is_matching_licence
 
@@ -213,9 +213,16 @@ def test_rhythm_change_never_loses_or_duplicates_sessions(story, clause):
                 sessions[key] = ExistingSession(key, previous.planned_on, day, is_manual=True)
         before = dict(sessions)
         days = get_scheduled_days([clause], FIRST, LAST_DAY)
-        new, removed = reconcile_sessions(list(sessions.values()), days)
-        sessions = {key: planned_session for key, planned_session in sessions.items() if key not in removed}
-        sessions |= {(key := next(keys)): ExistingSession(key, day, day, is_manual=False) for day in new}
+        changes = reconcile_sessions(list(sessions.values()), days)
+        sessions = {
+            key: planned_session
+            for key, planned_session in sessions.items()
+            if key not in changes.obsolete_keys
+        }
+        sessions |= {
+            (key := next(keys)): ExistingSession(key, day, day, is_manual=False)
+            for day in changes.missing_days
+        }
 
         assert all(
             key in sessions
@@ -235,7 +242,7 @@ def test_rhythm_change_never_loses_or_duplicates_sessions(story, clause):
         assert all(
             planned_session.is_manual or planned_session.day in days for planned_session in sessions.values()
         )
-        assert reconcile_sessions(list(sessions.values()), days) == ([], [])
+        assert reconcile_sessions(list(sessions.values()), days) == SessionChanges([], [])
 
 
 REQUIRED = ["oncologie", "radiotherapie", "chirurgie"]

@@ -61,9 +61,11 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         is_asked = bool(search.site or search.situation)
         results = search.get_offers() if is_asked else []
         elsewhere = bool(is_asked and search.department and not any(offer.session for offer in results))
+        offers = search.get_offers(anywhere=True) if elsewhere else results
         context = {
             "search": search,
-            "offers": search.get_offers(anywhere=True) if elsewhere else results,
+            "offers": offers,
+            "asks_for_place": bool(offers) and not (search.department or search.town),
             "additional_offers": search.get_additional_offers(),
             "elsewhere": elsewhere,
             "is_asked": is_asked,
@@ -102,15 +104,16 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "substitute_board__organisation"
         )
         professional = is_professional(request)
+        has_professional_contacts = bool(board.professional_phone or board.professional_email)
+        situation = None
+        if board.is_closed:
+            matching = (case for case in SITUATIONS if boards.filter(case.condition, pk=board.pk).exists())
+            situation = next(matching, None)
         context = {
             "board": board,
             "facts": get_board_details(board, professional=professional),
-            "hidden_contacts": not professional
-            and bool(board.professional_phone or board.professional_email),
-            "situation": board.is_closed
-            and next(
-                (case for case in SITUATIONS if boards.filter(case.condition, pk=board.pk).exists()), None
-            ),
+            "hidden_contacts": not professional and has_professional_contacts,
+            "situation": situation,
             "sessions": sessions[:MAX_UPCOMING_SESSIONS],
             "breadcrumbs": self.get_breadcrumbs_to(request, board.title),
         }

@@ -187,14 +187,17 @@ class BoardSearch(DirectorySearch):
     @property
     def summary(self) -> str:
         """The active filters, in French."""
-        criteria = (
-            self.site,
-            self.situation and self.situation.label,
-            self.kind and self.kind.label,
-            self.department and self.department.name,
-            self.territory,
-        )
-        return ", ".join([*map(str, filter(None, criteria)), *(["en visioconférence"] if self.video else [])])
+        criteria = []
+        if self.site:
+            criteria.append(str(self.site))
+        criteria += [str(choice.label) for choice in (self.situation, self.kind) if choice]
+        if self.department:
+            criteria.append(self.department.name)
+        if self.territory:
+            criteria.append(self.territory)
+        if self.video:
+            criteria.append("en visioconférence")
+        return ", ".join(criteria)
 
 
 @dataclass(frozen=True)
@@ -212,6 +215,10 @@ class BoardAvailability:
     missed_sessions: list
     distance: int | None = None
     nearest_organiser: Organisation | None = None
+
+    @property
+    def accepts_cases_in_dcc(self) -> bool:
+        return self.session is not None and self.board.uses_dcc
 
     @property
     def deadline(self) -> str:

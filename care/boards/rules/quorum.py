@@ -52,11 +52,15 @@ def get_quorum_error(quorum: Iterable[Sequence[str | int]], required: Iterable[s
 
 def format_quorum(quorum: Iterable[Sequence[str | int]]) -> str:
     """Format a quorum in French, such as « chirurgie (2), radiothérapie, radiologie (avis écrit) »."""
-    return ", ".join(
-        Specialty(str(specialty)).label
-        + (" (avis écrit)" if mode == WRITTEN else f" ({count})" if int(count) > 1 else "")
-        for specialty, count, mode in quorum
-    )
+    labels = []
+    for specialty, count, mode in quorum:
+        label = str(Specialty(str(specialty)).label)
+        if mode == WRITTEN:
+            label += " (avis écrit)"
+        elif int(count) > 1:
+            label += f" ({count})"
+        labels.append(label)
+    return ", ".join(labels)
 
 
 def clean_specialties(text: str) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Sequence, Sized
 from dataclasses import dataclass, replace
 from datetime import date, time, timedelta
 from functools import lru_cache
@@ -134,15 +134,14 @@ class ScheduleClause:
             ranks = format_list(
                 [{1: "1er", LAST_IN_MONTH: "dernier"}.get(rank, f"{rank}e") for rank in self.ranks]
             )
-            days = f"{ranks} {format_list([WEEKDAY_NAMES[day] for day in self.weekdays])}" + (
-                f", tous les {self.months} mois" if self.months > 1 else " du mois"
-            )
+            frequency = f", tous les {self.months} mois" if self.months > 1 else " du mois"
+            weekdays = format_list([WEEKDAY_NAMES[day] for day in self.weekdays])
+            days = f"{ranks} {weekdays}{frequency}"
         elif self.weeks == 2 and len(self.weekdays) == 1:
             days = f"un {WEEKDAY_NAMES[self.weekdays[0]]} sur deux"
         elif self.weeks > 1:
-            days = f"les {names}, " + (
-                "une semaine sur deux" if self.weeks == 2 else f"toutes les {self.weeks} semaines"
-            )
+            frequency = "une semaine sur deux" if self.weeks == 2 else f"toutes les {self.weeks} semaines"
+            days = f"les {names}, {frequency}"
         elif self.parity is None:
             days = f"tous les {names}"
         else:
@@ -361,19 +360,8 @@ def _parse_days_and_times(text: str) -> ScheduleClause:
     # « lundi 8 h et jeudi 17 h » must not be read as 8:00 to 17:00, nor « 1er mardi et 3e jeudi » as four
     # days a month.
     between = TIME_PATTERN.split(text)[3] if len(hours) == 2 else "a"
-    mixed = len(weekdays) > 1 and (ranks or parities) and re.search(r"tous|chaque|paires?\b.*di", included)
-    crossed = (
-        ranks
-        and len(weekdays) > 1
-        and re.search(r"di\b.*(\d(e|er|eme)|ieme|ier|second|tou|chaque)s?\b", included)
-    )
-    if (
-        len(hours) > 2
-        or between.strip() not in ("a", "-", "–")
-        or crossed
-        or mixed
-        or len(parities) + bool(ranks) > 1
-    ):
+    is_one_time_range = len(hours) <= 2 and between.strip() in ("a", "-", "–")
+    if not is_one_time_range or _has_several_frequencies(included, weekdays, ranks, parities):
         raise ValueError(SEMICOLON_MESSAGE)
     if len(hours) == 2 and hours[1] <= hours[0]:
         raise ValueError("L’heure de fin doit être postérieure à l’heure de début.")
@@ -381,10 +369,22 @@ def _parse_days_and_times(text: str) -> ScheduleClause:
         weekdays=tuple(sorted(weekdays)),
         begins=hours[0],
         ends=hours[1] if len(hours) == 2 else None,
-        ranks=tuple(sorted(ranks, key=lambda rank: rank % 7)),
+        ranks=tuple(sorted(ranks, key=lambda rank: rank % 7)),  # LAST_IN_MONTH comes last.
         parity=parities.pop() if parities else None,
         excluded_months=_parse_months(excluded),
     )
+
+
+def _has_several_frequencies(text: str, weekdays: Sized, ranks: Sized, parities: Sized) -> bool:
+    """Return whether the days of one clause do not all recur in the same way."""
+    if len(parities) > 1 or (parities and ranks):
+        return True
+    if len(weekdays) <= 1:
+        return False
+    if (ranks or parities) and re.search(r"tous|chaque|paires?\b.*di", text):
+        return True
+    frequency_after_day = re.search(r"di\b.*(\d(e|er|eme)|ieme|ier|second|tou|chaque)s?\b", text)
+    return bool(ranks and frequency_after_day)
 
 
 def _parse_day_words(words: Iterable[str]) -> tuple[set[int], set[int], set[int]]:
@@ -440,4 +440,5 @@ def _parse_time(hours: str, minutes: str) -> time:
 
 
 def _format_time(hour: time) -> str:
-    return f"{hour.hour} h" + (f" {hour.minute:02d}" if hour.minute else "")
+    minutes = f" {hour.minute:02d}" if hour.minute else ""
+    return f"{hour.hour} h{minutes}"

@@ -25,10 +25,14 @@ class ExistingSession:
     is_manual: bool
 
 
-def reconcile_sessions(
-    sessions: Sequence[ExistingSession], days: Iterable[date]
-) -> tuple[list[date], list[object]]:
-    """Compare sessions with the scheduled days, and return (days to create, keys of sessions to delete).
+@dataclass(frozen=True)
+class SessionChanges:
+    missing_days: list[date]
+    obsolete_keys: list[object]
+
+
+def reconcile_sessions(sessions: Sequence[ExistingSession], days: Iterable[date]) -> SessionChanges:
+    """Compare sessions with the scheduled days, and return which to create and which to delete.
 
     A manually changed session is always kept, and no session is created on its original date or on its
     current date. Any other session is kept if its date is still scheduled, because subscribed calendars
@@ -40,7 +44,8 @@ def reconcile_sessions(
     wanted = set(days) - covered_days
     automatic = [session for session in sessions if not session.is_manual]
     obsolete_keys = [session.key for session in automatic if session.planned_on not in wanted]
-    return sorted(wanted - {session.planned_on for session in automatic}), obsolete_keys
+    missing_days = wanted - {session.planned_on for session in automatic}
+    return SessionChanges(sorted(missing_days), obsolete_keys)
 
 
 def get_replaced_day(planned_on: date, clauses: Sequence[ScheduleClause]) -> date:

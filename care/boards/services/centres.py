@@ -37,6 +37,7 @@ def update_board_centres(user: User | None = None) -> None:
 
 
 def check_has_former_centres(board: TumorBoard) -> None:
+    """Raise BusinessRuleError unless a decided change moved the board from another 3C."""
     if not any(change.former_centre_id and change.decided_on for change in board.changes.all()):
         raise BusinessRuleError("Aucun changement de 3C n’est à corriger pour cette RCP.")
 

@@ -55,9 +55,8 @@ def plan_sessions(boards: Sequence[TumorBoard]) -> None:
     now = timezone.now()
     first = today()
     sessions_by_board = defaultdict(list)
-    upcoming = Q(planned_on__gte=first - timedelta(days=first.weekday())) | Q(
-        starts_at__gte=make_local_datetime(first)
-    )
+    monday = first - timedelta(days=first.weekday())
+    upcoming = Q(planned_on__gte=monday) | Q(starts_at__gte=make_local_datetime(first))
     for session in BoardSession.objects.filter(upcoming, board__in=boards):
         sessions_by_board[session.board_id].append(session)
     new = []
@@ -77,13 +76,14 @@ def plan_sessions(boards: Sequence[TumorBoard]) -> None:
             )
             for saved in sessions
         ]
-        missing, unwanted = reconcile_sessions(existing, days)
-        obsolete_ids += unwanted
+        changes = reconcile_sessions(existing, days)
+        obsolete_ids += changes.obsolete_keys
         new += [
-            _set_computed_fields(BoardSession(board=board, planned_on=day), board, days) for day in missing
+            _set_computed_fields(BoardSession(board=board, planned_on=day), board, days)
+            for day in changes.missing_days
         ]
         for session in sessions:
-            if session.pk not in unwanted and session.starts_at > now:
+            if session.pk not in changes.obsolete_keys and session.starts_at > now:
                 before = [getattr(session, name) for name in COMPUTED_FIELDS]
                 _set_computed_fields(session, board, days)
                 if before != [getattr(session, name) for name in COMPUTED_FIELDS]:
@@ -271,7 +271,7 @@ def restore_sessions(*, session: BoardSession, until: date | None = None, user: 
     board, session = _lock_session(session)
     end = make_local_datetime((until or session.day) + timedelta(days=1))
     following = board.sessions.filter(is_manual=True, starts_at__gt=session.starts_at, starts_at__lt=end)
-    sessions = [session, *(following if until else ())]
+    sessions = [session, *following] if until else [session]
     for substitute in {restored.substitute_board for restored in sessions if restored.substitute_board}:
         taken_back = [restored for restored in sessions if restored.substitute_board == substitute]
         _notify_sessions_taken_back(substitute, board, taken_back)
@@ -371,6 +371,7 @@ def _get_other_sessions_on(board: TumorBoard, session: BoardSession, day: date) 
 
 
 def check_board_is_open(board: TumorBoard) -> None:
+    """Raise BusinessRuleError if the board or its facility is closed."""
     if board.is_closed:
         raise BusinessRuleError("Cette RCP est fermée.")
 

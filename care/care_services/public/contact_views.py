@@ -112,9 +112,8 @@ class WithdrawServiceView(ContactLinkMixin, TemplateView):
 
     def post(self, request, token, pk):
         service = self.services.filter(id=pk, organisation=None).first()
-        if (
-            service is None or "retrait" not in request.POST
-        ):  # After a double click, the second request finds no service.
+        # After a double click, the second request finds no service.
+        if service is None or "retrait" not in request.POST:
             return redirect(self.get_success_url())
         service_contacts.withdraw(service=service)
         # The link is deleted when its last service is withdrawn.

@@ -192,8 +192,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
                 rank_services(others, service.known_town)[:MAX_ALTERNATIVES], professional
             ),
             "crisis_access": service.crisis_access if in_crisis else "",
-            "hidden_contacts": not professional
-            and bool(service.referral or service.professional_phone or service.professional_email),
+            "hidden_contacts": not professional and service.has_professional_details,
             "breadcrumbs": self.get_breadcrumbs_to(request, service.title),
         }
         return self.render(request, template="care/care_services/service.html", context_overrides=context)

@@ -77,6 +77,7 @@ def send_link(*, address: str) -> None:
 
 
 def check_can_ask_to_confirm(service: CareService) -> None:
+    """Raise BusinessRuleError if the service is closed or its contact address is not verified."""
     if service.is_closed or service.awaits_email_verification:
         raise BusinessRuleError("Cette fiche est fermée, ou son adresse e-mail n’est pas confirmée.")
 
@@ -132,6 +133,7 @@ def verify_listing_request(*, service: CareService) -> None:
 
 
 def check_can_withdraw(service: CareService) -> None:
+    """Raise BusinessRuleError unless the service is a private practice that has not withdrawn yet."""
     if service.withdrawn_on or not service.is_private_practice:
         raise BusinessRuleError(
             "Seul un professionnel de ville qui y figure peut être retiré de l’annuaire. Pour un "

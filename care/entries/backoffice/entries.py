@@ -6,7 +6,7 @@ from django.utils.functional import cached_property
 from django.utils.html import format_html
 from wagtail.admin.filters import WagtailFilterSet
 
-from care.entries.forms import ChangeReviewForm
+from care.entries.forms import ChangeReviewForm, EntryForm
 from care.entries.services import changes
 from care.entries.services.confirmations import (
     check_can_confirm,
@@ -111,11 +111,13 @@ class CheckChangesView(TransitionView):
             line.label for line in self.lines if changes.needs_authority_validation(self.object, line.field)
         ]
         now = [line.label for line in self.lines if line.label not in later]
-        return [
-            *([f"Publication immédiate, sauf refus : {', '.join(now)}."] if now else []),
-            *([f"Ajout au prochain lot, sauf refus : {', '.join(later)}."] if later else []),
-            "Chaque refus et son motif sont envoyés par e-mail au responsable de la fiche.",
-        ]
+        consequences = []
+        if now:
+            consequences.append(f"Publication immédiate, sauf refus : {', '.join(now)}.")
+        if later:
+            consequences.append(f"Ajout au prochain lot, sauf refus : {', '.join(later)}.")
+        consequences.append("Chaque refus et son motif sont envoyés par e-mail au responsable de la fiche.")
+        return consequences
 
     def perform(self, data):
         refusal_reasons_by_change_id = self.form.refusal_reasons_by_change_id()
@@ -171,32 +173,28 @@ class EntryDetailView(RecordInspectView):
         current = open_changes(self.object)
         past = [change for change in entry.changes.all() if change not in current][::-1]
         confirmed = entry.confirmations.first()
+        confirmation = "Jamais"
+        if confirmed:
+            confirmation = f"{french_date(confirmed.on)} ({confirmed.get_method_display()})"
+        validation = "Pas encore"
+        if entry.validated_on and not entry.is_provisional:
+            validation = french_date(entry.validated_on)
         dates = [
             ("Modifiée le", french_date(entry.changed_on)),
-            (
-                "Confirmée le",
-                f"{french_date(confirmed.on)} ({confirmed.get_method_display()})" if confirmed else "Jamais",
-            ),
-            (
-                "Validée par l’autorité le",
-                (not entry.is_provisional and french_date(entry.validated_on)) or "Pas encore",
-            ),
+            ("Confirmée le", confirmation),
+            ("Validée par l’autorité le", validation),
         ]
-        return [
-            *([_make_changes_section(TableSection, "Modifications en cours", current)] if current else []),
-            *super().get_sections(),
-            FieldsSection("Dates", dates),
-            *self.get_directory_sections(),
-            *(
-                [
-                    _make_changes_section(
-                        CollapsedTableSection, "Historique des modifications", past, tab="Historique"
-                    )
-                ]
-                if past
-                else []
-            ),
-        ]
+
+        sections = []
+        if current:
+            sections.append(_make_changes_section(TableSection, "Modifications en cours", current))
+        sections += super().get_sections()
+        sections.append(FieldsSection("Dates", dates))
+        sections += self.get_directory_sections()
+        if past:
+            title = "Historique des modifications"
+            sections.append(_make_changes_section(CollapsedTableSection, title, past, tab="Historique"))
+        return sections
 
     def get_directory_sections(self):
         """Return the extra sections of a specific directory."""
@@ -238,14 +236,14 @@ class EntryViewSet(RecordViewSet):
         entry_form: The EntryForm subclass that staff use.
     """
 
-    entry_form = None
+    entry_form: type[EntryForm]
     pk_path_converter = "record"
     edit_enabled = False
     add_view_class = CreateEntryView
     inspect_view_class = EntryDetailView
     filterset_class = EntryFilterSet
-    search_fields = ("title", "organisation__search_text")
-    transitions = (CheckChangesView, EditEntryView, ConfirmEntryView)
+    search_fields: tuple[str, ...] = ("title", "organisation__search_text")
+    transitions: tuple[type[TransitionView], ...] = (CheckChangesView, EditEntryView, ConfirmEntryView)
 
     def get_queryset(self, request):
         return super().get_queryset(request).prefetch_related("changes__batch")

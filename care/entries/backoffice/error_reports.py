@@ -43,7 +43,8 @@ class ReportFilterSet(WagtailFilterSet):
 class ErrorReportViewSet(RecordViewSet):
     model = ErrorReport
     icon = "warning"
-    add_enabled = edit_enabled = False
+    add_enabled = False
+    edit_enabled = False
     filterset_class = ReportFilterSet
     select_related = ("organisation", "entry__organisation")
     list_display = [

@@ -34,7 +34,7 @@ class ValidationBatch(DetailPageMixin, models.Model):
         default_permissions = ("add", "view")
         permissions = [("manage_validationbatch", "Gérer les lots de validation")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Validation du {french_date(self.created_on)}"
 
 
@@ -104,7 +104,7 @@ class Change(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.entry} : {self.label}"
 
     @property
@@ -114,5 +114,6 @@ class Change(models.Model):
     @property
     def is_decided_by_staff(self) -> bool:
         """Whether a staff member requested this change and it is waiting for the next batch."""
-        proposer = self.state == self.State.CHECKED and self.proposed_by
-        return bool(proposer) and proposer.has_perm("wagtailadmin.access_admin")
+        if self.state != self.State.CHECKED or self.proposed_by is None:
+            return False
+        return self.proposed_by.has_perm("wagtailadmin.access_admin")

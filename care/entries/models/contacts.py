@@ -42,10 +42,10 @@ class CentreAttachment(Dated):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.facility}, {self.centre}"
 
-    def clean(self):
+    def clean(self) -> None:
         if (
             self.centre_id
             and not Organisation.objects.filter(pk=self.centre_id, type__code=CENTRE_TYPE_CODE).exists()
@@ -81,10 +81,10 @@ class DirectoryContact(Dated):
         ordering = ["-start_on", "pk"]
         constraints = [end_after_start_constraint("directory_contact_ends_after_it_starts")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.person}, pour {self.organisation}"
 
-    def clean(self):
+    def clean(self) -> None:
         super().clean()
         is_new = (
             self.person_id and not DirectoryContact.objects.filter(pk=self.pk, person=self.person_id).exists()

@@ -1,7 +1,7 @@
 """The base model of directory entries, their confirmations, and the directory settings."""
 
 from datetime import date
-from typing import TypeVar
+from typing import Any, ClassVar, TypeVar
 
 from django import forms
 from django.db import models
@@ -21,7 +21,7 @@ from cms.core.dated import today
 from cms.core.fields import CleanedField
 
 
-def optional_date_field(verbose_name: str, **options) -> models.DateField:
+def optional_date_field(verbose_name: str, **options: Any) -> models.DateField:
     return models.DateField(
         verbose_name, null=True, blank=True, validators=[validate_plausible_date], **options
     )
@@ -46,17 +46,17 @@ class Entry(models.Model):
         BOTH = "mixte", "Sur place et en visioconférence"
         AT_HOME = "domicile", "À domicile"
 
-    SUPPLY_FIELDS = ("organisation", "closed_on")
+    SUPPLY_FIELDS: ClassVar[tuple[str, ...]] = ("organisation", "closed_on")
     #: These fields are requested, refused and cancelled together, because a partial suspension could have no
     #: end date.
     SUSPENSION_FIELDS = ("suspended_from", "suspended_until", "suspension_reason")
-    PRACTICAL_FIELDS = (
+    PRACTICAL_FIELDS: ClassVar[tuple[str, ...]] = (
         "title", "modality", "place", "access", "cost", "phone", "email", "professional_phone",
         "professional_email", *SUSPENSION_FIELDS,
     )  # fmt: skip
-    STAFF_FIELDS = ("notes",)
+    STAFF_FIELDS: ClassVar[tuple[str, ...]] = ("notes",)
     #: The practical fields that are hidden from both the public and the authority.
-    PROFESSIONAL_FIELDS = ("professional_phone", "professional_email")
+    PROFESSIONAL_FIELDS: ClassVar[tuple[str, ...]] = ("professional_phone", "professional_email")
 
     #: The model name of the entry's subclass.
     directory = models.CharField(max_length=30, editable=False)
@@ -114,7 +114,7 @@ class Entry(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.title} – {self.organisation}" if self.organisation_id else self.title
 
     def has_field(self, name: str) -> bool:
@@ -129,12 +129,17 @@ class Entry(models.Model):
     @property
     def managing_organisation_ids(self) -> set[int]:
         """The ids of the organisations whose contacts maintain this entry."""
-        return {self.organisation_id, self.organisation.parent_id} - {None} if self.organisation_id else set()
+        if self.organisation is None:
+            return set()
+        ids = {self.organisation.pk}
+        if self.organisation.parent_id is not None:
+            ids.add(self.organisation.parent_id)
+        return ids
 
     @property
     def facilities(self) -> list[Organisation]:
         """List the facilities whose closure or suspension also applies to this entry."""
-        return [self.organisation] if self.organisation_id else []
+        return [self.organisation] if self.organisation else []
 
     @property
     def closing_date(self) -> date | None:
@@ -174,16 +179,16 @@ class Entry(models.Model):
     def is_doubtful(self) -> bool:
         """Whether the last confirmation, or the validation if there is none, is at least a year old."""
         known_on = self.confirmed_on or self.validated_on
-        return known_on is not None and rules.have_months_elapsed(
-            known_on, rules.DOUBTFUL_AFTER_MONTHS, today()
-        )
+        if known_on is None:
+            return False
+        return rules.have_months_elapsed(known_on, rules.DOUBTFUL_AFTER_MONTHS, today())
 
     @classmethod
-    def get_submission_errors(cls, values: dict[str, object]) -> dict[str, str]:
+    def get_submission_errors(cls, values: dict[str, Any]) -> dict[str, str]:
         """Return what prevents submitting these values to the authority, as {field: French message}."""
         return {}
 
-    def get_backoffice_url(self):
+    def get_backoffice_url(self) -> str:
         return reverse(f"{self.directory}:inspect", args=[self.pk])
 
 
@@ -214,7 +219,7 @@ class EntryConfirmation(models.Model):
         default_permissions = ()
         constraints = [models.UniqueConstraint(fields=["entry", "on"], name="entry_confirmed_once_a_day")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.entry}, le {self.on:%d/%m/%Y}"
 
 

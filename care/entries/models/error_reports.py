@@ -42,5 +42,5 @@ class ErrorReport(DetailPageMixin, models.Model):
         default_permissions = ("view",)
         permissions = [("answer_errorreport", "Traiter les erreurs signalées")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.entry or self.organisation)

@@ -64,9 +64,8 @@ def get_closed_facility_condition() -> Q:
 
 def get_next_batch_lines() -> QuerySet[Change]:
     """Return the changes that the next batch would contain, oldest first."""
-    return Change.objects.filter(state=State.CHECKED).exclude(get_closed_facility_condition())[
-        :MAX_BATCH_LINES
-    ]
+    checked = Change.objects.filter(state=State.CHECKED).exclude(get_closed_facility_condition())
+    return checked[:MAX_BATCH_LINES]
 
 
 def get_batch_blocker() -> str:
@@ -162,11 +161,9 @@ def record_answer(
     entries = _lock_entries(batch.lines.all())
     lines = list(batch.lines.order_by("entry", "pk"))
     for line in lines:
-        line.entry, line.reason, line.decided_on = (
-            entries[line.entry_id],
-            refusal_reasons_by_change_id.get(line.pk, ""),
-            on,
-        )
+        line.entry = entries[line.entry_id]
+        line.reason = refusal_reasons_by_change_id.get(line.pk, "")
+        line.decided_on = on
         line.state = State.REFUSED if line.reason else State.ACCEPTED
     Change.objects.bulk_update(lines, ["state", "reason", "decided_on"], batch_size=100)
     for entry_id, entry_lines in groupby(lines, lambda line: line.entry_id):
@@ -215,6 +212,7 @@ def _lock_entries(lines: Iterable[Change]) -> dict[int, Entry]:
 
 
 def check_batch_is_open(batch: ValidationBatch) -> None:
+    """Raise BusinessRuleError if the authority has already answered."""
     if batch.decided_on:
         raise BusinessRuleError("Ce lot a déjà reçu sa réponse.")
 

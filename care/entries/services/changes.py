@@ -105,6 +105,7 @@ def _check_draft_limit(model: type[Entry], organisation_id: int | None) -> None:
 
 
 def check_can_edit(entry: Entry) -> None:
+    """Raise BusinessRuleError if the entry is that of a private practice that has left the directory."""
     if entry.is_closed and entry.organisation_id is None:
         raise BusinessRuleError("Cette personne s’est retirée de l’annuaire.")
 
@@ -209,6 +210,7 @@ def needs_authority_validation(entry: Entry, name: str) -> bool:
 
 
 def check_has_proposals(entry: Entry) -> None:
+    """Raise BusinessRuleError unless a proposed change is waiting for staff to check it."""
     if not any(change.state == State.PROPOSED for change in entry.changes.all()):
         raise BusinessRuleError("Ces modifications ont changé : il n’y en a plus à vérifier.")
 

@@ -20,6 +20,7 @@ from cms.mail.services import queue_email
 
 
 def get_current_contacts(organisations: Iterable[Organisation | int]) -> QuerySet[DirectoryContact]:
+    """Return today's directory contacts of the organisations, except people who have died or left."""
     return (
         DirectoryContact.objects.active()
         .filter(organisation__in=organisations, person__departed_on=None)

@@ -37,6 +37,7 @@ def report_error(
 
 
 def check_unanswered(report: ErrorReport) -> None:
+    """Raise BusinessRuleError if the report has already been answered."""
     if report.answered_on:
         raise BusinessRuleError("Ce signalement est déjà traité.")
 
