@@ -42,7 +42,9 @@ class CustomFieldForm(WagtailAdminModelForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         self.initial["choices"] = "\n".join(label for _, label in self.instance.choices)
-        self.fields["target"].disabled = self.fields["kind"].disabled = bool(self.instance.pk)
+        is_saved = bool(self.instance.pk)
+        self.fields["target"].disabled = is_saved
+        self.fields["kind"].disabled = is_saved
 
     def clean_choices(self):
         lines = (" ".join(line.split()) for line in self.cleaned_data["choices"].splitlines())
@@ -72,7 +74,8 @@ class CustomFieldForm(WagtailAdminModelForm):
                 raise forms.ValidationError(refusal)
             warnings += uses.describe_broken_views(label, choice_uses)
         if warnings and self.data.get("read_warnings") != " ".join(warnings):
-            self.data = data = cast(QueryDict, self.data).copy()
+            data = cast(QueryDict, self.data).copy()
+            self.data = data
             data["read_warnings"] = " ".join(warnings)
             raise forms.ValidationError([*warnings, "Enregistrez de nouveau pour confirmer."])
 

@@ -127,7 +127,9 @@ class CustomFieldsResource(resources.Resource):
         if TAGS_COLUMN in cells:
             keys = cells.pop(TAGS_COLUMN)
             changes |= self.definitions.get_tag_changes(()) if keys is None else dict.fromkeys(keys, True)
-        return update_values(record.custom_values if record else {}, changes) if changes else None
+        if not changes:
+            return None
+        return update_values(record.custom_values if record else {}, changes)
 
 
 class CustomFieldsFormatMixin:

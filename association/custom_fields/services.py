@@ -44,6 +44,7 @@ def get_or_create_field(*, model: type[CustomValuesModel], label: str, kind: str
 
 
 def check_not_erased(record: CustomValuesModel) -> None:
+    """Raise BusinessRuleError if the record is that of an erased person."""
     if getattr(record, "is_erased", False):
         raise BusinessRuleError("Cette fiche a été effacée : elle ne peut plus être étiquetée.")
 
@@ -73,6 +74,7 @@ def change_tags(
 
 
 def check_is_text(field: CustomField) -> None:
+    """Raise BusinessRuleError unless the field holds free text."""
     if field.kind != CustomField.Kind.TEXT:
         raise BusinessRuleError(f"« {field} » n’est pas un champ de type « Texte ».")
 

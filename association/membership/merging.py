@@ -11,7 +11,13 @@ from association.membership.representatives.merged_representatives import merge_
 from association.membership.representatives.services import get_unexpired_terms, notify_previous_holders
 from association.membership.rules.lifecycle import Status
 from association.merging import registry
-from association.merging.registry import MergeableModel, MergeField, MergeRelation, RecordLabels
+from association.merging.registry import (
+    MergeableModel,
+    MergeField,
+    MergeRelation,
+    RecordLabels,
+    RecordSummary,
+)
 from association.merging.steps import (
     ConflictNotice,
     DropStep,
@@ -281,14 +287,14 @@ MERGE_RELATIONS = (
 )
 
 
-def get_organisation_summaries(keys: Collection[int]) -> dict[int, tuple[str, str, list[str]]]:
-    """Return {primary key: (name, detail page URL, summary lines)} for organisations, in two queries."""
+def get_organisation_summaries(keys: Collection[int]) -> dict[int, RecordSummary]:
+    """Return the summaries of organisations by primary key, in two queries."""
     organisations = Organisation.objects.filter(pk__in=keys).select_related("type", "parent")
     statuses = dict(
         Membership.objects.open().filter(organisation__in=keys).values_list("organisation", "status")
     )
     return {
-        org.pk: (str(org), get_detail_url(org), get_summary_lines(org, statuses.get(org.pk)))
+        org.pk: RecordSummary(str(org), get_detail_url(org), get_summary_lines(org, statuses.get(org.pk)))
         for org in organisations
     }
 

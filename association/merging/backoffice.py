@@ -48,10 +48,8 @@ MAX_PANEL_PAIRS = 5
 
 @detail_buttons.register
 def get_merge_buttons(record: Model, user: AbstractUser) -> list[Button]:
-    kind = next(
-        (mergeable for mergeable in registry.get_allowed_mergeables(user) if mergeable.model is type(record)),
-        None,
-    )
+    allowed = registry.get_allowed_mergeables(user)
+    kind = next((mergeable for mergeable in allowed if mergeable.model is type(record)), None)
     if kind is None:
         return []
     url = reverse("merging_with", args=[kind.labels.slug, record.pk])
@@ -66,14 +64,15 @@ def make_duplicates_panel(
     def build_panel(user):
         waiting = get_possible_duplicates(kind)
         first = list(waiting[:MAX_PANEL_PAIRS])
-        names = kind.summary({key for row in first for key in (row.first_id, row.second_id)}) if first else {}
+        keys = {key for row in first for key in (row.first_id, row.second_id)}
+        names = kind.summary(keys) if keys else {}
         return dashboard.DashboardPanel(
             f"Doublons possibles : {kind.labels.plural}",
             waiting.count(),
             reverse("merging", query={"genre": kind.labels.slug}),
             [
                 (
-                    f"{names[row.first_id][0]} et {names[row.second_id][0]}",
+                    f"{names[row.first_id].name} et {names[row.second_id].name}",
                     reverse("merging_compare", args=[kind.labels.slug, row.first_id, row.second_id]),
                 )
                 for row in first
@@ -86,9 +85,8 @@ def make_duplicates_panel(
 def register_dashboard_panels() -> None:
     """Register a dashboard panel for each mergeable model. Call it after they are all registered."""
     for kind in registry.get_mergeables():
-        dashboard.register(permission=kind.permission, priority=dashboard.Priority.LOW)(
-            make_duplicates_panel(kind)
-        )
+        register = dashboard.register(permission=kind.permission, priority=dashboard.Priority.LOW)
+        register(make_duplicates_panel(kind))
 
 
 # « Doublons »: the pairs to review, the dismissed pairs, and the actions on a pair.
@@ -147,11 +145,10 @@ class QueueView(BaseMergingView):
     def get_context_data(self, **kwargs):
         slug = self.request.GET.get("genre")
         tabs = [(mergeable, get_possible_duplicates(mergeable).count()) for mergeable in self.kinds]
-        kind = (
-            self.get_kind_by_slug(slug)
-            if slug
-            else next((mergeable for mergeable, waiting in tabs if waiting), self.kinds[0])
-        )
+        if slug:
+            kind = self.get_kind_by_slug(slug)
+        else:
+            kind = next((mergeable for mergeable, waiting in tabs if waiting), self.kinds[0])
         dismissed = self.request.GET.get("etat") == "ecartes"
         state = State.DISMISSED if dismissed else State.WAITING
         rows = Paginator(get_possible_duplicates(kind, state), PER_PAGE).get_page(self.request.GET.get("p"))
@@ -189,7 +186,7 @@ class BaseDuplicateDecisionView(MergePermissionMixin, View):
     """Base view for a decision on a pair. It asks for no confirmation, because it is easy to reverse."""
 
     http_method_names = ["post"]
-    decide = None
+    decide: Callable[..., PossibleDuplicate]
     success_message = ""
 
     def post(self, request, pk):
@@ -237,9 +234,8 @@ class CompareView(BaseMergingView):
     def redirect_to_merged_record(self, error: BusinessRuleError) -> HttpResponse:
         """Redirect to the surviving record if one of the two was already merged, otherwise raise Http404."""
         keys = [self.kwargs["survivor"], self.kwargs["absorbed"]]
-        surviving_ids = [
-            current_id for key in keys if (current_id := resolve_merged_pk(self.kind.model, key))
-        ]
+        resolved_ids = [resolve_merged_pk(self.kind.model, key) for key in keys]
+        surviving_ids = [pk for pk in resolved_ids if pk]
         if not surviving_ids:
             raise Http404(str(error))
         messages.info(self.request, "Ces deux fiches ont déjà été fusionnées : voici la fiche conservée.")

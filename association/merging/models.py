@@ -48,7 +48,7 @@ class PossibleDuplicate(models.Model):
         ]
         indexes = [models.Index(fields=["content_type", "state", "-score"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.content_type.name} n° {self.first_id} et n° {self.second_id}"
 
 
@@ -74,7 +74,7 @@ class Merge(models.Model):
         # Merging people has its own permission, people.merge_person.
         permissions = [("merge_organisation", "Fusionner organisations")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.content_type.name} n° {self.absorbed_id} → n° {self.survivor_id}"
 
     @property
@@ -96,4 +96,6 @@ class Merge(models.Model):
     @property
     def has_details(self) -> bool:
         """Return whether the journal still allows an undo. A GDPR erasure or the one-year purge clears it."""
-        return bool(self.journal) and "erased" not in self.journal
+        if not self.journal:
+            return False
+        return "erased" not in self.journal

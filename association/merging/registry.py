@@ -101,6 +101,15 @@ class MergeRelation:
 
 
 @dataclass(frozen=True)
+class RecordSummary:
+    """What the merge screens show of a record: its name, the URL of its detail page, and a few lines."""
+
+    name: str
+    url: str
+    lines: list[str]
+
+
+@dataclass(frozen=True)
 class DuplicatePair:
     """Two records that look alike: their ids, a similarity score from 0 to 100, and reason codes."""
 
@@ -117,7 +126,7 @@ class MergeableModel:
     Attributes:
         label: The label of the model.
         detect: detect() returns the DuplicatePair objects.
-        summary: summary(ids) returns {id: lines of a short description}.
+        summary: summary(ids) returns {id: RecordSummary}.
         reasons: {reason code: French label}.
         derived: The columns computed from others, which prepare(record) fills in.
         automatic_values: {column: function(survivor, absorbed)} for the columns that the user does not

@@ -1,6 +1,7 @@
 """Pure rules for finding duplicates and choosing values."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
 from itertools import combinations
 
@@ -17,6 +18,27 @@ def pairs(blocks: Iterable[Collection[int]], max_block_size: int) -> Iterator[tu
     for members in blocks:
         if 1 < len(members) <= max_block_size:
             yield from combinations(sorted(members), 2)
+
+
+# Scores.
+
+
+@dataclass(frozen=True)
+class Similarity:
+    """How alike two records are: a score from 0 to 100, and its reason codes, strongest first."""
+
+    score: int
+    reasons: tuple[str, ...]
+
+
+NO_SIMILARITY = Similarity(0, ())
+
+
+def score_reasons(reasons: Collection[str], points_by_reason: Mapping[str, int]) -> Similarity:
+    """Add up the points of the reasons, which may be negative, and keep the total between 0 and 100."""
+    points = sum(points_by_reason[reason] for reason in reasons)
+    strongest_first = sorted(reasons, key=lambda reason: -points_by_reason[reason])
+    return Similarity(score=max(0, min(100, points)), reasons=tuple(strongest_first))
 
 
 # Overlapping periods. A period includes its start date and excludes its end date.
@@ -47,7 +69,9 @@ def get_covering_period(periods: Sequence[tuple[date, date | None]]) -> tuple[da
     """Return the earliest known start and the latest end, which is None if a period is ongoing."""
     starts = [start for start, _ in periods if start != UNKNOWN_DATE]
     ends = [end for _, end in periods]
-    return min(starts, default=UNKNOWN_DATE), None if None in ends else max(filter(None, ends))
+    start_on = min(starts, default=UNKNOWN_DATE)
+    end_on = None if None in ends else max(filter(None, ends))
+    return start_on, end_on
 
 
 # Fuzzy matching of words.
@@ -85,4 +109,5 @@ def get_completeness_key(values: tuple) -> tuple[int, int, bool, int]:
     text = " ".join(filled)
     chars = [char for char in text if char.isalpha()]
     is_mixed_case = any(char.islower() for char in chars) and any(char.isupper() for char in chars)
-    return (len(filled), sum(not char.isascii() for char in chars), is_mixed_case, len(text))
+    accent_count = sum(1 for char in chars if not char.isascii())
+    return (len(filled), accent_count, is_mixed_case, len(text))

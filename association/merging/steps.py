@@ -116,7 +116,9 @@ def drop_duplicates(
             else:
                 taken[key(row)] = row
                 moved.append(row)
-        return steps + ([MoveStep(moved)] if moved else [])
+        if moved:
+            steps.append(MoveStep(moved))
+        return steps
 
     return plan
 
@@ -145,7 +147,7 @@ def merge_periods(
     Args:
         fill: The columns to copy from a deleted row when they are empty in the surviving one.
     """
-    by_key = {}
+    by_key: dict[object, list] = {}
     for row in [*sides.survivor_rows, *sides.absorbed_rows]:
         by_key.setdefault(key(row), []).append(row)
     merged = []
@@ -157,11 +159,9 @@ def merge_periods(
             if len(survivor_side) in (0, len(overlapping)):
                 merged += [MergedPeriods(row, {}, []) for row in overlapping]
                 continue
-            merged.append(
-                _combine_periods(
-                    survivor_side[0], [row for row in overlapping if row is not survivor_side[0]], fill
-                )
-            )
+            kept = survivor_side[0]
+            others = [row for row in overlapping if row is not kept]
+            merged.append(_combine_periods(kept, others, fill))
     return merged
 
 
@@ -171,7 +171,8 @@ def _combine_periods(row: Model, others: list[Model], fill: Iterable[str]) -> Me
     )
     new_values = {"start_on": start_on, "end_on": end_on}
     for name in fill:
-        new_values[name] = getattr(row, name) or next(filter(None, (getattr(o, name) for o in others)), None)
+        other_values = (getattr(other, name) for other in others)
+        new_values[name] = getattr(row, name) or next(filter(None, other_values), None)
     changes = {
         name: value
         for name, value in new_values.items()
@@ -199,4 +200,6 @@ def get_period_steps(
         for period in merged_periods
         if period.row.pk not in survivor_ids and period.changes
     ]
-    return [*drops, *changed, *([MoveStep(unchanged_rows)] if unchanged_rows else []), *moves]
+    if unchanged_rows:
+        moves.insert(0, MoveStep(unchanged_rows))
+    return [*drops, *changed, *moves]

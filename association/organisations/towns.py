@@ -40,7 +40,7 @@ class Town(NamedTuple):
     population: int
 
 
-def find_town(postcode: str, town: str, department: str = "") -> Town | None:
+def find_town(postcode: str, town: str, department: str | None = "") -> Town | None:
     """Return the town of a postal address, or None if it is unknown.
 
     With a matching postcode, one name may be a prefix of the other: « Valence d’Agen » matches Valence. CEDEX
@@ -53,7 +53,7 @@ def find_town(postcode: str, town: str, department: str = "") -> Town | None:
 
 
 @lru_cache(maxsize=4096)
-def _find_town_cached(postcode: str, name: str, department: str) -> Town | None:
+def _find_town_cached(postcode: str, name: str, department: str | None) -> Town | None:
     department = get_postcode_department(postcode) if postcode else department
     if not (department and name):
         return None
@@ -220,15 +220,15 @@ class TownSearch:
         return suggest_towns(self.town_query, [department.code for department in self.departments])
 
 
-def get_official_town_name(postcode: str, town: str, department: str = "") -> str:
+def get_official_town_name(postcode: str, town: str, department: str | None = "") -> str:
     """Return the official spelling of a town: « ST LO » becomes « Saint-Lô ».
 
     A name with more detail than the official one, such as « Lyon 3e », keeps its words.
     """
     known = find_town(postcode, town, department)
-    return (
-        known.name if known and _normalize_abbreviations(town) == known.normalized_name else recase_town(town)
-    )
+    if known and _normalize_abbreviations(town) == known.normalized_name:
+        return known.name
+    return recase_town(town)
 
 
 def format_with_town(place: object, town: str) -> str:

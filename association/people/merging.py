@@ -7,7 +7,13 @@ from datetime import date
 from django.urls import reverse
 
 from association.merging import registry
-from association.merging.registry import MergeableModel, MergeField, MergeRelation, RecordLabels
+from association.merging.registry import (
+    MergeableModel,
+    MergeField,
+    MergeRelation,
+    RecordLabels,
+    RecordSummary,
+)
 from association.merging.steps import (
     ChangeStep,
     ConflictNotice,
@@ -59,9 +65,8 @@ MERGE_FIELDS = (
     MergeField("title", "Civilité", ("title",)),
     MergeField("gender", "Genre", ("gender",)),
     MergeField("rpps", "N° RPPS", ("rpps",)),
-    MergeField(
-        "user", "Compte", ("user",), display=get_account_email, is_absorbed_better=operator.gt
-    ),  # Proposes the older account.
+    # Proposes the older account.
+    MergeField("user", "Compte", ("user",), display=get_account_email, is_absorbed_better=operator.gt),
     MergeField("phone", "Téléphone", ("phone",)),
     MergeField("palliative_care", "Soins palliatifs", ("palliative_care",)),
     MergeField("source", "Source", ("source",)),
@@ -81,15 +86,16 @@ def get_trust_rank(person: Person) -> tuple[int, int]:
     colleague's name therefore ranks below that colleague.
     """
     is_external = person.source in (Person.SIGNED_UP, *PersonEmail.THIRD_PARTY_SOURCES)
-    is_applicant = (
-        person.source == PersonEmail.FROM_APPLICATION
-    )  # Staff reviewed it without verifying identities.
-    unverified_count = (
-        0
-        if is_applicant
-        else (is_external and person.needs_staff_confirmation) + person.has_unverified_identity
-    )
-    return (-unverified_count, -person.pk if is_external else 0)
+    # Staff review an application without verifying identities.
+    is_applicant = person.source == PersonEmail.FROM_APPLICATION
+    unverified_count = 0
+    if not is_applicant:
+        if is_external and person.needs_staff_confirmation:
+            unverified_count += 1
+        if person.has_unverified_identity:
+            unverified_count += 1
+    seniority = -person.pk if is_external else 0
+    return (-unverified_count, seniority)
 
 
 def merge_to_confirm(survivor: Person, absorbed: Person) -> str:
@@ -103,7 +109,8 @@ def get_merge_obstacles(survivor: Person, absorbed: Person, values: dict) -> lis
     if survivor.is_erased or absorbed.is_erased:
         return ["Une fiche effacée ne peut pas être fusionnée."]
     if survivor.has_departed() != absorbed.has_departed():
-        departed, other = (survivor, absorbed) if survivor.has_departed() else (absorbed, survivor)
+        departed = survivor if survivor.has_departed() else absorbed
+        other = absorbed if departed is survivor else survivor
         return [
             (
                 f"{departed.departure_message} Indiquez-le aussi sur l’autre fiche ({other.reference}), puis "
@@ -163,16 +170,7 @@ def plan_email_merge(sides: MergeSides) -> list:
     ):
         return [MergeObstacle(NO_VERIFIED_EMAIL_MESSAGE)]
     pending_values = {"source": PersonEmail.FROM_SPACE, "preferred": False, "verified_at": None}
-    doubtful_rows = [
-        row
-        for row in all_rows
-        if row.is_unverified_third_party or row.person_id == get_closed_unverified_pk(sides)
-    ]
-    if reliable := {
-        row.address.lower() for row in all_rows if row not in doubtful_rows and not row.awaits_verification
-    }:
-        shared_addresses &= reliable  # One impostor may have given the same address twice.
-    doubtful_rows = [row for row in doubtful_rows if row.address.lower() not in shared_addresses]
+    doubtful_rows = _get_doubtful_emails(sides, shared_addresses)
     lost_addresses = ", ".join(sorted({row.address for row in doubtful_rows if not row.awaits_verification}))
     if lost_addresses and all(row in doubtful_rows or row.awaits_verification for row in all_rows):
         return [MergeObstacle(NO_EMAIL_LEFT_MESSAGE.format(lost_addresses))]
@@ -193,11 +191,10 @@ def plan_email_merge(sides: MergeSides) -> list:
         if row in doubtful_rows or (survivor_row in doubtful_rows and row.awaits_verification):
             continue
         if survivor_row in doubtful_rows:  # The remaining row takes the status of the more reliable one.
-            reliable = {name: getattr(row, name) for name in pending_values}
-            reliable["preferred"] = row.preferred and not has_preferred
-            changes = [item for item in changes if item.row != survivor_row] + [
-                ChangeStep(survivor_row, reliable)
-            ]
+            status = {name: getattr(row, name) for name in pending_values}
+            status["preferred"] = row.preferred and not has_preferred
+            changes = [step for step in changes if step.row != survivor_row]
+            changes.append(ChangeStep(survivor_row, status))
             has_preferred = has_preferred or row.preferred
             continue
         # An unverified row must not downgrade what the network already knew about the address.
@@ -212,16 +209,27 @@ def plan_email_merge(sides: MergeSides) -> list:
             "preferred": survivor_row.preferred or (row.preferred and not has_preferred),
         }
         has_preferred = has_preferred or merged_values["preferred"]
-        if change := {
+        change = {
             name: value for name, value in merged_values.items() if value != getattr(survivor_row, name)
-        }:
+        }
+        if change:
             changes.append(ChangeStep(survivor_row, change))
-    return [
-        *drops,
-        *changes,
-        *moves,
-        *([ConflictNotice(EMAIL_SUSPENDED_MESSAGE.format(lost_addresses))] if lost_addresses else []),
-    ]
+    steps: list = [*drops, *changes, *moves]
+    if lost_addresses:
+        steps.append(ConflictNotice(EMAIL_SUSPENDED_MESSAGE.format(lost_addresses)))
+    return steps
+
+
+def _get_doubtful_emails(sides: MergeSides, shared_addresses: set[str]) -> list[PersonEmail]:
+    """Return the rows to verify again after the merge, given the addresses that both records use."""
+    all_rows = (*sides.survivor_rows, *sides.absorbed_rows)
+    closed_pk = get_closed_unverified_pk(sides)
+    doubtful_rows = [row for row in all_rows if row.is_unverified_third_party or row.person_id == closed_pk]
+    reliable_rows = [row for row in all_rows if row not in doubtful_rows and not row.awaits_verification]
+    if reliable_rows:
+        # One impostor may have given the same address twice.
+        shared_addresses = shared_addresses & {row.address.lower() for row in reliable_rows}
+    return [row for row in doubtful_rows if row.address.lower() not in shared_addresses]
 
 
 def get_closed_unverified_pk(sides: MergeSides) -> int | None:
@@ -250,9 +258,13 @@ def plan_affiliation_merge(sides: MergeSides) -> list:
         for row in (period.row, *period.dropped)
         if row.main and row.end_on is None
     ]
-    main_index = min(main_candidates)[1] if main_candidates else None
+    main_index = None
+    if main_candidates:
+        _, main_index = min(main_candidates)  # The survivor's affiliations sort first.
     for index, period in enumerate(periods):
-        is_main = index == main_index if period.value("end_on") is None else period.row.main
+        if period.value("end_on") is not None:
+            continue
+        is_main = index == main_index
         if is_main != period.row.main:
             period.changes["main"] = is_main
     return [
@@ -277,7 +289,7 @@ def find_same_job_organisations(sides: MergeSides) -> set[int]:
 
 
 def group_functions_by_organisation(rows: Iterable[Affiliation]) -> dict[int, set[str]]:
-    functions = {}
+    functions: dict[int, set[str]] = {}
     for row in rows:
         functions.setdefault(row.organisation_id, set()).add(row.function)
     return functions
@@ -338,11 +350,9 @@ def plan_profile_merge(sides: MergeSides) -> list:
     if remaining is None or remaining.person_id != get_closed_unverified_pk(sides) or not remaining.published:
         return steps
     unpublish = {"published": False}
-    return (
-        [*steps, ChangeStep(remaining, unpublish)]
-        if sides.survivor_rows
-        else [MoveStep([remaining], unpublish)]
-    )
+    if sides.survivor_rows:
+        return [*steps, ChangeStep(remaining, unpublish)]
+    return [MoveStep([remaining], unpublish)]
 
 
 MERGE_RELATIONS = (
@@ -396,16 +406,17 @@ MERGE_RELATIONS = (
 )
 
 
-def get_person_summaries(pks: Collection[int]) -> dict[int, tuple[str, str, list[str]]]:
-    """Return person id → (name, URL of the detail page, summary lines), with a fixed number of queries."""
+def get_person_summaries(pks: Collection[int]) -> dict[int, RecordSummary]:
+    """Return the summaries of people by primary key, with a fixed number of queries."""
     people = Person.objects.filter(pk__in=pks).prefetch_related("emails", "professions")
-    affiliations = {}
-    for affiliation in Affiliation.objects.filter(active_on_q(), person__in=pks).select_related(
-        "organisation"
-    ):
+    current = Affiliation.objects.filter(active_on_q(), person__in=pks).select_related("organisation")
+    affiliations: dict[int, list[str]] = {}
+    for affiliation in current:
         affiliations.setdefault(affiliation.person_id, []).append(str(affiliation))
     return {
-        person.pk: (str(person), get_person_detail_url(person), get_summary_lines(person, affiliations))
+        person.pk: RecordSummary(
+            str(person), get_person_detail_url(person), get_summary_lines(person, affiliations)
+        )
         for person in people
     }
 
@@ -419,7 +430,9 @@ def get_summary_lines(person: Person, affiliations: dict[int, list[str]]) -> lis
     lines.append(", ".join(str(profession) for profession in person.professions.all()))
     lines += affiliations.get(person.pk, ["Aucun poste en cours"])[:2]
     lines.append(person.preferred_email or "Sans adresse e-mail")
-    return [line for line in [*lines, "A un compte" if person.user_id else ""] if line]
+    if person.user_id:
+        lines.append("A un compte")
+    return [line for line in lines if line]
 
 
 registry.register(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from datetime import datetime
 
 from django.contrib.contenttypes.models import ContentType
@@ -33,13 +34,13 @@ def plan_account_merge(survivor: Person, absorbed: Person, compared: dict) -> li
 
     The merge is blocked if the account to close has a staff role, so that a merge never removes a role.
     """
-    if not (survivor.user_id and absorbed.user_id):
-        return (
-            check_account_takeover(survivor, absorbed)
-            if survivor.user_id
-            else check_account_takeover(absorbed, survivor)
-        )
-    closed = survivor.user if compared["user"].taken == "absorbed" else absorbed.user
+    if not survivor.user_id:
+        return check_account_takeover(absorbed, survivor)
+    if not absorbed.user_id:
+        return check_account_takeover(survivor, absorbed)
+    owner = absorbed if compared["user"].taken == "absorbed" else survivor
+    other = survivor if owner is absorbed else absorbed
+    closed = other.user
     unexpired_roles = closed.role_assignments.filter(ends_after_q(today()))
     if closed.is_superuser or closed.groups.exists() or unexpired_roles.exists():
         return [
@@ -48,7 +49,7 @@ def plan_account_merge(survivor: Person, absorbed: Person, compared: dict) -> li
                 "son rôle d’abord."
             )
         ]
-    owner, other = (absorbed, survivor) if closed == survivor.user else (survivor, absorbed)
+
     steps = [
         ConflictNotice(f"Le compte {closed.email} est fermé : une personne ne peut avoir qu’un compte."),
         *check_account_takeover(owner, other),
@@ -80,7 +81,8 @@ def _get_link_cutoff(person: Person, other: Person) -> datetime | None:
     if other.links_revoked_at is None:
         return None
     links = _get_messages_to(person).filter(is_secret=True, created_at__lt=other.links_revoked_at)
-    links = links.filter(created_at__gte=person.links_revoked_at) if person.links_revoked_at else links
+    if person.links_revoked_at:
+        links = links.filter(created_at__gte=person.links_revoked_at)
     return other.links_revoked_at if links.exists() else None
 
 
@@ -88,41 +90,49 @@ def plan_account_and_link_steps(survivor: Person, absorbed: Person, compared: di
     return [*plan_account_merge(survivor, absorbed, compared), *warn_of_revoked_links(survivor, absorbed)]
 
 
-def snapshot_emails(survivor: Person, absorbed: Person) -> tuple[set[str], set[str], datetime | None]:
-    """Return (preferred e-mails, account e-mails, `survivor.links_revoked_at`) before a merge or an undo."""
-    both = (survivor, absorbed)
-    preferred_emails = {person.preferred_email for person in both} - {None}
-    return (
-        preferred_emails,
-        {person.user.email for person in both if person.user_id},
-        survivor.links_revoked_at,
+@dataclass(frozen=True)
+class EmailSnapshot:
+    """The addresses of both records, and the survivor's `links_revoked_at`, before a merge or an undo."""
+
+    preferred_emails: set[str]
+    account_emails: set[str]
+    links_revoked_at: datetime | None
+
+
+def snapshot_emails(survivor: Person, absorbed: Person) -> EmailSnapshot:
+    addresses = (survivor.preferred_email, absorbed.preferred_email)
+    return EmailSnapshot(
+        preferred_emails={address for address in addresses if address is not None},
+        account_emails=_get_account_emails(survivor, absorbed),
+        links_revoked_at=survivor.links_revoked_at,
     )
 
 
-def notify_of_merge(survivor: Person, before: tuple[set[str], set[str], datetime | None]) -> None:
+def _get_account_emails(*people: Person) -> set[str]:
+    return {person.user.email for person in people if person.user}
+
+
+def notify_of_merge(survivor: Person, before: EmailSnapshot) -> None:
     """Notify the people affected by a merge, and sign out the account that it closed.
 
     Whoever has the account, the mailbox or a personal link of one record can now act for both, so both sides
     are notified. The notice about links is skipped if neither record was ever sent an e-mail, which is common
     after an import.
-
-    Args:
-        before: The result of snapshot_emails().
     """
-    preferred_emails, account_emails, _ = before
+
     # A departed person is notified too, because staff may undo the departure and the links would then work
     # again.
     address = (
         survivor.preferred_email
-        if survivor.preferred_email in preferred_emails
+        if survivor.preferred_email in before.preferred_emails
         else get_email_before_departure(survivor)
     )
     if address and _get_messages_to(survivor).exists():
         send_account_notice(survivor, address, "association/people/emails/links_joined.html")
-    if survivor.user_id:
+    if survivor.user:
         notify_account_linked(survivor)
         account_names.sync_account_name(user=survivor.user)
-        for closed_email in account_emails - {survivor.user.email}:
+        for closed_email in before.account_emails - {survivor.user.email}:
             account = User.objects.get(email=closed_email)
             staff.end_sessions(user=account)
             security_log.record(SecurityEvent.Kind.ACCOUNT_CLOSED, user=account)
@@ -133,7 +143,7 @@ def notify_of_merge(survivor: Person, before: tuple[set[str], set[str], datetime
                 account=survivor.user.email,
                 closed=closed_email,
             )
-    for address in preferred_emails:
+    for address in before.preferred_emails:
         notify_former_address(survivor, address)
 
 
@@ -147,7 +157,7 @@ def _get_messages_to(person: Person) -> QuerySet[Message]:
 
 def unverify_added_emails(survivor: Person) -> None:
     """Mark the addresses that a former account added as unverified, so that they give no access."""
-    verified_emails = get_all_verified_addresses(survivor.user) if survivor.user_id else ()
+    verified_emails = get_all_verified_addresses(survivor.user) if survivor.user else ()
     added = survivor.emails.filter(source__in=(PersonEmail.FROM_SPACE, Person.SIGNED_UP))
     added.exclude(address__in=verified_emails).update(
         source=PersonEmail.FROM_SPACE, verified_at=None, preferred=False
@@ -157,7 +167,7 @@ def unverify_added_emails(survivor: Person) -> None:
 def handle_merge_undone(
     survivor: Person,
     absorbed: Person,
-    before: tuple[set[str], set[str], datetime | None],
+    before: EmailSnapshot,
     merged_at: datetime,
 ) -> None:
     """Revoke the access that each side gained to the other's record, once a merge has been undone.
@@ -165,47 +175,35 @@ def handle_merge_undone(
     A record is recovered from the other's account, and from the other's mailbox if links were sent there
     while they were merged. Data added since the merge stays on the surviving record, and whoever loses access
     to it is notified.
-
-    Args:
-        before: The result of snapshot_emails().
     """
-    preferred_emails, account_emails, links_revoked_at = before
+
     # Undoing the merge restored the former date, which would make links revoked since then valid again.
-    has_ended_links = links_revoked_at and links_revoked_at > merged_at
-    if account_emails - {
-        survivor.user_id and survivor.user.email
-    }:  # An account returned to the other record.
+    has_ended_links = before.links_revoked_at is not None and before.links_revoked_at > merged_at
+    if before.account_emails - _get_account_emails(survivor):  # An account returned to the other record.
         unverify_added_emails(survivor)
         survivor = Person.objects.get(pk=survivor.pk)
     # Only accounts that the merge closed are considered, not the one that stayed linked to the merged record.
-    _log_reopened_accounts(
-        [
-            person.user_id
-            for person in (survivor, absorbed)
-            if person.user_id and person.user.email not in account_emails
-        ],
-        merged_at,
-    )
+    accounts = [person.user for person in (survivor, absorbed) if person.user]
+    closed_ids = [account.pk for account in accounts if account.email not in before.account_emails]
+    _log_reopened_accounts(closed_ids, merged_at)
     # Some links were sent to an organisation, or to a third record whose later merge has since been undone,
     # so messages are also looked up by address.
     trusted_emails = [row.address for person in (survivor, absorbed) for row in person.emails.trusted()]
     sent = _get_messages_to(survivor) | Message.objects.filter(
-        address__in={*preferred_emails, *trusted_emails}
+        address__in={*before.preferred_emails, *trusted_emails}
     )
     links = sent.filter(is_secret=True, created_at__gte=merged_at)
     link_recipients = set(links.values_list("address", flat=True))
     for person in (survivor, absorbed):
-        if person.user_id:
+        if person.user:
             account_names.sync_account_name(user=person.user)
         own_emails = set(person.emails.trusted().values_list("address", flat=True))
-        if (
-            has_ended_links
-            or account_emails - {person.user_id and person.user.email}
-            or link_recipients - own_emails
-        ):
+        foreign_accounts = before.account_emails - _get_account_emails(person)
+        foreign_recipients = link_recipients - own_emails
+        if has_ended_links or foreign_accounts or foreign_recipients:
             secure_reclaimed_person(person)
-    remaining_emails = {survivor.preferred_email, survivor.user_id and survivor.user.email}
-    for address in (preferred_emails | account_emails) - remaining_emails:
+    remaining_emails = {survivor.preferred_email, *_get_account_emails(survivor)}
+    for address in (before.preferred_emails | before.account_emails) - remaining_emails:
         send_account_notice(survivor, address, "association/people/emails/records_separated.html")
 
 

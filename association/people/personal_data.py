@@ -63,8 +63,14 @@ def _get_hidden_protecting_relations() -> list[ManyToOneRel]:
 def anonymise_person(person: Person) -> None:
     person.last_name = f"{Person.ERASED} n° {person.pk}"
     person.first_name = ""
-    person.title = person.gender = person.phone = person.notes = ""
-    person.rpps = person.user = person.profile_confirmed_on = person.departure_undo_data = None
+    person.title = ""
+    person.gender = ""
+    person.phone = ""
+    person.notes = ""
+    person.rpps = None
+    person.user = None
+    person.profile_confirmed_on = None
+    person.departure_undo_data = None
     person.custom_values = {}
     person.palliative_care = False
     person.source = Person.ERASED

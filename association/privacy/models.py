@@ -45,7 +45,7 @@ class ProcessingActivity(ShippedDataModel):
         ordering = ["order", "name"]
         default_permissions = ("add", "change", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
 
@@ -104,7 +104,7 @@ class ErasureRequest(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Demande n° {self.pk}"
 
 
@@ -123,7 +123,7 @@ class RetentionPeriod(models.Model):
         ordering = ["code"]
         default_permissions = ("change", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.code} : {self.length}"
 
 
@@ -149,7 +149,7 @@ class Purge(models.Model):
         default_permissions = ("view",)
         permissions = [("run_purge", "Lancer purge")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Purge du {timezone.localdate(self.ran_at):%d/%m/%Y}"
 
 
@@ -168,5 +168,5 @@ class InactivityWarning(models.Model):
         ordering = ["-warned_at"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Avertissement du {timezone.localdate(self.warned_at):%d/%m/%Y}"

@@ -58,7 +58,9 @@ class TermService(Generic[TermT, ParentT]):
     role_field = "kind"
     conflict_rules: ConflictRules = {}
     replaceable_role: str | None = None
-    designate_action = end_action = correct_action = ""
+    designate_action = ""
+    end_action = ""
+    correct_action = ""
     logged_fields: tuple[str, ...] = ()
     end_all_options: dict[str, object] = {}
     error_messages: dict[str, str] = {}

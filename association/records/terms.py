@@ -63,9 +63,12 @@ class Term:
         """Return the parts of this term that are before and after another one."""
         if not self.overlaps(other):
             return [self]
-        before = [replace(self, end_on=other.start_on)] if self.start_on < other.start_on else []
-        continues_after = other.end_on is not None and other.end_on < (self.end_on or date.max)
-        return before + ([replace(self, start_on=other.end_on)] if continues_after else [])
+        parts = []
+        if self.start_on < other.start_on:
+            parts.append(replace(self, end_on=other.start_on))
+        if other.end_on is not None and other.end_on < (self.end_on or date.max):
+            parts.append(replace(self, start_on=other.end_on))
+        return parts
 
 
 ConflictRules = dict[TermConflict, Callable[[Term, Term], bool]]
@@ -85,15 +88,11 @@ def find_term_conflict(
     overlapping = [
         term for term in terms if term.overlaps(wanted) and (term.key is None or term.key != wanted.key)
     ]
-    return next(
-        (
-            (reason, term)
-            for reason, clash in conflict_rules.items()
-            for term in overlapping
-            if clash(term, wanted)
-        ),
-        None,
-    )
+    for reason, clash in conflict_rules.items():
+        for term in overlapping:
+            if clash(term, wanted):
+                return reason, term
+    return None
 
 
 def get_superseded_terms(terms: Iterable[Term], wanted: Term, conflict_rules: ConflictRules) -> list[Term]:

@@ -29,5 +29,6 @@ def working_days_before(day: date, count: int, department: str | None = None) ->
     """Return the last day that leaves `count` whole working days before a day."""
     while count > 0:
         day -= timedelta(days=1)
-        count -= is_working_day(day, department)
+        if is_working_day(day, department):
+            count -= 1
     return day

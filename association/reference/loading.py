@@ -94,13 +94,13 @@ class _VocabularyLoader:
         self.model = vocabulary.model
         with vocabulary.path.open(encoding="utf-8", newline="") as file:
             self.rows = list(csv.DictReader(file, delimiter=";"))
-        names = {f.name for f in self.model._meta.concrete_fields}
+        names = {column.name for column in self.model._meta.concrete_fields}
         self.fields = [self.model._meta.get_field(name) for name in self.rows[0] if name in names]
         self.existing = {obj.code: obj for obj in self.model.objects.exclude(code=None)}
         self.codes = {
-            f.name: dict(f.related_model.objects.values_list("code", "pk"))
-            for f in self.fields
-            if f.is_relation
+            column.name: dict(column.related_model.objects.values_list("code", "pk"))
+            for column in self.fields
+            if column.is_relation
         }
 
     def parents_exist(self, row: dict[str, str]) -> bool:
@@ -116,7 +116,7 @@ class _VocabularyLoader:
         created = self.model.objects.bulk_create(
             self.model(
                 shipped=self.get_shipped_cells(row),
-                **{f.attname: self.parse_cell(f, row[f.name]) for f in self.fields},
+                **{column.attname: self.parse_cell(column, row[column.name]) for column in self.fields},
             )
             for row in rows
         )
@@ -128,7 +128,7 @@ class _VocabularyLoader:
 
     def get_shipped_cells(self, row: dict[str, str]) -> dict[str, str]:
         """Return the cells of a CSV row that are stored in the `shipped` field."""
-        return {f.name: row[f.name] for f in self.fields if f.name != "code"}
+        return {column.name: row[column.name] for column in self.fields if column.name != "code"}
 
     def update(self, result: LoadResult) -> None:
         """Apply the newly shipped values that staff have not overridden, and count the rows in `result`."""
@@ -137,20 +137,22 @@ class _VocabularyLoader:
             obj = self.existing[row["code"]]
             shipped_now = self.get_shipped_cells(row)
             changed_fields = [
-                f
-                for f in self.fields
-                if f.name in shipped_now and shipped_now[f.name] != obj.shipped.get(f.name)
+                column
+                for column in self.fields
+                if column.name in shipped_now and shipped_now[column.name] != obj.shipped.get(column.name)
             ]
             if not changed_fields:
                 continue
-            unedited_fields = [f for f in changed_fields if self.has_shipped_value(obj, f)]
+            unedited_fields = [column for column in changed_fields if self.has_shipped_value(obj, column)]
             for column in unedited_fields:
                 setattr(obj, column.attname, self.parse_cell(column, shipped_now[column.name]))
-            result.customised += len(unedited_fields) < len(changed_fields)
-            result.updated += bool(unedited_fields)
+            if len(unedited_fields) < len(changed_fields):
+                result.customised += 1
+            if unedited_fields:
+                result.updated += 1
             obj.shipped = shipped_now
             changed.append(obj)
-        columns = [f.name for f in self.fields if not f.primary_key and f.name != "code"]
+        columns = [column.name for column in self.fields if not column.primary_key and column.name != "code"]
         self.model.objects.bulk_update(changed, [*columns, "shipped"])
 
     def has_shipped_value(self, obj: models.Model, column: models.Field) -> bool:

@@ -29,5 +29,5 @@ class ReferenceEntry(ShippedDataModel):
         abstract = True
         ordering = ["order", "label"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.label

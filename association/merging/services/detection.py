@@ -30,7 +30,8 @@ def scan(model_label: str) -> int:
     for duplicate in known:
         pair = detected.pop((duplicate.first_id, duplicate.second_id), None)
         dismissed = duplicate.state == State.DISMISSED
-        if not {duplicate.first_id, duplicate.second_id} <= existing_ids or not (pair or dismissed):
+        both_exist = duplicate.first_id in existing_ids and duplicate.second_id in existing_ids
+        if not both_exist or not (pair or dismissed):
             obsolete_ids.append(duplicate.pk)
         elif pair and (duplicate.score, duplicate.reasons) != (pair.score, list(pair.reasons)):
             duplicate.score = pair.score
@@ -42,12 +43,12 @@ def scan(model_label: str) -> int:
     new = [
         PossibleDuplicate(
             content_type=content_type,
-            first_id=p.first,
-            second_id=p.second,
-            score=p.score,
-            reasons=list(p.reasons),
+            first_id=pair.first,
+            second_id=pair.second,
+            score=pair.score,
+            reasons=list(pair.reasons),
         )
-        for key, p in sorted(detected.items())
+        for key, pair in sorted(detected.items())
         if key not in merged
     ]
     # A concurrent scan may be inserting the same pairs.

@@ -45,7 +45,9 @@ class UndoJournal:
         label = row._meta.label_lower
         self._covering |= {(label, covering_row.pk) for covering_row in covered_by}
         entry = {"action": DROP, "model": label, "pk": row.pk, "before": serialize_row(row)}
-        self.entries.append(entry | ({"into": into.pk} if into else {}))
+        if into:
+            entry["into"] = into.pk
+        self.entries.append(entry)
         self._watched.pop((label, row.pk), None)
         # If the replacing row is later changed or deleted, an undo would restore data removed on purpose.
         if into:
@@ -98,15 +100,9 @@ def revert_entries(entries: list[dict], *, missing: Collection[tuple[str, object
 def _get_batch_key(entry: dict) -> tuple:
     """Return a key that groups entries with the same action, model and previous values."""
     before = entry.get("before", {})
-    return (
-        entry["action"],
-        entry["model"],
-        (
-            tuple(sorted(before.items()))
-            if entry["action"] == CHANGE and _has_only_scalars(before)
-            else before
-        ),
-    )
+    if entry["action"] == CHANGE and _has_only_scalars(before):
+        before = tuple(sorted(before.items()))
+    return entry["action"], entry["model"], before
 
 
 def _has_only_scalars(before: dict) -> bool:

@@ -89,10 +89,8 @@ def get_absorbed_pks(record: Model) -> list[int]:
     absorbed_ids: set[int] = set()
     latest = {record.pk}
     while latest:
-        latest = (
-            set(active_merges.filter(survivor_id__in=latest).values_list("absorbed_id", flat=True))
-            - absorbed_ids
-        )
+        merges = active_merges.filter(survivor_id__in=latest)
+        latest = set(merges.values_list("absorbed_id", flat=True)) - absorbed_ids
         absorbed_ids |= latest
     return sorted(absorbed_ids)
 
@@ -107,13 +105,9 @@ def order_by_completeness(mergeable: MergeableModel, first: Model, second: Model
     def weight(record: Model) -> tuple:
         # Fields that the site fills in itself, such as what remains to be confirmed, do not count.
         fields = [field for field in mergeable.model._meta.concrete_fields if field.editable]
-        filled = sum(getattr(record, field.attname) not in (None, "") for field in fields)
-        return (
-            mergeable.verification_rank(record),
-            getattr(record, "user_id", None) is not None,
-            filled,
-            -record.pk,
-        )
+        filled_count = sum(1 for field in fields if getattr(record, field.attname) not in (None, ""))
+        has_account = getattr(record, "user_id", None) is not None
+        return (mergeable.verification_rank(record), has_account, filled_count, -record.pk)
 
     return (first, second) if weight(first) >= weight(second) else (second, first)
 

@@ -39,9 +39,9 @@ class FieldComparison:
     def options(self) -> list[tuple[str, object]]:
         """Return the (code, label) options that resolve a conflict."""
         options = [(SURVIVOR, self.survivor_display), (ABSORBED, self.absorbed_display)]
-        return (
-            [*options, (BOTH, "Les deux valeurs, à la suite")] if self.merge_field.can_keep_both else options
-        )
+        if self.merge_field.can_keep_both:
+            options.append((BOTH, "Les deux valeurs, à la suite"))
+        return options
 
     def values(self) -> tuple:
         """Return the values that the field's columns will have in the surviving record after the merge."""
@@ -94,10 +94,12 @@ def plan_merge(
     chosen = chosen or {}
     survivor_rank = mergeable.verification_rank(survivor)
     absorbed_rank = mergeable.verification_rank(absorbed)
-    rank_difference = (absorbed_rank > survivor_rank) - (absorbed_rank < survivor_rank)
+    better_verified = None
+    if absorbed_rank != survivor_rank:
+        better_verified = ABSORBED if absorbed_rank > survivor_rank else SURVIVOR
     custom_fields = CustomFieldSet(mergeable.model).all
     compared = [
-        compare_field(item, survivor, absorbed, chosen.get(item.code), rank_difference)
+        compare_field(item, survivor, absorbed, chosen.get(item.code), better_verified)
         for item in (*mergeable.fields, *map(_build_merge_field, custom_fields))
     ]
     by_code = {item.merge_field.code: item for item in compared}
@@ -115,9 +117,8 @@ def plan_merge(
     plan = MergePlan(mergeable, survivor, absorbed, compared, values)
     plan.obstacles += mergeable.obstacles(survivor, absorbed, values)
     for relation in get_relations(mergeable.model):
-        _add_steps(
-            plan, relation, relation.plan(load_sides(mergeable, relation, survivor, absorbed, by_code))
-        )
+        sides = load_sides(mergeable, relation, survivor, absorbed, by_code)
+        _add_steps(plan, relation, relation.plan(sides))
     extra_steps = mergeable.extra_steps(survivor, absorbed, by_code)
     _add_steps(plan, MergeRelation(mergeable.label, ""), extra_steps)
     return plan
@@ -150,14 +151,13 @@ def compare_field(
     survivor: Model,
     absorbed: Model,
     taken: str | None = None,
-    rank_difference: int = 0,
+    better_verified: str | None = None,
 ) -> FieldComparison:
     """Compare one field of two records and decide which value is taken.
 
     Args:
         taken: The user's choice. It is ignored if it is invalid or there is no conflict.
-        rank_difference: 1 if the absorbed record is better verified than the surviving one, -1 if it is less
-            so, else 0.
+        better_verified: "survivor" or "absorbed", or None if the two records are equally well verified.
     """
     survivor_values = get_field_values(merge_field, survivor)
     absorbed_values = get_field_values(merge_field, absorbed)
@@ -168,14 +168,15 @@ def compare_field(
         proposed = ABSORBED if is_empty(survivor_values) else SURVIVOR
     elif merge_field.can_keep_both:
         proposed = BOTH
+    elif better_verified:
+        proposed = better_verified
+    elif merge_field.is_absorbed_better(survivor_values, absorbed_values):
+        proposed = ABSORBED
     else:
-        proposed = (
-            ABSORBED
-            if rank_difference > 0
-            or (rank_difference == 0 and merge_field.is_absorbed_better(survivor_values, absorbed_values))
-            else SURVIVOR
-        )
+        proposed = SURVIVOR
     valid_choices = (SURVIVOR, ABSORBED, BOTH) if merge_field.can_keep_both else (SURVIVOR, ABSORBED)
+    if not is_conflict or taken is None or taken not in valid_choices:
+        taken = proposed
     return FieldComparison(
         merge_field,
         survivor_values,
@@ -184,7 +185,7 @@ def compare_field(
         format_field_values(merge_field, absorbed, absorbed_values),
         is_conflict,
         proposed,
-        taken if is_conflict and taken and taken in valid_choices else proposed,
+        taken,
     )
 
 
@@ -194,6 +195,7 @@ def get_ordered_columns(model: type[Model], names: Iterable[str]) -> list[Field]
 
 
 def get_field_values(merge_field: MergeField, record: Model) -> tuple:
+    """Return a record's values for a field: one for each column, unless the field has its own reader."""
     if merge_field.read:
         return merge_field.read(record)
     return tuple(
@@ -213,7 +215,9 @@ def format_field_values(merge_field: MergeField, record: Model, values: tuple) -
         value = display() if display else getattr(record, name)
         if value not in (None, ""):
             parts.append(display_value(value))
-    return " ".join(str(part) for part in parts) if len(parts) > 1 else (parts or [""])[0]
+    if len(parts) == 1:
+        return parts[0]
+    return " ".join(str(part) for part in parts)
 
 
 def load_sides(
@@ -232,12 +236,11 @@ def load_sides(
     if relation.watched is not None and relation.plan is move_all_rows:
         rows = rows.only("pk", relation.field, *relation.watched)
     # The default plan does not need the surviving record's rows.
-    survivor_rows = (
-        [] if relation.plan is move_all_rows else list(rows.filter(**{relation.field: survivor.pk}))
-    )
-    return MergeSides(
-        survivor, absorbed, survivor_rows, list(rows.filter(**{relation.field: absorbed.pk})), compared
-    )
+    survivor_rows = []
+    if relation.plan is not move_all_rows:
+        survivor_rows = list(rows.filter(**{relation.field: survivor.pk}))
+    absorbed_rows = list(rows.filter(**{relation.field: absorbed.pk}))
+    return MergeSides(survivor, absorbed, survivor_rows, absorbed_rows, compared)
 
 
 def get_final_values(plan: MergePlan) -> dict[str, object]:

@@ -46,7 +46,8 @@ def _decide(pair: PossibleDuplicate, state: str, user: AbstractUser) -> Possible
         raise BusinessRuleError("Ces deux fiches ont déjà été fusionnées.")
     duplicate.state = state
     waiting = state == State.WAITING
-    duplicate.decided_by, duplicate.decided_at = (None, None) if waiting else (user, timezone.now())
+    duplicate.decided_by = None if waiting else user
+    duplicate.decided_at = None if waiting else timezone.now()
     duplicate.save(update_fields=["state", "decided_by", "decided_at"])
     return duplicate
 
@@ -62,11 +63,8 @@ def update_after_merge(merge: Merge, user: AbstractUser | None) -> list[list]:
         pairs.filter(Q(first_id=merge.absorbed_id) | Q(second_id=merge.absorbed_id)).order_by("pk")
     )
     before = [[duplicate.pk, serialize_row(duplicate)] for duplicate in concerned]
-    known = set(
-        pairs.filter(Q(first_id=merge.survivor_id) | Q(second_id=merge.survivor_id)).values_list(
-            "first_id", "second_id"
-        )
-    )
+    survivor_pairs = pairs.filter(Q(first_id=merge.survivor_id) | Q(second_id=merge.survivor_id))
+    known = set(survivor_pairs.values_list("first_id", "second_id"))
     for duplicate in concerned:
         first, second = sorted(
             merge.survivor_id if key == merge.absorbed_id else key

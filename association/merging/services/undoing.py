@@ -61,9 +61,9 @@ def preview_undo(merge: Merge) -> UndoPreview:
         return result
     entries = merge.undo_data["entries"]
     absorbed = next(
-        e
-        for e in entries
-        if (e["action"], e["pk"]) == (DROP, merge.absorbed_id) and _is_merged_model(e, merge)
+        entry
+        for entry in entries
+        if (entry["action"], entry["pk"]) == (DROP, merge.absorbed_id) and _is_merged_model(entry, merge)
     )
     result.record = absorbed["before"]
     touched = {(entry["model"], entry["pk"]) for entry in entries}
@@ -72,14 +72,12 @@ def preview_undo(merge: Merge) -> UndoPreview:
             continue
         column = relation.attname
         label = relation.model.lower()
-        returning = sum(
-            entry["model"] == label and entry.get("before", {}).get(column) == merge.absorbed_id
-            for entry in entries
-        )
-        later = _get_survivor_rows(relation, merge).filter(
-            pk__gt=merge.undo_data["max_pks"].get(relation.code, 0)
-        )
-        added = sum((label, key) not in touched for key in later.values_list("pk", flat=True))
+        table_entries = [entry for entry in entries if entry["model"] == label]
+        former_owner_ids = [entry.get("before", {}).get(column) for entry in table_entries]
+        returning = former_owner_ids.count(merge.absorbed_id)
+        max_pk_at_merge = merge.undo_data["max_pks"].get(relation.code, 0)
+        later = _get_survivor_rows(relation, merge).filter(pk__gt=max_pk_at_merge)
+        added = sum(1 for key in later.values_list("pk", flat=True) if (label, key) not in touched)
         for number, counts in ((returning, result.restored_counts), (added, result.added_counts)):
             if number:
                 counts.append((number, relation.singular if number == 1 else relation.plural))
@@ -108,7 +106,8 @@ def undo(*, merge: Merge, user: AbstractUser) -> Model:
     journal = merge.undo_data
     try:
         with transaction.atomic():
-            revert_entries(journal["entries"], missing=find_missing_references(journal["entries"], merge)[1])
+            missing = find_missing_references(journal["entries"], merge)
+            revert_entries(journal["entries"], missing=missing.rows)
     except IntegrityError:
         raise UndoBlockedError([ROW_CONFLICT_MESSAGE]) from None
     possible_duplicates.restore_pairs(journal["possible_duplicates"])
@@ -142,16 +141,16 @@ def get_undo_blockers(merge: Merge) -> list[str]:
     return [
         *_check_changed_rows(merge),
         *_check_unique_values(entries, merge),
-        *find_missing_references(entries, merge)[0],
+        *find_missing_references(entries, merge).blockers,
         *_check_relation_rules(merge),
     ]
 
 
 def _check_relation_rules(merge: Merge) -> Iterator[str]:
     for relation in get_relations(merge.record_model):
-        if relation.get_undo_blocker and (
-            message := relation.get_undo_blocker(_get_survivor_rows(relation, merge), merge)
-        ):
+        if relation.get_undo_blocker is None:
+            continue
+        if message := relation.get_undo_blocker(_get_survivor_rows(relation, merge), merge):
             yield message
 
 
@@ -185,7 +184,8 @@ def _check_changed_rows(merge: Merge) -> list[str]:
             if different or key not in rows:
                 touched.append((key, rows.get(key), different))
         messages += [_describe_changed_row(merge, model, *row) for row in touched[:MAX_NAMED_ROWS]]
-        if (others := len(touched) - MAX_NAMED_ROWS) > 0:
+        others = len(touched) - MAX_NAMED_ROWS
+        if others > 0:
             messages.append(f"Et {others} de plus ({model._meta.verbose_name_plural}).")
     return messages
 
@@ -230,20 +230,23 @@ def _check_unique_values(entries: list[dict], merge: Merge) -> list[str]:
 def _is_released_by_undo(entries: list[dict], model: type[Model], column: Field, value: object) -> bool:
     """Return whether the value is held by a row that the undo reverts, such as the surviving record."""
     changed = [
-        e["pk"]
-        for e in entries
-        if e["model"] == model._meta.label_lower and column.attname in e.get("before", {})
+        entry["pk"]
+        for entry in entries
+        if entry["model"] == model._meta.label_lower and column.attname in entry.get("before", {})
     ]
     return model._base_manager.filter(pk__in=changed, **{column.attname: value}).exists()
 
 
-def find_missing_references(entries: list[dict], merge: Merge) -> tuple[list[str], set[tuple[str, object]]]:
-    """Find the rows that the journal's foreign keys refer to and that were deleted since the merge.
+@dataclass(frozen=True)
+class MissingReferences:
+    #: A French message for each reference that cannot be null. An undo sets the others to None.
+    blockers: list[str]
+    #: The (model label, pk) of the deleted rows.
+    rows: set[tuple[str, object]]
 
-    Returns:
-        A blocking message for each non-nullable reference, and the (model label, pk) of the missing rows. An
-        undo sets the nullable references to None.
-    """
+
+def find_missing_references(entries: list[dict], merge: Merge) -> MissingReferences:
+    """Find the rows that the journal's foreign keys refer to and that were deleted since the merge."""
     needed: dict[type[Model], dict[object, list]] = {}
     for entry in entries:
         if entry["action"] == ADD:
@@ -252,7 +255,8 @@ def find_missing_references(entries: list[dict], merge: Merge) -> tuple[list[str
         for column in get_columns(model, entry["before"]):
             value = entry["before"].get(column.attname)
             if column.remote_field and value is not None:
-                needed.setdefault(column.remote_field.model, {}).setdefault(value, []).append((model, column))
+                references_by_pk = needed.setdefault(column.remote_field.model, {})
+                references_by_pk.setdefault(value, []).append((model, column))
     restored = {(entry["model"], entry["pk"]) for entry in entries if entry["action"] == DROP}
     messages = []
     missing = set()
@@ -267,7 +271,7 @@ def find_missing_references(entries: list[dict], merge: Merge) -> tuple[list[str
                 for model, column in references
                 if not column.null
             ]
-    return messages, missing
+    return MissingReferences(blockers=messages, rows=missing)
 
 
 def _is_merged_model(entry: dict, merge: Merge) -> bool:
@@ -276,8 +280,6 @@ def _is_merged_model(entry: dict, merge: Merge) -> bool:
 
 def _get_survivor_rows(relation: MergeRelation, merge: Merge) -> QuerySet:
     rows = relation.model_class._base_manager.filter(**{relation.field: merge.survivor_id})
-    return (
-        rows.filter(**{relation.content_type_field: merge.content_type})
-        if relation.content_type_field
-        else rows
-    )
+    if relation.content_type_field:
+        rows = rows.filter(**{relation.content_type_field: merge.content_type})
+    return rows

@@ -233,24 +233,14 @@ class OrganisationInspectView(RecordInspectView):
 
     def get_sections(self):
         organisation = self.object
+        identifiers = [("Référence interne", "reference"), "finess", "siret", "rna"]
+        if is_enabled(Module.BILLING):
+            identifiers += ["billing_email", "service_code", "order_number"]
         sections = [
             self.build_fields_section(
                 "Identité", ["display_name", "name", "short_name", "kind", "type", "parent"]
             ),
-            self.build_fields_section(
-                "Identifiants",
-                [
-                    ("Référence interne", "reference"),
-                    "finess",
-                    "siret",
-                    "rna",
-                    *(
-                        ["billing_email", "service_code", "order_number"]
-                        if is_enabled(Module.BILLING)
-                        else []
-                    ),
-                ],
-            ),
+            self.build_fields_section("Identifiants", identifiers),
             self.build_fields_section(
                 "Activité",
                 ["sector", ("Statut en cancérologie", "cancer_status"), "is_regional_referral_centre"],

@@ -117,9 +117,9 @@ class FinessActivitiesStream:
             entity_licences = get_entity_licences(entity)
             for site in entity.nodes("ege"):
                 number += 1
-                if self._is_selected_site(site) and (
-                    site_licences := get_site_licences(site, entity_licences, self._day)
-                ):
+                if not self._is_selected_site(site):
+                    continue
+                if site_licences := get_site_licences(site, entity_licences, self._day):
                     yield FileLine(number, self._build_cells(site.text("numFinessEge"), site_licences))
         for offset, finess in enumerate(self._unlicensed, start=1):
             yield FileLine(number + offset, self._build_cells(finess, []))
@@ -171,10 +171,8 @@ def get_site_licences(
         states = {general.text("etatObjet"), granted.text("etatObjet")}
         events = _get_events(activity)
         # The file does not always repeat on the activity what stopped its licence.
-        latest, latest_of_licence = (
-            next((event for on, event in reversed(rows) if on <= day), None)
-            for rows in (events, _get_events(licence))
-        )
+        latest = _get_latest_event(events, day)
+        latest_of_licence = _get_latest_event(_get_events(licence), day)
         is_stopped = INACTIVE_STATE in states or not STOPPING_EVENTS.isdisjoint((latest, latest_of_licence))
         ends = [node.day("dateFinEffectiveActivite") for node in (general, granted)]
         ends += [on for on, event in events if on > day and event in STOPPING_EVENTS]
@@ -187,6 +185,11 @@ def get_site_licences(
         start = general.day("dateDebutActiviteAutorisee") or granted.day("dateDebutActiviteAutorisee")
         site_licences.add((re.sub("[,|]", " ", code), re.sub("[,|]", " ", number)[:60], start, end))
     return sorted(site_licences)
+
+
+def _get_latest_event(events: list[tuple[str, str]], day: str) -> str | None:
+    """Return the code of the last event up to a day, among (ISO date, code) pairs in date order."""
+    return next((event for on, event in reversed(events) if on <= day), None)
 
 
 def _get_cancer_activity_code(activity: JsonNode) -> str:

@@ -46,13 +46,14 @@ class FinessStructuresStream:
         self._file = file
         self._filter = FinessSiteFilter(options)
         self._day = read_generation_date(file, WRONG_FILE_MESSAGE)
-        sirets = Counter()
+        sirets: Counter[str] = Counter()
         self.rows = 0
         site_count = 0
         for _, entity in iter_legal_entities(file, WRONG_FILE_MESSAGE):
             if "informationsGeneralesPMEJ" not in entity:
                 raise BusinessRuleError(WRONG_FILE_MESSAGE)
-            self.rows += self._is_existing_entity(_get_general_information(entity))
+            if self._is_existing_entity(_get_general_information(entity)):
+                self.rows += 1
             for site in map(FinessSite, entity.nodes("ege")):
                 site_count += 1
                 if site.is_selected(self._filter):
@@ -160,7 +161,9 @@ class FinessSite:
         }
         if telecom is not None:
             cells |= {"phone": telecom.text("telephone"), "email": telecom.text("courriel")}
-        return cells | (self._address_cells(self.address) if self.address is not None else {})
+        if self.address is None:
+            return cells
+        return cells | self._address_cells(self.address)
 
     def _address_cells(self, address: JsonNode) -> dict[str, str]:
         coordinates = address.node("coordonneesGeographique")

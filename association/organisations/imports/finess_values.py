@@ -1,6 +1,7 @@
 """Parsers for the values in the FINESS+ files: numbers, towns, coordinates and codes."""
 
 import re
+from dataclasses import dataclass
 
 from association.organisations.rules.lambert93 import is_lambert93, lambert93_to_degrees
 
@@ -52,10 +53,18 @@ def get_town_department(insee_code: str) -> str:
     return insee_code[:3] if insee_code.startswith(("97", "98")) else insee_code[:2]
 
 
-def split_postal_line(line: str) -> tuple[str, str]:
-    """Split « 31059 TOULOUSE CEDEX 9 » into ("31059", "TOULOUSE"), or ("", "") without a postcode."""
+@dataclass(frozen=True)
+class PostalLine:
+    postcode: str
+    town: str
+
+
+def split_postal_line(line: str) -> PostalLine:
+    """Split « 31059 TOULOUSE CEDEX 9 » into "31059" and "TOULOUSE". Both are empty without a postcode."""
     match = POSTAL_LINE_PATTERN.fullmatch(line.strip())
-    return (match[1], CEDEX_PATTERN.sub("", match[2]).strip()) if match else ("", "")
+    if not match:
+        return PostalLine(postcode="", town="")
+    return PostalLine(postcode=match[1], town=CEDEX_PATTERN.sub("", match[2]).strip())
 
 
 def resolve_coordinates(x: float, y: float) -> tuple[float, float] | None:

@@ -74,7 +74,9 @@ class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
     def get_field_values(self, line, cells, line_result, reader):
         lines = reader.parse_licences(cells.get("licences") or "", line_result)
         values = {"finess": cells.get("finess"), "licences": lines}
-        return values | ({"cancer_status": Status.AUTHORISED} if lines else {})
+        if not lines:
+            return values
+        return values | {"cancer_status": Status.AUTHORISED}
 
     def find_records_by_key(self, values_list):
         records_by_key = super().find_records_by_key(values_list)
@@ -185,10 +187,13 @@ class LicencesWidget(CellWidget):
     def render(self, value, obj=None, **kwargs):
         if self._labels is None:
             self._labels = dict(CancerActivity.objects.values_list("pk", "label"))
-        labels = [
-            self._labels.get(activity, "")
-            + (f" (n° {number})" if number else "")
-            + (f", fin le {'/'.join(end.split('-')[::-1])}" if end else "")
-            for activity, number, _, end in value or ()
-        ]
+        labels = []
+        for activity, number, _, end in value or ():
+            label = self._labels.get(activity, "")
+            if number:
+                label += f" (n° {number})"
+            if end:
+                french_end = "/".join(reversed(end.split("-")))
+                label += f", fin le {french_end}"
+            labels.append(label)
         return " ; ".join(labels)

@@ -270,9 +270,8 @@ class BaseOrganisationFormat(KeyedFormat):
     def check_record(self, values, record, line_result, reader):
         if record is None and not values.get("display_name") and values.get("name"):
             values["display_name"] = recase_facility_name(values["name"])
-        latitude, longitude = (
-            values.get(name, getattr(record, name, None)) for name in ("latitude", "longitude")
-        )
+        latitude = values.get("latitude", getattr(record, "latitude", None))
+        longitude = values.get("longitude", getattr(record, "longitude", None))
         if (latitude is None) != (longitude is None):
             line_result.add_warning("Position non importée : il faut à la fois la latitude et la longitude.")
             for name in ("latitude", "longitude"):
@@ -314,7 +313,8 @@ class OrganisationsFormat(CustomFieldsFormatMixin, BaseOrganisationFormat):
         values = dict(cells)
         if len(values.get("postcode") or "") == 2:
             department = reader.departments.find(values.pop("postcode"))
-            values = ({"department": department} if department else {}) | values
+            default_values = {"department": department} if department else {}
+            values = default_values | values
         has_identifier = "reference" in values or any(map(values.get, ("finess", "siret", "rna")))
         if not has_identifier and values.get("name"):
             values["namesake"] = get_namesake_key(_build_features(values))
@@ -400,7 +400,7 @@ class OrganisationsFormat(CustomFieldsFormatMixin, BaseOrganisationFormat):
         if "department" in values or (postcode and record and record.postcode == postcode):
             return
         if not postcode:
-            has_location = record and (record.postcode or record.department_id)
+            has_location = record is not None and bool(record.postcode or record.department_id)
             town = values.get("city")
             if town and not has_location and (code := find_department_for_town(town, reader.region)):
                 values["department"] = code
@@ -456,7 +456,7 @@ class OrganisationReader(KeyedReader):
         record = super()._match(line_result, values, records_by_key)
         if record and "namesake" in values:
             del values["name"]  # It is only another spelling of the stored name.
-        is_new = record is None and "reference" not in values and values.get("name")
+        is_new = record is None and "reference" not in values and bool(values.get("name"))
         if is_new and "namesake" not in values:
             line_result.keys.append(f"{NAMESAKE_KEY_PREFIX}:{get_namesake_key(_build_features(values))}")
         if is_new and (similar := records_by_key["names"].find_similar(_build_features(values))):

@@ -51,7 +51,8 @@ class FinessSiteFilter:
         """The first four chosen departments, for use in messages: « Ariège (09), Aude (11) »."""
         names = {department.code: str(department) for department in Department.objects.all()}
         labels = [names.get(code, code) for code in sorted(self.departments)]
-        return ", ".join(labels[:4]) + ("…" if len(labels) > 4 else "")
+        ellipsis = "…" if len(labels) > 4 else ""
+        return ", ".join(labels[:4]) + ellipsis
 
     def build_empty_error(self) -> BusinessRuleError:
         """Return the error to raise when the file contains no selected site."""

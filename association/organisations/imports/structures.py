@@ -80,9 +80,9 @@ class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
         street = " ".join(part for part in (cells.get("number"), street_type, cells.get("street")) if part)
         if street:
             values["street"] = recase_street(street)
-        postcode, town = split_postal_line(cells.get("postal_line") or "")
-        if postcode:
-            values |= {"postcode": postcode, "city": recase_town(town)[:100]}
+        postal_line = split_postal_line(cells.get("postal_line") or "")
+        if postal_line.postcode:
+            values |= {"postcode": postal_line.postcode, "city": recase_town(postal_line.town)[:100]}
 
     def _set_location(
         self, cells: dict, values: dict, line_result: LineResult, reader: FinessStructuresReader
@@ -155,7 +155,7 @@ class FinessStructuresReader(LocatedLineReader):
         """
         finess_match = records_by_key["finess"].get(values.get("finess"))
         siret_match = records_by_key["siret"].get(values.get("siret"))
-        siret_is_taken = siret_match and (
+        siret_is_taken = siret_match is not None and bool(
             siret_match.kind == Kind.LEGAL_ENTITY or siret_match.finess or finess_match
         )
         if siret_is_taken and (finess_match is None or siret_match.pk != finess_match.pk):

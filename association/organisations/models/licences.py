@@ -38,5 +38,5 @@ class TreatmentLicence(Dated):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.activity} (n° {self.number})" if self.number else str(self.activity)

@@ -20,5 +20,5 @@ class OrganisationNote(models.Model):
         ordering = ["-on", "-id"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Note du {self.on:%d/%m/%Y}"

@@ -1,5 +1,7 @@
 """The Organisation model (legal entities, their sites, informal bodies) and its contacts."""
 
+from typing import Any
+
 from django.db import models
 from django.urls import reverse
 from modelcluster.fields import ParentalKey
@@ -234,13 +236,14 @@ class Organisation(CustomValuesModel, QuickClusterableModel):
         ]
         indexes = [models.Index(fields=["department", "kind"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.display_name or self.name
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         self.prepare_for_save()
         if not self.pk and type(self).objects.filter(slug=self.slug).exists():
-            self.slug = f"{self.slug}-{type(self).objects.filter(slug__startswith=self.slug).count() + 1}"
+            namesake_count = type(self).objects.filter(slug__startswith=self.slug).count()
+            self.slug = f"{self.slug}-{namesake_count + 1}"
         super().save(*args, **kwargs)
 
     def prepare_for_save(self) -> None:
@@ -295,7 +298,7 @@ class Organisation(CustomValuesModel, QuickClusterableModel):
     @property
     def map_position(self) -> tuple[float, float] | None:
         """Its (latitude, longitude) in degrees, falling back to the centre of its town, then to None."""
-        if self.has_position:
+        if self.latitude is not None and self.longitude is not None:
             return float(self.latitude), float(self.longitude)
         town = find_town(self.postcode, self.city, self.department_id)
         return (town.latitude, town.longitude) if town else None
@@ -342,5 +345,5 @@ class OrganisationContact(Orderable):
         verbose_name = "contact"
         verbose_name_plural = "contacts"
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.label

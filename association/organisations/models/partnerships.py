@@ -45,5 +45,5 @@ class Partnership(ExclusiveEndMixin, models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.organisation} ({self.get_kind_display().lower()})"

@@ -18,7 +18,7 @@ class Region(ShippedDataModel):
         verbose_name_plural = "régions"
         ordering = ["name"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
 
@@ -35,7 +35,7 @@ class Department(ShippedDataModel):
         verbose_name_plural = "départements"
         ordering = ["code"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.name} ({self.code})"
 
 
@@ -66,7 +66,7 @@ class Authority(ExclusiveEndMixin, ShippedDataModel):
         verbose_name_plural = "autorités"
         ordering = ["short_name"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from association.merging.rules import is_near_match
+from association.merging.rules import NO_SIMILARITY, Similarity, is_near_match, score_reasons
 from association.organisations.rules.name_words import COMMON_WORDS, LINKING_WORDS, to_word_set
 
 MIN_DUPLICATE_SCORE = 50
@@ -149,15 +149,13 @@ def get_exact_name_keys(features: OrganisationFeatures) -> Iterator[tuple[str, f
             yield "", name
 
 
-def score_organisation_pair(
-    first: OrganisationFeatures, second: OrganisationFeatures
-) -> tuple[int, tuple[str, ...]]:
+def score_organisation_pair(first: OrganisationFeatures, second: OrganisationFeatures) -> Similarity:
     """Return a similarity score from 0 to 100 and its reason codes, strongest first.
 
-    The result is (0, ()) for organisations that are known to be distinct (see are_known_distinct).
+    The result is NO_SIMILARITY for organisations that are known to be distinct (see are_known_distinct).
     """
     if are_known_distinct(first, second):
-        return 0, ()
+        return NO_SIMILARITY
     reasons = [code for code in (compare_names(first, second), compare_locations(first, second)) if code]
     checks = {
         "same_siren": first.siren and first.siren == second.siren,
@@ -168,8 +166,7 @@ def score_organisation_pair(
         "kinds_differ": first.kind and second.kind and first.kind != second.kind,
     }
     reasons += [code for code, applies in checks.items() if applies]
-    score = max(0, min(100, sum(POINTS_BY_REASON[reason] for reason in reasons)))
-    return score, tuple(sorted(reasons, key=lambda reason: -POINTS_BY_REASON[reason]))
+    return score_reasons(reasons, POINTS_BY_REASON)
 
 
 def are_known_distinct(first: OrganisationFeatures, second: OrganisationFeatures) -> bool:
@@ -233,9 +230,9 @@ def compare_locations(first: OrganisationFeatures, second: OrganisationFeatures)
 
 
 def are_nearby_positions(first: tuple[float, float] | None, second: tuple[float, float] | None) -> bool:
-    return bool(
-        first
-        and second
-        and abs(first[0] - second[0]) <= MAX_LATITUDE_GAP
-        and abs(first[1] - second[1]) <= MAX_LONGITUDE_GAP
-    )
+    """Return whether two (latitude, longitude) positions, in degrees, are both known and close."""
+    if not first or not second:
+        return False
+    latitude_gap = abs(first[0] - second[0])
+    longitude_gap = abs(first[1] - second[1])
+    return latitude_gap <= MAX_LATITUDE_GAP and longitude_gap <= MAX_LONGITUDE_GAP

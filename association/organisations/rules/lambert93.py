@@ -29,9 +29,9 @@ def lambert93_to_degrees(x: float, y: float) -> tuple[float, float]:
     """Convert Lambert-93 metres to (latitude, longitude) in degrees, accurate to the millimetre."""
     radius = hypot(x - XS, YS - y)
     longitude = CENTRAL_MERIDIAN_RADIANS + atan((x - XS) / (YS - y)) / PROJECTION_EXPONENT
-    return degrees(_isometric_to_latitude(log(PROJECTION_CONSTANT / radius) / PROJECTION_EXPONENT)), degrees(
-        longitude
-    )
+    isometric_latitude = log(PROJECTION_CONSTANT / radius) / PROJECTION_EXPONENT
+    latitude = _isometric_to_latitude(isometric_latitude)
+    return degrees(latitude), degrees(longitude)
 
 
 def _isometric_to_latitude(isometric: float) -> float:

@@ -34,9 +34,9 @@ def find_duplicate_organisations() -> Iterator[DuplicatePair]:
         for row in Organisation.objects.values_list(*COMPARED_COLUMNS).order_by().iterator()
     }
     for first, second in get_candidate_pairs(features):
-        score, reasons = score_organisation_pair(features[first], features[second])
-        if score >= MIN_DUPLICATE_SCORE:
-            yield DuplicatePair(first, second, score, reasons)
+        similarity = score_organisation_pair(features[first], features[second])
+        if similarity.score >= MIN_DUPLICATE_SCORE:
+            yield DuplicatePair(first, second, similarity.score, similarity.reasons)
 
 
 def build_features_from_input(**values: object) -> OrganisationFeatures:
@@ -52,15 +52,19 @@ def build_features_from_input(**values: object) -> OrganisationFeatures:
 
 def build_features_from_row(row: dict) -> OrganisationFeatures:
     """Return the features of an organisation, given a dict of its COMPARED_FIELDS."""
-    full, displayed, short = (
-        normalise_organisation_name(row[name]) for name in ("name", "display_name", "short_name")
-    )
-    names = {full, displayed} | ({short} if " " in short else set())
+    names = {normalise_organisation_name(row["name"]), normalise_organisation_name(row["display_name"])}
+    short_name = normalise_organisation_name(row["short_name"])
+    if " " in short_name:
+        names.add(short_name)
+    significant_names = [get_significant_words(name) for name in names if name]
+    position = None
+    if row["latitude"] is not None:
+        position = (float(row["latitude"]), float(row["longitude"]))
     return OrganisationFeatures(
         key=row["pk"],
         kind=row["kind"],
         parent=row["parent"],
-        names=frozenset(words for name in names if name and (words := get_significant_words(name))),
+        names=frozenset(filter(None, significant_names)),
         town=expand_town_name(normalize_for_search(row["city"])),
         postcode=row["postcode"],
         department=row["department"] or get_postcode_department(row["postcode"]),
@@ -70,7 +74,7 @@ def build_features_from_row(row: dict) -> OrganisationFeatures:
         finess=row["finess"],
         siret=row["siret"],
         rna=row["rna"],
-        position=(float(row["latitude"]), float(row["longitude"])) if row["latitude"] is not None else None,
+        position=position,
     )
 
 

@@ -53,16 +53,13 @@ def sync_licences(imported: Mapping[Organisation, tuple[list[list], str, date]])
         unmatched = {get_licence_identity(line): line for line in lines}
         former_end_dates = {}
         for licence in organisation.licences.all():
-            line = (
-                unmatched.pop((licence.activity_id, licence.number), None) if _is_unexpired(licence) else None
-            )
-            end = (
-                _parse_date(line[3])
-                if line
-                else max(file_date, licence.start_on)
-                if _is_unexpired(licence)
-                else licence.end_on
-            )
+            if not _is_unexpired(licence):
+                continue
+            if line := unmatched.pop((licence.activity_id, licence.number), None):
+                *_, iso_end = line
+                end = _parse_date(iso_end)
+            else:
+                end = max(file_date, licence.start_on)
             if end != licence.end_on:
                 former_end_dates[licence.pk] = licence.end_on.isoformat() if licence.end_on else None
                 licence.end_on = _clamp_end_date(licence.start_on, end)

@@ -70,18 +70,15 @@ class OrganisationNameIndex:
 
     def find_similar(self, features: OrganisationFeatures, min_score: int = MIN_DUPLICATE_SCORE) -> list[int]:
         """Return the primary keys of up to MAX_SUGGESTIONS similar organisations, best match first."""
-        candidates = self._get_exact_matches(features).union(
-            *(
-                pks
-                for word in _get_index_words(features)
-                if len(pks := self._by_word.get(word, ())) <= MAX_ORGANISATIONS_PER_WORD
-            )
-        )
-        scores = {key: score_organisation_pair(features, self._features[key])[0] for key in candidates}
+        candidates = set(self._get_exact_matches(features))
+        for word in _get_index_words(features):
+            pks = self._by_word.get(word, ())
+            if len(pks) <= MAX_ORGANISATIONS_PER_WORD:
+                candidates.update(pks)
+        scores = {key: score_organisation_pair(features, self._features[key]).score for key in candidates}
         similar = [key for key, score in scores.items() if score >= min_score]
-        return sorted(similar, key=lambda key: (-scores[key], bool(self._features[key].parent), key))[
-            :MAX_SUGGESTIONS
-        ]
+        similar.sort(key=lambda key: (-scores[key], bool(self._features[key].parent), key))
+        return similar[:MAX_SUGGESTIONS]
 
     def find_in_town(self, features: OrganisationFeatures) -> list[int]:
         """Return the ids of the organisations in the same town, or [] if there are too many to list."""

@@ -85,7 +85,8 @@ def _is_first_valid_reset_link(user: User, email: str) -> bool:
         EmailAddress.objects.filter(user=user).order_by("email").values_list("email", "verified")
     )
     state = f"{email}:{_get_auth_fingerprint(user)}:{user.last_login}:{user.email}:{list(addresses)}"
-    is_own_address = addresses.get(email) or email == user.email == strip_plus_tag(email)
+    is_untagged_primary = email == user.email and email == strip_plus_tag(email)
+    is_own_address = addresses.get(email) or is_untagged_primary
     return is_own_address and not is_rate_limited(None, "uncounted_reset_link", key=state)
 
 
@@ -120,15 +121,10 @@ class AccountAdapter(DefaultAccountAdapter):
         mail = EmailMultiAlternatives(rendered.subject, rendered.text, self.get_from_email(), [email])
         mail.attach_alternative(rendered.html, "text/html")
         mail.record = context.get("user")  # type: ignore[attr-defined]
-        is_added_address = name == "email_confirmation" and context["user"].email.lower() not in (
-            "",
-            email.lower(),
-        )
-        mail.extra_headers[KIND_HEADER] = (
-            "people.confirm_added_address"
-            if is_added_address
-            else MAIL_KINDS_BY_TEMPLATE.get(name, "people.account_notice")
-        )
+        kind = MAIL_KINDS_BY_TEMPLATE.get(name, "people.account_notice")
+        if name == "email_confirmation" and context["user"].email.lower() not in ("", email.lower()):
+            kind = "people.confirm_added_address"
+        mail.extra_headers[KIND_HEADER] = kind
         return mail
 
     def clean_email(self, email: str) -> str:
@@ -138,20 +134,17 @@ class AccountAdapter(DefaultAccountAdapter):
         somebody else's.
         """
         address = canonical_email(super().clean_email(email))
-        validate_email(
-            address
-        )  # Validate again: normalising turns « （a） » into a comment, which mail servers drop.
+        # Validate again: normalising turns « （a） » into a comment, which mail servers drop.
+        validate_email(address)
         unverified_copies = EmailAddress.objects.filter(email=address, verified=False, primary=False)
-        unverified_copies.exclude(
-            user__email=address
-        ).delete()  # An address set by a superuser is not marked as primary.
+        # An address set by a superuser is not marked as primary.
+        unverified_copies.exclude(user__email=address).delete()
         return address
 
     def can_delete_email(self, email_address: EmailAddress) -> bool:
         """Protect the last verified address, or allauth would give the account an unverified one."""
-        others = EmailAddress.objects.filter(user=email_address.user_id, verified=True).exclude(
-            pk=email_address.pk
-        )
+        verified = EmailAddress.objects.filter(user=email_address.user_id, verified=True)
+        others = verified.exclude(pk=email_address.pk)
         return super().can_delete_email(email_address) and (not email_address.verified or others.exists())
 
     def pre_authenticate(self, request: HttpRequest, **credentials: Any) -> None:
@@ -201,9 +194,8 @@ class AccountAdapter(DefaultAccountAdapter):
             }
             context = context | links
         name = template_prefix.rpartition("/")[2]
-        is_needed = template_prefix == RESET_LINK_TEMPLATE and _is_first_valid_reset_link(
-            context["user"], email
-        )
+        is_reset_link = template_prefix == RESET_LINK_TEMPLATE
+        is_needed = is_reset_link and _is_first_valid_reset_link(context["user"], email)
         try:
             self._check_mailbox_limit(name, email)
         except BusinessRuleError as error:
@@ -332,9 +324,8 @@ class AccountAdapter(DefaultAccountAdapter):
         rate_limit_key = f"{user.pk}:{user.password}:{get_ip_key(request)}"
         if is_rate_limited(request, "sign_in", key=rate_limit_key):
             return too_many_requests(request)
-        if second_factors.get_second_factors(user).exists() or not (
-            kwargs["signup"] or has_verified_email(user)
-        ):
+        has_second_factor = second_factors.get_second_factors(user).exists()
+        if has_second_factor or not (kwargs["signup"] or has_verified_email(user)):
             security_log.record(Kind.FIRST_FACTOR_PASSED, user=user)
         request.session[RECENT_AUTH_KEY] = (_get_auth_fingerprint(user), time.time())
         email_address_id, claimed_at = request.session.pop(CLAIMED_EMAIL_KEY, (None, 0))
@@ -381,16 +372,17 @@ class AccountAdapter(DefaultAccountAdapter):
         """
         super().login(request, user)
         request.session[SESSION_LISTED_KEY] = True
-        request.session[SESSION_STARTED_KEY] = request.session[LAST_ACTIVITY_KEY] = int(time.time())
+        now = int(time.time())
+        request.session[SESSION_STARTED_KEY] = now
+        request.session[LAST_ACTIVITY_KEY] = now
 
     def post_login(self, request: AuthenticatedRequest, user: User, **kwargs: Any) -> HttpResponseBase:
         """Recheck the credentials, end the oldest sessions, and link the account to a matching person."""
         response = super().post_login(request, user, **kwargs)
         if not second_factors.is_sign_in_still_valid(request):
             logout(request)
-            security_log.record(
-                Kind.ACCESS_REFUSED, user=User.objects.filter(pk=user.pk).first()
-            )  # The account may have been erased.
+            account = User.objects.filter(pk=user.pk).first()  # The account may have been erased.
+            security_log.record(Kind.ACCESS_REFUSED, user=account)
             messages.warning(request, "Ce compte vient de changer : reconnectez-vous.")
             return redirect("account_login")
         staff.end_oldest_sessions(user=user)

@@ -64,7 +64,8 @@ def separate_known_browser_limit(user: User | None) -> Iterator[None]:
 def record_wrong_code(user: User) -> None:
     """Log a wrong code. Every fifth time, alert the owner and administrators that the password is known."""
     event = security_log.record(Kind.FACTOR_REFUSED, user=user, new_browser=_is_new_browser(user))
-    if (count := _count_wrong_codes(user)) % WRONG_CODES_PER_ALERT == 0:
+    count = _count_wrong_codes(user)
+    if count % WRONG_CODES_PER_ALERT == 0:
         alerts.send_alert("wrong_codes", event, f"codes:{user.pk}", {"number": count})
 
 

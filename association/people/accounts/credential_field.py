@@ -48,6 +48,7 @@ def _has_valid_structure(credential: dict) -> bool:
     if not all(isinstance(client_data[name], str) for name in ("type", "challenge", "origin")):
         return False
     attestation = response.get("attestationObject")
-    return attestation is None or isinstance(
-        cast(dict, cbor.decode(websafe_decode(attestation)))["authData"], bytes
-    )
+    if attestation is None:
+        return True
+    decoded = cast(dict, cbor.decode(websafe_decode(attestation)))
+    return isinstance(decoded["authData"], bytes)

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import secrets
 import time
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any
 
@@ -30,8 +31,15 @@ MAX_ACCOUNTS_PER_BROWSER = 20
 COOKIE_NAME = "known_browser"
 
 
-def read_browser_cookie(request: HttpRequest) -> tuple[str, dict[int, float]]:
-    """Return (browser id, {user id: timestamp of last sign-in}), or ("", {}) without a valid cookie."""
+@dataclass(frozen=True)
+class BrowserCookie:
+    browser_id: str
+    #: User id → Unix time of the last sign-in from this browser, most recent first.
+    sign_ins: dict[int, float]
+
+
+def read_browser_cookie(request: HttpRequest) -> BrowserCookie:
+    """Return the content of the cookie, which is empty if the cookie is missing or invalid."""
     try:
         browser, accounts = signing.loads(
             request.COOKIES.get(cookies.add_secure_prefix(COOKIE_NAME), ""),
@@ -39,8 +47,8 @@ def read_browser_cookie(request: HttpRequest) -> tuple[str, dict[int, float]]:
             max_age=MAX_AGE_SECONDS,
         )
     except signing.BadSignature:
-        return "", {}
-    return browser, dict(accounts)
+        return BrowserCookie(browser_id="", sign_ins={})
+    return BrowserCookie(browser_id=browser, sign_ins=dict(accounts))
 
 
 def is_known_browser(request: HttpRequest, user: User) -> bool:
@@ -57,7 +65,7 @@ def has_used_current_password(request: HttpRequest, user: User) -> bool:
 
 
 def _has_signed_in_since(request: HttpRequest, user: User, event_kinds: list[str]) -> bool:
-    signed_in_at = read_browser_cookie(request)[1].get(user.pk, 0)
+    signed_in_at = read_browser_cookie(request).sign_ins.get(user.pk, 0)
     later_events = SecurityEvent.objects.filter(
         user=user, kind__in=event_kinds, created_at__gt=datetime.fromtimestamp(signed_in_at, UTC)
     )
@@ -66,13 +74,13 @@ def _has_signed_in_since(request: HttpRequest, user: User, event_kinds: list[str
 
 def set_browser_cookie(request: HttpRequest, response: HttpResponseBase, user: User) -> None:
     """Set the cookie that marks this browser as known to the account."""
-    browser, accounts = read_browser_cookie(request)
-    latest = [(user.pk, time.time()), *(entry for entry in accounts.items() if entry[0] != user.pk)][
-        :MAX_ACCOUNTS_PER_BROWSER
-    ]
+    cookie = read_browser_cookie(request)
+    browser_id = cookie.browser_id or secrets.token_urlsafe(12)
+    others = [(pk, signed_in_at) for pk, signed_in_at in cookie.sign_ins.items() if pk != user.pk]
+    latest = [(user.pk, time.time()), *others][:MAX_ACCOUNTS_PER_BROWSER]
     response.set_cookie(
         cookies.add_secure_prefix(COOKIE_NAME),
-        signing.dumps([browser or secrets.token_urlsafe(12), latest], salt=KNOWN_BROWSER_SALT),
+        signing.dumps([browser_id, latest], salt=KNOWN_BROWSER_SALT),
         max_age=MAX_AGE_SECONDS,
         path="/compte/",
         **cookies.get_secure_options(),

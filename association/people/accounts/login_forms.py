@@ -61,9 +61,8 @@ class TimingSafeSignupForm(forms.SignupForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         # The other password rules are shown only when one is broken.
-        self.fields[
-            "password1"
-        ].help_text = "Douze caractères au moins. Sinon, vous recevrez un code par e-mail."
+        password = self.fields["password1"]
+        password.help_text = "Douze caractères au moins. Sinon, vous recevrez un code par e-mail."
 
     def try_save(self, request: HttpRequest) -> tuple[User | None, HttpResponseBase | None]:
         if self.account_already_exists and self.cleaned_data["password1"]:

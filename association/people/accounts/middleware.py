@@ -110,11 +110,8 @@ class SessionAgeMiddleware:
         response = self.get_response(request)
         # Rotate the key (ASVS 7.2.4), or whoever copied the cookie from a shared computer would gain the new
         # proof too.
-        if (
-            former_key
-            and request.session.session_key == former_key
-            and get_partial_auth_values(request) - partial_auth
-        ):
+        has_same_key = bool(former_key) and request.session.session_key == former_key
+        if has_same_key and get_partial_auth_values(request) - partial_auth:
             request.session.cycle_key()
         if is_stamped and not request.session.modified:
             # Only the time has changed. It can wait if an import holds SQLite's lock, and the page is served.
@@ -137,9 +134,8 @@ class SessionAgeMiddleware:
         ):
             return None
         records = get_authentication_records(request, request.user)
-        limit_key = (
-            f"{request.user.pk}:{records[-1]['at'] if records else request.session[SESSION_STARTED_KEY]}"
-        )
+        authenticated_at = records[-1]["at"] if records else request.session[SESSION_STARTED_KEY]
+        limit_key = f"{request.user.pk}:{authenticated_at}"
         if not is_rate_limited(request, "reauthentication_in_session", key=limit_key):
             return None
         security_log.record(SecurityEvent.Kind.SESSIONS_ENDED, user=request.user, sessions=1)
@@ -154,9 +150,9 @@ class SessionAgeMiddleware:
         def exceeds(idle_timeout: int, absolute_timeout: int) -> bool:
             return idle_seconds > idle_timeout or age_seconds > absolute_timeout
 
-        return exceeds(*DEFAULT_SESSION_TIMEOUTS) or (
-            exceeds(*STAFF_SESSION_TIMEOUTS) and user.has_perm("wagtailadmin.access_admin")
-        )
+        if exceeds(*DEFAULT_SESSION_TIMEOUTS):
+            return True
+        return exceeds(*STAFF_SESSION_TIMEOUTS) and user.has_perm("wagtailadmin.access_admin")
 
 
 @receiver(post_save, sender=UserSession)
@@ -172,7 +168,8 @@ def lock_own_account(request: HttpRequest) -> None:
     Raises:
         PermissionDenied: The account's access changed, or the session was ended, after the request began.
     """
-    staff.lock_accounts(cast("User", request.user), cast("User", request.user))
+    user = cast("User", request.user)
+    staff.lock_accounts(user, by=user)
     session = request.session
     if (
         session.get(SESSION_LISTED_KEY)
@@ -232,7 +229,10 @@ def is_session_listed(request: HttpRequest) -> bool:
     cookie_key = request.COOKIES.get(settings.SESSION_COOKIE_NAME)
     key = request.session.session_key
     user_sessions = UserSession.objects.filter(session_key=cookie_key)
-    return user_sessions.exists() if cookie_key == key else bool(user_sessions.update(session_key=key))
+    if cookie_key == key:
+        return user_sessions.exists()
+    updated_count = user_sessions.update(session_key=key)
+    return updated_count > 0
 
 
 def get_partial_auth_values(request: HttpRequest) -> set[str]:
@@ -330,11 +330,9 @@ def reauthenticate_for_account_change(request: HttpRequest) -> HttpResponse | No
     """
     if request.method in ("GET", "HEAD") or not request.path.startswith(BACK_OFFICE_PATH):
         return None
-    return (
-        get_reauthentication_redirect(request)
-        if is_user_admin_write(request) or is_renaming_own_account(request)
-        else None
-    )
+    if is_user_admin_write(request) or is_renaming_own_account(request):
+        return get_reauthentication_redirect(request)
+    return None
 
 
 def is_user_admin_write(request: HttpRequest) -> bool:
@@ -344,19 +342,19 @@ def is_user_admin_write(request: HttpRequest) -> bool:
 
 def is_renaming_own_account(request: HttpRequest) -> bool:
     is_staff = request.user.has_perm("wagtailadmin.access_admin")
-    return (
-        is_staff
-        and request.path == PREFERENCES_PATH
-        and any(
-            request.POST.get(f"name_email-{name}", getattr(request.user, name)) != getattr(request.user, name)
-            for name in ("first_name", "last_name")
-        )
-    )
+    if not is_staff or request.path != PREFERENCES_PATH:
+        return False
+    for name in ("first_name", "last_name"):
+        current = getattr(request.user, name)
+        if request.POST.get(f"name_email-{name}", current) != current:
+            return True
+    return False
 
 
 def can_store_pending_form(form: object) -> bool:
     """Return whether a form may stay in the unencrypted session: it is short and has no new password."""
-    return len(text := str(form)) <= MAX_PENDING_FORM_LENGTH and "password1" not in text
+    text = str(form)
+    return len(text) <= MAX_PENDING_FORM_LENGTH and "password1" not in text
 
 
 class PendingFormMiddleware:
@@ -378,17 +376,20 @@ class PendingFormMiddleware:
         response = self.get_response(request)
         if request.method == "POST" and not can_store_pending_form(request.session.get(STATE_SESSION_KEY)):
             del request.session[STATE_SESSION_KEY]
-        if (after := self.sign_pending_form(request)) is not None and after != before:
+        after = self.sign_pending_form(request)
+        if after is not None and after != before:
             response.set_cookie(self.cookie, after, **cookies.get_secure_options())
         return response
 
     @staticmethod
     def sign_pending_form(request: HttpRequest) -> str | None:
         """Return the signature of the form stored in the session, or None if there is none."""
-        pending = request.user.is_authenticated and request.session.get(STATE_SESSION_KEY)
-        return (
-            make_signatures("accounts.waiting", json.dumps(pending, sort_keys=True))[0] if pending else None
-        )
+        if not request.user.is_authenticated:
+            return None
+        pending = request.session.get(STATE_SESSION_KEY)
+        if not pending:
+            return None
+        return make_signatures("accounts.waiting", json.dumps(pending, sort_keys=True))[0]
 
 
 class StaffAccessMiddleware:

@@ -68,13 +68,10 @@ class CheckedProvider(OpenIDConnectProvider):
         """
         if process != AuthProcess.CONNECT:  # Otherwise an arbitrary value would be stored in the session.
             process = AuthProcess.LOGIN
-        is_connecting = process == AuthProcess.CONNECT and request.user.is_authenticated
-        if is_connecting and (
-            reauthentication_response := get_reauthentication_redirect(
-                request, next_url=reverse("socialaccount_connections")
-            )
-        ):
-            return reauthentication_response
+        if process == AuthProcess.CONNECT and request.user.is_authenticated:
+            connections_url = reverse("socialaccount_connections")
+            if reauthentication := get_reauthentication_redirect(request, next_url=connections_url):
+                return reauthentication
         nonce = secrets.token_urlsafe(24)
         # Override the parameters, so that none from the request's query string is forwarded.
         kwargs |= {"auth_params": self.get_auth_params() | {"nonce": nonce}, "scope": self.get_scope()}

@@ -42,7 +42,8 @@ class PasswordAttempt:
         self.user = find_account_by_email(email)
         account = f"account:{self.user.pk}" if self.user else f"nobody:{email}"
         ip_key = get_ip_key(request)
-        if browser := self.user and get_trusted_counter_key(request, self.user):
+        browser = get_trusted_counter_key(request, self.user) if self.user else None
+        if browser:
             self.failure_keys = {"login_failed_for_account": browser}
         else:
             self.failure_keys = {"login_failed_for_account": account, "login_failed_from_ip": ip_key}
@@ -54,13 +55,10 @@ class PasswordAttempt:
         The strictest limit counts the attempt before its result is known, so that parallel requests cannot
         exceed it. The wider limits count failures only.
         """
-        return not (
-            any(
-                is_rate_limited(self.request, action, key=key, dry_run=True)
-                for action, key in self.failure_keys.items()
-            )
-            or is_rate_limited(self.request, "login_failed", key=self.key)
-        )
+        for action, key in self.failure_keys.items():
+            if is_rate_limited(self.request, action, key=key, dry_run=True):
+                return False
+        return not is_rate_limited(self.request, "login_failed", key=self.key)
 
     def record_success(self) -> None:
         ratelimit.clear(self.request, action="login_failed", key=self.key)
@@ -76,13 +74,15 @@ def reset_attempts(request: HttpRequest, user: User) -> None:
     This session then gets its own count, because an attacker could refill the shared one in seconds.
     """
     request.session[RESET_PASSWORD_HASH_KEY] = user.get_session_auth_hash()
-    for counter in ("account", f"browser:{known_browsers.read_browser_cookie(request)[0]}"):
+    cookie = known_browsers.read_browser_cookie(request)
+    for counter in ("account", f"browser:{cookie.browser_id}"):
         ratelimit.clear(request, action="login_failed_for_account", key=f"{counter}:{user.pk}")
 
 
 def log_lockout(user: User | None) -> None:
     """Log a lockout, at most once every five minutes per account and IP address."""
-    cache_key = f"locked-out:{user and user.pk}:{get_ip_key(context.request)}"
+    user_id = user.pk if user else None
+    cache_key = f"locked-out:{user_id}:{get_ip_key(context.request)}"
     # Read before writing, so that a burst of attempts does not queue up on the cache write.
     if not cache.get(cache_key) and cache.add(cache_key, True, 300):
         security_log.record(SecurityEvent.Kind.LOCKED_OUT, user=user)
@@ -94,9 +94,9 @@ def get_trusted_counter_key(request: HttpRequest, user: User) -> str | None:
     A browser has one if it has signed in to the account or has just reset its password. Browsers that only
     used a former password share a single count, because an attacker may have registered hundreds of them.
     """
-    browser, accounts = known_browsers.read_browser_cookie(request)
+    cookie = known_browsers.read_browser_cookie(request)
     if known_browsers.has_used_current_password(request, user):
-        return f"browser:{browser}:{user.pk}"
+        return f"browser:{cookie.browser_id}:{user.pk}"
     if request.session.get(RESET_PASSWORD_HASH_KEY) == user.get_session_auth_hash():
         return f"reset:{user.pk}"
-    return f"former-browsers:{user.pk}" if user.pk in accounts else None
+    return f"former-browsers:{user.pk}" if user.pk in cookie.sign_ins else None

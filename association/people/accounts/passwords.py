@@ -74,10 +74,8 @@ class GuessableWordsValidator:
         remainder = normalised
         for word in sorted({*GUESSABLE_WORDS, *_get_place_names()}, key=len, reverse=True):
             remainder = remainder.replace(word, "")
-        if (
-            remainder != normalised
-            and sum(character.isalpha() for character in remainder) < MIN_REMAINING_LETTERS
-        ):
+        remaining_letters = [character for character in remainder if character.isalpha()]
+        if remainder != normalised and len(remaining_letters) < MIN_REMAINING_LETTERS:
             raise ValidationError("Ce mot de passe est composé de mots trop faciles à deviner.")
 
     def get_help_text(self) -> str:

@@ -31,7 +31,8 @@ if TYPE_CHECKING:
 
 def record_rejected_passkey(user: User | None) -> None:
     """Log a rejected passkey. Attempts are free to send, so only enough to trigger alerts are logged."""
-    key = f"passkey:{user and user.pk}:{get_ip_key(context.request)}"
+    user_id = user.pk if user else None
+    key = f"passkey:{user_id}:{get_ip_key(context.request)}"
     if not is_rate_limited(context.request, "log_refused_credential", key=key):
         security_log.record(SecurityEvent.Kind.FACTOR_REFUSED, user=user)
 

@@ -72,9 +72,9 @@ def has_passed_second_factor(request: HttpRequest) -> bool:
     """Return whether this session has used a factor that the account still has, or set up its first one."""
     records = get_authentication_records(request, request.user)
     used_ids = {record.get("id") for record in records if record.get("method") == "mfa"}
-    return (
-        bool(used_ids) and Authenticator.objects.filter(user=request.user, pk__in=used_ids - {None}).exists()
-    )
+    if not used_ids:
+        return False
+    return Authenticator.objects.filter(user=request.user, pk__in=used_ids - {None}).exists()
 
 
 @transaction.atomic
@@ -84,9 +84,8 @@ def is_sign_in_still_valid(request: AuthenticatedRequest) -> bool:
     Call this once the session is listed. Removing a credential or adding a first factor ends the listed
     sessions, but misses a sign-in that was still in progress.
     """
-    user = (
-        User.objects.select_for_update().filter(pk=request.user.pk).first()
-    )  # The lock waits for any concurrent removal of a credential.
+    # The lock waits for any concurrent removal of a credential.
+    user = User.objects.select_for_update().filter(pk=request.user.pk).first()
     if user is None or not user.is_active:  # None means that the account has just been erased.
         return False
     records = get_authentication_records(request, user)

@@ -35,9 +35,8 @@ RECOVERY_CODES_TYPE = Authenticator.Type.RECOVERY_CODES
 def on_signed_in(request: HttpRequest, response: HttpResponseBase, user: User, **kwargs: Any) -> None:
     """Log a sign-in, and notify the user if the browser is new and this is not their first sign-in."""
     is_new_browser = not known_browsers.is_known_browser(request, user)
-    is_old = user.date_joined < timezone.now() - timedelta(
-        days=30
-    )  # Its sign-in events may have been purged.
+    # The sign-in events of an old account may have been purged.
+    is_old = user.date_joined < timezone.now() - timedelta(days=30)
     has_signed_in_before = is_old or SecurityEvent.objects.filter(user=user, kind=Kind.SIGNED_IN).exists()
     event = security_log.record(Kind.SIGNED_IN, user=user, new_browser=is_new_browser)
     known_browsers.set_browser_cookie(request, response, user)
@@ -124,13 +123,13 @@ def on_provider_removed(request: HttpRequest, socialaccount: SocialAccount, **kw
 
 def on_groups_changed(instance: Any, action: str, reverse: bool, pk_set: set[int], **kwargs: Any) -> None:
     """Log each role granted or ended, whether by the staff pages, Wagtail's views or the periodic job."""
-    kind = {"post_add": Kind.ROLE_GRANTED, "post_remove": Kind.ROLE_ENDED, "pre_clear": Kind.ROLE_ENDED}.get(
-        action
-    )
+    kinds = {"post_add": Kind.ROLE_GRANTED, "post_remove": Kind.ROLE_ENDED, "pre_clear": Kind.ROLE_ENDED}
+    kind = kinds.get(action)
     if kind is None:
         return
     if action == "pre_clear":
-        pk_set = set((instance.user_set if reverse else instance.groups).values_list("pk", flat=True))
+        cleared = instance.user_set if reverse else instance.groups
+        pk_set = set(cleared.values_list("pk", flat=True))
     users = User.objects.filter(pk__in=pk_set) if reverse else [instance]
     groups = [instance] if reverse else Group.objects.filter(pk__in=pk_set)
     for user in users:

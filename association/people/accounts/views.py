@@ -135,8 +135,8 @@ class AcceptInvitationView(FormView):
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         """Require reauthentication, because joining replaces the account's password and second factors."""
         invitation = invitations.find_invitation(self.kwargs["key"])
-        is_invitee = invitation and invitations.is_addressed_to(invitation, request.user)
-        reauthentication = is_invitee and get_reauthentication_redirect(request)
+        is_invitee = invitation is not None and invitations.is_addressed_to(invitation, request.user)
+        reauthentication = get_reauthentication_redirect(request) if is_invitee else None
         return reauthentication or super().dispatch(request, *args, **kwargs)
 
     def form_valid(self, form: BaseForm) -> HttpResponse:

@@ -63,7 +63,8 @@ def get_verified_email(claims: dict[str, Any]) -> str:
 
 def _get_uid_prefix() -> str:
     """Return the start of the stored subjects. Under another issuer or client, a subject means nothing."""
-    return hashlib.sha256(f"{settings.OIDC_ISSUER} {settings.OIDC_CLIENT_ID}".encode()).hexdigest()[:12] + ":"
+    digest = hashlib.sha256(f"{settings.OIDC_ISSUER} {settings.OIDC_CLIENT_ID}".encode()).hexdigest()
+    return f"{digest[:12]}:"
 
 
 def must_use_work_account(user: User) -> bool:

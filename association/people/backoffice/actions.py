@@ -100,28 +100,28 @@ class ConfirmIdentityView(PersonActionView):
         third_party_addresses = [
             item.address for item in person.emails.all() if item.is_unverified_third_party
         ]
-        return [
-            (
-                f"Informations déclarées par cette personne : {', '.join(declared_details)}. Vérifiez-les "
-                "d’abord."
-            ),
-            *([f"Vérifiez aussi que {person.user.email} est bien son adresse."] if person.user_id else []),
-            *(
+        consequences = [
+            f"Informations déclarées par cette personne : {', '.join(declared_details)}. "
+            "Vérifiez-les d’abord."
+        ]
+        if person.user_id:
+            consequences.append(f"Vérifiez aussi que {person.user.email} est bien son adresse.")
+        for address in third_party_addresses:
+            consequences.append(
                 f"L’adresse {address} a été donnée par un tiers. Vérifiez que c’est la sienne : toute "
                 "personne ayant accès à cette boîte pourra créer un compte à son nom."
-                for address in third_party_addresses
-            ),
-            *(
-                f"La fiche {item.reference} est déjà celle {elide('de', item)} : il peut s’agir "
+            )
+        for namesake in namesakes:
+            consequences.append(
+                f"La fiche {namesake.reference} est déjà celle {elide('de', namesake)} : il peut s’agir "
                 "d’une usurpation d’identité. Demandez-lui, à une adresse que le réseau connaît, si c’est "
                 "bien son compte."
-                for item in namesakes
-            ),
-            (
-                "Si la personne a demandé une fiche publique, celle-ci est publiée et la personne en est "
-                "prévenue."
-            ),
-        ]
+            )
+        consequences.append(
+            "Si la personne a demandé une fiche publique, celle-ci est publiée et la personne en est "
+            "prévenue."
+        )
+        return consequences
 
 
 class BeginAffiliationView(PersonActionView):

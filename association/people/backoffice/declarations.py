@@ -116,7 +116,7 @@ class DeclarationListView(DeclarationViewMixin, TemplateView):
                 person.last_name,
                 person.first_name,
                 person.declared_on,
-                person.declared_until and get_last_day(person.declared_until),
+                get_last_day(person.declared_until) if person.declared_until else None,
                 get_declaration_status_label(person),
             ]
             for person in self.people().iterator(chunk_size=1000)
@@ -127,17 +127,15 @@ class DeclarationListView(DeclarationViewMixin, TemplateView):
     def get_context_data(self, **kwargs):
         page = Paginator(self.people(), PER_PAGE).get_page(self.request.GET.get("p"))
         user = self.request.user
+        rows = []
+        for person in page:
+            last_day = get_last_day(person.declared_until) if person.declared_until else None
+            label = get_declaration_status_label(person)
+            needs_declaration = label != STATUS_LABELS["valid"]
+            rows.append((person, last_day, status_tag(label, STATUS_TONES[label]), needs_declaration))
         return super().get_context_data(**kwargs) | {
             "page": page,
-            "rows": [
-                (
-                    person,
-                    person.declared_until and get_last_day(person.declared_until),
-                    status_tag(label := get_declaration_status_label(person), STATUS_TONES[label]),
-                    label != STATUS_LABELS["valid"],
-                )
-                for person in page
-            ],
+            "rows": rows,
             "status_labels": STATUS_FILTER_LABELS,
             "status_filter": self.status_filter,
             "q": self.search_query,

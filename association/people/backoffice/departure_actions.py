@@ -41,8 +41,8 @@ class RecordDepartureView(TransitionView):
     ]
 
     def get_context_data(self, **kwargs):
-        ending, vacant = departures.preview_departure(self.object)
-        return super().get_context_data(**kwargs) | {"ending": ending, "vacant": vacant}
+        preview = departures.preview_departure(self.object)
+        return super().get_context_data(**kwargs) | {"ending": preview.ending, "vacant": preview.vacant}
 
 
 class UndoDepartureView(TransitionView):
@@ -64,6 +64,6 @@ class UndoDepartureView(TransitionView):
     ]
 
     def perform(self, data):
-        person, not_restored = departures.cancel_departure(person=self.object, user=self.request.user)
-        self.success_message = " ".join(["le décès ou le départ est annulé.", *not_restored])
-        return person
+        cancelled = departures.cancel_departure(person=self.object, user=self.request.user)
+        self.success_message = " ".join(["le décès ou le départ est annulé.", *cancelled.not_restored])
+        return cancelled.person

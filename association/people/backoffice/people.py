@@ -196,6 +196,7 @@ class PersonInspectView(RecordInspectView):
     def get_sections(self):
         person = self.object
         reads_declarations = self.request.user.has_perm("people.view_interestdeclaration")
+        declaration_sections = [self.declarations_section()] if reads_declarations else []
         return [
             self.build_fields_section(
                 "Identité",
@@ -213,7 +214,7 @@ class PersonInspectView(RecordInspectView):
             FieldsSection("Champs personnalisés", list(person.describe_custom_values().items())),
             self.emails_section(),
             self.affiliations_section(),
-            *([self.declarations_section()] if reads_declarations else []),
+            *declaration_sections,
             self.consents_section(),
             *get_person_sections(person, self.request.user),
             self.account_section(),
@@ -402,7 +403,7 @@ class PersonViewSet(CustomColumnsMixin, RecordViewSet):
         ("Organisation", "main_organisation"),
         (
             "Déclaration valable jusqu’au",
-            lambda person: person.declared_until and get_last_day(person.declared_until),
+            lambda person: get_last_day(person.declared_until) if person.declared_until else None,
             "people.view_interestdeclaration",
         ),
         ("Compte", "has_account"),

@@ -40,9 +40,9 @@ STATUS_MESSAGES = {
 
 def get_person_declaration_status(person: Person) -> str:
     declaration = get_latest_declaration(person)
-    return get_declaration_status(
-        declaration and declaration.declared_on, declaration and declaration.valid_until, today()
-    )
+    if declaration is None:
+        return get_declaration_status(None, None, today())
+    return get_declaration_status(declaration.declared_on, declaration.valid_until, today())
 
 
 class DeclarationListView(PersonalAreaMixin, TemplateView):
@@ -51,11 +51,10 @@ class DeclarationListView(PersonalAreaMixin, TemplateView):
     needs_person = True
 
     def get_context_data(self, **kwargs):
+        declarations = self.person.declarations.prefetch_related("links", "accesses__reader")
         return super().get_context_data(**kwargs) | {
             "readable": set(get_own_declarations(self.request.user).values_list("pk", flat=True)),
-            "declarations": self.person.declarations.prefetch_related("links", "accesses__reader")[
-                :MAX_DECLARATIONS_SHOWN
-            ],
+            "declarations": declarations[:MAX_DECLARATIONS_SHOWN],
             "shown": MAX_DECLARATIONS_SHOWN,
             "status": get_person_declaration_status(self.person),
             "today": today(),

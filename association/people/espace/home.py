@@ -11,5 +11,5 @@ class MemberAreaHomeView(PersonalAreaMixin, TemplateView):
     template_name = "association/people/espace/home.html"
 
     def get_context_data(self, **kwargs):
-        to_do, to_know = registry.get_espace_panels(self.request)
-        return super().get_context_data(**kwargs) | {"to_do": to_do, "to_know": to_know}
+        panels = registry.get_espace_panels(self.request)
+        return super().get_context_data(**kwargs) | {"to_do": panels.tasks, "to_know": panels.information}

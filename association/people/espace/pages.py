@@ -50,12 +50,12 @@ class PersonalAreaMixin(LoginRequiredMixin):
         return get_linked_person(self.request.user)
 
     def get_context_data(self, **kwargs):
-        menu, tabs = registry.get_navigation(self.request)
+        navigation = registry.get_navigation(self.request)
         return super().get_context_data(**kwargs) | {
             "page_title": self.title,
             "person": self.person,
-            "espace_menu": menu,
-            "espace_tabs": tabs,
+            "espace_menu": navigation.menu,
+            "espace_tabs": navigation.tabs,
         }
 
 

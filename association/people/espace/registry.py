@@ -111,7 +111,13 @@ def register_espace_panel(*, order: int) -> Callable[[Callable], Callable]:
     return add
 
 
-def get_navigation(request: HttpRequest) -> tuple[list[MenuLink], list[MenuLink]]:
+@dataclass(frozen=True)
+class Navigation:
+    menu: list[MenuLink]
+    tabs: list[MenuLink]
+
+
+def get_navigation(request: HttpRequest) -> Navigation:
     """Return the user's menu, and the tabs of the current section.
 
     A section leads to its first visible entry. If it has only one, it takes that entry's label and has no
@@ -145,17 +151,27 @@ def get_navigation(request: HttpRequest) -> tuple[list[MenuLink], list[MenuLink]
         menu.append(MenuLink(section.value, links[0].url, is_current))
         if is_current:
             tabs = links
-    return menu, tabs
+    return Navigation(menu, tabs)
 
 
-def get_espace_panels(request: HttpRequest) -> tuple[list[EspacePanel], list[EspacePanel]]:
-    """Return the user's panels as (tasks, information). Tasks are sorted by urgency, then by due date."""
+@dataclass(frozen=True)
+class HomePanels:
+    tasks: list[EspacePanel]
+    information: list[EspacePanel]
+
+
+def get_espace_panels(request: HttpRequest) -> HomePanels:
+    """Return the user's panels. Tasks are sorted by urgency, then by due date."""
     panels = []
     for _, panel in sorted(_panels, key=lambda pair: pair[0]):
         result = panel(request) if is_available(panel) else None
-        panels += result if isinstance(result, list) else [result] if result else []
+        if isinstance(result, list):
+            panels += result
+        elif result:
+            panels.append(result)
     tasks = sorted(
         (panel for panel in panels if panel.action),
         key=lambda panel: (not panel.is_urgent, panel.due or date.max),
     )
-    return tasks, [panel for panel in panels if not panel.action]
+    information = [panel for panel in panels if not panel.action]
+    return HomePanels(tasks, information)

@@ -121,9 +121,10 @@ class ExistingPeople:
                 )
             ]
         if len(candidates) > 1 or (candidates and organisation is None and candidates[0].affiliations.all()):
+            alternative = "" if organisation else ", ou son organisation"
             line_result.add_error(
                 f"Ce nom est celui {elide('de', _format_people(candidates))} : indiquez la référence "
-                "de la personne" + ("." if organisation else ", ou son organisation."),
+                f"de la personne{alternative}.",
                 "Nom",
             )
             return None

@@ -92,13 +92,11 @@ class PeopleFormat(CustomFieldsFormatMixin, RecordFormat):
         """Require lines about the same person to give different affiliations and agree on all else."""
         plan = PersonPlan(**values)
         earlier_plan = PersonPlan(**earlier)
-        if plan.person != earlier_plan.person or not (
-            plan.person or plan.identity == earlier_plan.identity != ""
-        ):
-            both_exist = plan.person and earlier_plan.person
-            both_have_rpps = plan.identity.startswith(
-                RPPS_IDENTITY_PREFIX
-            ) and earlier_plan.identity.startswith(RPPS_IDENTITY_PREFIX)
+        has_same_identity = plan.identity != "" and plan.identity == earlier_plan.identity
+        if plan.person != earlier_plan.person or not (plan.person or has_same_identity):
+            both_exist = bool(plan.person and earlier_plan.person)
+            identities = (plan.identity, earlier_plan.identity)
+            both_have_rpps = all(identity.startswith(RPPS_IDENTITY_PREFIX) for identity in identities)
             if both_exist or (both_have_rpps and plan.identity != earlier_plan.identity):
                 return ""
             return (
@@ -107,21 +105,19 @@ class PeopleFormat(CustomFieldsFormatMixin, RecordFormat):
             )
         changes = plan.fields | plan.lists
         earlier_changes = earlier_plan.fields | earlier_plan.lists
-        if differing := [
+        differing = [
             name
             for name in changes
             if name in earlier_changes
             and not _is_same_value(name, changes[name][1], earlier_changes[name][1])
-        ]:
+        ]
+        if differing:
             columns = self.record_columns()
             names = format_list([f"« {columns[name].column_name} »" for name in differing])
             return f"La ligne {line} donne d’autres valeurs pour cette personne, dans {names}"
         if plan.post and earlier_plan.post:
-            return (
-                f"Même poste qu’à la ligne {line}"
-                if is_overlapping_affiliation(plan.post, earlier_plan.post)
-                else ""
-            )
+            is_same_post = is_overlapping_affiliation(plan.post, earlier_plan.post)
+            return f"Même poste qu’à la ligne {line}" if is_same_post else ""
         return "" if plan.person or plan.post or earlier_plan.post else f"Même personne qu’à la ligne {line}"
 
     def write(self, rows, audit_builder):
@@ -168,12 +164,12 @@ class PeopleFormat(CustomFieldsFormatMixin, RecordFormat):
         }
 
     def restore(self, effects, audit_builder):
-        restored = undo_people_import(
+        undone_rows = undo_people_import(
             [(effect.object_id, effect.undo_data, effect.before) for effect in effects]
         )
         return [
-            audit_builder.build_entry(person, RESTORE, line=effect.row.line, deleted=deleted)
-            for effect, (_, person, deleted) in zip(effects, restored, strict=True)
+            audit_builder.build_entry(undone.person, RESTORE, line=effect.row.line, deleted=undone.is_deleted)
+            for effect, undone in zip(effects, undone_rows, strict=True)
         ]
 
     def export_rows(self, on=None):
@@ -210,12 +206,12 @@ class PersonReader(LineReader):
         """Split a last name cell that holds a full name, such as "Dr LE GOFF Yann", into separate values."""
         if cells.get("first_name") or not cells.get("last_name"):
             return cells
-        title, last_name, first_name = split_full_name(cells["last_name"])
-        name_parts = {"last_name": last_name}
-        if first_name:
-            name_parts |= {"last_name": capitalize_name(last_name), "first_name": first_name}
-        if title and not cells.get("title"):
-            name_parts["title"] = self.columns["title"].widget.clean(title)
+        name = split_full_name(cells["last_name"])
+        name_parts = {"last_name": name.last_name}
+        if name.first_name:
+            name_parts |= {"last_name": capitalize_name(name.last_name), "first_name": name.first_name}
+        if name.title and not cells.get("title"):
+            name_parts["title"] = self.columns["title"].widget.clean(name.title)
         return cells | name_parts
 
     def _read(
@@ -229,10 +225,9 @@ class PersonReader(LineReader):
             name: "" if value is None and name in TEXT_FIELDS else value for name, value in cells.items()
         }
         line_result.title = f"{cells.get('first_name') or ''} {cells.get('last_name') or ''}".strip()[:250]
-        organisation = (
-            organisations.find(cells, line_result) if any(map(cells.get, ORGANISATION_FIELDS)) else None
-        )
-        organisation_resolved = organisation or not any(map(cells.get, ORGANISATION_FIELDS))
+        names_organisation = any(map(cells.get, ORGANISATION_FIELDS))
+        organisation = organisations.find(cells, line_result) if names_organisation else None
+        organisation_resolved = organisation is not None or not names_organisation
         person = recorded.person(cells, organisation, line_result, placed=organisation_resolved)
         if person and not is_lookalike_name(person, Person(last_name=line_result.title)):
             line_result.title = f"{line_result.title} (fiche {elide('de', person)})".strip()[-250:]
@@ -243,7 +238,7 @@ class PersonReader(LineReader):
         elif cells.get("source") == Person.ERASED:
             line_result.add_error(Person.RESERVED_SOURCE_MESSAGE, "Source")
         identities = _get_identities(cells)
-        plan = PersonPlan(person=person and person.pk, identity=next(iter(identities), ""))
+        plan = PersonPlan(person=person.pk if person else None, identity=next(iter(identities), ""))
         line_result.keys = [
             f"person:{key}" for key in _get_conflict_keys(cells, person, organisation, identities)
         ]
@@ -255,7 +250,10 @@ class PersonReader(LineReader):
             return
         line_result.object_id = plan.person
         has_changes = plan.fields or plan.lists or plan.emails or plan.post
-        line_result.state = State.NEW if person is None else State.CHANGED if has_changes else State.UNCHANGED
+        if person is None:
+            line_result.state = State.NEW
+        else:
+            line_result.state = State.CHANGED if has_changes else State.UNCHANGED
         line_result.values = vars(plan)
 
     def _compare_fields(
@@ -331,9 +329,8 @@ class PersonReader(LineReader):
         line_result: LineResult,
     ) -> None:
         if organisation is None:
-            if not any(map(cells.get, ORGANISATION_FIELDS)) and any(
-                map(cells.get, (*AFFILIATION_FIELDS, "start_on", "end_on"))
-            ):
+            describes_post = any(map(cells.get, (*AFFILIATION_FIELDS, "start_on", "end_on")))
+            if describes_post and not any(map(cells.get, ORGANISATION_FIELDS)):
                 line_result.add_error(
                     "Indiquez l’organisation de ce poste : son nom, ou l’un de ses numéros.",
                     ORGANISATION_REFERENCE_COLUMN,
@@ -363,17 +360,18 @@ class PersonReader(LineReader):
 def _get_identities(cells: dict) -> list[str]:
     """Return the keys that group lines about one new person: RPPS number, then first address with name."""
     by_rpps = [f"{RPPS_IDENTITY_PREFIX}{cells['rpps']}"] if cells.get("rpps") else []
-    return by_rpps + ([f"email:{cells['emails'][0]} {get_name_key(cells)}"] if cells.get("emails") else [])
+    by_email = [f"email:{cells['emails'][0]} {get_name_key(cells)}"] if cells.get("emails") else []
+    return by_rpps + by_email
 
 
 def _get_conflict_keys(
     cells: dict, person: Person | None, organisation: Organisation | None, identities: list[str]
 ) -> list[str | int]:
     """Return the keys that two lines share if they may be about the same person."""
-    return [
-        *identities,
-        person.pk if person else f"{get_name_key(cells)}/{organisation and organisation.pk}",
-    ]
+    if person:
+        return [*identities, person.pk]
+    organisation_id = organisation.pk if organisation else None
+    return [*identities, f"{get_name_key(cells)}/{organisation_id}"]
 
 
 def _is_same_value(name: str, value: object, current: object, is_exact: bool = False) -> bool:
@@ -400,7 +398,8 @@ def _describe_affiliation(affiliation: dict, columns: Mapping[str, Column]) -> l
         parts = [affiliation["name"], affiliation["function"], affiliation["service"]]
         parts.append(dict(Affiliation.PracticeMode.choices).get(affiliation["practice_mode"]))
         parts.append(format_since(date.fromisoformat(affiliation["start_on"])))
-        parts.append(affiliation["end_on"] and f"jusqu’au {columns['end_on'].display(affiliation['end_on'])}")
+        if affiliation["end_on"]:
+            parts.append(f"jusqu’au {columns['end_on'].display(affiliation['end_on'])}")
         return [("Poste", "", ", ".join(filter(None, parts)))]
     shown = format_changes_for_display(affiliation["changes"], columns)
     return [(f"{affiliation['name']} : {columns[name].column_name}", *pair) for name, pair in shown.items()]

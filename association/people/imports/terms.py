@@ -221,11 +221,9 @@ class TermReader(LineReader):
         }
         line_result.keys = [f"{self.format.name}:{self.format.get_parent_id(record)}"]
         others = [other for other in recorded if other is not row]
-        ending = (
-            self.format.terms.get_superseded_terms(record, others)
-            if row is None and record.end_on is None
-            else []
-        )
+        ending = []
+        if row is None and record.end_on is None:
+            ending = self.format.terms.get_superseded_terms(record, others)
         if error := self.format.terms.get_error(record, [other for other in others if other not in ending]):
             line_result.add_error(error)
             return
@@ -239,9 +237,10 @@ class TermReader(LineReader):
             line_result.changes = {
                 name: [old, values[name]] for name, old in current.items() if old != values[name]
             }
-        line_result.state = (
-            State.NEW if row is None else State.CHANGED if line_result.changes else State.UNCHANGED
-        )
+            line_result.state = State.CHANGED if line_result.changes else State.UNCHANGED
+
+        else:
+            line_result.state = State.NEW
 
 
 def _get_end_sort_key(record: Model) -> date:

@@ -2,6 +2,7 @@
 
 from django.db import models
 from django.db.models import Q
+from django.db.models.expressions import Combinable
 from modelcluster.fields import ParentalKey
 
 from association.people.models.people import Person
@@ -21,7 +22,7 @@ class Affiliation(Dated):
         SELF_EMPLOYED = "L", "Libéral"
         VOLUNTEER = "B", "Bénévole"
 
-    person: "models.ForeignKey[Person, Person]" = ParentalKey(
+    person: "models.ForeignKey[Person | Combinable, Person]" = ParentalKey(
         Person, on_delete=models.CASCADE, related_name="affiliations", verbose_name="personne"
     )
     organisation = models.ForeignKey(
@@ -55,5 +56,5 @@ class Affiliation(Dated):
         ]
         indexes = [models.Index(fields=["organisation", "end_on"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.function or 'Poste'}, {self.organisation}"

@@ -31,7 +31,7 @@ class ConsentText(ShippedDataModel):
             models.UniqueConstraint(fields=["purpose", "version"], name="consent_text_version_once")
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_purpose_display()}, version {self.version}"
 
 
@@ -62,5 +62,5 @@ class Consent(models.Model):
         indexes = [models.Index(fields=["person", "purpose", "-at"])]
         default_permissions = ("add", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_purpose_display()} : {'oui' if self.given else 'non'}"

@@ -74,7 +74,7 @@ class InterestDeclaration(ExclusiveEndMixin, models.Model):
         default_permissions = ("add", "view")
         permissions = [("read_interestdeclaration", "Consulter contenu déclaration d’intérêts")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Déclaration du {self.declared_on:%d/%m/%Y}"
 
 
@@ -131,7 +131,7 @@ class InterestLink(models.Model):
         ]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.company} : {self.get_nature_display()}"
 
 
@@ -153,5 +153,5 @@ class DeclarationAccess(models.Model):
         ordering = ["-accessed_at", "-id"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.reader}, le {timezone.localdate(self.accessed_at):%d/%m/%Y}"

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from datetime import date
+from typing import Any
 
 from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
+from django.db.models.expressions import Combinable
 from django.db.models.functions import Lower
 from django.urls import reverse
 from modelcluster.fields import ParentalKey
@@ -133,19 +136,18 @@ class Person(CustomValuesModel, QuickClusterableModel):
         ordering = ["search_text", "id"]  # search_text ignores accents and case.
         permissions = [("merge_person", "Fusionner personnes")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.first_name} {self.last_name}".strip()
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         self.prepare_for_save()
         super().save(*args, **kwargs)
 
     def prepare_for_save(self) -> None:
         """Compute `search_text` and `name_key`. Bulk writes, which bypass save(), must call this too."""
         self.search_text = normalize_for_search(f"{self.last_name} {self.first_name} {self.rpps or ''}")[:250]
-        self.name_key = make_person_name_key(self.last_name, self.first_name)[
-            :200
-        ]  # Folding a ligature lengthens the text.
+        # Folding a ligature lengthens the text.
+        self.name_key = make_person_name_key(self.last_name, self.first_name)[:200]
 
     @property
     def formal_name(self) -> str:
@@ -161,7 +163,7 @@ class Person(CustomValuesModel, QuickClusterableModel):
     def preferred_email(self) -> str | None:
         """The address to send e-mail to, or None if there is none or the person has died or left."""
         email = self.preferred_contact
-        return email and email.address
+        return email.address if email else None
 
     @property
     def preferred_contact(self) -> PersonEmail | None:
@@ -179,11 +181,9 @@ class Person(CustomValuesModel, QuickClusterableModel):
     def unverified_email(self) -> str:
         """The preferred e-mail address if only a third party or an unrecognised account gave it, else ""."""
         email = self.preferred_contact
-        return (
-            email.address
-            if email and (email.is_unverified_third_party or self.has_unverified_identity)
-            else ""
-        )
+        if email and (email.is_unverified_third_party or self.has_unverified_identity):
+            return email.address
+        return ""
 
     def get_trusted_emails(self) -> list[str]:
         return list(self.emails.trusted().values_list("address", flat=True))
@@ -239,7 +239,7 @@ class Person(CustomValuesModel, QuickClusterableModel):
         """Whether the record was anonymised. The rows that still refer to it identify nobody."""
         return self.source == self.ERASED
 
-    def clean_fields(self, exclude=None):
+    def clean_fields(self, exclude: Collection[str] | None = None) -> None:
         if self.is_erased:
             raise ValidationError({"source": self.RESERVED_SOURCE_MESSAGE})
         super().clean_fields(exclude)
@@ -263,12 +263,11 @@ class PersonEmail(models.Model):
     FROM_SPACE = "Mon espace"
     #: The `source` values of addresses that a member or an applicant typed for somebody else. Such an address
     #: may be anybody's, so it is used only while no more reliable one is known.
-    THIRD_PARTY_SOURCES = FROM_TRAINING, FROM_APPLICATION = (
-        "Inscription à une formation",
-        "Candidature en ligne",
-    )
+    FROM_TRAINING = "Inscription à une formation"
+    FROM_APPLICATION = "Candidature en ligne"
+    THIRD_PARTY_SOURCES = (FROM_TRAINING, FROM_APPLICATION)
 
-    person: models.ForeignKey[Person, Person] = ParentalKey(
+    person: models.ForeignKey[Person | Combinable, Person] = ParentalKey(
         Person, on_delete=models.CASCADE, related_name="emails", verbose_name="personne"
     )
     address = models.EmailField("adresse e-mail")
@@ -298,7 +297,7 @@ class PersonEmail(models.Model):
         ]
         indexes = [models.Index(Lower("address"), name="person_email_address")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.address
 
     @property
@@ -311,10 +310,10 @@ class PersonEmail(models.Model):
         """Whether a member or an applicant supplied this address and it has not been verified."""
         return self.source in self.THIRD_PARTY_SOURCES and self.verified_at is None
 
-    def clean(self):
+    def clean(self) -> None:
         super().clean()
         self.address = canonical_email(self.address)
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         self.address = canonical_email(self.address)
         super().save(*args, **kwargs)

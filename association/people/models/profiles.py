@@ -31,5 +31,5 @@ class PublicProfile(models.Model):
         verbose_name_plural = "fiches publiques"
         default_permissions = ("view",)
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.person)

@@ -33,7 +33,7 @@ class RoleAssignment(Dated):
         ]
         permissions = [("manage_roleassignment", "Gérer équipe")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_role_display()} : {self.user}"
 
 
@@ -75,5 +75,5 @@ class Invitation(ExclusiveEndMixin, models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.first_name} {self.last_name}".strip() or self.email

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
+from typing import TYPE_CHECKING, Any, ClassVar, Self
 
 from django.contrib.auth.models import AbstractUser, BaseUserManager
 from django.db import models, transaction
@@ -21,34 +21,34 @@ if TYPE_CHECKING:
 ACCESS_FIELDS = ("email", "password", "is_active", "is_superuser", "was_staff")
 
 
-class UserManager(BaseUserManager):
+class UserManager(BaseUserManager["User"]):
     """The manager of accounts, which are identified by their lower-case e-mail address."""
 
     use_in_migrations = True
 
-    def create_user(self, email: str, password: str | None = None, **fields) -> User:
+    def create_user(self, email: str, password: str | None = None, **fields: Any) -> User:
         user = self.model(email=self.normalize_email(email), **fields)
         user.set_password(password)
         user.save(using=self._db)
         return user
 
     @transaction.atomic
-    def create_superuser(self, email: str, password: str | None = None, **fields) -> User:
+    def create_superuser(self, email: str, password: str | None = None, **fields: Any) -> User:
         """Create a superuser who can sign in at once: whoever runs the site is trusted about the address."""
         user = self.create_user(email, password, is_superuser=True, is_staff=True, **fields)
         user.emailaddress_set.create(email=user.email, verified=True, primary=True)
         return user
 
     @classmethod
-    def normalize_email(cls, email):
+    def normalize_email(cls, email: str | None) -> str:
         return canonical_email(email)
 
-    def get_by_natural_key(self, email):
+    def get_by_natural_key(self, email: str | None) -> User:
         return self.get(email=self.normalize_email(email))
 
 
 class User(AbstractUser):
-    username = None
+    username = None  # type: ignore[assignment]
     email = models.EmailField("adresse e-mail", unique=True)
     #: Anybody can sign up under any name, so the history shows the e-mail address until it is verified.
     is_name_unverified = models.BooleanField("nom non vérifié", default=False, editable=False)
@@ -64,7 +64,7 @@ class User(AbstractUser):
     USERNAME_FIELD = "email"
     REQUIRED_FIELDS = []
 
-    objects = UserManager()
+    objects: ClassVar[UserManager] = UserManager()  # type: ignore[assignment]
 
     class Meta:
         verbose_name = "compte"
@@ -74,7 +74,7 @@ class User(AbstractUser):
             models.UniqueConstraint(Lower("email"), name="user_email_unique_any_case"),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.get_full_name() or self.email
 
     @property
@@ -82,15 +82,15 @@ class User(AbstractUser):
         """Whether the account can access the back office now. Former staff stay active but cannot."""
         return self.has_perm("wagtailadmin.access_admin")
 
-    def has_perm(self, perm, obj=None):
+    def has_perm(self, perm: str, obj: models.Model | None = None) -> bool:
         """Deny the permissions of a module that is off, even to superusers."""
         return super().has_perm(perm, obj) and is_permission_available(perm)
 
-    def get_full_name(self):
+    def get_full_name(self) -> str:
         """Give no name while it is unverified, so that nobody appears in a history under a borrowed one."""
         return "" if self.is_name_unverified else super().get_full_name()
 
-    def save(self, **options):
+    def save(self, **options: Any) -> None:
         """Save the account, leaving out the ACCESS_FIELDS that have not changed since it was loaded.
 
         Wagtail and allauth save every field. Without this, a request that started before the account was
@@ -107,21 +107,26 @@ class User(AbstractUser):
         self._remember_loaded_values(options.get("update_fields"))
 
     @classmethod
-    def from_db(cls, *args, **kwargs):
+    def from_db(cls, *args: Any, **kwargs: Any) -> Self:
         user = super().from_db(*args, **kwargs)
         user._remember_loaded_values()
         return user
 
-    def refresh_from_db(self, using=None, fields=None, from_queryset=None):
+    def refresh_from_db(
+        self,
+        using: str | None = None,
+        fields: Iterable[str] | None = None,
+        from_queryset: models.QuerySet[Self] | None = None,
+    ) -> None:
         super().refresh_from_db(using, fields, from_queryset)
         self._remember_loaded_values(fields)
 
-    def _remember_loaded_values(self, names: Collection[str] | None = None) -> None:
+    def _remember_loaded_values(self, names: Iterable[str] | None = None) -> None:
         loaded_fields = [
             name for name in ACCESS_FIELDS if name in vars(self) and (names is None or name in names)
         ]
         self._as_read = getattr(self, "_as_read", {}) | {name: getattr(self, name) for name in loaded_fields}
 
-    def clean(self):
+    def clean(self) -> None:
         super().clean()
         self.email = type(self).objects.normalize_email(self.email)

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import combinations
 
-from association.merging.rules import is_near_match
+from association.merging.rules import NO_SIMILARITY, Similarity, is_near_match, score_reasons
 from cms.core.words import get_edit_distance
 
 #: Name particles, ignored so that "de Lavaur" matches "Lavaur".
@@ -58,18 +58,18 @@ class PersonFeatures:
     user: int | None = None
 
 
-def score_person_similarity(first: PersonFeatures, second: PersonFeatures) -> tuple[int, tuple[str, ...]]:
+def score_person_similarity(first: PersonFeatures, second: PersonFeatures) -> Similarity:
     """Return the similarity score of two people and its reason codes, strongest first.
 
-    The result is (0, ()) if the names do not match, or if the RPPS numbers differ: a number is assigned for
+    The score is 0 if the names do not match, or if the RPPS numbers differ: a number is assigned for
     life and its check digit is validated. Two different accounts only lower the score, because people do open
     a second account with another address.
     """
     if first.rpps and second.rpps and first.rpps != second.rpps:
-        return 0, ()
+        return NO_SIMILARITY
     name_reason = compare_name_keys(first.name_key, second.name_key)
     if name_reason is None:
-        return 0, ()  # Different people often share an e-mail address or a workplace.
+        return NO_SIMILARITY  # Different people often share an e-mail address or a workplace.
     reasons = [name_reason]
     if first.emails & second.emails:
         reasons.append("same_email")
@@ -77,8 +77,7 @@ def score_person_similarity(first: PersonFeatures, second: PersonFeatures) -> tu
         reasons.append("same_organisation")
     if first.user and second.user and first.user != second.user:
         reasons.append("two_accounts")
-    score = max(0, min(100, sum(POINTS_BY_REASON[reason] for reason in reasons)))
-    return score, tuple(sorted(reasons, key=lambda reason: -POINTS_BY_REASON[reason]))
+    return score_reasons(reasons, POINTS_BY_REASON)
 
 
 def compare_name_keys(first: str, second: str) -> str | None:
@@ -108,9 +107,8 @@ def find_similar_names(name_keys: Sequence[str]) -> list[tuple[int, int]]:
 
 
 def get_significant_name_words(name_key: str) -> list[str]:
-    return [word[:MAX_WORD_LENGTH] for word in name_key.split() if word not in NAME_PARTICLES][
-        :MAX_NAME_WORDS
-    ]
+    words = [word[:MAX_WORD_LENGTH] for word in name_key.split() if word not in NAME_PARTICLES]
+    return words[:MAX_NAME_WORDS]
 
 
 def has_same_characters(first_words: list[str], second_words: list[str]) -> bool:
@@ -150,18 +148,22 @@ def compare_word_by_word(shorter: list[str], longer: list[str]) -> str | None:
             unmatched.remove(word)
             equal.append(word)
     rest = [word for word in shorter if word not in equal]
-    typos = initials = 0
+    shares_long_word = any(len(word) > 2 for word in equal)
+    typos = 0
+    has_initial = False
     for word in rest:
         similar = next((other for other in unmatched if is_near_match(word, other)), None)
         abbreviated = next((other for other in unmatched if is_initial(word, other)), None)
         match = similar or abbreviated
         if match is None:
-            return "part_of_name" if any(len(equal_word) > 2 for equal_word in equal) else None
+            return "part_of_name" if shares_long_word else None
         unmatched.remove(match)
-        typos += get_edit_distance(word, match, 2) if similar else 0
-        initials += similar is None
-    if initials:
-        return "initial_name" if any(len(equal_word) > 2 for equal_word in equal) else None
+        if similar:
+            typos += get_edit_distance(word, match, 2)
+        else:
+            has_initial = True
+    if has_initial:
+        return "initial_name" if shares_long_word else None
     if equal and len(shorter) < 2:
         return "part_of_name"
     return "near_name" if typos <= 2 and len(unmatched) <= 1 else None

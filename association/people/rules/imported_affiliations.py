@@ -95,9 +95,12 @@ def _find_matching_affiliation(
     """
     if imported.start_on:
         by_start_date = {affiliation.start_on: affiliation for affiliation in candidates}
+        if imported.start_on in by_start_date:
+            return by_start_date[imported.start_on]
         undated = by_start_date.get(UNKNOWN_DATE)
-        fits = undated and undated.end_on == imported.end_on and _periods_overlap(undated, imported)
-        return by_start_date.get(imported.start_on) or (undated if fits else None)
+        if undated and undated.end_on == imported.end_on and _periods_overlap(undated, imported):
+            return undated
+        return None
     return next((affiliation for affiliation in candidates if affiliation.end_on is None), None)
 
 

@@ -1,6 +1,7 @@
 """Parsing and comparison of people's names, ignoring accents, case, hyphens and word order."""
 
 import re
+from dataclasses import dataclass
 from typing import Protocol
 
 from association.records.names import normalize_with_homoglyphs
@@ -36,9 +37,8 @@ def matches_short_name(person: HasName, text: str) -> bool:
     """Return whether a text such as "Dr Durand", "É. Durand" or "DURAND Éva" may name a person."""
     title = TITLE_PATTERN.match(text)
     words = set(normalize_with_homoglyphs(text[title.end() if title else 0 :]).split())
-    last, first = (
-        set(normalize_with_homoglyphs(name).split()) for name in (person.last_name, person.first_name)
-    )
+    last = set(normalize_with_homoglyphs(person.last_name).split())
+    first = set(normalize_with_homoglyphs(person.first_name).split())
     return bool(last) and last <= words <= last | first | {name[0] for name in first}
 
 
@@ -52,8 +52,15 @@ def capitalize_name(name: str) -> str:
     return WORD_PATTERN.sub(lambda word: word[0].capitalize(), name) if name.isupper() else name
 
 
-def split_full_name(name: str) -> tuple[str, str, str]:
-    """Split a name such as "Dr LE GOFF Yann" into (title, last name, first name).
+@dataclass(frozen=True)
+class FullName:
+    title: str
+    last_name: str
+    first_name: str
+
+
+def split_full_name(name: str) -> FullName:
+    """Split a name such as "Dr LE GOFF Yann" into its parts, which are empty if missing.
 
     The upper-case words form the last name. If case does not separate the two, all words are the last name.
     """
@@ -64,4 +71,4 @@ def split_full_name(name: str) -> tuple[str, str, str]:
     if not last or not first or words not in (last + first, first + last):
         last = words
         first = []
-    return title[1] if title else "", " ".join(last), " ".join(first)
+    return FullName(title=title[1] if title else "", last_name=" ".join(last), first_name=" ".join(first))

@@ -85,9 +85,8 @@ def notify_account_linked(person: Person) -> None:
 
 def get_psc_rpps(user: User | int) -> str | None:
     """Return the RPPS number of the account's Pro Santé Connect identity, or None."""
-    for identifier in SocialAccount.objects.filter(user=user, provider=PSC_PROVIDER_ID).values_list(
-        "uid", flat=True
-    ):
+    identities = SocialAccount.objects.filter(user=user, provider=PSC_PROVIDER_ID)
+    for identifier in identities.values_list("uid", flat=True):
         try:
             return clean_rpps(identifier)
         except ValueError:
@@ -95,11 +94,11 @@ def get_psc_rpps(user: User | int) -> str | None:
     return None
 
 
-def _get_psc_name(user: User) -> tuple[str, str]:
-    """Return (last name, first name) from Pro Santé Connect. The name typed at sign-up may differ."""
+def _get_psc_name_key(user: User) -> str:
+    """Return the key of the name from Pro Santé Connect. The name typed at sign-up may differ."""
     social_account = SocialAccount.objects.filter(user=user, provider=PSC_PROVIDER_ID).earliest("pk")
-    _, first_name, last_name = parse_psc_identity(social_account.extra_data["userinfo"])
-    return last_name, first_name
+    identity = parse_psc_identity(social_account.extra_data["userinfo"])
+    return make_person_name_key(identity.last_name, identity.first_name)
 
 
 def _get_audit_entries(person: Person, action: str) -> QuerySet[AuditEntry]:
@@ -168,9 +167,8 @@ def _find_people_by_email(addresses: list[str], user: User) -> QuerySet[Person] 
     if len(candidates) > 1:  # The name given at sign-up may single one out.
         candidates = [person for person in candidates if is_lookalike_name(person, user)]
         # Prefer applications, which staff review: any representative can enrol a colleague in a course.
-        candidates = [
-            person for person in candidates if person.source != PersonEmail.FROM_TRAINING
-        ] or candidates
+        reviewed = [person for person in candidates if person.source != PersonEmail.FROM_TRAINING]
+        candidates = reviewed or candidates
     return candidates if len(candidates) == 1 and _has_compatible_name(user, candidates[0]) else []
 
 
@@ -188,9 +186,8 @@ def _lock_email_owners(emails: QuerySet[PersonEmail]) -> QuerySet[Person]:
 
 def _can_link(person: Person, user: User) -> bool:
     """Return whether the person already has this account, or has none and is neither departed nor erased."""
-    if person.user_id == user.pk or (
-        person.user_id is None and not (person.has_departed() or person.is_erased)
-    ):
+    is_available = person.user_id is None and not (person.has_departed() or person.is_erased)
+    if person.user_id == user.pk or is_available:
         return True
     logger.warning("Account of somebody who has another, or is gone", extra={"fields": {"user": user.pk}})
     return False
@@ -219,11 +216,12 @@ def _link(person: Person, user: User, addresses: list[str], number: str | None, 
         notify_account_linked(person)
     if number and not person.rpps and not Person.objects.filter(rpps=number).exists():
         person.rpps = number
-        if not person.title and make_person_name_key(*_get_psc_name(user)) == person.name_key:
+        if not person.title and _get_psc_name_key(user) == person.name_key:
             # Pro Santé Connect confirms the name, but not the profession or the employer.
             work_details = (person.professions, person.specialties, person.affiliations)
             has_work_details = any(rows.exists() for rows in work_details)
-            person.to_confirm = person.to_confirm and (Person.ToConfirm.WORK if has_work_details else "")
+            if person.needs_staff_confirmation:
+                person.to_confirm = Person.ToConfirm.WORK if has_work_details else ""
         person.save(update_fields=["rpps", "search_text", "to_confirm"])
         audit.record(person, "people.note_rpps", user=user, changes={"rpps": [None, number]})
     _record_verified_addresses(person, addresses)

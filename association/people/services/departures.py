@@ -1,5 +1,6 @@
 """Departures: when a person dies or leaves the profession, all they hold ends and e-mails to them stop."""
 
+from dataclasses import dataclass
 from datetime import date
 
 from django.db import transaction
@@ -18,13 +19,28 @@ LAST_EMAIL_KEY = "address"
 DEPARTURE_FIELDS = ("departed_on", "departure_reason", "departure_undo_data", "updated_at")
 
 
-def preview_departure(person: Person) -> tuple[list[str], list[str]]:
-    """Return two lists of French lines: what would end today, and what others would have to take over."""
+@dataclass(frozen=True)
+class DeparturePreview:
+    """French lines that say what would end today, and what others would have to take over."""
+
+    ending: list[str]
+    vacant: list[str]
+
+
+@dataclass(frozen=True)
+class CancelledDeparture:
+    """The updated person, and French sentences that describe what could not be restored."""
+
+    person: Person
+    not_restored: list[str]
+
+
+def preview_departure(person: Person) -> DeparturePreview:
+    """Describe what the person's death or departure would change, without writing anything."""
     handlers = list(filter(is_available, get_departure_handlers()))
-    return (
-        [line for handler in handlers for line in handler.describe(person)],
-        [line for handler in handlers for line in handler.describe_vacancies(person)],
-    )
+    ending = [line for handler in handlers for line in handler.describe(person)]
+    vacant = [line for handler in handlers for line in handler.describe_vacancies(person)]
+    return DeparturePreview(ending, vacant)
 
 
 @transaction.atomic
@@ -78,14 +94,11 @@ def check_departed(person: Person) -> None:
 
 
 @transaction.atomic
-def cancel_departure(*, person: Person, user: User | None = None) -> tuple[Person, list[str]]:
+def cancel_departure(*, person: Person, user: User | None = None) -> CancelledDeparture:
     """Cancel a departure recorded by mistake, and restore what it ended.
 
     The person is notified, because others may have acted in their place. Their former e-mail address is
     notified too, if their e-mails now go to another one.
-
-    Returns:
-        The person, and French sentences describing what could not be restored.
 
     Raises:
         BusinessRuleError: No departure is recorded for the person.
@@ -107,7 +120,8 @@ def cancel_departure(*, person: Person, user: User | None = None) -> tuple[Perso
     notify_former_address(person, undo_data.get(LAST_EMAIL_KEY))
     if email := person.preferred_email:
         send_account_notice(person, email, "association/people/emails/departure_undone.html")
-    return person, [sentence for sentences in warnings for sentence in sentences]
+    not_restored = [sentence for sentences in warnings for sentence in sentences]
+    return CancelledDeparture(person, not_restored)
 
 
 def get_email_before_departure(person: Person) -> str | None:

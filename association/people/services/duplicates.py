@@ -45,12 +45,11 @@ def find_duplicates() -> Iterator[DuplicatePair]:
     features = load_person_features(Person.objects.in_address_book())
     unrecognised = Person.objects.filter(to_confirm=Person.ToConfirm.IDENTITY).exclude(user=None)
     unverified_ids = set(unrecognised.values_list("pk", flat=True))
-    for first, second in {
-        pair for pair in iter_candidate_pairs(features) if not unverified_ids.issuperset(pair)
-    }:
-        score, reasons = score_person_similarity(features[first], features[second])
-        if score >= MIN_DUPLICATE_SCORE:
-            yield DuplicatePair(first, second, score, reasons)
+    candidates = {pair for pair in iter_candidate_pairs(features) if not unverified_ids.issuperset(pair)}
+    for first, second in candidates:
+        similarity = score_person_similarity(features[first], features[second])
+        if similarity.score >= MIN_DUPLICATE_SCORE:
+            yield DuplicatePair(first, second, similarity.score, similarity.reasons)
 
 
 def find_similar_person_ids(
@@ -67,7 +66,7 @@ def find_similar_person_ids(
         Person.objects.not_erased().filter(same_email | _build_shared_word_filter(new_features.name_key))
     )
     scores = {
-        key: score_person_similarity(new_features, features)[0] for key, features in features_by_id.items()
+        key: score_person_similarity(new_features, features).score for key, features in features_by_id.items()
     }
     matching_ids = [key for key, score in scores.items() if score >= MIN_DUPLICATE_SCORE]
     return sorted(matching_ids, key=lambda key: (-scores[key], key))[:MAX_SUGGESTED_PEOPLE]
@@ -141,7 +140,7 @@ def split_large_block(block: list[int], features_by_id: Mapping[int, PersonFeatu
         return [block]
     by_initials = defaultdict(list)
     for pk in block:
-        by_initials[
-            "".join(sorted(word[0] for word in get_significant_name_words(features_by_id[pk].name_key)))
-        ].append(pk)
+        words = get_significant_name_words(features_by_id[pk].name_key)
+        initials = "".join(sorted(word[0] for word in words))
+        by_initials[initials].append(pk)
     return by_initials.values()

@@ -53,7 +53,7 @@ def invite(
     by, _ = staff.lock_accounts(by, by)
     if not roles:
         raise BusinessRuleError("Choisissez au moins un rôle.")
-    if not all(staff_ranks.can_grant_role(staff.get_user_rank(by), role) for role in roles):
+    if not _can_grant_roles(by, roles):
         raise BusinessRuleError("Vous ne pouvez pas attribuer un rôle plus élevé que le vôtre.")
     if roles_end_on and roles_end_on <= timezone.localdate():
         raise BusinessRuleError("La date de fin des rôles est déjà passée.")
@@ -203,7 +203,8 @@ def join_with_account(*, key: str, user: User, password: str) -> User:
     _set_password(user, password)
     user.save(update_fields=["password"])
     security_log.record(SecurityEvent.Kind.PASSWORD_CHANGED, user=user)
-    if user.authenticator_set.all().delete()[0]:
+    deleted_count, _ = user.authenticator_set.all().delete()
+    if deleted_count:
         security_log.record(SecurityEvent.Kind.FACTOR_REMOVED, user=user)
     # A colleague who gets another role must still be cut off when their work account is.
     staff.revoke_access(user=user, kept_provider=WORK_PROVIDER_ID if user.works_in_back_office else "")
@@ -229,9 +230,7 @@ def _send_account_notice(user: User, address: str, template: str, invitation: In
 def _complete_invitation(invitation: Invitation, user: User) -> User:
     inviter = invitation.invited_by
     # An inviter whose account was closed or whose rank was lowered can no longer grant the roles.
-    if inviter is None or not all(
-        staff_ranks.can_grant_role(staff.get_user_rank(inviter), role) for role in invitation.roles
-    ):
+    if inviter is None or not _can_grant_roles(inviter, invitation.roles):
         raise BusinessRuleError(
             "L’auteur de l’invitation ne peut plus attribuer ces rôles : demandez au réseau."
         )
@@ -276,8 +275,12 @@ def _lock_pending_invitation(invitation: Invitation) -> Invitation:
     return invitation
 
 
+def _can_grant_roles(user: User, roles: Collection[str]) -> bool:
+    return all(staff_ranks.can_grant_role(staff.get_user_rank(user), role) for role in roles)
+
+
 def _check_can_grant_roles(invitation: Invitation, by: User) -> None:
-    if not all(staff_ranks.can_grant_role(staff.get_user_rank(by), role) for role in invitation.roles):
+    if not _can_grant_roles(by, invitation.roles):
         raise BusinessRuleError("Cette invitation attribue un rôle plus élevé que le vôtre.")
 
 

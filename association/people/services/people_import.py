@@ -237,7 +237,7 @@ def _create_affiliations(plans: Sequence[PersonPlan], results: list[PersonWriteR
     for plan, result in zip(plans, results, strict=True):
         if not plan.post or plan.post.get("key"):
             continue
-        end_on = plan.post["end_on"] and date.fromisoformat(plan.post["end_on"])
+        end_on = date.fromisoformat(plan.post["end_on"]) if plan.post["end_on"] else None
         main = end_on is None and result.person.pk not in ids_with_main_affiliation
         if main:
             ids_with_main_affiliation.add(result.person.pk)
@@ -265,24 +265,21 @@ def snapshot_related_records(pks: Collection[int]) -> dict[int, dict]:
     It covers e-mail addresses, affiliations, professions, specialties and the account.
     """
     snapshots: dict[int, dict] = {pk: {"emails": [], "posts": [], "lists": [], "user": None} for pk in pks}
-    for pk, *values in (
-        PersonEmail.objects.filter(person__in=pks)
-        .order_by("pk")
-        .values_list("person_id", "pk", "address", "preferred")
-    ):
+    emails = PersonEmail.objects.filter(person__in=pks).order_by("pk")
+    for pk, *values in emails.values_list("person_id", "pk", "address", "preferred"):
         snapshots[pk]["emails"].append(values)
     affiliations = Affiliation.objects.filter(person__in=pks).order_by("pk")
     for pk, start_on, end_on, *values in affiliations.values_list(
         "person_id", "start_on", "end_on", "pk", "organisation_id", "function", "service", "practice_mode",
         "main",
     ):  # fmt: skip
-        snapshots[pk]["posts"].append([*values, start_on.isoformat(), end_on and end_on.isoformat()])
+        iso_end = end_on.isoformat() if end_on else None
+        snapshots[pk]["posts"].append([*values, start_on.isoformat(), iso_end])
     for name in MANY_TO_MANY_FIELDS:
         through = getattr(Person, name).through
         column = f"{getattr(Person, name).field.m2m_reverse_field_name()}_id"
-        for pk, value in (
-            through.objects.filter(person__in=pks).order_by(column).values_list("person_id", column)
-        ):
+        links = through.objects.filter(person__in=pks).order_by(column)
+        for pk, value in links.values_list("person_id", column):
             snapshots[pk]["lists"].append([name, value])
     for pk, user in Person.objects.filter(pk__in=pks, user__isnull=False).values_list("pk", "user_id"):
         snapshots[pk]["user"] = user

@@ -1,6 +1,7 @@
 """Undo of an import of people, provided that nothing else has changed their records since."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import dataclass
 from datetime import datetime
 
 from django.utils.dateparse import parse_date
@@ -15,14 +16,20 @@ from association.people.services.people_import import (
 from cms.mail.models import Message
 
 
-def undo_people_import(written: Sequence[tuple[int, dict, dict | None]]) -> list[tuple[int, Person, bool]]:
+@dataclass(frozen=True)
+class UndoneRow:
+    person: Person
+    is_deleted: bool
+
+
+def undo_people_import(written: Sequence[tuple[int, dict, dict | None]]) -> list[UndoneRow]:
     """Restore the people that an import changed, and delete those it created.
 
     Args:
         written: (person id, made, before) for each row, in file order. See PersonWriteResult.
 
     Returns:
-        (person id, person, whether the person was deleted) for each row.
+        One result for each row, in the same order.
     """
     people = Person.objects.in_bulk({pk for pk, _, _ in written})
     completed = [pk for pk, made, before in written if before is not None and made["emails"]]
@@ -49,7 +56,7 @@ def undo_people_import(written: Sequence[tuple[int, dict, dict | None]]) -> list
         notify_former_address(person, address)
     created_ids = [pk for pk, _, before in written if before is None]
     Person.objects.filter(pk__in=created_ids).delete()
-    return [(pk, people[pk], before is None) for pk, _, before in written]
+    return [UndoneRow(people[pk], is_deleted=before is None) for pk, _, before in written]
 
 
 def _get_used_emails(pks: Collection[int]) -> dict[Person, str]:

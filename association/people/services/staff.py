@@ -136,7 +136,7 @@ def notify_of_new_administrator(*, user: User, by: User, end_on: date | None = N
             kind="backoffice.security_alert",
             to=email,
             template="cms/security/emails/new_administrator.html",
-            context={"account": user, "by": by, "last_day": end_on and get_last_day(end_on)},
+            context={"account": user, "by": by, "last_day": get_last_day(end_on) if end_on else None},
         )
 
 
@@ -226,7 +226,11 @@ def deactivate_account(user: User, by: User | None) -> User:
 
 @transaction.atomic
 def reopen_account(*, user: User, by: User) -> User:
-    """Reopen a closed account, with the roles that have not ended in the meantime."""
+    """Reopen a closed account, with the roles that have not ended in the meantime.
+
+    Raises:
+        BusinessRuleError: The account is that of `by`, has a higher rank, or is already open.
+    """
     user, by = lock_accounts(user, by)
     _check_can_manage(by, user)
     if user.is_active:
@@ -277,9 +281,8 @@ def end_session(*, user: User, pk: int | None) -> bool:
 
 def end_oldest_sessions(*, user: User) -> None:
     """End all but the user's MAX_SESSIONS_PER_USER most recent sessions."""
-    _end_and_log_sessions(
-        user, UserSession.objects.filter(user=user).order_by("-created_at")[MAX_SESSIONS_PER_USER:]
-    )
+    newest_first = UserSession.objects.filter(user=user).order_by("-created_at")
+    _end_and_log_sessions(user, newest_first[MAX_SESSIONS_PER_USER:])
 
 
 def _end_and_log_sessions(user: User, sessions: QuerySet[UserSession]) -> int:
@@ -309,10 +312,13 @@ def sync_groups(*, user: User) -> bool:
 
 def sync_all_groups() -> int:
     """Align every user's groups with today's role assignments, and return the number of users changed."""
-    users = User.objects.filter(groups__name__in=ROLE_BY_GROUP) | User.objects.filter(
-        role_assignments__in=RoleAssignment.objects.active()
-    )
-    return sum(sync_groups(user=user) for user in users.distinct())
+    in_role_group = User.objects.filter(groups__name__in=ROLE_BY_GROUP)
+    with_active_role = User.objects.filter(role_assignments__in=RoleAssignment.objects.active())
+    changed_count = 0
+    for user in (in_role_group | with_active_role).distinct():
+        if sync_groups(user=user):
+            changed_count += 1
+    return changed_count
 
 
 def get_expired_role_groups(user: User) -> list[str]:
@@ -321,7 +327,8 @@ def get_expired_role_groups(user: User) -> list[str]:
     if not names:
         return []
     assignments = list(user.role_assignments.all())
-    ended = {assignment.role for assignment in assignments} - {h.role for h in assignments if h.is_active()}
+    active = {assignment.role for assignment in assignments if assignment.is_active()}
+    ended = {assignment.role for assignment in assignments} - active
     return [name for name in names if ROLE_BY_GROUP[name] in ended]
 
 
@@ -369,7 +376,9 @@ def get_roles_from_groups(user: User) -> set[str]:
 
 def _get_manually_assigned_roles(user: User) -> set[str]:
     groups = get_roles_from_groups(user)
-    return groups - set(user.role_assignments.values_list("role", flat=True)) if groups else set()
+    if not groups:
+        return set()
+    return groups - set(user.role_assignments.values_list("role", flat=True))
 
 
 def _get_role_group_names(user: User) -> list[str]:
@@ -389,14 +398,14 @@ def lock_accounts(user: User, by: Actor) -> tuple[User, Actor]:
             request may be an intruder's.
     """
     lock_staff()
-    accounts = (
-        User.objects.select_for_update()
-        .order_by("pk")
-        .in_bulk([account.pk for account in (user, by) if account])
-    )
-    if by and (by.password, by.is_superuser) != (accounts[by.pk].password, accounts[by.pk].is_superuser):
+    pks = [account.pk for account in (user, by) if account]
+    accounts = User.objects.select_for_update().order_by("pk").in_bulk(pks)
+    if not by:
+        return accounts[user.pk], by
+    actor = accounts[by.pk]
+    if actor.password != by.password or actor.is_superuser != by.is_superuser:
         raise PermissionDenied(ACCESS_CHANGED_MESSAGE)
-    return accounts[user.pk], accounts[by.pk] if by else by
+    return accounts[user.pk], actor
 
 
 def _check_can_manage(by: User, user: User) -> None:
@@ -437,9 +446,8 @@ def _check_administrator_remains(user: User, start_on: date = date.min, end_on: 
 def _get_administrator_periods() -> dict[int, list[staff_ranks.Period]]:
     """Return the periods during which each open account administers the network, by primary key."""
     assignments = RoleAssignment.objects.filter(role=Role.NETWORK_ADMINISTRATOR, user__is_active=True)
-    manually_assigned = Q(groups__name=Role.NETWORK_ADMINISTRATOR.label) & ~Q(
-        pk__in=assignments.values("user")
-    )
+    in_group = Q(groups__name=Role.NETWORK_ADMINISTRATOR.label)
+    manually_assigned = in_group & ~Q(pk__in=assignments.values("user"))
     undated = User.objects.filter(Q(is_superuser=True) | manually_assigned, is_active=True)
     periods = {pk: [(date.min, date.max)] for pk in undated.values_list("pk", flat=True)}
     for row in assignments:

@@ -139,31 +139,25 @@ class RequestInspectView(RecordInspectView):
                 "answer",
             ],
         )
-        return [
-            facts,
-            *(self.get_plan_sections() if request.state == WAITING else self.get_outcome_sections()),
-        ]
+        if request.state == WAITING:
+            return [facts, *self.get_plan_sections()]
+        return [facts, *self.get_outcome_sections()]
 
     def get_plan_sections(self) -> list[TableSection]:
         """Return the sections that preview the erasure, table by table."""
         plan = get_erasure_plan(build_subject(person=self.object.person, user=self.object.user))
         headings = ["Données", "Lignes", "Précision"]
-        return [
-            TableSection(
-                heading,
-                headings,
-                [[line.policy.description, line.number, line.policy.reason] for line in lines],
-                tab=SUMMARY_TAB,
-            )
-            for heading, lines in plan.groups
-        ]
+        sections = []
+        for heading, lines in plan.groups:
+            rows = [[line.policy.description, line.number, line.policy.reason] for line in lines]
+            sections.append(TableSection(heading, headings, rows, tab=SUMMARY_TAB))
+        return sections
 
     def get_outcome_sections(self) -> list[TableSection]:
-        rows = [
-            [Erasure(erasure).label, what, number, reason]
-            for erasure, lines in requests.describe_erasure_outcome(self.object.outcome)
-            for what, number, reason in lines
-        ]
+        rows = []
+        for erasure, lines in requests.describe_erasure_outcome(self.object.outcome).items():
+            for line in lines:
+                rows.append([erasure.label, line.policy.description, line.number, line.policy.reason])
         if not rows:
             return []
         return [
@@ -251,14 +245,15 @@ class ClearHistoriesForm(forms.Form):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        for (
-            field
-        ) in self.fields.values():  # The browser would suggest the user's own details, then remember these.
+        # The browser would suggest the user's own details, then remember these.
+        for field in self.fields.values():
             field.widget.attrs["autocomplete"] = "off"
 
     def clean_phone(self):
+        if not self.cleaned_data["phone"]:
+            return ""
         try:
-            phone = self.cleaned_data["phone"] and clean_phone(self.cleaned_data["phone"])
+            phone = clean_phone(self.cleaned_data["phone"])
         except ValueError as error:
             raise forms.ValidationError(str(error)) from None
         if 0 < len(phone) < 10:  # A short number such as « 15 » would match dates.
@@ -290,10 +285,9 @@ class ClearHistoriesView(ReauthenticationRequiredMixin, ErasureDecisionView):
 
     def perform(self, data):
         remaining = clear_histories(request=self.object, by=self.request.user, **data)
-        if tables := [
-            capfirst(mention.model._meta.verbose_name_plural)
-            for mention in remaining_mentions.load_remaining_mentions(remaining)
-        ]:
+        mentions = remaining_mentions.load_remaining_mentions(remaining)
+        tables = [capfirst(mention.model._meta.verbose_name_plural) for mention in mentions]
+        if tables:
             message = f"Les informations saisies figurent encore dans : {', '.join(map(str, tables))}."
             messages.warning(self.request, message)
         return self.object
@@ -365,7 +359,8 @@ class RequestIndexView(RecordIndexView):
 class RequestViewSet(RecordViewSet):
     model = ErasureRequest
     icon = "bin"
-    add_enabled = edit_enabled = False
+    add_enabled = False
+    edit_enabled = False
     index_view_class = RequestIndexView
     inspect_view_class = RequestInspectView
     transitions = (ErasePersonView, RefuseErasureView, ClearHistoriesView)

@@ -142,7 +142,8 @@ def count_purged_rows(purge: Purge) -> int:
 class PurgeViewSet(RecordViewSet):
     model = Purge
     icon = "history"
-    add_enabled = edit_enabled = False
+    add_enabled = False
+    edit_enabled = False
     inspect_view_class = PurgeInspectView
     select_related = ("ran_by",)
     list_display = [

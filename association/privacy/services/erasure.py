@@ -16,7 +16,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.mail.personal_data import get_unsent_warnings
 from cms.privacy.erasure_lock import acquire_erasure_lock
-from cms.privacy.table_policies import Erasure, get_table_policies
+from cms.privacy.table_policies import Erasure, TablePolicy, get_table_policies
 
 if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 class ErasurePlanLine:
     """The policy of one table, and the number of the person's rows that it applies to."""
 
-    policy: object
+    policy: TablePolicy
     number: int
 
 
@@ -34,7 +34,7 @@ class ErasurePlanLine:
 class ErasurePlan:
     """The preview of an erasure, shown before anybody decides on it."""
 
-    lines: tuple
+    lines: tuple[ErasurePlanLine, ...]
 
     def get_lines_for(self, erasure: Erasure) -> list[ErasurePlanLine]:
         return [line for line in self.lines if line.policy.erasure == erasure]
@@ -47,7 +47,8 @@ class ErasurePlan:
             (Erasure.ANONYMISE, "Données anonymisées"),
             (Erasure.KEEP, "Données conservées, avec le motif"),
         )
-        return [(heading, lines) for erasure, heading in headings if (lines := self.get_lines_for(erasure))]
+        groups = [(heading, self.get_lines_for(erasure)) for erasure, heading in headings]
+        return [(heading, lines) for heading, lines in groups if lines]
 
 
 def get_erasure_plan(subject: Subject) -> ErasurePlan:
@@ -72,9 +73,8 @@ def erase_person(*, person: Person | None = None, user: User | None = None) -> d
     subject = build_subject(person=person, user=user)
     if subject.user_id:
         check_not_staff(User.objects.select_for_update(of=("self",)).get(pk=subject.user_id))
-    Person.objects.select_for_update().filter(
-        pk=subject.person_id
-    ).first()  # This waits for any edit in progress.
+    # This waits for any edit in progress.
+    Person.objects.select_for_update().filter(pk=subject.person_id).first()
     if get_unsent_warnings(subject).exists():
         raise BusinessRuleError(
             "Un e-mail d’avertissement concernant cette fiche est en cours d’envoi : réessayez dans une "
@@ -83,7 +83,8 @@ def erase_person(*, person: Person | None = None, user: User | None = None) -> d
     outcome: dict[str, list] = {}
     for linked_subject in get_linked_subjects(subject):
         for table, (effect, number) in erase_subject(linked_subject).items():
-            outcome[table] = [effect, number + outcome.get(table, [effect, 0])[1]]
+            _, earlier_number = outcome.get(table, [effect, 0])
+            outcome[table] = [effect, earlier_number + number]
     return outcome
 
 

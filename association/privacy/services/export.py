@@ -52,13 +52,12 @@ class ExportSection:
 def get_export_sections(subject: Subject) -> list[ExportSection]:
     """Return a section for each table that holds data about the subject."""
     subjects = get_linked_subjects(subject)
-    sections = (
-        ExportSection(
-            policy, [row for linked_subject in subjects for row in _export_rows(policy, linked_subject)]
-        )
-        for policy in get_table_policies()
-    )
-    return [section for section in sections if section.rows]
+    sections = []
+    for policy in get_table_policies():
+        rows = [row for linked_subject in subjects for row in _export_rows(policy, linked_subject)]
+        if rows:
+            sections.append(ExportSection(policy, rows))
+    return sections
 
 
 def _export_rows(policy: TablePolicy, subject: Subject) -> Iterator[dict]:
@@ -79,7 +78,9 @@ def _export_rows(policy: TablePolicy, subject: Subject) -> Iterator[dict]:
     )
     # Related records are only named, so their long texts are deferred. Otherwise thousands of decisions could
     # each load the minutes of their meeting.
-    rows = rows.defer(*set(_iter_text_field_paths(policy.model_class, related)) - set(columns.values()))
+    related_texts = set(_iter_text_field_paths(policy.model_class, related))
+    unused_texts = related_texts - set(columns.values())
+    rows = rows.defer(*unused_texts)
     exported_rows, is_truncated = _read_rows(rows, columns, bounded=subject.is_self_service)
     if is_truncated:
         yield {
@@ -87,7 +88,9 @@ def _export_rows(policy: TablePolicy, subject: Subject) -> Iterator[dict]:
         }
     handled = policy.is_handled_by(subject)
     owner = replace(subject, include_mentions=False, user_id=None if handled else subject.user_id)
-    own_keys = exported_rows and set(policy.get_rows(owner).values_list("pk", flat=True))
+    if not exported_rows:
+        return
+    own_keys = set(policy.get_rows(owner).values_list("pk", flat=True))
     for key, values in exported_rows:
         if key in own_keys:
             yield values
@@ -105,7 +108,9 @@ def _read_rows(rows: QuerySet, columns: dict, bounded: bool) -> tuple[list[tuple
     """
     exported_rows: list[tuple[object, dict]] = []
     characters = 0
-    for row in (rows[: MAX_ROWS_PER_TABLE + 1] if bounded else rows).iterator(chunk_size=50):
+    if bounded:
+        rows = rows[: MAX_ROWS_PER_TABLE + 1]
+    for row in rows.iterator(chunk_size=50):
         if bounded and (len(exported_rows) == MAX_ROWS_PER_TABLE or characters > MAX_CHARACTERS_PER_TABLE):
             return exported_rows, True
         values = {capfirst(str(label)): _get_export_value(row, path) for label, path in columns.items()}
@@ -156,7 +161,9 @@ def _get_default_columns(policy: TablePolicy) -> dict[str, str]:
         refers_to_person = field.is_relation and field.related_model in (Person, User)
         if not (field.primary_key or refers_to_person or field.name in (*policy.hidden, *DERIVED_FIELDS)):
             label = str(field.verbose_name)
-            columns[label if label not in columns else f"{label} ({field.name})"] = field.name
+            if label in columns:
+                label = f"{label} ({field.name})"
+            columns[label] = field.name
     return columns
 
 
@@ -194,4 +201,7 @@ def _get_export_value(row: Model, path: str | Callable) -> object:
         return [str(related) for related in value.all()]
     if isinstance(value, Model):
         return str(value)
-    return (value.name or "").rpartition("/")[2] if hasattr(value, "storage") else value
+    if hasattr(value, "storage"):
+        _, _, file_name = (value.name or "").rpartition("/")
+        return file_name
+    return value

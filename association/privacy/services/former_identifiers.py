@@ -74,7 +74,9 @@ def _get_identity_changes(person_id: int | None) -> list[dict[str, list]]:
 def _iter_former_names(name: tuple[str, str], changes: list[dict[str, list]]) -> Iterator[tuple[str, str]]:
     first, last = name
     for change in changes:
-        before = change.get("first_name", [first])[0] or "", change.get("last_name", [last])[0] or ""
+        former_first = change["first_name"][0] if "first_name" in change else first
+        former_last = change["last_name"][0] if "last_name" in change else last
+        before = (former_first or "", former_last or "")
         if before != (first, last):
             first, last = before
             yield before
@@ -83,7 +85,12 @@ def _iter_former_names(name: tuple[str, str], changes: list[dict[str, list]]) ->
 def _get_former_emails(changes: list[dict[str, list]]) -> set[str]:
     """Return the latest former e-mail addresses, except those that any person has today."""
     before = [change["emails"][0] for change in changes if "emails" in change]
-    logged_values = [value for old in before if old for value in (old if isinstance(old, list) else [old])]
+    logged_values = []
+    for old in before:
+        if isinstance(old, list):
+            logged_values += old
+        elif old:
+            logged_values.append(old)
     # Forms log a whole row, such as « eva@chu.fr, à utiliser de préférence ».
     addresses = [value.partition(", ")[0] for value in logged_values if "@" in value]
     latest = list(dict.fromkeys(addresses))[:MAX_FORMER_VALUES]

@@ -59,17 +59,15 @@ def delete_accounts(rows: Iterable[User]) -> int:
     users = list(rows)
     for user in users:
         # The account is the only evidence that the RPPS number was self-declared, so the number goes with it.
-        if (person := getattr(user, "person", None)) and not is_rpps_trusted(person):
+        person = getattr(user, "person", None)
+        if person and not is_rpps_trusted(person):
             person.rpps = None
             person.save(update_fields=["rpps", "search_text"])
         # An unverified address may belong to somebody else, such as a newsletter subscriber.
         is_verified = user.emailaddress_set.filter(email=user.email, verified=True).exists()
         is_person_email = PersonEmail.objects.filter(address=user.email).exists()
-        erase_subject(
-            Subject(
-                user_id=user.pk, emails=(user.email.lower(),) if is_verified and not is_person_email else ()
-            )
-        )
+        emails = (user.email.lower(),) if is_verified and not is_person_email else ()
+        erase_subject(Subject(user_id=user.pk, emails=emails))
     return len(users)
 
 

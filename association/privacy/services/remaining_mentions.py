@@ -61,10 +61,10 @@ class RemainingMention:
         reason: Why the table's policy keeps its rows after an erasure, or "".
     """
 
-    model: type
-    fields: list
+    model: type[Model]
+    fields: list[str]
     number: int
-    rows: list
+    rows: list[Model]
     reason: str
 
 
@@ -83,16 +83,13 @@ def get_phone_search_terms(person: Person | None) -> tuple[str, ...]:
 
 def get_phone_notations(numbers: set[str]) -> tuple[str, ...]:
     """Return the usual notations of phone numbers given in the form « 06 11 22 33 44 »."""
-    variants = numbers | {
-        re.sub("^0", prefix, number) for number in numbers for prefix in ("+33 ", "+33 (0)")
-    }
-    return tuple(
-        {
-            variant.replace(" ", separator)
-            for variant in variants
-            for separator in (" ", "", ".", "-", "\u00a0")
-        }
-    )
+    variants = set(numbers)
+    for prefix in ("+33 ", "+33 (0)"):
+        variants |= {re.sub("^0", prefix, number) for number in numbers}
+    notations = set()
+    for separator in (" ", "", ".", "-", "\u00a0"):
+        notations |= {variant.replace(" ", separator) for variant in variants}
+    return tuple(notations)
 
 
 def find_remaining_mentions(subject: Subject, numbers: tuple[str, ...] = ()) -> dict[str, dict]:
@@ -107,7 +104,8 @@ def find_remaining_mentions(subject: Subject, numbers: tuple[str, ...] = ()) -> 
     if mentions.pattern is None:
         return results
     for model in apps.get_models():
-        if not (fields := _get_searchable_fields(model)):
+        fields = _get_searchable_fields(model)
+        if not fields:
             continue
         keys = []
         matching_fields = set()
@@ -211,7 +209,8 @@ def load_remaining_mentions(results: dict[str, dict]) -> list[RemainingMention]:
     lines = []
     for label, entry in results.items():
         # An upgrade may have removed the table or the columns, and the mentions with them.
-        if not (names := [name for name in entry["fields"] if name in get_field_names(label)]):
+        names = [name for name in entry["fields"] if name in get_field_names(label)]
+        if not names:
             continue
         model = apps.get_model(label)
         # Wagtail's index only repeats rows that are listed themselves, and staff cannot correct it.

@@ -11,7 +11,7 @@ from association.people.services.departures import get_email_before_departure
 from association.people.services.staff import check_not_staff, check_rank_allows_action
 from association.privacy.mail_kinds import ERASURE_NOTICE_KIND
 from association.privacy.models import ErasureRequest
-from association.privacy.services.erasure import erase_person
+from association.privacy.services.erasure import ErasurePlanLine, erase_person
 from association.privacy.services.former_identifiers import add_former_identifiers
 from association.privacy.services.remaining_mentions import find_remaining_mentions, get_phone_search_terms
 from association.privacy.services.subjects import build_subject
@@ -49,9 +49,8 @@ def receive_request(*, person: Person, received_on: date, by: User) -> ErasureRe
     Raises:
         BusinessRuleError: The date is in the future, or the person already has a pending request.
     """
-    list(
-        User.objects.select_for_update(of=("self",)).filter(pk__in=[person.user_id])
-    )  # Same lock as in request_erasure().
+    # This is the same lock as in request_erasure().
+    list(User.objects.select_for_update(of=("self",)).filter(pk__in=[person.user_id]))
     person = Person.objects.locked(person)
     check_not_future(received_on, "La date de réception")
     if ErasureRequest.objects.filter(person=person, state=ErasureRequest.State.WAITING).exists():
@@ -110,12 +109,16 @@ def grant_request(*, request: ErasureRequest, by: User) -> ErasureRequest:
             "Le compte qui a fait cette demande a changé de fiche depuis : elle effacerait quelqu’un "
             "d’autre. Refusez-la, et enregistrez-en une sur la bonne fiche."
         )
-    account = request.user or (request.person and request.person.user)
+    account = request.user
+    if account is None and request.person:
+        account = request.person.user
     if account and account.is_superuser:
         check_rank_allows_action(by, account)
     # A person recorded as departed is notified too: staff may have been wrong, and no later warning can reach
     # them.
-    email = _get_requester_email(request) or (request.person and get_email_before_departure(request.person))
+    email = _get_requester_email(request)
+    if not email and request.person:
+        email = get_email_before_departure(request.person)
     subject = add_former_identifiers(build_subject(person=request.person, user=request.user))
     name = request.person.formal_name if request.person else ""  # The mailbox may be shared.
     phone_numbers = get_phone_search_terms(request.person)
@@ -136,24 +139,19 @@ def grant_request(*, request: ErasureRequest, by: User) -> ErasureRequest:
     return request
 
 
-def describe_erasure_outcome(outcome: dict[str, list]) -> list[tuple[Erasure, list[tuple[str, int, str]]]]:
-    """Group an erasure's outcome by effect, as (effect, [(description, number of rows, reason kept)])."""
+def describe_erasure_outcome(outcome: dict[str, list]) -> dict[Erasure, list[ErasurePlanLine]]:
+    """Group the result of `erase_person` by effect, leaving out the tables that are no longer declared."""
     policies = {policy.model: policy for policy in get_table_policies()}
-    lines = [
-        (policies[model], effect, number) for model, (effect, number) in outcome.items() if model in policies
-    ]
-    return [
-        (
-            erasure,
-            [
-                (policy.description, number, policy.reason)
-                for policy, effect, number in lines
-                if effect == erasure
-            ],
-        )
-        for erasure in Erasure
-        if any(effect == erasure for _, effect, _ in lines)
-    ]
+    groups = {}
+    for erasure in Erasure:
+        lines = [
+            ErasurePlanLine(policies[model], number)
+            for model, (effect, number) in outcome.items()
+            if effect == erasure and model in policies
+        ]
+        if lines:
+            groups[erasure] = lines
+    return groups
 
 
 def check_pending(request: ErasureRequest) -> None:
@@ -182,7 +180,10 @@ def _get_requester_email(request: ErasureRequest) -> str | None:
     user = request.user
     if person and person.departure_reason == Person.DepartureReason.DIED:
         return None
-    return (person.preferred_email if person else None) or (user.email if user else None)
+    email = person.preferred_email if person else None
+    if email:
+        return email
+    return user.email if user else None
 
 
 def _notify_requester(request: ErasureRequest, kind: str, template: str) -> None:

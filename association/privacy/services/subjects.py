@@ -40,12 +40,16 @@ def build_subject(*, person: Person | None = None, user: User | None = None) -> 
         addresses |= set(get_allauth_verified_addresses(user))
         names |= set(Invitation.objects.filter(accepted_by=user).values_list("first_name", "last_name"))
     lowered = {address.lower() for address in addresses}
+    own_emails = lowered - _get_shared_emails(lowered, person, user)
+    rpps = ""
+    if person and person.rpps and is_rpps_trusted(person):
+        rpps = person.rpps
     return Subject(
         person_id=person.pk if person else None,
         user_id=user.pk if user else None,
-        emails=tuple(sorted(lowered - _get_shared_emails(lowered, person, user))),
+        emails=tuple(sorted(own_emails)),
         names=tuple(sorted(names)),
-        rpps=person.rpps if person and person.rpps and is_rpps_trusted(person) else "",
+        rpps=rpps,
     )
 
 

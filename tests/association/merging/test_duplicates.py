@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from association.merging.rules import group_overlapping_periods, is_second_more_complete
+from association.merging.rules import Similarity, group_overlapping_periods, is_second_more_complete
 from association.organisations.rules import duplicates as organisations
 from association.organisations.services.duplicates import build_features_from_input
 from association.people.rules import duplicates as people
@@ -38,13 +38,13 @@ def score(first, second, **more):
     first_features = people.PersonFeatures(make_person_name_key(*first), **more)
     return people.score_person_similarity(
         first_features, replace(first_features, name_key=make_person_name_key(*second))
-    )[0]
+    ).score
 
 
 @given(signs(), signs())
 def test_person_similarity_is_symmetric(first, second):
     assert people.score_person_similarity(first, second) == people.score_person_similarity(second, first)
-    assert 0 <= people.score_person_similarity(first, second)[0] <= 100
+    assert 0 <= people.score_person_similarity(first, second).score <= 100
 
 
 @given(st.sampled_from(LAST), st.sampled_from(FIRST))
@@ -82,19 +82,21 @@ def test_colleagues_are_not_duplicates(first, second):
 
 def test_different_rpps_numbers_are_not_duplicates():
     features = people.PersonFeatures("durand eva", frozenset("a"), rpps="10001234567")
-    assert people.score_person_similarity(features, replace(features, rpps="10001234568")) == (0, ())
-    assert people.score_person_similarity(features, replace(features, rpps=None))[0] > 90
+    assert people.score_person_similarity(features, replace(features, rpps="10001234568")) == Similarity(
+        0, ()
+    )
+    assert people.score_person_similarity(features, replace(features, rpps=None)).score > 90
 
 
 def test_two_accounts_lower_the_score_without_excluding():
     features = people.PersonFeatures("durand eva", frozenset("a"), user=1)
-    lower, reasons = people.score_person_similarity(features, replace(features, user=2))
+    lower = people.score_person_similarity(features, replace(features, user=2))
     assert (
         people.MIN_DUPLICATE_SCORE
-        <= lower
-        < people.score_person_similarity(features, replace(features, user=None))[0]
+        <= lower.score
+        < people.score_person_similarity(features, replace(features, user=None)).score
     )
-    assert reasons[-1] == "two_accounts"
+    assert lower.reasons[-1] == "two_accounts"
 
 
 def test_shared_secretariat_email_is_not_a_match():
@@ -139,7 +141,7 @@ def test_organisation_similarity_is_symmetric(first, second):
 )
 def test_organisation_spelling_variants_match(first, second):
     assert (
-        organisations.score_organisation_pair(organisation(first), organisation(second))[0]
+        organisations.score_organisation_pair(organisation(first), organisation(second)).score
         >= organisations.MIN_DUPLICATE_SCORE
     )
 
@@ -153,7 +155,7 @@ def test_organisation_spelling_variants_match(first, second):
 )
 def test_different_organisations_in_same_town_are_not_duplicates(first, second):
     assert (
-        organisations.score_organisation_pair(organisation(first), organisation(second))[0]
+        organisations.score_organisation_pair(organisation(first), organisation(second)).score
         < organisations.MIN_DUPLICATE_SCORE
     )
 
@@ -161,25 +163,27 @@ def test_different_organisations_in_same_town_are_not_duplicates(first, second):
 def test_same_name_elsewhere_is_not_a_duplicate():
     in_toulouse = organisation("Clinique Saint-Jean")
     in_albi = organisation("Clinique Saint-Jean", "albi", department="81")
-    assert organisations.score_organisation_pair(in_toulouse, in_albi)[0] < organisations.MIN_DUPLICATE_SCORE
+    assert (
+        organisations.score_organisation_pair(in_toulouse, in_albi).score < organisations.MIN_DUPLICATE_SCORE
+    )
 
 
 def test_site_and_its_legal_entity_are_not_duplicates():
     entity = organisation("CHU Toulouse", key=1)
     site = organisation("CHU Toulouse", key=2, parent=1, kind="site")
-    assert organisations.score_organisation_pair(entity, site) == (0, ())
+    assert organisations.score_organisation_pair(entity, site) == Similarity(0, ())
 
 
 def test_different_register_numbers_are_not_duplicates():
     first = organisation("CHU", finess="310000001")
     second = organisation("CHU", finess="310000002")
-    assert organisations.score_organisation_pair(first, second) == (0, ())
+    assert organisations.score_organisation_pair(first, second) == Similarity(0, ())
 
 
 def test_shared_siren_is_reported_as_match_reason():
     first = organisation("Alpha", siret="26310001200015")
     second = organisation("Bêta", siret="26310001200023")
-    assert organisations.score_organisation_pair(first, second)[1][0] == "same_siren"
+    assert organisations.score_organisation_pair(first, second).reasons[0] == "same_siren"
 
 
 @given(st.text("abcd", max_size=8), st.text("abcd", max_size=8))
@@ -259,6 +263,6 @@ def test_hospital_name_variants_match(town, first, second, here, there, loud, qu
     assert organisations.get_namesake_key(first_features) == organisations.get_namesake_key(second_features)
     assert organisations.can_be_same_organisation(first_features, second_features)
     assert (
-        organisations.score_organisation_pair(first_features, second_features)[0]
+        organisations.score_organisation_pair(first_features, second_features).score
         >= organisations.MIN_DUPLICATE_SCORE
     )

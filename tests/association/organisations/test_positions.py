@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from association.organisations.imports.finess_values import resolve_coordinates, split_postal_line
+from association.organisations.imports.finess_values import PostalLine, resolve_coordinates, split_postal_line
 from association.organisations.rules.lambert93 import lambert93_to_degrees
 
 
@@ -63,5 +63,5 @@ def test_position_outside_france_is_rejected():
 
 
 def test_town_is_extracted_from_postal_line():
-    assert split_postal_line("31059 TOULOUSE CEDEX 9") == ("31059", "TOULOUSE")
-    assert split_postal_line("TOULOUSE") == ("", "")
+    assert split_postal_line("31059 TOULOUSE CEDEX 9") == PostalLine("31059", "TOULOUSE")
+    assert split_postal_line("TOULOUSE") == PostalLine("", "")

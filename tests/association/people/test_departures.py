@@ -16,7 +16,12 @@ from association.people.merging import get_merge_obstacles
 from association.people.models import Person
 from association.people.services.account_linking import link_by_verified_address
 from association.people.services.affiliations import begin_affiliation
-from association.people.services.departures import cancel_departure, preview_departure, record_departure
+from association.people.services.departures import (
+    DeparturePreview,
+    cancel_departure,
+    preview_departure,
+    record_departure,
+)
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -82,8 +87,8 @@ def test_departure_ends_everything_with_one_notification(surgeon):
     )
     get_messages_sent_to(surgeon).exclude(kind="outbox.other").update(state=State.ACCEPTED)
     before = get_messages_sent_to(surgeon).filter(state=State.ACCEPTED).count()
-    ending, vacant = preview_departure(surgeon)
-    assert len(ending) == 7 and vacant == [
+    preview = preview_departure(surgeon)
+    assert len(preview.ending) == 7 and preview.vacant == [
         "Clinique des Tilleuls : plus de représentant titulaire",
         "Sein : plus d’animateur",
         "Siège 3 – Conseil : plus de titulaire",
@@ -93,10 +98,8 @@ def test_departure_ends_everything_with_one_notification(surgeon):
 
     deceased = Person.objects.get(pk=surgeon.pk)
     assert deceased.preferred_email is None and not deceased.user.is_active
-    assert count_active_terms(deceased) == 0 and preview_departure(deceased) == (
-        ["Newsletters du réseau"],
-        [],
-    )
+    assert count_active_terms(deceased) == 0
+    assert preview_departure(deceased) == DeparturePreview(ending=["Newsletters du réseau"], vacant=[])
     assert get_messages_sent_to(deceased).count() == before + 1
     assert get_messages_sent_to(deceased).latest("pk").subject == "Fin des fonctions au réseau : Éva Durand"
     assert set(get_subscriber_preferences(deceased).values()) == {False}
@@ -127,7 +130,9 @@ def test_undoing_departure_restores_all_but_reassigned_positions(surgeon):
     successor = factories.person(first_name="Paul", last_name="Petit")
     mandates.designate(seat=seat, person=successor, kind="holder", start_on=today(), origin="election")
 
-    person, not_restored = cancel_departure(person=surgeon)
+    cancelled = cancel_departure(person=surgeon)
+    person = cancelled.person
+    not_restored = cancelled.not_restored
 
     assert person.preferred_email == "pro1@exemple.invalid" and count_active_terms(person) == term_count - 1
     assert len(not_restored) == 1 and "Paul Petit" in not_restored[0]
@@ -149,7 +154,7 @@ def test_undoing_departure_restores_no_mandate_for_former_member(db):
     holder = making.get_participant(making.assembly(), "Hôpitaux 1").person
     record_departure(person=holder, reason=LEFT, on=today())
     dissolve(membership=Membership.objects.get(organisation__display_name="Hôpitaux 1"), on=today())
-    assert cancel_departure(person=holder)[1] == ["Hôpitaux 1 : Son adhésion a pris fin depuis."]
+    assert cancel_departure(person=holder).not_restored == ["Hôpitaux 1 : Son adhésion a pris fin depuis."]
 
 
 def test_staff_record_departure_from_detail_page(staff_client, surgeon):
@@ -208,6 +213,6 @@ def test_undoing_departure_follows_merged_organisations_and_reports_a_deleted_on
     record_departure(person=person, reason=LEFT, on=today())
     merge(model=type(kept), survivor_id=kept.pk, absorbed_id=duplicate.pk, user=None)
     deleted.delete()
-    _, not_restored = cancel_departure(person=person)
+    not_restored = cancel_departure(person=person).not_restored
     assert person.affiliations.get().organisation == kept
     assert ["supprimée depuis" in sentence for sentence in not_restored] == [True, True]

@@ -40,7 +40,9 @@ def find_similar_organisations(application: Application) -> list[tuple[Organisat
     matches = {}
     for row in _get_candidates(application).values_list(*COMPARED_COLUMNS).order_by():
         row = dict(zip(COMPARED_COLUMNS, row, strict=True))
-        score, reasons = score_organisation_pair(application_features, build_features_from_row(row))
+        similarity = score_organisation_pair(application_features, build_features_from_row(row))
+        score = similarity.score
+        reasons = similarity.reasons
         same_number = any(
             getattr(application, name) and getattr(application, name) == row[name]
             for name in ("finess", "siret")

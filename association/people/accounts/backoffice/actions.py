@@ -230,7 +230,9 @@ class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
 @detail_buttons.register
 def get_account_buttons(record: Model, user: User) -> list[Button]:
     """Return the account buttons for a person's detail page, for a lost factor or a stolen account."""
-    account = record.user if isinstance(record, Person) and not record.has_departed() else None
+    if not isinstance(record, Person) or record.has_departed():
+        return []
+    account = record.user
     if account is None or account == user or not user.has_perm("people.manage_roleassignment"):
         return []
     if account.is_superuser and not user.is_superuser:

@@ -58,11 +58,10 @@ def describe_roles(user: User) -> str:
     if user.is_superuser:
         return "Tous les droits"
     current_assignments = [assignment for assignment in user.role_assignments.all() if assignment.is_active()]
-    names = [
-        assignment.get_role_display()
-        + (f" (jusqu’au {assignment.last_day:%d/%m/%Y})" if assignment.end_on else "")
-        for assignment in current_assignments
-    ]
+    names = []
+    for assignment in current_assignments:
+        until = f" (jusqu’au {assignment.last_day:%d/%m/%Y})" if assignment.end_on else ""
+        names.append(assignment.get_role_display() + until)
     roles_with_assignment = {assignment.role for assignment in user.role_assignments.all()}
     names += [
         group.name
@@ -97,16 +96,14 @@ class StaffListView(BaseStaffView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         pending = Invitation.objects.filter(accepted_at=None, revoked_at=None).select_related("invited_by")
         now = timezone.now()
+        invitations = []
+        for invitation in pending:
+            roles = ", ".join(Role(role).label for role in invitation.roles)
+            has_expired = invitation.expires_at < now
+            invitations.append((invitation, roles, has_expired))
         return super().get_context_data(**kwargs) | {
             "accounts": [(user, describe_roles(user)) for user in get_staff_accounts()],
-            "invitations": [
-                (
-                    invitation,
-                    ", ".join(Role(role).label for role in invitation.roles),
-                    invitation.expires_at < now,
-                )
-                for invitation in pending
-            ],
+            "invitations": invitations,
             "unlinked": get_unlinked_accounts().count(),
         }
 
@@ -117,15 +114,16 @@ class StaffAccountView(BaseStaffView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         account = get_object_or_404(get_staff_accounts(), pk=self.kwargs["pk"])
         own_rank = staff.get_user_rank(self.request.user)
+        is_oneself = account.pk == self.request.user.pk
+        can_manage = not is_oneself and staff_ranks.can_manage_account(own_rank, staff.get_user_rank(account))
         return super().get_context_data(**kwargs) | {
             "account": account,
             "roles": describe_roles(account),
             "assignments": [
                 (assignment, not has_ended(assignment)) for assignment in account.role_assignments.all()
             ],
-            "can_manage": account.pk != self.request.user.pk
-            and staff_ranks.can_manage_account(own_rank, staff.get_user_rank(account)),
-            "oneself": account.pk == self.request.user.pk,
+            "can_manage": can_manage,
+            "oneself": is_oneself,
         }
 
     def get_extra_breadcrumbs(self) -> list[dict[str, str]]:

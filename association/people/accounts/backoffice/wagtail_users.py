@@ -66,9 +66,8 @@ class EditUserView(AtomicUserFormMixin, users.EditView):
         """End the RoleAssignment of each unticked role, or it would restore the group within a minute."""
         previous_roles = staff.get_roles_from_groups(self.object)
         user = super().save_instance()
-        for assignment in user.role_assignments.active().filter(
-            role__in=previous_roles - staff.get_roles_from_groups(user)
-        ):
+        unticked_roles = previous_roles - staff.get_roles_from_groups(user)
+        for assignment in user.role_assignments.active().filter(role__in=unticked_roles):
             staff.end_role(assignment=assignment, by=self.request.user)
         return user
 

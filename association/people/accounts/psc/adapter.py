@@ -20,7 +20,7 @@ from requests import Session
 
 from association.people.accounts import work_accounts
 from association.people.accounts.openid_connect import check_nonce, log_rejected_login
-from association.people.accounts.psc.claims import parse_psc_identity
+from association.people.accounts.psc.claims import PscIdentity, parse_psc_identity
 from association.people.accounts.psc.provider import ProSanteConnect
 from association.people.models import Person, User
 from association.people.rules.names import make_person_name_key
@@ -62,7 +62,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         if sociallogin.account.provider == WORK_PROVIDER_ID:
             work_accounts.check_and_link(request, sociallogin)
             return
-        number, _, _ = get_login_identity(sociallogin)
+        number = get_login_identity(sociallogin).rpps
         if sociallogin.state.get("process") == AuthProcess.CONNECT:
             self._check_same_user(request, sociallogin)
             self._check_rpps_matches(request, number)
@@ -143,7 +143,9 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
     def populate_user(self, request: HttpRequest, sociallogin: SocialLogin, data: dict[str, Any]) -> User:
         user = super().populate_user(request, sociallogin, data)
         if sociallogin.account.provider == PSC_PROVIDER_ID:
-            _, user.first_name, user.last_name = get_login_identity(sociallogin)
+            identity = get_login_identity(sociallogin)
+            user.first_name = identity.first_name
+            user.last_name = identity.last_name
         # An e-mail claim is not trusted: the user types their address and verifies it.
         user.email = ""
         sociallogin.email_addresses = []
@@ -165,17 +167,16 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         return super().get_connect_redirect_url(request, socialaccount)
 
 
-def get_login_identity(sociallogin: SocialLogin) -> tuple[str, str, str]:
-    """Return the (RPPS number, first name, last name) that Pro Santé Connect authenticated."""
+def get_login_identity(sociallogin: SocialLogin) -> PscIdentity:
+    """Return the identity that Pro Santé Connect authenticated."""
     return parse_psc_identity(sociallogin.account.extra_data["userinfo"])
 
 
 def _has_same_name(user: User, sociallogin: SocialLogin) -> bool:
     """Return whether the account's name matches the one from Pro Santé Connect."""
-    _, first_name, last_name = get_login_identity(sociallogin)
-    return make_person_name_key(user.last_name, user.first_name) == make_person_name_key(
-        last_name, first_name
-    )
+    identity = get_login_identity(sociallogin)
+    psc_name_key = make_person_name_key(identity.last_name, identity.first_name)
+    return make_person_name_key(user.last_name, user.first_name) == psc_name_key
 
 
 def _as_our_provider(provider: Provider) -> Provider:
@@ -183,6 +184,5 @@ def _as_our_provider(provider: Provider) -> Provider:
     if provider.id != ProSanteConnect.id:
         return provider
     is_work_provider = provider.app.provider_id == WORK_PROVIDER_ID
-    return (work_accounts.WorkProvider if is_work_provider else ProSanteConnect)(
-        provider.request, app=provider.app
-    )
+    provider_class = work_accounts.WorkProvider if is_work_provider else ProSanteConnect
+    return provider_class(provider.request, app=provider.app)

@@ -5,6 +5,7 @@ is not a practising professional and is rejected.
 """
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 from typing import Any, cast
 
 from association.people.rules.rpps import clean_rpps
@@ -14,8 +15,15 @@ class NotAProfessional(Exception):
     """The error raised when the claims do not identify a professional. Its French message is displayed."""
 
 
-def parse_psc_identity(claims: Mapping[str, Any]) -> tuple[str, str, str]:
-    """Return (RPPS number, first name, last name) from the userinfo claims.
+@dataclass(frozen=True)
+class PscIdentity:
+    rpps: str
+    first_name: str
+    last_name: str
+
+
+def parse_psc_identity(claims: Mapping[str, Any]) -> PscIdentity:
+    """Return the professional's identity from the userinfo claims.
 
     Raises:
         NotAProfessional: The claims list no professional practice, or no valid RPPS number.
@@ -29,7 +37,7 @@ def parse_psc_identity(claims: Mapping[str, Any]) -> tuple[str, str, str]:
     number = parse_national_identifier(claims.get("SubjectNameID"))
     first_name = exercises[0].get("prenomDexercice") or claims.get("given_name") or ""
     last_name = exercises[0].get("nomDexercice") or claims.get("family_name") or ""
-    return number, _clean_name(first_name), _clean_name(last_name)
+    return PscIdentity(rpps=number, first_name=_clean_name(first_name), last_name=_clean_name(last_name))
 
 
 def _clean_name(claim: object) -> str:
@@ -48,8 +56,6 @@ def parse_national_identifier(identifier: object) -> str:
 
 def get_claims_to_store(claims: Mapping[str, Any]) -> dict[str, Any]:
     """Return only the identifier and name claims. Workplaces and addresses are not needed or stored."""
-    _, first_name, last_name = parse_psc_identity(claims)
-    return {
-        "SubjectNameID": claims["SubjectNameID"],
-        "SubjectRefPro": {"exercices": [{"prenomDexercice": first_name, "nomDexercice": last_name}]},
-    }
+    identity = parse_psc_identity(claims)
+    practice = {"prenomDexercice": identity.first_name, "nomDexercice": identity.last_name}
+    return {"SubjectNameID": claims["SubjectNameID"], "SubjectRefPro": {"exercices": [practice]}}

@@ -38,9 +38,8 @@ class Command(BaseCommand):
 
     @transaction.atomic
     def handle(self, *, forget, **options):
-        encrypted = Authenticator.objects.exclude(
-            type=Authenticator.Type.WEBAUTHN
-        )  # Passkeys store no secret on the server.
+        # Passkeys store no secret on the server.
+        encrypted = Authenticator.objects.exclude(type=Authenticator.Type.WEBAUTHN)
         if forget == "all":
             self.stdout.write(
                 f"{format_count(delete_factors(encrypted), 'second facteur retiré')} : chacun en "
