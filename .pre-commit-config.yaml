@@ -13,9 +13,9 @@ repos:
         entry: .venv/bin/ruff format --force-exclude
         language: system
         types: [python]
-      - id: djhtml
-        name: djhtml
-        entry: .venv/bin/djhtml
+      - id: djangofmt
+        name: djangofmt
+        entry: .venv/bin/djangofmt --force-exclude
         language: system
         files: ^(templates|cms/ops/jobs/templates)/.*\.html$
       - id: biome

@@ -78,7 +78,7 @@ check: check-style check-scripts check-imports check-types check-django check-so
 check-style: $(VENV)/.dev
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
-	$(BIN)/djhtml --check templates cms/ops/jobs/templates
+	$(BIN)/djangofmt --check templates cms/ops/jobs/templates
 
 check-scripts: $(BIOME)
 	$(BIOME) lint --error-on-warnings
@@ -101,7 +101,7 @@ check-sources: $(VENV)/.dev
 format: $(VENV)/.dev ## Format Python and templates
 	$(BIN)/ruff check --fix --exit-zero --quiet .
 	$(BIN)/ruff format .
-	$(BIN)/djhtml templates cms/ops/jobs/templates
+	$(BIN)/djangofmt templates cms/ops/jobs/templates
 
 .PHONY: migrations
 migrations: $(VENV)/.dev ## Write the migrations of changed models

@@ -37,6 +37,8 @@ if DATABASES["default"]["ENGINE"].endswith("sqlite3"):
 
 # The guards of tests/guards.py see every request of the suite.
 MIDDLEWARE = ["tests.guards.RequestGuardMiddleware", *MIDDLEWARE]
+# An assertion on `response.text` does not depend on where a template's lines are wrapped.
+MIDDLEWARE = ["tests.whitespace.CollapsedTextMiddleware", *MIDDLEWARE]
 TEMPLATES[0]["OPTIONS"]["string_if_invalid"] = UndefinedVariable("undefined: %s")
 
 # Crawl tests cause thousands of deliberate 4xx responses. Tests of the log read it through caplog.

@@ -154,7 +154,7 @@ class TestBoards:
             return board.sessions.create(**times, **fields).pk
 
         def get_session_ids(calendar):
-            text = serve_calendar(make_request(), *calendar).content.decode()
+            text = serve_calendar(make_request(), *calendar).text
             return set(map(int, re.findall(r"UID:rcp-(\d+)@", text)))
 
         own_centre = centre()
@@ -226,7 +226,7 @@ class TestServices:
         own = service()
         other = service()
         unlisted = unlisted_services(own.organisation)
-        text = embedded_list(make_request(), own.organisation.slug).content.decode()
+        text = embedded_list(make_request(), own.organisation.slug).text
         assert [row for row in (own, other, *unlisted) if row.slug in text] == [own]
         without_list = service(validated_on=None).organisation
         assert not filter_found(lambda row: embedded_list(make_request(), row.slug), [without_list])

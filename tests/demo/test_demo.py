@@ -272,7 +272,7 @@ class TestBrowsing(DemoTestCase):
             assert len(mentions) <= 2 or is_marked, (page, mentions)
 
     def test_home_page_shows_members(self):
-        html = self.client.get("/").content.decode()
+        html = self.client.get("/").text
         assert by_size(small="100", full="180") in html
         assert "Démonstration" in html
 
@@ -281,7 +281,7 @@ class TestBrowsing(DemoTestCase):
         assert len(people) == len(set(people)) == 24
         assert len({site for site, _, _ in TEAM}) == 2
         assert len({department for _, department, _ in TEAM}) == 3
-        html = self.client.get("/le-reseau/equipe/").content.decode()
+        html = self.client.get("/le-reseau/equipe/").text
         assert all(name in html for name, _ in people)
 
     def test_onboarding_steps_are_done(self):

@@ -191,10 +191,10 @@ def test_content_of_another_maillage_site_is_imported_with_attribution(site, oth
     kinds = set(network.items.values_list("kind", flat=True))
     assert kinds == set(SharedItem.Kind)
 
-    assert "Nouveautés des autres réseaux" in editor.get("/admin/").content.decode()
+    assert "Nouveautés des autres réseaux" in editor.get("/admin/").text
     item = network.items.get(kind="guideline")
     import_url = reverse("shareditem:reprendre", args=[item.pk])
-    assert "Le texte est copié" in editor.get(import_url).content.decode()
+    assert "Le texte est copié" in editor.get(import_url).text
     response = editor.post(import_url)
     item.refresh_from_db()
     assert response["Location"] == reverse("wagtailadmin_pages:edit", args=[item.page_id])
@@ -210,7 +210,7 @@ def test_content_of_another_maillage_site_is_imported_with_attribution(site, oth
     fetch_due_networks()
     item.refresh_from_db()
     assert not item.is_seen
-    assert "a retiré ce référentiel" in editor.get("/admin/").content.decode()
+    assert "a retiré ce référentiel" in editor.get("/admin/").text
 
 
 def test_unlicensed_content_imports_only_summary_and_link(site, editor):
@@ -230,7 +230,7 @@ def test_adding_network_needs_only_name_and_domain(editor):
     editor.post(reverse("othernetwork:add"), {"name": "Voisins", "url": "voisins.invalid"})
     network = OtherNetwork.objects.get()
     assert network.url == "https://voisins.invalid"
-    detail_page = editor.get(reverse("othernetwork:inspect", args=[network.pk])).content.decode()
+    detail_page = editor.get(reverse("othernetwork:inspect", args=[network.pk])).text
     assert "La lecture des autres sites est désactivée" in detail_page
 
 

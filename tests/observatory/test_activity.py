@@ -130,7 +130,7 @@ def test_bulletin_is_published_once_a_fortnight_and_is_immutable(manager):
     assert Bulletin.objects.count() == 3
     assert "(provisoire) 1 sur 1 44" in read(Client(), "/observatoire/")
     assert "Ancien bulletin" in read(Client(), f"/observatoire/bulletins/{latest.pk}/")
-    rows = Client().get(f"/observatoire/bulletins/{latest.pk}/donnees/").content.decode().splitlines()
+    rows = Client().get(f"/observatoire/bulletins/{latest.pk}/donnees/").text.splitlines()
     assert rows[-1] == "08/02/2027;21/02/2027;40;;;1;40,0;;1;1;oui"
 
 

@@ -172,7 +172,7 @@ def test_grid_is_imported_after_preview_and_exported_with_values(manager, usual)
         )
 
     head = "code;libellé;définition;numérateur;dénominateur;unité;périodicité;source;cible\n"
-    assert "Ligne 2" in send(head + "I1;Taux;;Vus;;%;an;3C;80").content.decode()
+    assert "Ligne 2" in send(head + "I1;Taux;;Vus;;%;an;3C;80").text
     preview = send(head + "I1;Taux de PPS;;PPS remis;Patients;%;annuelle;3C;80 %")
     assert not Indicator.objects.filter(code="i1").exists()
     for _ in range(2):
@@ -183,7 +183,7 @@ def test_grid_is_imported_after_preview_and_exported_with_values(manager, usual)
     assert exported.splitlines()[1].startswith(
         "i1;Taux de PPS;;PPS remis;Patients;pourcentage;annuelle;3C;80,00;2026;82,4;412"
     )
-    assert "Même définition" in send(exported).content.decode()
+    assert "Même définition" in send(exported).text
 
 
 def test_changing_target_clears_its_validations(manager, usual):
@@ -222,7 +222,7 @@ def test_guideline_criteria_become_audit_measures_with_follow_up(manager, usual,
     data |= {f"measures-0-{name}": value for name, value in measure.items()}
     assert (
         "plus nombreux que les dossiers examinés"
-        in manager.post(edit, data | {"measures-0-compliant_count": 21}).content.decode()
+        in manager.post(edit, data | {"measures-0-compliant_count": 21}).text
     )
     manager.post(edit, data | {"measures-0-compliant_count": 17})
     assert "1 critère sous la cible, sans action prévue" in read(manager, audit.get_backoffice_url())

@@ -138,7 +138,7 @@ def test_correction_after_freezing_proposes_new_edition(manager):
     set_published(edition=freeze_edition(kind="rapport", year=2026, reason="Les PPS."), published=True)
     old = f"/observatoire/rapports/{first.pk}/"
     assert "Corrigé depuis Lire la version 2" in read(Client(), old)
-    assert ";2026;96;" in Client().get(f"{old}csv/").content.decode()
+    assert ";2026;96;" in Client().get(f"{old}csv/").text
     manager.post(
         reverse("report:detacher", args=[Report.objects.get().pk]),
         {"annex": first.content["annexes"][0]["key"]},

@@ -87,7 +87,7 @@ def test_opening_link_records_nothing_and_second_answer_replaces_first(site):
     services.open_cycle()
     assert "Rien à signaler" in read(Client(), making.link(holder), {"rien": ""})
     assert Answer.objects.get().answered_at is None
-    assert "Ouvrez un thème" in reply(holder).content.decode()
+    assert "Ouvrez un thème" in reply(holder).text
     reply(holder, chirurgie="2", chirurgie_text="Bloc fermé")
     assert f"par {holder.person}" in read(Client(), making.link(deputy))
     reply(deputy, rien="", chirurgie="2")
@@ -102,8 +102,8 @@ def test_previous_difficulties_are_shown_even_after_unanswered_cycle(site):
     assert "Chirurgie, signalé la dernière fois Toujours d’actualité ?" in read(
         Client(), making.link(sentinel)
     )
-    assert "Cette enquête est terminée" in reply(sentinel, rien="", point=stale.pk).content.decode()
-    assert "Indiquez si cette difficulté est résolue" in reply(sentinel, chirurgie="1").content.decode()
+    assert "Cette enquête est terminée" in reply(sentinel, rien="", point=stale.pk).text
+    assert "Indiquez si cette difficulté est résolue" in reply(sentinel, chirurgie="1").text
     reply(sentinel, chirurgie="1", domicile="0")
     assert [
         (theme["name"], theme["lasting"], theme["solved"])
@@ -117,9 +117,7 @@ def test_previous_difficulties_are_shown_even_after_unanswered_cycle(site):
 def test_text_about_a_patient_is_not_stored(site):
     sentinel = making.sentinel()
     services.open_cycle()
-    assert (
-        "le nom d’une personne" in reply(sentinel, autre="1", autre_text="Mme Durand attend").content.decode()
-    )
+    assert "le nom d’une personne" in reply(sentinel, autre="1", autre_text="Mme Durand attend").text
     assert not Difficulty.objects.exists()
 
 
@@ -275,7 +273,7 @@ def test_merging_duplicate_organisation_keeps_its_answer(site):
 
 def test_lesson_has_due_date_and_owner_who_is_notified_and_reminded(manager, clock):
     data = {"kind": "failed", "title": "Trop tard", "finding": "Compté après coup.", "action": "Compter."}
-    assert "un responsable et une échéance" in manager.post(reverse("lesson:add"), data).content.decode()
+    assert "un responsable et une échéance" in manager.post(reverse("lesson:add"), data).text
     manager.post(
         reverse("lesson:add"),
         data | {"responsible": factories.person(email="ines@x.invalid").pk, "due_on": "02/03/2027"},

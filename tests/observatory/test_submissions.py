@@ -73,7 +73,7 @@ def test_form_shows_known_values_and_previous_year(submission):
     (mail,) = mails("submission")
     assert mail.address == "maryse@3c.invalid"
     response = Client().get(making.get_submission_link(submission))
-    assert 'value="18"' in response.content.decode()
+    assert 'value="18"' in response.text
     assert "Année précédente : 200" in read(Client(), making.get_submission_link(submission))
 
 
@@ -88,7 +88,7 @@ def test_form_shows_known_values_and_previous_year(submission):
     ],
 )
 def test_invalid_values_cannot_be_submitted_but_can_be_saved_as_draft(submission, typed, expected_message):
-    assert expected_message in post(submission, **typed).content.decode()
+    assert expected_message in post(submission, **typed).text
     assert submission.state == "to_fill"
     post(submission, "brouillon", **typed)
     assert submission.cells
@@ -134,7 +134,7 @@ def test_submission_can_be_withdrawn_until_validation_or_closing(manager, submis
     post(submission, "reprendre")
     assert submission.is_open
     manager.post(reverse("collection:clore", args=[submission.collection_id]))
-    assert "cette collecte est close" in post(submission).content.decode()
+    assert "cette collecte est close" in post(submission).text
     manager.post(reverse("collection:rouvrir", args=[submission.collection_id]))
     post(submission)
     assert submission.state == "submitted"

@@ -136,7 +136,7 @@ def test_arbitrary_json_is_refused_without_crash(value):
 def test_posted_file_or_text_is_neither_read_nor_quoted(manager, board):
     name, content = files.raw_export()
     for counts in (SimpleUploadedFile(name, content), content.decode()):
-        page = manager.post(reverse("extract:deposit"), {"counts": counts}).content.decode()
+        page = manager.post(reverse("extract:deposit"), {"counts": counts}).text
         assert "Seuls des dates, des RCP" in page
         assert files.find_patient_traces([("page", page), *files.dump_tables()]) == []
 
@@ -212,7 +212,7 @@ def test_secretary_can_upload_only_for_own_boards(client, manager, board):
     assert client.post(reverse("espace_activity"), {"annuler": Extract.objects.get().pk}).status_code == 404
     confirm(client, send(client, TWO, "espace_activity_upload"))
     assert known() == [(12, 18), (14, 30), (21, 0)]
-    assert other_board.reference not in client.get(reverse("espace_counter")).content.decode()
+    assert other_board.reference not in client.get(reverse("espace_counter")).text
     page = shown(client.get(reverse("espace_activity")))
     assert "du 8 au 21 février 2027 manquent pour 1 RCP" in page
     assert "33,3 % (1/3)" in page.replace("\u00a0", " ")

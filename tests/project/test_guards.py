@@ -11,6 +11,7 @@ from association.membership.models import College
 from tests import guards
 from tests.factories import CollegeFactory
 from tests.guards import N_PLUS_ONE_THRESHOLD, RequestGuardMiddleware, UndefinedVariable
+from tests.whitespace import collapse_whitespace
 
 pytestmark = pytest.mark.django_db
 
@@ -63,3 +64,16 @@ def test_an_undefined_variable_in_our_templates_fails():
 
 def test_suite_uses_strict_template_engine():
     assert isinstance(engines["django"].engine.string_if_invalid, UndefinedVariable)
+
+
+@pytest.mark.parametrize(
+    ("html", "collapsed"),
+    [
+        ("<p>\n  Paiement\n  reçu\u00a0!\n</p>\n", "<p>Paiement reçu\u00a0!</p>"),
+        ('Voir\n<a\n  title="a  b"\n>\n  ici\n</a>.', 'Voir <a title="a  b">ici</a> .'),
+        ("<b>1</b><i> euro</i>", "<b>1</b><i> euro</i>"),
+        ("<textarea>\na\n  b</textarea>", "<textarea>\na\n  b</textarea>"),
+    ],
+)
+def test_collapsed_html_keeps_the_spaces_that_a_browser_shows(html, collapsed):
+    assert collapse_whitespace(html) == collapsed

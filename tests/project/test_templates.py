@@ -120,3 +120,26 @@ def test_every_styled_class_is_written_somewhere():
         and not name.startswith(FOREIGN_CLASS_PREFIXES)
     }
     assert unused == set()
+
+
+#: Matches a line that starts with punctuation, whatever conditions come before it.
+LEADING_PUNCTUATION = re.compile(
+    r"^ *(?:{% (?:end)?(?:if|elif|else|for|with)\b[^%]*%})*(?:[,.)]|&nbsp;|\u00a0).*", re.MULTILINE
+)
+#: Matches the parts of a template in which a line break is not a space on the page.
+JOINED_LINES = re.compile(r"{% (sentence|comment)\b.*?{% end\1 %}|<(style|script)\b.*?</\2>", re.DOTALL)
+
+
+def find_detached_punctuation(source: str) -> list[str]:
+    """Return the lines whose first sign would follow a stray space. An `else` does not follow the line above."""
+    source = JOINED_LINES.sub("…", source)
+    source = re.sub(r"\s+(?={% el)", "", source)
+    return LEADING_PUNCTUATION.findall(source)
+
+
+def test_no_line_break_detaches_punctuation_from_its_word():
+    """The formatter may put two adjacent conditions on two lines. Wrap such a text in {% sentence %}."""
+    detached = "{{ name }}\n{% if role %}, {{ role }}{% endif %}"
+    assert find_detached_punctuation(detached) == ["{% if role %}, {{ role }}{% endif %}"]
+    lines = {path: find_detached_punctuation(path.read_text()) for path in sources("templates/*.html")}
+    assert {path: found for path, found in lines.items() if found} == {}

@@ -16,12 +16,12 @@ def console_url(meeting, name="console"):
 def read(response):
     """Assert that the status is 200 and return the text of the page without its markup."""
     assert response.status_code == 200
-    return " ".join(unescape(re.sub(r"<[^>]+>", " ", response.content.decode())).split())
+    return " ".join(unescape(re.sub(r"<[^>]+>", " ", response.text)).split())
 
 
 def submit_show_of_hands(client, address, typed):
     """Submit a show-of-hands count, confirm its result, and return the text of the response."""
-    page = client.post(address, typed, headers=HTMX).content.decode()
+    page = client.post(address, typed, headers=HTMX).text
     result = unescape(re.search(r'name="relu" value="([^"]+)"', page)[1])
     return read(client.post(address, typed | {"relu": result}, headers=HTMX))
 

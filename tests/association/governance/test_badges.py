@@ -59,4 +59,4 @@ def test_check_in_documents_are_generated(secretary, meeting):
         response = secretary.get(console_url(meeting, name))
         assert response.headers["Content-Type"] == "application/pdf"
         assert response.content.startswith(b"%PDF") and len(response.content) > 5000
-    assert console_url(meeting, "badges") in secretary.get(console_url(meeting)).content.decode()
+    assert console_url(meeting, "badges") in secretary.get(console_url(meeting)).text

@@ -51,7 +51,7 @@ def test_search_matching_several_members_asks_which_one(secretary, meeting):
     assert "Hôpitaux 1" in response_text and "Hôpitaux 4" in response_text and not Presence.objects.exists()
     assert "Aucun membre convoqué ne correspond" in post_check_in(secretary, meeting, "dupont")
     page = secretary.post(console_url(meeting, "presence"), {"q": "hopitaux"})  # without JavaScript
-    assert "Enregistrer une arrivée" in read(page) and page.content.decode().count('name="arrive"') > 4
+    assert "Enregistrer une arrivée" in read(page) and page.text.count('name="arrive"') > 4
 
 
 def test_check_in_asks_whether_holder_or_deputy_attends_when_unknown(secretary, meeting):
@@ -216,7 +216,7 @@ def test_proxies_of_leaving_member_are_listed_and_passed_to_eligible_holders(sec
     assert "2 pouvoirs ne comptent plus : Hôpitaux 2 et Hôpitaux 3. L’onglet" in read(page)
     for giver in ("Hôpitaux 2", "Hôpitaux 3"):
         form_url = f"{console_url(meeting, 'proxy')}?membre={get_participant(meeting, giver).pk}"
-        offered = secretary.get(form_url, headers=HTMX).content.decode()
+        offered = secretary.get(form_url, headers=HTMX).text
         assert f'value="{get_participant(meeting, "Libéraux 1").pk}"' not in offered
         secretary.post(form_url, {"porteur": new_holder, "consigne": ""}, headers=HTMX)
     assert "2 comptés, 0 non compté" in read(secretary.get(f"{console_url(meeting)}?liste=pouvoirs"))
@@ -232,7 +232,7 @@ def test_concurrent_note_edit_shows_other_version_before_saving(secretary, meeti
     assert "Quelqu’un vient de modifier cette note" in page and "Une association a parlé." in page
     refused = secretary.post(form_url, {"lu": "", "dit": "Deux ont parlé."}, headers=HTMX)
     assert refused["HX-Retarget"] == "#console-desk", "the form takes the place of the old one"
-    page = refused.content.decode()
+    page = refused.text
     assert "Texte actuel" in page and "Deux ont parlé.</textarea>" in page
     seen = re.search(r'name="lu" value="([^"]*)"', page)[1]
     secretary.post(form_url, {"lu": seen, "dit": "Deux ont parlé."}, headers=HTMX)
@@ -289,14 +289,14 @@ def test_waiting_page_refreshes_when_check_in_opens(secretary):
     meeting = assembly(per_college=1)
     for page, live in (("console", "live"), ("projector", "projector_refresh")):
         poll_match = re.search(
-            r'hx-get="([^"]*)" hx-trigger="every', secretary.get(console_url(meeting, page)).content.decode()
+            r'hx-get="([^"]*)" hx-trigger="every', secretary.get(console_url(meeting, page)).text
         )
         poll_url = unescape(poll_match[1])
         assert poll_url.startswith(console_url(meeting, live))
         assert "HX-Refresh" not in secretary.get(poll_url).headers
         Meeting.objects.update(starts_at=timezone.now())
         assert secretary.get(poll_url)["HX-Refresh"] == "true"
-        reloaded_page = secretary.get(console_url(meeting, page)).content.decode()
+        reloaded_page = secretary.get(console_url(meeting, page)).text
         assert "portes=fermees" not in reloaded_page, "it is loaded once, not for ever"
         Meeting.objects.update(starts_at=meeting.starts_at)
 
@@ -310,9 +310,7 @@ def test_selected_roll_section_persists_across_forms(secretary, meeting):
         secretary.get(console_url(meeting, "proxy"), {"liste": "attendus", "membre": member}),
     ]
     for page in pages:
-        urls = re.findall(
-            rf'(?:action|hx-get|hx-post)="({console_url(meeting)}[^"]*)"', page.content.decode()
-        )
+        urls = re.findall(rf'(?:action|hx-get|hx-post)="({console_url(meeting)}[^"]*)"', page.text)
         assert urls and [url for url in urls if "liste=attendus" not in url] == []
     response = secretary.post(f"{console_url(meeting, 'presence')}?liste=attendus", {"arrive": member})
     assert response.url == f"{console_url(meeting)}?liste=attendus"
@@ -324,18 +322,18 @@ def test_remote_check_in_option_persists_until_unchecked(secretary, meeting):
     Meeting.objects.update(mode="mixed")
     # Without JavaScript, the checkbox is posted with the check-in form, then kept in the URLs.
     response = secretary.post(console_url(meeting, "presence"), {"q": "hopitaux 1", "distance": "1"})
-    page = secretary.get(response.url).content.decode()
+    page = secretary.get(response.url).text
     assert re.search(r'id="console-distance" checked', page)
     tab = unescape(re.search(r'href="([^"]*liste=attendus[^"]*)"', page)[1])
-    page = secretary.get(tab).content.decode()
+    page = secretary.get(tab).text
     assert re.search(r'id="console-distance" checked', page)
-    choice = secretary.get(response.url, {"q": "liberaux", "distance": "1"}).content.decode()
+    choice = secretary.get(response.url, {"q": "liberaux", "distance": "1"}).text
     form = unescape(re.search(r'class="console-matches" method="post" action="([^"]*)"', choice)[1])
     secretary.post(form, {"arrive": get_participant(meeting, "Libéraux 1").pk})
     assert Presence.objects.filter(remote=True).count() == 2
     # With JavaScript, the current state of the checkbox is sent: the results form has no copy of it.
     params = {"q": "liberaux", "distance": "1"}
-    results = secretary.get(console_url(meeting, "search"), params, headers=HTMX).content.decode()
+    results = secretary.get(console_url(meeting, "search"), params, headers=HTMX).text
     assert 'hx-include="#console-distance"' in results and 'name="distance"' not in results
     secretary.post(
         re.search(r'hx-post="([^"]*)"', results)[1], {"arrive": get_participant(meeting, "Libéraux 2").pk}
@@ -344,7 +342,7 @@ def test_remote_check_in_option_persists_until_unchecked(secretary, meeting):
 
 
 def test_refresh_link_works_after_a_search_without_javascript(secretary, meeting):
-    page = secretary.post(console_url(meeting, "presence"), {"q": "hopitaux"}).content.decode()
+    page = secretary.post(console_url(meeting, "presence"), {"q": "hopitaux"}).text
     refresh = re.search(r'<a href="([^"]*)">(?:(?!</a>).)*Actualiser', page, re.DOTALL)[1]
     assert secretary.get(refresh).status_code == 200
 
@@ -355,7 +353,7 @@ def test_zero_count_uses_singular(secretary, meeting):
 
 def test_polling_sends_no_content_when_nothing_changed(secretary, meeting):
     page = secretary.get(console_url(meeting, "live"))
-    seen = re.search(r'name="vu" value="(\d+)"', page.content.decode())[1]
+    seen = re.search(r'name="vu" value="(\d+)"', page.text)[1]
     assert secretary.get(console_url(meeting, "live"), {"vu": seen}).status_code == 204
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via="link")
     assert "Attendus 1" in read(secretary.get(console_url(meeting, "live"), {"vu": seen}))
@@ -363,7 +361,7 @@ def test_polling_sends_no_content_when_nothing_changed(secretary, meeting):
 
 def test_dashboard_links_to_console_on_meeting_day(secretary, meeting):
     page = secretary.get("/admin/")
-    assert "Tenir la séance" in read(page) and f'href="{console_url(meeting)}"' in page.content.decode()
+    assert "Tenir la séance" in read(page) and f'href="{console_url(meeting)}"' in page.text
     labels = [button.label for button in get_detail_buttons(meeting, page.wsgi_request.user)]
     assert "Badges" in labels
 

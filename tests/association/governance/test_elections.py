@@ -342,7 +342,7 @@ def test_lists_can_be_entered_and_are_shown_to_voters(secretary, meeting):
     resolution = election(set_list_election_rules(meeting, "winner"), seats=2)
     add_candidate_lists(resolution, Ensemble=[1])
     page = secretary.get(f"/admin/resolution/candidat/{resolution.pk}/")
-    assert 'value="Ensemble"' in page.content.decode(), "the next one is likely on the same list"
+    assert 'value="Ensemble"' in page.text, "the next one is likely on the same list"
     participant = get_participant(meeting, "Hôpitaux 2")
     data = {
         "person": participant.person_id,

@@ -53,7 +53,7 @@ def meeting():
 
 def options(page, name):
     """Return the (label, is selected) pairs of a select field."""
-    select_html = page.content.decode().partition(f'name="{name}"')[2].partition("</select>")[0]
+    select_html = page.text.partition(f'name="{name}"')[2].partition("</select>")[0]
     return [
         (option.partition(">")[2].partition("<")[0], " selected" in option.partition(">")[0])
         for option in select_html.split("<option")[1:]

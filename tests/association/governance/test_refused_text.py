@@ -19,7 +19,7 @@ def test_proxy_form_keeps_its_instruction_and_its_holder(client):
     typed = "x" * 501
     holder = get_participant(meeting, "Hôpitaux 2")
     data = {"kind": "proxy", "holder": holder.pk, "instruction": typed}
-    page = client.post(get_convocation_link(meeting, "Hôpitaux 1"), data).content.decode()
+    page = client.post(get_convocation_link(meeting, "Hôpitaux 1"), data).text
     assert "500 caractères" in page and f"{typed}</textarea>" in page
     assert re.findall(r'name="holder" value="(\w+)" required checked', page) == [str(holder.pk)]
 
@@ -27,8 +27,8 @@ def test_proxy_form_keeps_its_instruction_and_its_holder(client):
 def test_console_keeps_the_text_of_a_resolution(secretary):
     url = console_url(sitting(), "text")
     typed = "x" * 4001
-    assert f"{typed}</textarea>" in secretary.post(url, {"mots": typed}).content.decode()
-    fragment = secretary.post(url, {"mots": typed}, headers=HTMX).content.decode()
+    assert f"{typed}</textarea>" in secretary.post(url, {"mots": typed}).text
+    fragment = secretary.post(url, {"mots": typed}, headers=HTMX).text
     assert "trop long" in fragment and f"{typed}</textarea>" in fragment
 
 

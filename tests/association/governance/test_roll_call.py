@@ -107,7 +107,7 @@ def again_(ballot):
 
 def has_focus(page):
     """Return the ID of the elector whose buttons have the focus."""
-    return int(re.search(r'name="pour" value="(\d+)"[^>]* autofocus', page.content.decode())[1])
+    return int(re.search(r'name="pour" value="(\d+)"[^>]* autofocus', page.text)[1])
 
 
 def test_roll_call_has_no_show_of_hands_and_secret_ballot_has_no_roll_call(secretary):

@@ -29,7 +29,7 @@ def signed_in(meeting, name):
 
 
 def vote_form_data(phone, choice, page=PAGE):
-    fields = re.findall(r'name="(scrutin|envoi|pour)" value="(\w+)"', phone.get(page).content.decode())
+    fields = re.findall(r'name="(scrutin|envoi|pour)" value="(\w+)"', phone.get(page).text)
     return dict(fields) | {"choix": choice}
 
 
@@ -73,7 +73,7 @@ def test_secret_vote_has_verifiable_receipt_and_counts_once(meeting):
     assert first_phone.post(PAGE, form).status_code == 302, "counted meanwhile"
     page = first_phone.get(PAGE)
     assert f"Votre vote est compté : reçu {receipt}" in read(page)
-    receipts_url = re.search(r'href="(/vote/recus/[^"]+)"', page.content.decode())[1]
+    receipts_url = re.search(r'href="(/vote/recus/[^"]+)"', page.text)[1]
     receipts_text = read(Client().get(receipts_url))
     assert receipt in receipts_text and "2 en tout" in receipts_text and "Hôpitaux" not in receipts_text
     assert Client().get("/vote/recus/damaged/").status_code == 404

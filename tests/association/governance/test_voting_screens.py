@@ -34,7 +34,7 @@ def signed_in(meeting, name):
 
 def vote(phone, ballot, choice, **data):
     """Submit a choice on the voting page and return the text of the resulting page."""
-    page = phone.get("/espace/instances/voter/").content.decode()
+    page = phone.get("/espace/instances/voter/").text
     elector_ids = re.findall(r'name="pour" value="(\d+)"', page)
     form_data = {"scrutin": ballot.pk, "choix": choice, "pour": elector_ids} | data
     return read(phone.post("/espace/instances/voter/", form_data, follow=True))
@@ -122,7 +122,7 @@ def test_members_vote_in_secret_from_their_telephones(meeting, secretary):
 
 def test_phone_polling_returns_no_content_when_nothing_changed(meeting):
     phone = signed_in(meeting, "Hôpitaux 1")
-    page = phone.get("/espace/instances/voter/").content.decode()
+    page = phone.get("/espace/instances/voter/").text
     poll_url = re.search(r'hx-get="([^"]+)"', page)[1]
     assert phone.get(poll_url).status_code == 204
     ballots.open_ballot(resolution=resolution(meeting), by_phone=True)

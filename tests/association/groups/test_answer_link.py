@@ -42,19 +42,19 @@ def test_email_buttons_open_page_with_answer_preselected(client, durand):
     received = links_received("durand@chu.invalid")
     assert len(received) == 3
     for path, label in zip(received, ("Je viens", "Je participe à distance", "Je ne peux pas"), strict=True):
-        page = client.get(path).content.decode()
+        page = client.get(path).text
         assert re.search(r"checked[^>]*>\s*<label[^>]*>" + label, page)
     durand.refresh_from_db()
     assert durand.answer == "", "opening a link answers nothing"
 
 
 def test_page_shows_meeting_and_records_answer(client, meeting, durand):
-    page = client.get(link(durand)).content.decode()
+    page = client.get(link(durand)).text
     assert f"{meeting.group} : Réunion de printemps" in page.replace("&nbsp;", "\u00a0")
     assert "Dominique Durand" in page
     assert "Salle des Essais" in page
     response = client.post(link(durand), {"answer": "remote"}, follow=True)
-    assert "Votre réponse est enregistrée" in response.content.decode()
+    assert "Votre réponse est enregistrée" in response.text
     durand.refresh_from_db()
     assert durand.answer == "remote"
     assert durand.answered_at is not None
@@ -66,7 +66,7 @@ def test_an_answer_can_be_changed_until_the_meeting_starts(client, meeting, dura
     durand.refresh_from_db()
     assert durand.answer == "no"
     GroupMeeting.objects.filter(pk=meeting.pk).update(starts_at=timezone.now() - timedelta(minutes=1))
-    page = client.post(link(durand), {"answer": "on_site"}).content.decode()
+    page = client.post(link(durand), {"answer": "on_site"}).text
     assert "il n’est plus possible de répondre" in page
     assert "<form" not in page.split("<main")[1].split("</main>")[0]
     durand.refresh_from_db()
@@ -75,7 +75,7 @@ def test_an_answer_can_be_changed_until_the_meeting_starts(client, meeting, dura
 
 def test_cancelled_meeting_shows_reason_and_accepts_no_answer(client, meeting, durand):
     meetings.cancel(meeting=meeting, reason="Salle fermée")
-    page = client.get(link(durand)).content.decode()
+    page = client.get(link(durand)).text
     assert "Cette réunion est annulée" in page
     assert "Salle fermée" in page
     client.post(link(durand), {"answer": "on_site"})
@@ -103,7 +103,7 @@ def test_tampered_link_is_rejected(client, durand):
     ):
         response = client.get(reverse("meeting_answer", args=[forged]))
         assert response.status_code == 404
-        assert "Ce lien n’est plus valable" in response.content.decode()
+        assert "Ce lien n’est plus valable" in response.text
         assert (response["X-Robots-Tag"], response["Referrer-Policy"]) == (
             "noindex, noarchive",
             "strict-origin",
@@ -118,9 +118,9 @@ def test_uninvited_attendee_has_no_link(client, durand):
 
 
 def test_invalid_answer_is_refused_with_message(client, meeting, durand):
-    assert "Choisissez une réponse." in client.post(link(durand), {}).content.decode()
+    assert "Choisissez une réponse." in client.post(link(durand), {}).text
     GroupMeeting.objects.filter(pk=meeting.pk).update(mode="on_site")
-    page = client.post(link(durand), {"answer": "remote"}).content.decode()
+    page = client.post(link(durand), {"answer": "remote"}).text
     assert "Choisissez l’une des réponses proposées." in page
     assert "Je participe à distance" not in page
 

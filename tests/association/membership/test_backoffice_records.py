@@ -22,7 +22,7 @@ pytestmark = pytest.mark.django_db
 def test_college_page_counts_members_and_links_to_their_list(staffer):
     college = CollegeFactory()
     membership = member(OrganisationFactory(display_name="Clinique des Tilleuls"), college)
-    page = staffer.get(reverse("college:inspect", args=[college.pk])).content.decode()
+    page = staffer.get(reverse("college:inspect", args=[college.pk])).text
     url = reverse("membership:index", query={"college": college.pk, "status": "active"})
     assert escape(url) in page
     assert list(staffer.get(url).context["object_list"]) == [membership]
@@ -37,7 +37,7 @@ def test_a_version_of_a_text_is_added_and_shows_its_signatures(staffer):
     assert FoundingText.objects.get(kind="statutes").adopted_on.isoformat() == "2024-03-12"
     agreement = founding_texts()[0]
     member(OrganisationFactory(display_name="Clinique des Tilleuls"))
-    page = staffer.get(reverse("foundingtext:inspect", args=[agreement.pk])).content.decode()
+    page = staffer.get(reverse("foundingtext:inspect", args=[agreement.pk])).text
     assert "Clinique des Tilleuls" in page
 
 
@@ -46,7 +46,7 @@ def test_overlapping_partnership_is_refused_in_french(staffer):
     organisation = OrganisationFactory()
     data = {"organisation": organisation.pk, "kind": "network", "start_on": "01/01/2024"}
     assert staffer.post(url, data).status_code == 302
-    assert "Ce partenariat est déjà en cours." in staffer.post(url, data).content.decode()
+    assert "Ce partenariat est déjà en cours." in staffer.post(url, data).text
     assert Partnership.objects.count() == 1
 
 
@@ -63,7 +63,7 @@ def test_retiring_vocabulary_value_is_saved_and_logged(staffer):
 
 def test_a_vocabulary_is_searched_without_accents(staffer):
     Profession.objects.create(code="essai", label="Éducateur spécialisé")
-    page = staffer.get(reverse("profession:index") + "?q=educateur").content.decode()
+    page = staffer.get(reverse("profession:index") + "?q=educateur").text
     assert "Éducateur spécialisé" in page
 
 

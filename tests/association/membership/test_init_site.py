@@ -15,7 +15,7 @@ def test_empty_site_serves_home_page(client):
     response = client.get("/")
     assert response.status_code == 200
     assert response.context["page"].specific_class is HomePage
-    assert "Wagtail" not in response.content.decode()
+    assert "Wagtail" not in response.text
     for path in ("/adherents/", "/actualites/"):
         assert client.get(path).status_code == 200
     assert not Page.objects.filter(title__startswith="Welcome").exists()

@@ -11,7 +11,7 @@ def send(client, format_name, name, content, **choices):
     """Submit a file on the upload page and return the HTML of the resulting page."""
     url = reverse("imports:upload", args=[format_name])
     data = {"file": SimpleUploadedFile(name, content), "scope": "facilities"} | choices
-    return client.post(url, data, follow=True).content.decode()
+    return client.post(url, data, follow=True).text
 
 
 def staged(format_name, name, content, **options):

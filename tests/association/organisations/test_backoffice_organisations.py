@@ -130,7 +130,7 @@ def test_member_cannot_be_given_a_parent_by_plain_edit(staffer):
 def test_pasted_identifiers_may_contain_spaces(staffer):
     organisation = OrganisationFactory()
     url = reverse("organisation:edit", args=[organisation.pk])
-    assert 'maxlength="14"' not in staffer.get(url).content.decode()
+    assert 'maxlength="14"' not in staffer.get(url).text
     pasted = {"siret": "356 000 000 00048", "finess": "31\u202f078\u202f140\u202f6", "postcode": "31 000"}
     assert staffer.post(url, edit_data(staffer, url, **pasted)).status_code == 302
     organisation.refresh_from_db()

@@ -287,7 +287,7 @@ def test_authorised_sites_get_their_status_and_their_licences(staffer):
     send(staffer, "finess-activites", "finess-activites.json.gz", content, departments=["31"])
     batch = ImportBatch.objects.get()
     analysis.analyse(batch.pk)
-    preview = staffer.get(reverse("imports:batch", args=[batch.pk])).content.decode()
+    preview = staffer.get(reverse("imports:batch", args=[batch.pk])).text
     assert "Modifier 1 organisation" in preview
     assert "Autorisé" in preview
     assert "A6 – Mammaire (n° 76-A)" in preview
@@ -301,7 +301,7 @@ def test_authorised_sites_get_their_status_and_their_licences(staffer):
         ("ME030", "76-A", date(2024, 6, 1)),
         ("PTS05", "76-B", date(2024, 6, 1)),
     ]
-    detail = staffer.get(reverse("organisation:inspect", args=[site.pk])).content.decode()
+    detail = staffer.get(reverse("organisation:inspect", args=[site.pk])).text
     assert "Autorisations en cancérologie" in detail
     assert "Pancréas" in detail
     assert "76-B" in detail

@@ -38,7 +38,7 @@ def test_staff_upload_preview_confirm_and_undo_an_import(staffer):
     settings.region = Region.objects.get(code="76")
     settings.save()
     existing = known(2, phone="05 61 99 99 99")
-    form = staffer.get(reverse("imports:upload", args=["finess-plus"])).content.decode()
+    form = staffer.get(reverse("imports:upload", args=["finess-plus"])).text
     assert form.count("checked") == 13 + 1, "the departments of the region, and the facilities"
     assert "modele.csv" not in form
 
@@ -48,13 +48,13 @@ def test_staff_upload_preview_confirm_and_undo_an_import(staffer):
     assert "05 61 99 99 99" in html
     assert "3 sites lus, 2 lignes retenues" in html
     batch = ImportBatch.objects.get()
-    html = staffer.post(reverse("imports:confirm", args=[batch.pk]), follow=True).content.decode()
+    html = staffer.post(reverse("imports:confirm", args=[batch.pk]), follow=True).text
     assert "1 organisation créée, 1 modifiée" in html
     existing.refresh_from_db()
     assert existing.phone == "05 61 00 00 00"
     assert Organisation.objects.filter(finess=finess(1)).exists()
 
-    html = staffer.post(reverse("imports:undo", args=[batch.pk]), follow=True).content.decode()
+    html = staffer.post(reverse("imports:undo", args=[batch.pk]), follow=True).text
     assert "les données précédentes sont restaurées" in html
     existing.refresh_from_db()
     assert existing.phone == "05 61 99 99 99"
@@ -145,9 +145,9 @@ def test_manually_set_fields_are_kept_and_reported(staffer):
     assert "Champ protégé sur la fiche, non modifié : adresse" in " ".join(
         " ".join(texts(batch.rows.get())).split()
     )
-    detail_page = staffer.get(reverse("organisation:inspect", args=[existing.pk])).content.decode()
+    detail_page = staffer.get(reverse("organisation:inspect", args=[existing.pk])).text
     assert "Adresse, Téléphone, adresse e-mail et site" in detail_page
-    assert "Champs protégés" in staffer.get(reverse("organisation:edit", args=[existing.pk])).content.decode()
+    assert "Champs protégés" in staffer.get(reverse("organisation:edit", args=[existing.pk])).text
 
 
 def test_invalid_site_rejects_only_that_site():

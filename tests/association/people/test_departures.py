@@ -155,15 +155,13 @@ def test_undoing_departure_restores_no_mandate_for_former_member(db):
 def test_staff_record_departure_from_detail_page(staff_client, surgeon):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     url = reverse("person:deces-ou-depart", args=[surgeon.pk])
-    page = client.get(url).content.decode()
+    page = client.get(url).text
     assert "Siège 3" in page and "Sein" in page
     tomorrow = {"reason": "died", "on": f"{today() + timedelta(days=1):%d/%m/%Y}"}
-    assert "dans le futur" in client.post(url, tomorrow).content.decode()
-    detail_page = client.post(url, tomorrow | {"on": f"{today():%d/%m/%Y}"}, follow=True).content.decode()
+    assert "dans le futur" in client.post(url, tomorrow).text
+    detail_page = client.post(url, tomorrow | {"on": f"{today():%d/%m/%Y}"}, follow=True).text
     assert "ne participe plus au réseau" in detail_page
-    page_after_undo = client.post(
-        reverse("person:annuler-le-depart", args=[surgeon.pk]), follow=True
-    ).content.decode()
+    page_after_undo = client.post(reverse("person:annuler-le-depart", args=[surgeon.pk]), follow=True).text
     assert (
         "le décès ou le départ est annulé" in page_after_undo and "ne participe plus" not in page_after_undo
     )

@@ -49,7 +49,7 @@ def run_user_journeys(client, administrator):
     client.post("/espace/interets/declarer/", signed_form_data(**link))
     client.post("/espace/fiche-publique/", {"published": "on", "presentation": "zzcanari"})
     client.post("/compte/reauthenticate/", {"password": NEW_PASSWORD})
-    assert COMPANY in client.get("/espace/donnees/telecharger/").content.decode()
+    assert COMPANY in client.get("/espace/donnees/telecharger/").text
     client.post("/espace/donnees/effacement/", {"understood": "on"})
     erasure_request = ErasureRequest.objects.get()
     client.force_login(administrator)

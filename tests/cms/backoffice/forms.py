@@ -13,7 +13,7 @@ def edit_data(client, url, **changes):
 
 def shown(response):
     """Return the response body with non-breaking spaces replaced by ordinary ones."""
-    return response.content.decode().replace("\u00a0", " ").replace("\u202f", " ")
+    return response.text.replace("\u00a0", " ").replace("\u202f", " ")
 
 
 def get_actions(response):

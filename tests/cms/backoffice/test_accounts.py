@@ -35,7 +35,7 @@ def test_superuser_creates_account_with_role(client):
     assert response.status_code == 302, response.context["form"].errors
     user = User.objects.get(email="nouvelle@exemple.invalid")
     client.force_login(user)
-    assert "Bonjour Nadia" in client.get("/admin/").content.decode()
+    assert "Bonjour Nadia" in client.get("/admin/").text
 
 
 @pytest.mark.django_db

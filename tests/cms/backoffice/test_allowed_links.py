@@ -12,7 +12,7 @@ from training.catalogue.models import Trainer
 def get_detail_page_as(user, address):
     client = Client()
     client.force_login(user)
-    return client.get(address).content.decode()
+    return client.get(address).text
 
 
 def test_guideline_author_link_requires_people_permission(site, staff):

@@ -80,13 +80,13 @@ def test_history_shows_old_and_new_values_in_french(staff_client):
     }
     entry = audit.record(organisation, "backoffice.edit", changes=changes)
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    page = client.get(reverse("organisation:history", args=[organisation.pk])).content.decode()
+    page = client.get(reverse("organisation:history", args=[organisation.pk])).text
     assert "secteur : Non renseigné → Public" in page
     assert "fermé le : 01/03/2024" in page
     assert "pôle régional de recours : non → oui" in page
 
     AuditEntry.objects.filter(pk=entry.pk).erase_values()
-    page = client.get(reverse("organisation:history", args=[organisation.pk])).content.decode()
+    page = client.get(reverse("organisation:history", args=[organisation.pk])).text
     assert "secteur ; fermé le ; pôle régional de recours" in page
     assert "Public" not in page
 
@@ -94,7 +94,7 @@ def test_history_shows_old_and_new_values_in_french(staff_client):
 def test_membership_history_lists_its_actions(staff_client):
     membership = candidate()
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    page = client.get(reverse("organisation:history", args=[membership.organisation_id])).content.decode()
+    page = client.get(reverse("organisation:history", args=[membership.organisation_id])).text
     assert "Candidature – le : 10/01/2024" in page
 
 
@@ -102,7 +102,7 @@ def test_site_history_links_to_records_and_hides_values(client):
     client.force_login(UserFactory(is_superuser=True))
     membership = candidate()
     audit.record(membership.organisation, "backoffice.edit", changes={"city": ["Toulouse", "Blagnac"]})
-    page = client.get(reverse("wagtailadmin_reports:site_history")).content.decode()
+    page = client.get(reverse("wagtailadmin_reports:site_history")).text
     assert "commune" in page
     assert "Blagnac" not in page, "who reads it may have no right to the record"
     assert reverse("membership:inspect", args=[membership.pk]) in page

@@ -42,7 +42,7 @@ def test_the_inline_scripts_of_a_page_carry_its_own_nonce(staff_client, address)
     response = staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get(reverse(address, args=args))
     policy = response["Content-Security-Policy"]
     (nonce,) = re.findall(r"'nonce-([^']+)'", policy)
-    scripts = [tag for tag in INLINE.findall(response.content.decode()) if "application/json" not in tag]
+    scripts = [tag for tag in INLINE.findall(response.text) if "application/json" not in tag]
     assert scripts
     assert all(f'nonce="{nonce}"' in tag for tag in scripts)
     assert "unsafe" not in policy

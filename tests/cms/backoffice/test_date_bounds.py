@@ -97,7 +97,7 @@ def test_report_handles_any_date_parameter(superuser, address):
 
 @pytest.mark.parametrize("address", REPORTS)
 def test_out_of_range_date_shows_error(superuser, address):
-    assert IMPLAUSIBLE_DATE_MESSAGE in superuser.get(str(address), {"le": "9999-12-31"}).content.decode()
+    assert IMPLAUSIBLE_DATE_MESSAGE in superuser.get(str(address), {"le": "9999-12-31"}).text
 
 
 @pytest.mark.parametrize("bad", ["9999-12-31", "0001-01-01", "2201-01-01", "1900-12-31"])

@@ -21,7 +21,7 @@ def administrator(staff_client):
 
 
 def assert_harmless(response):
-    page = response.content.decode()
+    page = response.text
     assert response.status_code == 200
     assert "<img src=x" not in page
     assert "<script>alert" not in page
@@ -51,7 +51,7 @@ def test_lists_details_forms_and_histories_escape_names(administrator, membershi
         for view in ("inspect", "history") if name == "organisation" else ("inspect",):
             response = administrator.get(reverse(f"{name}:{view}", args=[pk]), follow=True)
             assert_harmless(response)
-            assert "&lt;img src=x" in response.content.decode()
+            assert "&lt;img src=x" in response.text
     assert_harmless(administrator.get(reverse("organisation:edit", args=[organisation.pk])))
     assert_harmless(administrator.get(reverse("membership:reinstate", args=[membership.pk])))
     assert_harmless(administrator.get(reverse("organisation_chooser:choose_results")))

@@ -82,7 +82,7 @@ def test_list_without_export_columns_neither_offers_nor_serves_an_export(client)
 
 def test_trap_2_organisation_list_has_no_bulk_action(administrator):
     OrganisationFactory.create_batch(3)
-    page = administrator.get(reverse("organisation:index")).content.decode()
+    page = administrator.get(reverse("organisation:index")).text
     assert "data-bulk-action" not in page
 
 
@@ -102,7 +102,7 @@ def test_trap_2_records_have_no_bulk_action_of_wagtail(client):
 
 def test_trap_3_autosave_is_disabled_for_records(administrator):
     url = reverse("organisation:edit", args=[OrganisationFactory().pk])
-    assert "w-autosave-interval" not in administrator.get(url).content.decode()
+    assert "w-autosave-interval" not in administrator.get(url).text
 
 
 @pytest.mark.parametrize("viewset", ["organisation", "membership", "college", "partnership"])
@@ -201,9 +201,7 @@ def test_trap_10_all_choosers_extend_record_chooser_viewset():
 def test_chooser_search_ignores_accents(administrator):
     OrganisationFactory(display_name="Hôpital Saint-Éloi")
     OrganisationFactory(display_name="Clinique des Tilleuls")
-    page = administrator.get(
-        reverse("organisation_chooser:choose_results") + "?q=hopital eloi"
-    ).content.decode()
+    page = administrator.get(reverse("organisation_chooser:choose_results") + "?q=hopital eloi").text
     assert "Saint-Éloi" in page
     assert "Tilleuls" not in page
 
@@ -222,7 +220,7 @@ def test_a_list_is_searched_word_by_word(administrator):
     College.objects.all().delete()
     CollegeFactory(name="Établissements autorisés", short_name="Autorisés")
     CollegeFactory(name="Établissements associés", short_name="Associés")
-    page = administrator.get(reverse("college:index") + "?q=associés établissements").content.decode()
+    page = administrator.get(reverse("college:index") + "?q=associés établissements").text
     rows = page.partition("<tbody>")[2]
     assert "Établissements associés" in rows
     assert "Établissements autorisés" not in rows

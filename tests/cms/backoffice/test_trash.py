@@ -46,9 +46,9 @@ def delete_page(client, page):
 def restore_from_trash(client, title):
     """Restore an item through the trash views."""
     record = DeletedRecord.objects.get(title=title)
-    assert title in client.get(reverse("trash:index")).content.decode()
+    assert title in client.get(reverse("trash:index")).text
     restore_url = reverse("trash:remettre", args=[record.pk])
-    assert "Conséquences" in client.get(restore_url).content.decode()
+    assert "Conséquences" in client.get(restore_url).text
     return client.post(restore_url, follow=True)
 
 
@@ -66,10 +66,10 @@ def test_restored_page_keeps_all_its_data(client, site, editor, django_capture_o
     revision = child.latest_revision_id
     before = list(site.about.get_children().values_list("path", "title"))
 
-    html = client.get(reverse("wagtailadmin_pages:delete", args=[site.missions.pk])).content.decode()
+    html = client.get(reverse("wagtailadmin_pages:delete", args=[site.missions.pk])).text
     assert "Amie" in html and "30&nbsp;jours" in html
     with django_capture_on_commit_callbacks(execute=True):
-        page = delete_page(client, site.missions).content.decode()
+        page = delete_page(client, site.missions).text
     assert "restent 30\xa0jours dans la corbeille" in page
     assert client.get(url).status_code == 404
     assert not Page.objects.filter(pk__in=[child.pk, site.missions.pk]).exists()
@@ -81,9 +81,9 @@ def test_restored_page_keeps_all_its_data(client, site, editor, django_capture_o
     assert client.get(url).status_code == 200
     assert client.get("/ancienne").url == url
     assert list(site.about.get_children().values_list("path", "title")) == before
-    assert f'href="{url}"' in client.get(linking_page.url).content.decode()
+    assert f'href="{url}"' in client.get(linking_page.url).text
     assert ReferenceIndex.get_references_to(restored).exists()
-    assert url in client.get("/recherche/?q=rendez-vous").content.decode()
+    assert url in client.get("/recherche/?q=rendez-vous").text
     assert PageLogEntry.objects.filter(page=site.missions.pk, action="backoffice.restore").exists()
     assert Page.find_problems() == ([], [], [], [], [])
     assert not DeletedRecord.objects.exists()
@@ -103,7 +103,7 @@ def test_page_restore_requires_parent_restored_first(client, site, editor):
     news = add(site.news, NewsPage(title="Une nouvelle", slug="nouvelle"))
     delete_page(client, news)
     delete_page(client, site.news)
-    assert "restaurez d’abord sa page parente" in restore_from_trash(client, "Une nouvelle").content.decode()
+    assert "restaurez d’abord sa page parente" in restore_from_trash(client, "Une nouvelle").text
     restore_from_trash(client, "Actualités")
     restore_from_trash(client, "Une nouvelle")
     assert NewsPage.objects.get(pk=news.pk).get_parent().pk == site.news.pk
@@ -139,7 +139,7 @@ def test_restore_keeps_schedule_only_with_publish_permission(client, site, staff
 
 
 def test_the_home_page_is_never_deleted(site, editor):
-    html = delete_page(editor, site.home).content.decode()
+    html = delete_page(editor, site.home).text
     assert "page d’accueil du site" in html
     assert Page.objects.filter(pk=site.home.pk).exists() and not DeletedRecord.objects.exists()
 
@@ -204,7 +204,7 @@ def test_trash_list_follows_add_permission_with_constant_queries(client, site, s
         delete_page(client, add(site.about, StandardPage(title=f"Page {rank}", slug=f"page-{rank}")))
     assert count_page_queries(client, reverse("trash:index")) == baseline_queries
     client.force_login(staff(Role.TRAINING_MANAGER))
-    assert "Page 1" not in client.get(reverse("trash:index")).content.decode()
+    assert "Page 1" not in client.get(reverse("trash:index")).text
     record = DeletedRecord.objects.first()
     assert client.post(reverse("trash:remettre", args=[record.pk])).status_code == 404
 
@@ -241,7 +241,7 @@ def test_deleted_redirect_and_viewset_record_can_be_restored(staff_client):
     client.post(reverse("wagtailredirects:delete", args=[redirect.pk]))
     form = {"measure": "visits", "year": 2019, "month": 1, "value": 12, "source": "Matomo"}
     client.post(reverse("historical_figures:add"), form)
-    page = client.get(reverse("historical_figures:index")).content.decode()
+    page = client.get(reverse("historical_figures:index")).text
     client.post(re.search(r'href="(/admin/chiffres-anterieurs/delete/[^"]+)"', page)[1])
     assert DeletedRecord.objects.count() == 2
     for record in DeletedRecord.objects.all():
@@ -259,7 +259,7 @@ def test_user_account_cannot_be_deleted_in_wagtail_admin(client, staff):
         reverse("wagtailusers_users:delete", args=[colleague.pk]),
         f"{bulk_delete_url}?id={colleague.pk}",
     ):
-        assert "ne peut pas être supprimé ici" in client.post(url, follow=True).content.decode()
+        assert "ne peut pas être supprimé ici" in client.post(url, follow=True).text
     assert User.objects.filter(pk=colleague.pk).exists()
 
 

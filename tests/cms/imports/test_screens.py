@@ -23,22 +23,22 @@ def send(client, content, name="adherents.csv", format_name="organisations"):
 
 
 def page(client, batch, **query):
-    return client.get(reverse("imports:batch", args=[batch.pk]), query).content.decode()
+    return client.get(reverse("imports:batch", args=[batch.pk]), query).text
 
 
 def post_import_action(client, name, *args, **data):
-    return client.post(reverse(f"imports:{name}", args=args), data, follow=True).content.decode()
+    return client.post(reverse(f"imports:{name}", args=args), data, follow=True).text
 
 
 def test_import_flow_creates_organisation(secretary, small_file):
-    html = send(secretary, small_file).content.decode()
+    html = send(secretary, small_file).text
     assert "Créer 1 organisation, ignorer 2 lignes à préciser ou refusées" in html
     assert "Ce numéro FINESS n’est pas valide" in html
     assert "310781407" in html
     assert not Organisation.objects.exists(), "a preview never writes"
     batch = ImportBatch.objects.get()
 
-    correction_page = secretary.get(reverse("imports:correct", args=[batch.pk, 4])).content.decode()
+    correction_page = secretary.get(reverse("imports:correct", args=[batch.pk, 4])).text
     assert "Elle ne peut pas être déduite du nom" in correction_page
     form = {"cell_0": "", "cell_1": "AMIS DE L'ESSAI", "cell_2": "Sans personnalité morale", "cell_3": "ALBI"}
     assert "est corrigée : nouvelle" in post_import_action(
@@ -135,7 +135,7 @@ def test_undo_reverts_import_and_shows_message(secretary, small_file):
     send(secretary, small_file)
     batch = ImportBatch.objects.get()
     post_import_action(secretary, "confirm", batch.pk)
-    assert "Conséquences" in secretary.get(reverse("imports:undo", args=[batch.pk])).content.decode()
+    assert "Conséquences" in secretary.get(reverse("imports:undo", args=[batch.pk])).text
     assert "les données précédentes sont restaurées" in post_import_action(secretary, "undo", batch.pk)
     assert not Organisation.objects.exists()
     assert "Import annulé" in page(secretary, batch)
@@ -161,12 +161,12 @@ def test_an_import_can_be_abandoned(secretary, small_file):
 
 
 def test_upload_names_missing_required_column(secretary):
-    html = send(secretary, csv_bytes([["Titre", "Ville"], ["A", "B"]])).content.decode()
+    html = send(secretary, csv_bytes([["Titre", "Ville"], ["A", "B"]])).text
     assert "Il manque la colonne « Raison sociale »".replace("« ", "«\xa0").replace(" »", "\xa0»") in html
 
 
 def test_a_refused_upload_stores_nothing(secretary):
-    assert "Seuls les fichiers" in send(secretary, b"%PDF-1.7", name="a.pdf").content.decode()
+    assert "Seuls les fichiers" in send(secretary, b"%PDF-1.7", name="a.pdf").text
     assert "Choisissez un fichier" in post_import_action(secretary, "upload", "organisations")
     assert not ImportBatch.objects.exists()
 
@@ -176,7 +176,7 @@ def test_a_long_file_shows_its_progress_until_it_is_read(secretary):
         ["Raison sociale", "Nature"],
         *([f"ASSOCIATION {n} {'X' * 80}", "Sans personnalité morale"] for n in range(800)),
     ]
-    html = send(secretary, csv_bytes(rows)).content.decode()
+    html = send(secretary, csv_bytes(rows)).text
     assert "Lecture du fichier" in html
     batch = ImportBatch.objects.get()
     url = reverse("imports:progress", args=[batch.pk])
@@ -201,7 +201,7 @@ def test_template_has_help_worksheet_and_example_row_is_flagged(secretary):
 def test_import_history_shows_file_result_and_user(secretary, small_file):
     send(secretary, small_file)
     post_import_action(secretary, "confirm", ImportBatch.objects.get().pk)
-    html = secretary.get(reverse("imports:index")).content.decode()
+    html = secretary.get(reverse("imports:index")).text
     assert "adherents.csv" in html
     assert "1 organisation créée" in html
     assert "Camille Martin" in html

@@ -1,4 +1,4 @@
-"""Template filters for French typography, initials and phone numbers."""
+"""Template filters and tags for French typography, initials and phone numbers."""
 
 import re
 
@@ -23,6 +23,26 @@ SPACE_BEFORE_PUNCTUATION_PATTERN = re.compile(
 PHONE_OUTSIDE_LINKS_PATTERN = re.compile(
     r"<a\b.*?</a>|<[^<>]*>|(?<![\w,.])(?<!\d\s)(0[1-9](?:[\s.]\d\d){4})(?![\s.,]?\d)", re.DOTALL
 )
+#: Matches a line break and its indentation. No-break spaces are left out.
+LINE_BREAK_PATTERN = re.compile(r"(?<! ) *\n[ \n]*")
+#: Matches a space before a comma, a full stop, a closing bracket or a no-break space, but not « .pdf ».
+STRAY_SPACE_PATTERN = re.compile(r" (?=[,.)](?!\w)|&nbsp;)")
+
+
+@register.simple_block_tag
+def sentence(content: SafeString) -> SafeString:
+    """Join the lines of a sentence, leaving no stray space before its punctuation.
+
+    A line break in a template is a space on the page. Inside this tag, an optional clause that starts with a
+    comma can still have its own line:
+
+        {% sentence %}
+          {{ contact.label }}
+          {% if contact.email %}, {{ contact.email }}{% endif %}
+        {% endsentence %}
+    """
+    line = LINE_BREAK_PATTERN.sub(" ", content).strip(" ")
+    return mark_safe(STRAY_SPACE_PATTERN.sub("", line))  # noqa: S308
 
 
 @register.filter(needs_autoescape=True)

@@ -347,7 +347,7 @@
     shownCount += 4 * LINES_PER_PAGE;
     drawGrid();
   });
-  part("start").firstChild.addEventListener("click", () => {
+  part("start").firstElementChild.addEventListener("click", () => {
     reset();
     recount();
     addLine();

@@ -220,7 +220,7 @@ def test_private_events_stay_out_of_every_list(client, index):
     event = add_event(index, "Réunion réservée")
     reserve(event)
     for path in ("/agenda/", "/agenda/agenda.ics", "/"):
-        assert "Réunion réservée" not in client.get(path).content.decode()
+        assert "Réunion réservée" not in client.get(path).text
     assert client.get(f"{event.url}rendez-vous.ics").status_code == 404
 
 
@@ -279,7 +279,7 @@ def test_training_is_listed_among_events(client, index, trainings):
     assert page.index("Annonce en cancérologie") < page.index("Après la formation")
     assert 'href="/formations/annonce/"' in page
     assert "Annonce en cancérologie" in client.get("/").text
-    assert "formation-1@exemple" in client.get("/agenda/agenda.ics").content.decode()
+    assert "formation-1@exemple" in client.get("/agenda/agenda.ics").text
     assert trainings[0].audiences == ("professionals", "everyone")
 
 

@@ -134,7 +134,7 @@ def test_feed_includes_other_apps_entries_without_update_date(client, index, mon
 def test_feed_omits_private_events_and_restricted_agenda_has_none(client, index, file):
     event = add_event(index, "Réservé")
     reserve(event)
-    assert "Réservé" not in client.get(f"/agenda/{file}").content.decode()
+    assert "Réservé" not in client.get(f"/agenda/{file}").text
     reserve(index)
     assert client.get(f"/agenda/{file}").status_code == 404
 
@@ -145,4 +145,4 @@ def test_feed_refuses_unknown_filters_and_tolerates_the_rest(client, index, file
     for query in ["public=x", "theme=" + "é" * 5000, "theme=%00"]:
         assert client.get(f"/agenda/{file}?{query}").status_code == 404, query
     for query in ["categorie=%00", "quand=%00"]:
-        assert "Journée régionale" in client.get(f"/agenda/{file}?{query}").content.decode(), query
+        assert "Journée régionale" in client.get(f"/agenda/{file}?{query}").text, query

@@ -204,7 +204,7 @@ def test_photo_with_too_many_pixels_is_rejected_before_decoding(officer, media, 
     frame = content.index(b"\xff\xc0")  # JPEG start of frame: length, precision, height, width.
     content[frame + 5 : frame + 9] = (9_000).to_bytes(2) * 2
     monkeypatch.setattr(PIL.Image.Image, "resize", lambda *args: pytest.fail("decoded"))
-    assert "pixels" in add(officer, "photo.jpg", bytes(content)).content.decode()
+    assert "pixels" in add(officer, "photo.jpg", bytes(content)).text
 
 
 @pytest.mark.parametrize("sent", ["jpeg", "png", "webp"])

@@ -1,6 +1,7 @@
 """Tests of French typography, phone number formatting and initials."""
 
 import pytest
+from django.template import Context, Template
 from django.utils.safestring import SafeString
 
 from cms.site.pages.templatetags.typography import initials, link_phones, phone, tel, typographic
@@ -57,3 +58,21 @@ def test_person_without_photo_gets_initials(name, seen):
 def test_phone_number_in_a_text_can_be_dialled(html, links):
     linked = link_phones(SafeString(html))
     assert linked.count('<a href="tel:+33536491001">') == linked.count("tel:") == links
+
+
+@pytest.mark.parametrize(
+    ("name", "role", "printed"),
+    [
+        ("Anne", "", "Anne&nbsp;: oui."),
+        ("Anne", "trésorière", "Anne, trésorière&nbsp;: oui."),
+        ("<b>Un\u00a0fichier .pdf", "", "&lt;b&gt;Un\u00a0fichier .pdf&nbsp;: oui."),
+    ],
+)
+def test_sentence_leaves_no_space_before_its_punctuation(name, role, printed):
+    source = """{% load typography %}{% sentence %}
+      {{ name }}
+      {% if role %}
+        , {{ role }}
+      {% endif %}&nbsp;: oui.
+    {% endsentence %}"""
+    assert Template(source).render(Context({"name": name, "role": role})) == printed
