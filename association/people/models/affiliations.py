@@ -2,7 +2,6 @@
 
 from django.db import models
 from django.db.models import Q
-from django.db.models.expressions import Combinable
 from modelcluster.fields import ParentalKey
 
 from association.people.models.people import Person
@@ -22,7 +21,7 @@ class Affiliation(Dated):
         SELF_EMPLOYED = "L", "Libéral"
         VOLUNTEER = "B", "Bénévole"
 
-    person: "models.ForeignKey[Person | Combinable, Person]" = ParentalKey(
+    person: "models.ForeignKey[Person, Person]" = ParentalKey(  # type: ignore[assignment]
         Person, on_delete=models.CASCADE, related_name="affiliations", verbose_name="personne"
     )
     organisation = models.ForeignKey(

@@ -10,7 +10,6 @@ from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
-from django.db.models.expressions import Combinable
 from django.db.models.functions import Lower
 from django.urls import reverse
 from modelcluster.fields import ParentalKey
@@ -267,7 +266,7 @@ class PersonEmail(models.Model):
     FROM_APPLICATION = "Candidature en ligne"
     THIRD_PARTY_SOURCES = (FROM_TRAINING, FROM_APPLICATION)
 
-    person: models.ForeignKey[Person | Combinable, Person] = ParentalKey(
+    person: models.ForeignKey[Person, Person] = ParentalKey(  # type: ignore[assignment]
         Person, on_delete=models.CASCADE, related_name="emails", verbose_name="personne"
     )
     address = models.EmailField("adresse e-mail")
