@@ -1,4 +1,4 @@
-# `make help` lists the commands. They need Python 3.11 or later, with venv and pip.
+# `make help` lists the everyday commands. They need Python 3.11 or later, with venv and pip.
 
 PYTHON ?= python3
 DEMO ?= 1
@@ -34,12 +34,19 @@ UNLESS_EMPTY := || [ $$? = 5 ]
 
 .DEFAULT_GOAL := help
 
+EVERYDAY := run dev manage demo-reset format check test test-screens migrations permissions docs help-all
+
 .PHONY: help
 help:
+	@for name in $(EVERYDAY); do grep "^$$name:.*## " Makefile; done | \
+		awk -F ':.*## ' '{printf "  make %-14s %s\n", $$1, $$2}'
+
+##@ Develop
+
+.PHONY: help-all
+help-all: ## List every command
 	@awk -F ':.*## ' '/^##@/ {print "\n" substr($$0, 5)} /^[a-z-]+:.*## / {printf "  make %-20s %s\n", $$1, $$2}' Makefile
 	@printf '\n  make %-20s %s\n' help-benchmarks 'List the benchmarks and drills'
-
-##@ Every day
 
 .PHONY: run
 run: $(VENV)/.run ## Install, load the demonstration (DEMO_SIZE=full: a larger one; DEMO=0: an empty site) and serve it

@@ -1,13 +1,13 @@
-"""The public URLs of the directories that are not Wagtail pages, mounted under /annuaires/."""
+"""The URLs of the directories outside Wagtail pages and the back office."""
 
-from django.urls import path
+from django.urls import include, path
 
 from care.boards.public.calendars import serve_calendar
 from care.care_services.public import contact_views, joining
 from care.entries.public import BatchValidationView, ErrorReportView
 from care.sharing import views as sharing
 
-urlpatterns = [
+public_patterns = [
     path("agendas/<slug:kind>/<slug:slug>.ics", serve_calendar, name="care_calendar"),
     path("erreur/<slug:kind>/<slug:slug>/", ErrorReportView.as_view(), name="care_error"),
     path("erreur/<slug:kind>/<slug:slug>/merci/", ErrorReportView.as_view(sent=True), name="care_error_sent"),
@@ -30,4 +30,10 @@ urlpatterns = [
     path("nouveautes.rss", sharing.serve_news_feed, name="care_feed"),
     path("liste/<slug:slug>/", sharing.embedded_list, name="care_embedded"),
     path("validation/<str:token>/", BatchValidationView.as_view(), name="care_validation"),
+]
+
+urlpatterns = [
+    path("annuaires/", include(public_patterns)),
+    path("espace/besoins/", include("care.coverage.espace")),
+    path("espace/rcp/", include("care.boards.espace")),
 ]

@@ -8,6 +8,7 @@ from django.utils.text import slugify
 from wagtail.documents import get_document_model
 
 from cms.documents import pdf
+from cms.patches.wagtail_internals import set_file_metadata
 from cms.site.pages.models import Theme
 from demo.drug_texts import get_sheet_sections, get_sheet_summary
 from demo.moments import local_datetime
@@ -152,7 +153,7 @@ def document(title, name, content, author):
     created = get_document_model()(
         title=apply_typography(title), file=ContentFile(content, name=f"{name}.pdf"), uploaded_by_user=author
     )
-    created._set_document_file_metadata()
+    set_file_metadata(created)
     created.save()
     created.file.close()
     return created

@@ -1,11 +1,14 @@
 """Public URLs that are not Wagtail pages."""
 
-from django.urls import path
+from django.urls import path, re_path
 
 from knowledge.guidelines.public import FeedbackSentView, FeedbackView, ReviewGuidelineView
+from knowledge.library.serving import serve_document
 
 urlpatterns = [
-    path("referentiel/<int:pk>/", FeedbackView.as_view(), name="guideline_feedback"),
-    path("referentiel/<int:pk>/merci/", FeedbackSentView.as_view(), name="guideline_feedback_sent"),
-    path("relecture/<str:token>/", ReviewGuidelineView.as_view(), name="guideline_review"),
+    # This replaces Wagtail's view of a document.
+    re_path(r"^documents/(\d+)/(.*)$", serve_document),
+    path("avis/referentiel/<int:pk>/", FeedbackView.as_view(), name="guideline_feedback"),
+    path("avis/referentiel/<int:pk>/merci/", FeedbackSentView.as_view(), name="guideline_feedback_sent"),
+    path("avis/relecture/<str:token>/", ReviewGuidelineView.as_view(), name="guideline_review"),
 ]

@@ -20,6 +20,7 @@ from wagtail.log_actions import get_active_log_context
 from wagtail.models import Page, ReferenceIndex, Revision, TaskState
 
 from association.membership.models import FoundingText
+from cms.patches.wagtail_internals import extract_references
 from cms.site.pages.images.image_uploads import ImageForm
 from knowledge.guidelines.rules import State
 from knowledge.models import DrugSheetPage, GuidelinePage, GuidelineVersion
@@ -87,7 +88,7 @@ def _find_pending_drug_sheets(file: Model) -> list[DrugSheetPage]:
 
 
 def _uses_file(page: Page, file: Model) -> bool:
-    references = ReferenceIndex._extract_references_from_object(page)
+    references = extract_references(page)
     wanted = (ContentType.objects.get_for_model(file).pk, str(file.pk))
     return any(reference[:2] == wanted for reference in references)
 

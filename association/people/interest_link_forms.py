@@ -6,11 +6,12 @@ from django.http import QueryDict
 from association.people.models import InterestLink
 from cms.backoffice.fields import NativeDateField
 from cms.core.primary_keys import parse_pk
+from cms.patches.django_internals import DetachedModelForm
 
 MAX_LINKS = 40
 
 
-class InterestLinkForm(forms.ModelForm):
+class InterestLinkForm(DetachedModelForm):
     start_on = NativeDateField("Depuis le")
     end_on = NativeDateField("Jusqu’au", required=False, help_text="Laissez vide si le lien est en cours.")
 
@@ -23,9 +24,6 @@ class InterestLinkForm(forms.ModelForm):
         if data.get("end_on") and data.get("start_on") and data["end_on"] < data["start_on"]:
             self.add_error("end_on", "La date de fin doit être postérieure à la date de début.")
         return data
-
-    def _post_clean(self):
-        """Skip model validation, because the service validates and saves the whole declaration."""
 
 
 InterestLinkFormSet = forms.formset_factory(

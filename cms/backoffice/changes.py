@@ -10,6 +10,7 @@ from modelcluster.models import get_all_child_relations
 from wagtail.actions.edit import EditAction
 
 from cms.core import audit
+from cms.patches.wagtail_internals import save_edit
 
 
 def get_stored_values(model: type[Model], pk: int | str) -> dict[str, Any]:
@@ -99,7 +100,7 @@ class LoggedEditAction(EditAction):
         self.check(skip_permission_checks=skip_permission_checks)
         self.log_action = None
         before = get_stored_values(type(self.instance), self.instance.pk)
-        instance = self._edit(skip_permission_checks=skip_permission_checks)
+        instance = save_edit(self, skip_permission_checks=skip_permission_checks)
         changes = diff_values(instance, before, get_editable_values(instance))
         if changes:
             audit.record(instance, "backoffice.edit", changes=changes, user=self.user)

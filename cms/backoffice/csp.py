@@ -5,6 +5,8 @@ from contextvars import ContextVar
 from csp.constants import NONCE, UNSAFE_INLINE
 from django.utils.html import format_html
 
+from cms.patches.django_internals import extend_content_security_policy
+
 # The current request, for the few Wagtail widgets that are rendered without one but need its nonce for their
 # inline script.
 current_request = ContextVar("current_request", default=None)
@@ -35,10 +37,11 @@ class BackOfficeCSPMiddleware:
         finally:
             current_request.reset(token)
         if request.path.startswith(ADMIN_PATH_PREFIX):
-            response._csp_update = {"script-src": [NONCE], "img-src": ["blob:"]}
+            sources: dict[str, list] = {"script-src": [NONCE], "img-src": ["blob:"]}
             has_draftail = not response.streaming and DRAFTAIL_SCRIPT_PATH in response.content
             if has_draftail or request.path.startswith(PREVIEW_PATH_PREFIXES):
-                response._csp_update["style-src"] = [UNSAFE_INLINE]
+                sources["style-src"] = [UNSAFE_INLINE]
+            extend_content_security_policy(response, sources)
         return response
 
 

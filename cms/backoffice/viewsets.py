@@ -24,6 +24,7 @@ from cms.backoffice.views.editing import RecordCreateView, RecordDeleteView, Rec
 from cms.backoffice.views.history import RecordHistoryView
 from cms.backoffice.views.inspection import RecordInspectView
 from cms.backoffice.views.listing import RecordIndexView
+from cms.patches.wagtail_internals import has_panels
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -135,7 +136,7 @@ class RecordViewSet(ModelViewSet):
 
     def get_form_class(self, for_update: bool = False) -> type[ModelForm] | None:
         """Return None if panels define the form, so that it is built by the view and not at startup."""
-        return None if self._edit_handler else super().get_form_class(for_update)
+        return None if has_panels(self) else super().get_form_class(for_update)
 
     def get_add_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
         if issubclass(self.add_view_class, ActionView):

@@ -12,6 +12,7 @@ from wagtail.models import BaseLogEntry, BaseLogEntryManager
 from wagtail.models.audit_log import LogEntryQuerySet
 
 from cms.core.modules import ModuleSwitch as ModuleSwitch  # Importing it registers the model.
+from cms.patches.wagtail_internals import clear_log_permission_cache
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -74,7 +75,7 @@ class AuditEntryManager(BaseAuditEntryManager):
         reader = getattr(user, "audit_reader", None)
         if reader is None:
             reader = user.audit_reader = copy(user)  # type: ignore[attr-defined]
-            vars(reader).pop("_allowed_content_type_ids", None)
+            clear_log_permission_cache(reader)
         return super().viewable_by_user(reader).exclude_restricted(user)
 
     def for_instance(self, instance: models.Model) -> AuditEntryQuerySet:

@@ -1,4 +1,4 @@
-"""Every change made to Django, Wagtail, allauth or Willow at start-up.
+"""Every change made to Django, Wagtail, allauth or Willow at start-up, and every use of their private names.
 
 A patch is the last resort, for what no setting, hook, signal or subclass can do. Its docstring says why it is
 needed, so that it can be deleted when that reason goes. tests/project/test_patches.py refuses a patch outside

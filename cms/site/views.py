@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 from email.utils import parseaddr
-from typing import Any
 
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
@@ -14,6 +13,7 @@ from wagtail.models import Site
 from wagtail.views import serve
 
 from cms.core.shared_cache import cached
+from cms.patches.wagtail_internals import cache_site, cache_site_root_paths
 from cms.security.denials import log_access_denied
 from cms.site.pages.models import NetworkSettings
 
@@ -21,16 +21,14 @@ from cms.site.pages.models import NetworkSettings
 SECURITY_TXT_LIFETIME = timedelta(days=180)
 
 
-def serve_page(request: Any, path: str) -> HttpResponseBase:
-    """Call Wagtail's view with the site already found, which saves each page up to three queries.
-
-    Wagtail looks for the site and the root paths in these two attributes before it reads the database.
-    """
-    site, request._wagtail_cached_site_root_paths = cached(
+def serve_page(request: HttpRequest, path: str) -> HttpResponseBase:
+    """Call Wagtail's view with the site already found, which saves each page up to three queries."""
+    site, root_paths = cached(
         f"site of {request.get_host()} {request.get_port()}",
         lambda: (Site.find_for_request(request), Site.get_site_root_paths()),
     )
-    request._wagtail_site = site
+    cache_site(request, site)
+    cache_site_root_paths(request, root_paths)
     if site and path:  # On the way to another page, the blocks of the home page are not needed.
         site.root_page.specific = site.root_page.specific_deferred
     return serve(request, path)

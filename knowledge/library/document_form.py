@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils.html import format_html
 from wagtail.documents.forms import BaseDocumentForm
 
+from cms.patches.django_internals import FileErrorsMixin
 from cms.site.pages.rules import is_file_name
 from cms.site.search.document_texts import get_current_texts
 from knowledge.library.services import archive_current_file, delete_file_on_commit, get_replacement_file_name
@@ -16,7 +17,7 @@ from knowledge.validated_files import ValidatedFileFormMixin
 REPLACEMENT_NOTE_HELP = "À remplir si vous remplacez le fichier. L’adresse du document ne change pas."
 
 
-class DocumentForm(ValidatedFileFormMixin, BaseDocumentForm):
+class DocumentForm(FileErrorsMixin, ValidatedFileFormMixin, BaseDocumentForm):
     """The WAGTAILDOCS_DOCUMENT_FORM_BASE form, which archives a replaced file that Wagtail would delete."""
 
     replacement_note = forms.CharField(
@@ -51,22 +52,6 @@ class DocumentForm(ValidatedFileFormMixin, BaseDocumentForm):
 
     def clean_file(self):
         return check_document_file(self.cleaned_data["file"])
-
-    def _update_errors(self, errors):
-        """Ignore model errors on the file when the form has no file field.
-
-        In a multiple upload, the file has already been validated and is stored separately while the user
-        corrects its title.
-        """
-        if "file" not in self.fields:
-            getattr(errors, "error_dict", {}).pop("file", None)
-        super()._update_errors(errors)
-
-    def _post_clean(self):
-        """Keep only the first file error, because model validation adds another about the empty file name."""
-        super()._post_clean()
-        if "file" in self.errors:
-            del self.errors["file"].data[1:]
 
     @transaction.atomic
     def save(self, commit=True):

@@ -19,6 +19,7 @@ from wagtail.documents.widgets import AdminDocumentChooser
 from wagtail.permissions import policy_registry
 from wagtail.search import index
 
+from cms.patches.wagtail_internals import set_file_metadata
 from knowledge.library.services import replace_file
 from knowledge.library.upload_validation import check_document_file, get_upload_help_text
 from knowledge.validated_files import get_file_lock_reason
@@ -134,7 +135,7 @@ class ResourceForm(WagtailAdminModelForm):
         file = self.cleaned_data["file"]
         title = self.cleaned_data["title"] or PurePosixPath(file.name).stem
         document = get_document_model()(title=title, file=file, uploaded_by_user=self.for_user)
-        document._set_document_file_metadata()
+        set_file_metadata(document)
         document.save()
         document.file.close()
         index.insert_or_update_object(document)

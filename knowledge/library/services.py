@@ -15,6 +15,7 @@ from wagtail.search import index
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.patches.wagtail_internals import set_file_metadata
 from knowledge.models import DocumentVersion
 from knowledge.validated_files import get_file_lock_reason
 
@@ -102,7 +103,7 @@ def replace_file(
     archive_current_file(document=document, user=user, note=note)
     old_file = type(document)(file=document.file.name).file
     document.file.save(name, content, save=False)
-    document._set_document_file_metadata()
+    set_file_metadata(document)
     document.file.close()
     document.save()
     delete_file_on_commit(old_file)

@@ -98,6 +98,28 @@ def test_other_modules_neither_modify_a_framework_nor_import_allauth_internals()
     assert offences == []
 
 
+#: Names that Django documents despite their underscore, and those of named tuples.
+DOCUMENTED_NAMES = {"_base_manager", "_default_manager", "_meta", "_state", "_asdict", "_fields", "_replace"}
+#: The private names of other libraries, which docs/architecture.md lists.
+LIBRARY_NAMES = {"_create_connection", "_exit", "_inline", "_p", "_r", "_tbl", "_tr"}
+
+
+@pytest.mark.lint
+def test_other_modules_use_only_the_private_attributes_that_the_project_defines():
+    defined = DOCUMENTED_NAMES | LIBRARY_NAMES
+    used = {}
+    for path, nodes in parse_product_modules():
+        for node in nodes:
+            match node:
+                case ast.FunctionDef(name=name) | ast.Name(id=name, ctx=ast.Store()):
+                    defined.add(name)
+                case ast.Attribute(value=ast.Name(id="self"), attr=name, ctx=ast.Store()):
+                    defined.add(name)
+                case ast.Attribute(attr=name) if name.startswith("_") and not name.endswith("_"):
+                    used[name] = str(path)
+    assert {name: path for name, path in used.items() if name not in defined} == {}
+
+
 @pytest.mark.parametrize("name", ["renamed_upstream", "dispatch"], ids=["missing", "only inherited"])
 def test_patch_refuses_a_target_that_its_owner_does_not_define(name):
     with pytest.raises(ImproperlyConfigured, match=name):

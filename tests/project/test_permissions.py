@@ -138,7 +138,7 @@ def test_only_expected_url_patterns_are_duplicated():
     # Some URLs are deliberately shadowed. Our redirects to the single sign-in page precede Wagtail's forms,
     # and our lookup of a replaced document precedes Wagtail's. The allauth pages for e-mail addresses,
     # recovery codes and password reset are wrapped by ours, and rate limiting precedes Wagtail's
-    # shared-password views. Some admin views are replaced by subclasses or wrappers (cms/urls.py).
+    # shared-password views. Some admin views are replaced by subclasses or wrappers.
     duplicated = [pattern for pattern, times in pattern_counts.items() if times > 1]
     codes = "/compte/second-facteur/recovery-codes/"
     key = "/compte/second-facteur/webauthn/keys/<int:pk>/remove/"

@@ -131,9 +131,9 @@ JOINED_LINES = re.compile(r"{% (sentence|comment)\b.*?{% end\1 %}|<(style|script
 
 
 def find_detached_punctuation(source: str) -> list[str]:
-    """Return the lines whose first sign would follow a stray space. An `else` does not follow the line above."""
+    """Return the lines whose first sign would follow a stray space."""
     source = JOINED_LINES.sub("…", source)
-    source = re.sub(r"\s+(?={% el)", "", source)
+    source = re.sub(r"\s+(?={% el)", "", source)  # An `else` does not follow the line above it.
     return LEADING_PUNCTUATION.findall(source)
 
 

@@ -60,6 +60,7 @@ from cms.backoffice.views.inspection import (
 )
 from cms.core.french import euros, format_start_date, round_to_cents
 from cms.core.models import AuditEntry
+from cms.patches.wagtail_internals import annotate_history
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -253,7 +254,7 @@ class MemberHistoryView(RecordHistoryView):
                 keys = [str(pk) for pk in rows.values_list("pk", flat=True)]
                 condition |= Q(content_type=ContentType.objects.get_for_model(rows.model), object_id__in=keys)
         entries = AuditEntry.objects.filter(condition).exclude_restricted(user)
-        return self._annotate_queryset(entries.annotate(shows_values=Value(True)))
+        return annotate_history(self, entries.annotate(shows_values=Value(True)))
 
 
 class MemberOrganisationViewSet(OrganisationViewSet):

@@ -6,12 +6,10 @@ import secrets
 from typing import TYPE_CHECKING, Any
 
 from allauth.socialaccount.helpers import render_authentication_error
-from allauth.socialaccount.models import SocialApp
 from allauth.socialaccount.providers.base import ProviderException
 from allauth.socialaccount.providers.base.constants import AuthProcess
 from allauth.socialaccount.providers.oauth2.client import OAuth2Error
 from allauth.socialaccount.providers.openid_connect.provider import OpenIDConnectProvider
-from allauth.socialaccount.providers.openid_connect.views import OpenIDConnectOAuth2Adapter
 from django.core.cache import cache
 from django.http import HttpRequest, HttpResponseBase
 from django.urls import reverse
@@ -19,6 +17,7 @@ from django.utils.crypto import constant_time_compare
 from requests import RequestException
 
 from association.people.accounts.middleware import get_reauthentication_redirect
+from cms.patches.allauth_overrides import SignatureCheckingAdapter
 from cms.security import security_log
 from cms.security.models import SecurityEvent
 from cms.security.rate_limits import get_ip_key, is_rate_limited
@@ -31,7 +30,7 @@ if TYPE_CHECKING:
 CONFIGURATION_CACHE_SECONDS = 300
 
 
-class CheckedOAuth2Adapter(OpenIDConnectOAuth2Adapter):
+class CheckedOAuth2Adapter(SignatureCheckingAdapter):
     """allauth's OpenID Connect adapter, which here also checks the issuer and the ID token's signature."""
 
     @property
@@ -45,11 +44,6 @@ class CheckedOAuth2Adapter(OpenIDConnectOAuth2Adapter):
             raise OAuth2Error("This configuration is of another issuer.")
         cache.set(f"openid:{server_url}", config, CONFIGURATION_CACHE_SECONDS)
         return config
-
-    def _decode_id_token(self, app: SocialApp, id_token: str) -> dict[str, Any]:
-        # allauth verifies the signature only if it did not fetch the token itself.
-        self.did_fetch_access_token = False
-        return super()._decode_id_token(app, id_token)
 
 
 class CheckedProvider(OpenIDConnectProvider):

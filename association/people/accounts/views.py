@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from allauth.account.decorators import reauthentication_required
-from allauth.account.views import EmailView as AllauthEmailView
 from allauth.account.views import PasswordResetView as AllauthPasswordResetView
 from allauth.mfa.adapter import get_adapter as get_mfa_adapter
 from allauth.mfa.models import Authenticator
@@ -16,7 +15,7 @@ from django.contrib import messages
 from django.contrib.auth import login
 from django.contrib.auth.mixins import LoginRequiredMixin
 from django.contrib.sessions.models import Session
-from django.db import IntegrityError, transaction
+from django.db import transaction
 from django.db.models import QuerySet
 from django.forms import BaseForm
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
@@ -39,6 +38,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.primary_keys import parse_pk
 from cms.core.refusals import shows_refusal_on_form
 from cms.patches.allauth_internals import record_authentication
+from cms.patches.allauth_overrides import BaseEmailView
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -51,7 +51,7 @@ class PasswordResetView(AllauthPasswordResetView):
         return reverse("account_reset_password_done")
 
 
-class EmailAddressesView(AllauthEmailView):
+class EmailAddressesView(BaseEmailView):
     """The view for an account's addresses, which locks the account during each change.
 
     Without the lock, removing an address while it is being made primary could leave the account with none.
@@ -63,18 +63,14 @@ class EmailAddressesView(AllauthEmailView):
         request.user.refresh_from_db()
         return super().post(request, *args, **kwargs)
 
-    def _action_primary(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        """Show an error if another account signed up with this address earlier and never verified it."""
-        try:
-            with transaction.atomic():
-                return super()._action_primary(request, *args, **kwargs)
-        except IntegrityError:
-            messages.error(
-                request,
-                "Un autre compte est en cours de création avec cette adresse. Elle permet de vous "
-                "connecter, mais ne peut pas devenir votre adresse principale. Contactez le réseau.",
-            )
-            return redirect("account_email")
+    def primary_address_taken(self) -> HttpResponseBase:
+        """Show an error: another account signed up with this address earlier and never verified it."""
+        messages.error(
+            self.request,
+            "Un autre compte est en cours de création avec cette adresse. Elle permet de vous "
+            "connecter, mais ne peut pas devenir votre adresse principale. Contactez le réseau.",
+        )
+        return redirect("account_email")
 
 
 class SecondFactorRequiredView(LoginRequiredMixin, TemplateView):

@@ -5,9 +5,10 @@ from django import forms
 from association.people.models import Person, Profession, Specialty
 from association.people.services.public_profiles import VISIBILITY_FIELDS
 from cms.core.modules import Module, ModuleFieldsMixin
+from cms.patches.django_internals import DetachedModelForm
 
 
-class ProfileForm(forms.ModelForm):
+class ProfileForm(DetachedModelForm):
     professions = forms.ModelMultipleChoiceField(
         label="Professions",
         queryset=Profession.objects.filter(in_use=True),
@@ -37,9 +38,6 @@ class ProfileForm(forms.ModelForm):
 
     def clean_phone(self):
         return Person._meta.get_field("phone").clean(self.cleaned_data["phone"], self.instance)
-
-    def _post_clean(self):
-        """Leave the instance untouched, since the service applies the changes."""
 
 
 class EmailForm(forms.Form):

@@ -11,6 +11,7 @@ from wagtail.models import Page
 
 from cms.core.errors import BusinessRuleError
 from cms.core.page_addresses import find_free_slug
+from cms.patches.wagtail_internals import get_next_sibling_path
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -106,7 +107,7 @@ def _find_available_path(parent: Page, old_path: str) -> str:
     path = parent.path + old_path[-Page.steplen :]
     if not Page.objects.filter(path=path).exists():
         return path
-    return parent.get_last_child()._inc_path()
+    return get_next_sibling_path(parent.get_last_child())
 
 
 def _is_past(timestamp: str | None) -> bool:

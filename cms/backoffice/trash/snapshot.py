@@ -12,6 +12,8 @@ from django.db.models import FileField, Model, QuerySet
 from django.db.models.deletion import Collector
 from wagtail.models import Page, ReferenceIndex
 
+from cms.patches.wagtail_internals import get_base_content_type
+
 #: Models that are not copied because they are regenerated: image renditions and search index entries.
 REGENERATED_MODELS = {
     "search.documenttext",
@@ -80,7 +82,7 @@ def iter_nulled_foreign_keys(collector: Collector) -> Iterator[list]:
 
 def get_inbound_references(records: Sequence[Model]) -> QuerySet[ReferenceIndex]:
     """Return the reference index entries that point to the records, all of one type, from other objects."""
-    content_type = ReferenceIndex._get_base_content_type(records[0])
+    content_type = get_base_content_type(records[0])
     keys = [str(record.pk) for record in records]
     references = ReferenceIndex.objects.filter(to_content_type=content_type, to_object_id__in=keys)
     return references.exclude(base_content_type=content_type, object_id__in=keys)

@@ -14,6 +14,7 @@ from wagtail.admin.widgets.button import Button, HeaderButton
 from cms.backoffice.views.base import ViewSetMixin
 from cms.core import audit, merged_records
 from cms.core.models import AuditEntry
+from cms.patches.wagtail_internals import annotate_history
 
 
 class RecordHistoryView(ViewSetMixin, HistoryView):  # type: ignore[misc]
@@ -34,7 +35,7 @@ class RecordHistoryView(ViewSetMixin, HistoryView):  # type: ignore[misc]
             .filter(object_id__in=keys)
             .exclude_restricted(self.request.user)
         )
-        return self._annotate_queryset(entries.annotate(shows_values=Value(True)))
+        return annotate_history(self, entries.annotate(shows_values=Value(True)))
 
     def get_detail_url(self) -> str:
         return reverse(self.inspect_url_name, args=[quote(self.object.pk)])

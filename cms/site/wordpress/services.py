@@ -31,6 +31,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count
 from cms.imports.bounded_reading import IMPORT_LIMITS, read_with_limits
 from cms.ops.jobs.recovery import RecoveryOutcome, on_recovery, resumable
+from cms.patches.wagtail_internals import extract_references
 from cms.site.pages.blocks.chosen_objects import iter_chosen_ids
 from cms.site.pages.images.renditions import create_renditions
 from cms.site.pages.legal.legal_pages import create_legal_pages
@@ -246,7 +247,7 @@ def _find_used_records(batch: WordPressImport) -> set[tuple[int, str]]:
     drafts = Page.objects.filter(has_unpublished_changes=True).values("latest_revision")
     pending = Revision.page_revisions.filter(Q(pk__in=drafts) | Q(approved_go_live_at__isnull=False))
     for revision in pending.exclude(pk__in=imported):
-        references = ReferenceIndex._extract_references_from_object(revision.as_object())
+        references = extract_references(revision.as_object())
         targets[page_type, revision.object_id].update(reference[:2] for reference in references)
     pages = {path: (page_type, str(pk)) for path, pk in Page.objects.values_list("path", "pk")}
     for path, page in pages.items():
@@ -322,7 +323,7 @@ def release_images(instance: Page, **kwargs: object) -> None:
     """
     images = get_image_model().objects.filter(collection__name=PRIVATE_COLLECTION_NAME)
     if images.exists() and not instance.get_view_restrictions().exists():
-        references = ReferenceIndex._extract_references_from_object(instance)
+        references = extract_references(instance)
         ids = [
             pk for kind, pk, *_ in references if kind == ContentType.objects.get_for_model(images.model).pk
         ]

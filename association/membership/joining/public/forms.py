@@ -12,6 +12,7 @@ from association.organisations.models import OrganisationType
 from association.organisations.rules.places import clean_postcode
 from cms.core import cleaners
 from cms.core.cleaners import clean_phone
+from cms.patches.django_internals import DetachedModelForm
 from cms.site.pages.public_forms.form_fields import HoneypotForm
 
 #: This is longer than the numbers themselves, because people type spaces between groups of digits.
@@ -71,7 +72,7 @@ HELP_TEXTS = {
 }
 
 
-class ApplicationForm(forms.ModelForm):
+class ApplicationForm(DetachedModelForm):
     """The base form for an application. It only validates and cleans: the services do the saving."""
 
     # These accept more characters than their columns, because spaces are removed only in clean().
@@ -140,9 +141,6 @@ class ApplicationForm(forms.ModelForm):
             data[name] = cleaner(data[name]) or ""
         except ValueError as error:
             self.add_error(name, str(error))
-
-    def _post_clean(self):
-        """Skip ModelForm's update and validation of the instance, which only the services may change."""
 
     def section(self, *names: str) -> list[forms.BoundField]:
         return [self[name] for name in names if name in self.fields]

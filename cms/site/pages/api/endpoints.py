@@ -18,6 +18,7 @@ from wagtail.documents.api.v2.views import DocumentsAPIViewSet
 from wagtail.images.api.v2.views import ImagesAPIViewSet
 from wagtail.models import Page
 
+from cms.patches.wagtail_internals import replace_query
 from cms.security.rate_limits import get_ip_key, is_rate_limited
 from cms.site.pages.api.fields import (
     CreditField,
@@ -88,7 +89,7 @@ class PublicAPIViewSet(BaseAPIViewSet):
             # words.
             query = request.GET.copy()
             query["search"] = " ".join(WORD_PATTERN.findall(query["search"])[:MAX_SEARCH_WORDS])
-            request._request.GET = query
+            replace_query(request, query)
 
     def handle_exception(self, exc):
         # Wagtail passes some invalid values on to the database, such as a huge number or a word for a date.

@@ -15,6 +15,7 @@ from wagtail.admin.viewsets.pages import PageListingViewSet
 from wagtail.models import Page, Site
 
 from cms.backoffice.search import search_words
+from cms.patches.wagtail_internals import cache_site_root_paths
 from cms.site.pages.models import EventPage, NewsPage
 from cms.site.pages.sections.site_section_creation import get_add_page_url
 from cms.site.pages.sections.site_sections import get_home_page
@@ -37,7 +38,7 @@ class SitePathsMixin:
     def get_table(self, object_list: Iterable[Page]) -> Table:
         paths = Site.get_site_root_paths()
         for page in object_list:
-            page._wagtail_cached_site_root_paths = paths
+            cache_site_root_paths(page, paths)
         return super().get_table(object_list)
 
 

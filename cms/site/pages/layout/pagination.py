@@ -14,11 +14,6 @@ class ListPage(Page):
         return self.paginator.get_elided_page_range(self.number, on_each_side=1, on_ends=1)
 
 
-class ListPaginator(Paginator):
-    def _get_page(self, *args, **kwargs):
-        return ListPage(*args, **kwargs)
-
-
 def paginate(
     rows: QuerySet | Sequence, number: int | str | None, per_page: int, count: int | None = None
 ) -> ListPage:
@@ -27,7 +22,8 @@ def paginate(
     Args:
         count: The total number of rows, if already known. It saves a COUNT query.
     """
-    paginator = ListPaginator(rows, per_page)
+    paginator = Paginator(rows, per_page)
     if count is not None:
         paginator.count = count
-    return paginator.get_page(number)
+    page = paginator.get_page(number)
+    return ListPage(page.object_list, page.number, paginator)

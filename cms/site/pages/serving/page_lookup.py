@@ -12,6 +12,7 @@ from django.http import Http404, HttpRequest
 from wagtail.contrib.routable_page.models import RoutablePageMixin
 from wagtail.models import Page
 
+from cms.patches.wagtail_internals import cache_parent
 from cms.site.pages.layout.navigation import filter_public_pages
 
 #: Deeper paths fall back to Wagtail's routing, one level at a time.
@@ -35,7 +36,7 @@ def find_child(request: HttpRequest | None, page: Page, slugs: Sequence[str]) ->
     child = request.prefetched_pages.get(url_path)
     if child is None:
         return None
-    child._cached_parent_obj = page  # As in Wagtail, this saves a query for the parent.
+    cache_parent(child, page)  # As in Wagtail, this saves a query for the parent.
     is_intermediate = len(slugs) > 1 and not issubclass(child.specific_class, RoutablePageMixin)
     return child.specific_deferred if is_intermediate else child.specific
 

@@ -1,0 +1,44 @@
+"""The association's URLs outside Wagtail pages and the back office: accounts, Mon espace, personal links."""
+
+from django.urls import include, path
+from django.views.decorators.cache import never_cache
+from django.views.generic import RedirectView
+from wagtail.admin.auth import require_admin_access
+
+from association.meetings.date_poll_views import DatePollAnswerView
+from association.membership.confirmations.public_page import ConfirmationView
+from association.organisations.views import town_suggestions
+from association.people.accounts.backoffice.own_name import AccountView
+from association.people.declaration_link_views import RequestedDeclarationView
+from association.people.experts import ExpertsView
+from association.people.public_profile import PublicProfileView
+
+urlpatterns = [
+    # Every sign-in goes through allauth, which limits attempts. Wagtail's own forms do not.
+    path("admin/login/", RedirectView.as_view(pattern_name="account_login", query_string=True)),
+    path("_util/login/", RedirectView.as_view(pattern_name="account_login", query_string=True)),
+    # This replaces a view of the Wagtail admin for which there is no hook.
+    path("admin/account/", never_cache(require_admin_access(AccountView.as_view()))),
+    path("compte/", include("association.people.accounts.urls")),
+    path("compte/", include("allauth.account.urls")),
+    path("compte/second-facteur/", include("allauth.mfa.urls")),
+    path("compte/tiers/", include("allauth.socialaccount.urls")),
+    path("personnes/", ExpertsView.as_view(), name="experts"),
+    path("personnes/<slug:slug>/", PublicProfileView.as_view(), name="public_profile"),
+    path("declaration/<str:token>/", RequestedDeclarationView.as_view(), name="requested_declaration"),
+    path("recherche/communes/", town_suggestions, name="town_suggestions"),
+    path("reunions/sondage/<str:token>/", DatePollAnswerView.as_view(), name="date_poll_answer"),
+    path("reunions/", include("association.groups.answer_page")),
+    path("vote/", include("association.governance.votes.voting_code_page")),
+    path("seances/", include("association.governance.meetings.convocation_link")),
+    path("seances/", include("association.governance.meetings.approval_pages")),
+    path("adherer/", include("association.membership.joining.public.urls")),
+    path("espace/groupes/", include("association.groups.espace.urls")),
+    path("espace/instances/", include("association.governance.espace")),
+    path("confirmation/<str:token>/", ConfirmationView.as_view(), name="confirm_organisation"),
+    path("", include("association.finance.public")),
+    path("espace/factures/", include("association.finance.espace")),
+    path("espace/organisation/", include("association.membership.espace.urls")),
+    path("espace/", include("association.people.espace.urls")),
+    path("espace/", include("association.privacy.espace")),
+]

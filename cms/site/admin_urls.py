@@ -1,0 +1,15 @@
+"""The site's replacements for views of the Wagtail admin that have no hook, mounted under /admin/."""
+
+from django.urls import path
+from django.views.decorators.cache import never_cache
+from wagtail.admin.auth import require_admin_access
+
+from cms.site.pages.backoffice import WorkflowTasksView
+
+urlpatterns = [
+    path("reports/workflow_tasks/", never_cache(require_admin_access(WorkflowTasksView.as_view()))),
+    path(
+        "reports/workflow_tasks/results/",
+        never_cache(require_admin_access(WorkflowTasksView.as_view(results_only=True))),
+    ),
+]
