@@ -76,9 +76,11 @@ class TermService(Generic[TermT, ParentT]):
         Raises:
             BusinessRuleError: The term breaks a rule (see `get_error()`).
         """
-        row = self.model(**values | {self.parent_field: self._lock(values[self.parent_field])})
-        for other in self.get_superseded_terms(row, self._get_parent_terms(row)) if replace else ():
-            self.end_locked(other, row.start_on, user)
+        values_with_locked_parent = values | {self.parent_field: self._lock(values[self.parent_field])}
+        row = self.model(**values_with_locked_parent)
+        if replace:
+            for other in self.get_superseded_terms(row, self._get_parent_terms(row)):
+                self.end_locked(other, row.start_on, user)
         self._validate(row, values)
         row.save(force_insert=True)
         logged_values = {name: getattr(row, name) for name in (self.role_field, "start_on", "end_on")}
@@ -184,7 +186,8 @@ class TermService(Generic[TermT, ParentT]):
         Raises:
             BusinessRuleError: The term now breaks a rule, for example because somebody else has the role.
         """
-        setattr(row, self.parent_field, parent := self._lock(getattr(row, self.parent_field)))
+        parent = self._lock(getattr(row, self.parent_field))
+        setattr(row, self.parent_field, parent)
         self._validate(row, ())
         ended_on = self.model.objects.filter(pk=row.pk).values_list("end_on", flat=True).first()
         with self.notify_changes(parent):
@@ -220,7 +223,8 @@ class TermService(Generic[TermT, ParentT]):
             return "La date de fin doit être postérieure à la date de début."
         other = rows[term]
         since = f"depuis le {other.start_on:%d/%m/%Y}"
-        since += f" jusqu’au {other.last_day:%d/%m/%Y}" if other.end_on else ""
+        if other.end_on:
+            since += f" jusqu’au {other.last_day:%d/%m/%Y}"
         role = getattr(other, f"get_{self.role_field}_display")().lower()
         return self.error_messages[reason].format(row=other, role=role, since=since)
 

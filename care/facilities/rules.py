@@ -16,7 +16,9 @@ def distance_km(origin: tuple[float, float], destination: tuple[float, float]) -
     """Return the great-circle distance between two (latitude, longitude) points in degrees, within 0.5%."""
     lat1, lon1, lat2, lon2 = map(radians, (*origin, *destination))
     longitude_term = cos(lat1) * cos(lat2) * sin((lon2 - lon1) / 2) ** 2
-    return 2 * EARTH_RADIUS_KM * asin(sqrt(min(1, sin((lat2 - lat1) / 2) ** 2 + longitude_term)))
+    latitude_term = sin((lat2 - lat1) / 2) ** 2
+    haversine = min(1, latitude_term + longitude_term)
+    return 2 * EARTH_RADIUS_KM * asin(sqrt(haversine))
 
 
 # The choices below describe, in a visitor's terms, what each licensed activity allows a facility to treat.
@@ -108,9 +110,9 @@ def is_matching_licence(
     if treatment and code not in LICENCES_BY_TREATMENT[treatment]:
         return False
     if age == AgeGroup.CHILDREN:
-        return code in PAEDIATRIC_LICENCES and bool(
-            treatment or not organ or code in LICENCES_BY_TREATMENT[Treatment.SURGERY]
-        )
+        if organ and not treatment and code not in LICENCES_BY_TREATMENT[Treatment.SURGERY]:
+            return False
+        return code in PAEDIATRIC_LICENCES
     if age == AgeGroup.ADULTS and code in PAEDIATRIC_ONLY_LICENCES:
         return False
     return not organ or treatment not in (None, Treatment.SURGERY) or code in LICENCES_BY_ORGAN[organ]

@@ -35,13 +35,11 @@ def erase_sessions(rows: QuerySet[Session], subject: Subject) -> None:
     """Delete the account's sessions, and any other session that contains one of the subject's addresses."""
     rows.delete()
     if subject.emails:  # This scans all sessions, so accounts that were never verified skip it.
-        email_pattern = re.compile(rf"(?<![\w.+-])({'|'.join(map(re.escape, subject.emails))})(?![\w-]|\.\w)")
-        sessions = (
-            (session.pk, str(session.get_decoded())) for session in Session.objects.iterator(chunk_size=200)
-        )
-        Session.objects.filter(
-            pk__in=[key for key, content in sessions if email_pattern.search(content)]
-        ).delete()
+        any_email = "|".join(map(re.escape, subject.emails))
+        email_pattern = re.compile(rf"(?<![\w.+-])({any_email})(?![\w-]|\.\w)")
+        sessions = Session.objects.iterator(chunk_size=200)
+        keys = [session.pk for session in sessions if email_pattern.search(str(session.get_decoded()))]
+        Session.objects.filter(pk__in=keys).delete()
 
 
 declare_table(

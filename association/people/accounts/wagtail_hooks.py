@@ -63,19 +63,22 @@ def handle_changed_credentials(request: Any, user: User) -> None:
     The owner must be told, because whoever made the change can now sign in as them.
     """
     former_email, former_password = request.former_credentials
-    changed = {
-        Kind.EMAIL_CHANGED: user.email != former_email,
-        Kind.PASSWORD_CHANGED: user.password != former_password,
-    }
-    for kind in filter(changed.get, changed):
-        security_log.record(kind, user=user)
-    if changed[Kind.PASSWORD_CHANGED]:
+    has_new_email = user.email != former_email
+    has_new_password = user.password != former_password
+    if has_new_email:
+        security_log.record(Kind.EMAIL_CHANGED, user=user)
+    if has_new_password:
+        security_log.record(Kind.PASSWORD_CHANGED, user=user)
         remove_passkeys(user)
-    if any(changed.values()):  # An intruder may have added an address or a Pro Santé Connect link.
+    if has_new_email or has_new_password:
+        # An intruder may have added an address or a Pro Santé Connect link.
         user.emailaddress_set.exclude(email=user.email.lower()).delete()
         staff.revoke_access(user=user)
-        context = {"by": request.user, "address": user.email if user.email != former_email else ""}
-        context["new_password"] = changed[Kind.PASSWORD_CHANGED]
+        context = {
+            "by": request.user,
+            "address": user.email if has_new_email else "",
+            "new_password": has_new_password,
+        }
         queue_email(
             kind="people.account_notice",
             to=former_email,
@@ -87,7 +90,8 @@ def handle_changed_credentials(request: Any, user: User) -> None:
 
 def remove_passkeys(user: User) -> None:
     """Delete an account's passkeys. An attacker's passkey would still sign in after a password change."""
-    if user.authenticator_set.filter(type=Authenticator.Type.WEBAUTHN).delete()[0]:
+    deleted_count, _ = user.authenticator_set.filter(type=Authenticator.Type.WEBAUTHN).delete()
+    if deleted_count:
         if not get_second_factors(user).exists():
             user.authenticator_set.filter(type=Authenticator.Type.RECOVERY_CODES).delete()
         security_log.record(Kind.FACTOR_REMOVED, user=user)
@@ -104,10 +108,10 @@ def complete_bulk_activation(
     if action_type == "set_active_state":
         is_activating = action.cleaned_form.cleaned_data["mark_as_active"]
         for user in objects:
-            if user.is_active != is_activating:
-                (staff.reactivate_account if is_activating else staff.deactivate_account_and_notify)(
-                    user, request.user
-                )
+            if is_activating and not user.is_active:
+                staff.reactivate_account(user, request.user)
+            elif user.is_active and not is_activating:
+                staff.deactivate_account_and_notify(user, request.user)
 
 
 @hooks.register("after_bulk_action")

@@ -22,7 +22,8 @@ from cms.security.models import SecurityEvent
 
 def check_detachable(person: Person) -> User:
     """Return the person's account, or raise BusinessRuleError if it cannot be detached from them."""
-    if (account := person.user) is None:
+    account = person.user
+    if account is None:
         raise BusinessRuleError("Cette fiche n’a plus de compte.")
     person.check_not_departed()
     staff.check_not_staff(account)
@@ -50,7 +51,9 @@ def detach_account(*, person: Person, user: User, keep: Iterable[PersonEmail] | 
     account = check_detachable(person)
     if staff.get_rank_if_active(account):
         raise BusinessRuleError("Ce compte fermé a encore un rôle dans l’équipe : mettez-y fin d’abord.")
-    retained_ids = [email.pk for email in (get_likely_own_emails(person) if keep is None else keep)]
+    if keep is None:
+        keep = get_likely_own_emails(person)
+    retained_ids = [email.pk for email in keep]
     emails_to_remove = get_emails_verified_by_account(person) | person.emails.exclude(pk__in=retained_ids)
     removed_addresses = list(emails_to_remove.values_list("address", flat=True))
     changes: dict[str, list] = {"user": [account.email, None], "emails": [removed_addresses, None]}

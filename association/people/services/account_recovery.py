@@ -47,12 +47,8 @@ def recover_account(
     person = Person.objects.select_for_update().filter(user=user).first()
     staff.revoke_received_invitations(user=user)
     if unknown_addresses := sorted(get_addresses_to_check(user) - set(confirmed_addresses)):
-        remove_addresses(
-            user,
-            unknown_addresses,
-            main=user.email if user.email in remaining_addresses else min(remaining_addresses),
-            by=by,
-        )
+        main = user.email if user.email in remaining_addresses else min(remaining_addresses)
+        remove_addresses(user, unknown_addresses, main=main, by=by)
         _notify_removed_addresses(user, unknown_addresses)
     if person and (unknown_addresses or is_compromised):
         secure_reclaimed_person(person)

@@ -119,17 +119,14 @@ def get_allauth_verified_addresses(user: User | int | None) -> QuerySet:
 
 def get_all_verified_addresses(user: User) -> set[str]:
     """Return the addresses that the account itself verified, either for sign-in or on its Person."""
-    audit_data = AuditEntry.objects.filter(action=VERIFIED_AUDIT_ACTION, user=user).values_list(
-        "data", flat=True
-    )
-    hashes = {data.get("print") for data in audit_data}
-    person_addresses = (
-        PersonEmail.objects.filter(person__user=user).values_list("address", flat=True) if hashes else ()
-    )
-    return {
-        *get_allauth_verified_addresses(user),
-        *(address for address in person_addresses if _hash_verified_address(user, address) in hashes),
-    }
+    verifications = AuditEntry.objects.filter(action=VERIFIED_AUDIT_ACTION, user=user)
+    hashes = {data.get("print") for data in verifications.values_list("data", flat=True)}
+    addresses = set(get_allauth_verified_addresses(user))
+    if hashes:
+        for address in PersonEmail.objects.filter(person__user=user).values_list("address", flat=True):
+            if _hash_verified_address(user, address) in hashes:
+                addresses.add(address)
+    return addresses
 
 
 def _hash_verified_address(user: User, address: str) -> str:

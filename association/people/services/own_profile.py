@@ -109,7 +109,10 @@ def _get_comparable_names(person: Person) -> list[tuple[str, list[str]]]:
 
 def _sets_academic_title(changes: dict[str, list]) -> bool:
     """Return whether the changes set the title to doctor or professor."""
-    return changes.get("title", [""])[-1] in (Person.Title.DOCTOR, Person.Title.PROFESSOR)
+    if "title" not in changes:
+        return False
+    _, new_title = changes["title"]
+    return new_title in (Person.Title.DOCTOR, Person.Title.PROFESSOR)
 
 
 def _check_rpps_is_unused(number: str) -> None:

@@ -120,20 +120,38 @@ class ScheduleClause:
             return False
         if self.parity is not None and day.isocalendar().week % 2 != self.parity:
             return False
-        if self.first and (
-            ((day - self.first).days + self.first.weekday()) // 7 % self.weeks
-            or (12 * (day.year - self.first.year) + day.month - self.first.month) % self.months
-        ):
-            return False
+        if self.first:
+            first_monday = self.first - timedelta(days=self.first.weekday())
+            elapsed_weeks = (day - first_monday).days // 7
+            elapsed_months = 12 * (day.year - self.first.year) + day.month - self.first.month
+            if elapsed_weeks % self.weeks != 0 or elapsed_months % self.months != 0:
+                return False
+        if not self.ranks:
+            return True
+        rank = (day.day + 6) // 7
         is_last = (day + timedelta(days=7)).month != day.month
-        return not self.ranks or (day.day + 6) // 7 in self.ranks or (is_last and LAST_IN_MONTH in self.ranks)
+        return rank in self.ranks or (is_last and LAST_IN_MONTH in self.ranks)
 
     def __str__(self) -> str:
+        parts = [self._format_days()]
+        if self.ends:
+            parts.append(f"de {_format_time(self.begins)} à {_format_time(self.ends)}")
+        else:
+            parts.append(_format_time(self.begins))
+        if self.excluded_months:
+            months = format_list([MONTH_NAMES[month - 1] for month in self.excluded_months])
+            parts.append(f"sauf en {months}")
+        if self.first:
+            parts.append(f"à partir du {self.first:%d/%m/%Y}")
+        if self.last:
+            parts.append(f"jusqu’au {self.last:%d/%m/%Y}")
+        return ", ".join(parts)
+
+    def _format_days(self) -> str:
         names = format_list([f"{WEEKDAY_NAMES[day]}s" for day in self.weekdays])
         if self.ranks:
-            ranks = format_list(
-                [{1: "1er", LAST_IN_MONTH: "dernier"}.get(rank, f"{rank}e") for rank in self.ranks]
-            )
+            irregular_ranks = {1: "1er", LAST_IN_MONTH: "dernier"}
+            ranks = format_list([irregular_ranks.get(rank, f"{rank}e") for rank in self.ranks])
             frequency = f", tous les {self.months} mois" if self.months > 1 else " du mois"
             weekdays = format_list([WEEKDAY_NAMES[day] for day in self.weekdays])
             days = f"{ranks} {weekdays}{frequency}"
@@ -145,21 +163,9 @@ class ScheduleClause:
         elif self.parity is None:
             days = f"tous les {names}"
         else:
-            days = f"les {names} des semaines {('paires', 'impaires')[self.parity]}"
-        hours = (
-            f"de {_format_time(self.begins)} à {_format_time(self.ends)}"
-            if self.ends
-            else _format_time(self.begins)
-        )
-        excluded_months = (
-            f", sauf en {format_list([MONTH_NAMES[month - 1] for month in self.excluded_months])}"
-            if self.excluded_months
-            else ""
-        )
-        bounds = (("à partir du", self.first), ("jusqu’au", self.last))
-        return f"{days}, {hours}{excluded_months}" + "".join(
-            f", {words} {day:%d/%m/%Y}" for words, day in bounds if day
-        )
+            parity = "impaires" if self.parity == 1 else "paires"
+            days = f"les {names} des semaines {parity}"
+        return days
 
 
 def parse_schedule(text: str) -> list[ScheduleClause]:
@@ -168,7 +174,10 @@ def parse_schedule(text: str) -> list[ScheduleClause]:
     Raises:
         ValueError: The text is not understood. The message is in French.
     """
-    clauses = [clause for part in _normalise(text).split(";") if part.strip() for clause in _parse_part(part)]
+    clauses = []
+    for part in _normalise(text).split(";"):
+        if part.strip():
+            clauses += _parse_part(part)
     if not clauses:
         raise ValueError(f"Indiquez quand la RCP se réunit. {SCHEDULE_EXAMPLE_MESSAGE}")
     return clauses
@@ -195,7 +204,8 @@ def clean_schedule(text: str) -> str:
         raise ValueError("Ce texte est trop long.")
     if text.endswith(TEXT_SCHEDULE_SUFFIX):
         return text
-    if ON_DEMAND_PATTERN.search(words := _normalise(text)) and not re.search(WEEKDAY_PATTERN, words):
+    words = _normalise(text)
+    if ON_DEMAND_PATTERN.search(words) and not re.search(WEEKDAY_PATTERN, words):
         return keep_as_text(text)
     clauses = parse_schedule(text)
     for begins in {clause.first or OVERLAP_CHECK_START for clause in clauses if len(clauses) > 1}:
@@ -232,22 +242,25 @@ def switch_schedule(current: str, new: str, first: date) -> str:
         if (clause.first or eve) <= eve
     ]
     # A clause with an interval counts from its first day, which must therefore be the day of a session.
-    starting = [
-        replace(clause, first=min(get_scheduled_days([clause], first, first + YEAR), default=clause.first))
-        if clause.has_interval
-        else replace(clause, first=first)
-        for clause in clauses
-    ]
+    starting = []
+    for clause in clauses:
+        if clause.has_interval:
+            days = get_scheduled_days([clause], first, first + YEAR)
+            starting.append(replace(clause, first=min(days, default=clause.first)))
+        else:
+            starting.append(replace(clause, first=first))
     return clean_schedule(";".join(map(str, ending + starting)))
 
 
 def drop_past_dates(schedule: str, on: date) -> str:
     """Remove from a schedule the clauses that ended before a day, and the start dates that have passed."""
-    clauses = [
-        replace(clause, first=None) if (clause.first or on) <= on and not clause.has_interval else clause
-        for clause in get_clauses(schedule)
-        if (clause.last or on) >= on
-    ]
+    clauses = []
+    for clause in get_clauses(schedule):
+        if clause.last and clause.last < on:
+            continue
+        if clause.first and clause.first <= on and not clause.has_interval:
+            clause = replace(clause, first=None)
+        clauses.append(clause)
     return " ; ".join(map(str, clauses)) or schedule
 
 
@@ -340,7 +353,8 @@ def _parse_dated_clause(text: str) -> ScheduleClause:
 def _parse_date(day: str, month: str, year: str) -> date:
     names = [_normalise(name) for name in MONTH_NAMES]
     try:
-        return date(int(year), int(month) if month.isdecimal() else names.index(month) + 1, int(day))
+        month_number = int(month) if month.isdecimal() else names.index(month) + 1
+        return date(int(year), month_number, int(day))
     except ValueError:
         raise ValueError(f"Le {day} {month} {year} n’existe pas.") from None
 
@@ -401,7 +415,7 @@ def _parse_day_words(words: Iterable[str]) -> tuple[set[int], set[int], set[int]
         elif re.fullmatch(r"[1-5](er|e|eme|ieme|nd)", singular):
             ranks.add(int(singular[0]))
         elif singular in ("paire", "impaire"):
-            parities.add(int(singular == "impaire"))
+            parities.add(1 if singular == "impaire" else 0)
         else:
             raise ValueError(f"« {word} » n’est pas reconnu. {SCHEDULE_EXAMPLE_MESSAGE}")
     return weekdays, ranks, parities

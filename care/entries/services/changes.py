@@ -152,9 +152,8 @@ def propose(*, entry: Entry, values: dict[str, object], checked: bool, user: Use
             # A staff member who corrects one field has not necessarily read everything that the contact
             # entered.
             last_opening = entry.changes.filter(field=Change.OPENING).last()
-            request_opening(
-                entry, checked and (last_opening is None or last_opening.state == State.CHECKED), user
-            )
+            was_checked = last_opening is None or last_opening.state == State.CHECKED
+            request_opening(entry, checked and was_checked, user)
         return entry
     base_values = get_entry_values(entry) | sent
     immediate_values = {}
@@ -174,7 +173,8 @@ def propose(*, entry: Entry, values: dict[str, object], checked: bool, user: Use
 
 def _drop_unsent(entry: Entry, fields: Iterable[str], *, by_staff: bool) -> None:
     unsent = entry.changes.filter(field__in=fields, state__in=Change.UNSENT_STATES)
-    for change in () if by_staff else unsent.select_related("proposed_by"):
+    protected_changes = () if by_staff else unsent.select_related("proposed_by")
+    for change in protected_changes:
         if change.is_decided_by_staff:
             raise BusinessRuleError(
                 f"« {change.label} » a été modifié par le réseau : contactez-le pour changer cette "
@@ -194,11 +194,8 @@ def cancel_change(*, entry: Entry, key: int | None, user: User | None = None) ->
     requested_change = entry.changes.filter(pk=key).first() if key else None
     if not (requested_change and requested_change.can_be_cancelled):
         raise BusinessRuleError("Cette demande a déjà été traitée, ou soumise à l’autorité.")
-    names = (
-        entry.SUSPENSION_FIELDS
-        if requested_change.field in entry.SUSPENSION_FIELDS
-        else [requested_change.field]
-    )
+    is_suspension = requested_change.field in entry.SUSPENSION_FIELDS
+    names = entry.SUSPENSION_FIELDS if is_suspension else [requested_change.field]
     sent = {change.field: change.value for change in entry.changes.filter(state=State.SENT)}
     base_values = get_entry_values(entry) | sent
     propose(entry=entry, values={name: base_values[name] for name in names}, checked=False, user=user)
@@ -290,11 +287,9 @@ def set_display_texts(change: Change, entry: Entry, base_values: dict[str, objec
         change.after = format_entry_value(entry, change.field, change.value)
         return
     change.label = "Ouverture"
-    shown = list(
-        filter(
-            entry.has_field, (*entry.PRACTICAL_FIELDS[:1], *entry.SUPPLY_FIELDS, *entry.PRACTICAL_FIELDS[1:])
-        )
-    )
+    title_field, *practical_fields = entry.PRACTICAL_FIELDS
+    names = (title_field, *entry.SUPPLY_FIELDS, *practical_fields)
+    shown = [name for name in names if entry.has_field(name)]
     if change.state != State.PROPOSED and not DirectorySettings.is_strict():
         shown = [name for name in shown if name not in entry.PROFESSIONAL_FIELDS]
     labelled_values = [
