@@ -5,7 +5,8 @@ By default, Wagtail serves a chooser, and so the names of its records, to anyone
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING, Any
 
 from django import forms
 from django.core.exceptions import PermissionDenied
@@ -29,7 +30,7 @@ if TYPE_CHECKING:
 class RecordFilterForm(BaseFilterForm):
     """Search form of a chooser, which queries the database in the same way as the list views."""
 
-    search_fields = ()
+    search_fields: Sequence[str] = ()
 
     q = forms.CharField(
         label="Rechercher",
@@ -121,18 +122,23 @@ class CreateView(ChosenRecordMixin, chooser.CreateView):
 class RecordChooserViewSet(ChooserViewSet):
     """Base chooser viewset, with permission checks and the same search as the list views."""
 
+    # Wagtail has no annotations, so mypy infers that these three are always None.
+    model: type[Model]  # type: ignore[assignment]
+    creation_form_class: type[forms.BaseForm] | None  # type: ignore[assignment]
+    creation_tab_label: str | None  # type: ignore[assignment]
+
     choose_view_class = ChooseView
     choose_results_view_class = ChooseResultsView
     chosen_view_class = ChosenView
     chosen_multiple_view_class = ChosenMultipleView
     create_view_class = CreateView
-    search_fields = ()
+    search_fields: Sequence[str] = ()
     per_page = 20
     #: The permission required to use the chooser, if it is not one of the model's own read permissions.
-    choose_permission = None
+    choose_permission: str | None = None
     #: Extra columns that distinguish records with the same name: (heading, attribute name or function of the
     #: record).
-    extra_columns = ()
+    extra_columns: Sequence[tuple[str, str | Callable[[Any], object]]] = ()
     #: For a chooser without a creation form, the URL name of the page that adds a record.
     add_url_name = ""
     create_action_label = "Enregistrer et choisir"
@@ -141,7 +147,7 @@ class RecordChooserViewSet(ChooserViewSet):
         """Return the records to choose from, with the related data that their labels and columns need."""
         return self.model.objects.all()
 
-    def describe_choice(self, record: Model) -> str:
+    def describe_choice(self, record: Any) -> str:
         """Return the label that a form displays for the chosen record."""
         return str(record)
 

@@ -79,7 +79,7 @@ def _format_text(value: object) -> str:
 
 
 #: The URL name of each model's detail page. Viewsets add their entry when they are registered.
-detail_url_names = {}
+detail_url_names: dict[type[Model], str] = {}
 
 
 def link_to_record(record: Model, label: str | None = None) -> str:

@@ -166,7 +166,7 @@ class RecordSource(Source):
     def describe(self, record: Model) -> list[str]:
         """Return the texts and dates of the record's row in the list that its title does not already give."""
         title = str(record)
-        details = []
+        details: list[str] = []
         for column in self.viewset.list_display[1 : 1 + self.viewset.search_detail_count]:
             value = column.get_value(record) if isinstance(column, Column) else None
             if value and isinstance(value, (str, Model, date)) and str(value) not in title:
@@ -280,7 +280,7 @@ class Group:
 
 def search_sources(sources: Sequence[Source], text: str, limit: int = RESULTS_PER_GROUP) -> list[Group]:
     """Return a group for each source that has matches, with at most `limit` results."""
-    groups = []
+    groups: list[Group] = []
     for source in sources:
         matches = source.search(text)
         if count := len(matches) if isinstance(matches, list) else matches.count():

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 
 from django.conf import settings
 from django.views.generic import TemplateView
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.mail.refusals import explain_refusal
 from cms.ops.jobs import health
 from cms.ops.jobs.models import Operation, PeriodicJob

@@ -9,10 +9,10 @@ from urllib.parse import urlsplit
 from django.db.models import Model
 from django.urls import resolve
 from django.utils.html import format_html
-from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.permissions import policy_registry
 
 from cms.backoffice.csp import current_request
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.core.modules import get_view_modules, is_enabled
 
 if TYPE_CHECKING:

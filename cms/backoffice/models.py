@@ -18,7 +18,7 @@ class ExactEncoder(DjangoJSONEncoder):
     Django's encoder truncates datetimes to milliseconds, so a restored value would differ from the original.
     """
 
-    def default(self, value):
+    def default(self, value: object) -> object:
         return value.isoformat() if isinstance(value, datetime) else super().default(value)
 
 
@@ -48,7 +48,7 @@ class DeletedRecord(models.Model):
         ordering = ["-deleted_at", "-id"]
         default_permissions = ("view", "delete")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
 
@@ -70,7 +70,7 @@ class DeletedFile(models.Model):
         ordering = ["id"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
 
@@ -97,7 +97,7 @@ class SavedView(models.Model):
             models.UniqueConstraint(fields=["user", "list_name", "name"], name="unique_saved_view_name")
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
     @property

@@ -21,11 +21,11 @@ from cms.core.modules import REGISTERS, REQUIREMENTS, Module, ModuleSwitch
 from cms.mail.services import cancel
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
 
 @transaction.atomic
-def set_enabled_modules(*, enabled: Collection[Module], user: AbstractUser | None = None) -> None:
+def set_enabled_modules(*, enabled: Collection[Module], user: User | None = None) -> None:
     """Switch these modules on and all the others off, and add each change to the audit log.
 
     A module stays off if the one that it requires is off. The queued e-mails of a module that goes off are

@@ -12,10 +12,10 @@ from wagtail.admin import mail
 from wagtail.models import Page, TaskState, WorkflowState
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
 
-def is_current_editor(user: AbstractUser, page: Page | None) -> bool:
+def is_current_editor(user: User, page: Page | None) -> bool:
     """Return whether a user works in the back office today and may edit the page, if one is given."""
     if not user.works_in_back_office:
         return False

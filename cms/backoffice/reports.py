@@ -10,9 +10,9 @@ from django.http import HttpRequest, HttpResponseBase
 from django.urls import path
 from django.views.generic import TemplateView
 from wagtail import hooks
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.documents import exports
 
 
@@ -23,7 +23,7 @@ class ReportView(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
     """
 
     model: type[Model]
-    permission_required: str = "view"  # type: ignore[assignment]
+    permission_required: str = "view"
     url_name = ""
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:  # type: ignore[override]

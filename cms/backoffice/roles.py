@@ -91,7 +91,7 @@ ROLE_DESCRIPTIONS = {
 
 _granted = {role: {"wagtailadmin.access_admin"} for role in Role}
 #: For each role, the permissions limited to a page subtree: {(page type, permission)}.
-_subtree_grants = {role: set() for role in Role}
+_subtree_grants: dict[Role, set[tuple[type[Page], str]]] = {role: set() for role in Role}
 #: (condition, role, permissions) tuples. The role has the permissions while `condition()` is true.
 _conditional_grants = []
 #: The permissions of add-ons that are assigned per collection, as those of COLLECTION_PREFIXES are.

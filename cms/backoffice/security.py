@@ -56,7 +56,7 @@ class SecurityEventFilterSet(WagtailFilterSet):
 
     class Meta:
         model = SecurityEvent
-        fields = []
+        fields: list[str] = []
 
 
 def get_export_source_label(event: SecurityEvent) -> str:

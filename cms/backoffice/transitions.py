@@ -16,11 +16,12 @@ from django.utils import timezone
 from django.utils.text import capfirst
 from django.views.generic import FormView
 from wagtail.admin import messages
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 from wagtail.admin.views.generic.base import BaseObjectMixin
 from wagtail.permissions import policy_registry
 
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
+from cms.backoffice.views.base import AuthenticatedRequest, PermissionCheckedMixin
 from cms.core.detail_pages import DetailPageMixin
 from cms.core.errors import get_refusal
 from cms.core.refusals import shows_refusal_on_form
@@ -45,13 +46,14 @@ class ActionView(PermissionCheckedMixin, ConcurrentEditsMixin, WagtailAdminTempl
     Submitting twice is harmless provided that the service locks the row and rejects the second call.
     """
 
+    request: AuthenticatedRequest
     viewset = cast("RecordViewSet", None)  # The viewset passes itself to as_view().
     model = cast(type[Model], None)
     label = ""
     #: The text of the submit button, for when `label` is not a verb.
     button_label = ""
     icon = "check"
-    form_class = forms.Form
+    form_class: type[forms.BaseForm] = forms.Form
     #: Whether the action is destructive. Its button is then red.
     is_destructive = False
     #: The success message. It must not claim that an e-mail was sent, because sending may be disabled:
@@ -99,7 +101,7 @@ class ActionView(PermissionCheckedMixin, ConcurrentEditsMixin, WagtailAdminTempl
         """Call the service, and return the record to redirect to, or None to redirect to `get_back_url()`."""
         raise NotImplementedError
 
-    def get_detail_url(self, record: Model) -> str:
+    def get_detail_url(self, record: Any) -> str:
         """Return the URL to which a successful action redirects.
 
         It is the record's detail page or, if the viewset has none, the page that the record names.
@@ -142,7 +144,7 @@ def _hash_preview(context: Mapping[str, Any]) -> str:
     return sha256(repr([context["consequences"], rows]).encode()).hexdigest()
 
 
-class TransitionView(BaseObjectMixin, ActionView):  # type: ignore[misc]
+class TransitionView(BaseObjectMixin, ActionView):
     """Base view for an action on one record, usually a change of state.
 
     Subclasses set the attributes below, and list the effects in `consequences` or, if they depend on the
@@ -160,8 +162,9 @@ class TransitionView(BaseObjectMixin, ActionView):  # type: ignore[misc]
             queryset, because lists call it for every row.
     """
 
+    model: type[Model]  # type: ignore[assignment]
     slug = ""
-    permission_required: str = "change"  # type: ignore[assignment]
+    permission_required: str = "change"
     #: Whether this is the usual next step whenever it is possible. See `is_next_step()`.
     is_primary = False
     #: Whether a list offers the action for a selection. Its form must then suit any record, and have no file.
@@ -171,17 +174,17 @@ class TransitionView(BaseObjectMixin, ActionView):  # type: ignore[misc]
     guard: Callable[[Any], object] | None = None
 
     @classmethod
-    def is_possible(cls, record: Model) -> bool:
+    def is_possible(cls, record: Any) -> bool:
         """Return whether the record's current state allows the action."""
         return not cls.get_refusal(record)
 
     @classmethod
-    def get_refusal(cls, record: Model) -> str:
+    def get_refusal(cls, record: Any) -> str:
         """Return the message with which the service would refuse the record, or "" if it would accept it."""
         return get_refusal(cls.guard, record) if cls.guard else ""
 
     @classmethod
-    def is_next_step(cls, record: Model) -> bool:
+    def is_next_step(cls, record: Any) -> bool:
         """Return whether the action may be the main button of the record. A rare action never is."""
         return cls.is_primary
 

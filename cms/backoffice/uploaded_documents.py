@@ -16,11 +16,11 @@ from django.urls import reverse
 from django.utils.html import format_html
 from django.views.generic import View
 from wagtail.admin.forms import WagtailAdminModelForm
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.file_types import OFFICE_CONTENT_TYPES, detect_office_format, detect_pdf_or_image
 from cms.backoffice.image_encoding import convert_heic_upload
 from cms.backoffice.private_files import stored_file_response
+from cms.backoffice.views.base import PermissionCheckedMixin
 
 if TYPE_CHECKING:
     from django.db.models.fields.files import FieldFile

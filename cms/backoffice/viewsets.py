@@ -51,6 +51,7 @@ class RecordViewSet(ModelViewSet):
     """
 
     model: type[Model]
+    name: str  # type: ignore[assignment]
     copy_view_enabled = False
     inspect_view_enabled = True
     delete_enabled = False
@@ -64,7 +65,7 @@ class RecordViewSet(ModelViewSet):
     search_backend_name = None
 
     index_view_class = RecordIndexView
-    add_view_class = RecordCreateView
+    add_view_class: type[RecordCreateView | ActionView] = RecordCreateView  # type: ignore[assignment]
     edit_view_class = RecordEditView
     delete_view_class = RecordDeleteView
     inspect_view_class = RecordInspectView
@@ -100,7 +101,7 @@ class RecordViewSet(ModelViewSet):
         """Return the records available to the list, the export, the detail page, the history and actions."""
         return self.model._default_manager.select_related(*self.select_related)
 
-    def can_edit(self, record: Model) -> bool:
+    def can_edit(self, record: Any) -> bool:
         """Return whether the list and the detail page offer « Modifier » for a record in this state."""
         return True
 
@@ -114,7 +115,7 @@ class RecordViewSet(ModelViewSet):
             return matches
         return search_words(queryset, self.search_fields, text)
 
-    def after_save(self, record: Model, user: AbstractUser) -> Model:
+    def after_save(self, record: Any, user: AbstractUser) -> Model:
         """Run follow-up work after the add or edit form has saved a record, and return the record."""
         return record
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from django.db import models
 from django.db.models import prefetch_related_objects
@@ -70,7 +70,7 @@ class RecordFormat(ImportFormat):
         record_noun: The French name of a record in messages, with its article.
     """
 
-    model: type[Record]
+    model: type[Any]  # A model like Record, from which none can inherit.
     locked_relations: tuple[str, ...] = ()
     non_field_names: frozenset[str] = frozenset()
     related_fields: frozenset[str] = frozenset()

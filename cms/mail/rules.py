@@ -52,6 +52,9 @@ def get_retry_delay(attempts: int, jitter: float) -> timedelta | None:
         attempts: The number of failed attempts, at least 1.
         jitter: A random number from 0 to 1. It adds up to 20% to the delay, so that messages that failed
             together are not retried together.
+
+    Raises:
+        ValueError: `attempts` is less than 1.
     """
     if attempts < 1:
         raise ValueError("nothing was attempted yet")

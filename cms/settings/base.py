@@ -398,7 +398,7 @@ WAGTAILADMIN_NOTIFICATION_USE_HTML = True
 # Lets the worker contact other sites, to check our links and to read what other networks publish. It is off
 # in development and in tests.
 CHECK_EXTERNAL_LINKS = env.bool("CHECK_EXTERNAL_LINKS", default=False)
-WAGTAILEMBEDS_FINDERS = []  # An embed would contact another host.
+WAGTAILEMBEDS_FINDERS: list[dict] = []  # An embed would contact another host.
 WAGTAILSEARCH_BACKENDS = {
     "default": {"BACKEND": "cms.site.pages.search_backend.build_backend", "SEARCH_CONFIG": "french_unaccent"}
 }

@@ -317,7 +317,7 @@ def get_criteria_values(
     Args:
         codes: The criteria to load. None means all of them.
     """
-    values_by_person = defaultdict(lambda: defaultdict(set))
+    values_by_person: dict[int, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
     criteria = get_criteria(codes)
     for code in criteria if codes is None else codes:
         for rows, person, value in criteria[code].rows():

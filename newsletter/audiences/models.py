@@ -2,7 +2,7 @@
 
 import hmac
 from collections.abc import Iterator
-from typing import Self
+from typing import Any, Self
 
 from django.conf import settings
 from django.core.exceptions import ValidationError
@@ -92,17 +92,17 @@ class Contact(models.Model):
         ordering = ["search_text", "id"]
         default_permissions = ("add", "change", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name or self.address
 
-    def clean(self):
+    def clean(self) -> None:
         super().clean()
         self.address = canonical_email(self.address)
         is_changed = self.pk and not Contact.objects.filter(pk=self.pk, address=self.address).exists()
         if is_changed and self.subscription_preferences.confirmed_by_email_link().exists():
             raise ValidationError({"address": EMAIL_LOCKED_MESSAGE})
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         self.prepare_for_save()
         super().save(*args, **kwargs)
 
@@ -149,11 +149,12 @@ class Segment(models.Model):
         ordering = ["name"]
         default_permissions = ("add", "change", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
     @property
-    def tree(self):
+    def tree(self) -> dict:
+        """The conditions as a tree, in the format that rules.py describes."""
         return build_condition_tree(self.lines)
 
     def get_backoffice_url(self) -> str:
@@ -214,7 +215,7 @@ class Suppression(models.Model):
         ordering = ["-at"]
         default_permissions = ("add", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_reason_display()}, {timezone.localdate(self.at):%d/%m/%Y}"
 
 
@@ -342,5 +343,5 @@ class SubscriptionPreference(models.Model):
     def subscriber(self) -> Person | Contact | None:
         return self.person or self.contact
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.newsletter or 'Toutes les newsletters'} : {'oui' if self.is_subscribed else 'non'}"

@@ -233,7 +233,7 @@ class NewContentField(forms.ModelMultipleChoiceField):
     """
 
     widget = forms.CheckboxSelectMultiple({"data-w-bulk-target": "item"})
-    pending_issues = {}
+    pending_issues: dict[int, IssuePage] = {}
 
     def label_from_instance(self, row):
         issue = self.pending_issues.get(row.pk)

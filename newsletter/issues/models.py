@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
+from datetime import date
+from typing import Any
+
 from django.contrib.auth.models import AbstractUser
 from django.core.exceptions import ValidationError
 from django.db import models, transaction
 from django.db.models import QuerySet
-from django.http import Http404
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, HelpPanel, MultiFieldPanel
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from wagtail.fields import RichTextField
+from wagtail.images.models import Image
 
 from association.groups.models import WorkingGroup
 from cms.backoffice.roles import sync_roles
@@ -105,7 +109,7 @@ class Newsletter(models.Model):
         ordering = ["name"]
         default_permissions = ("add", "change", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
     @property
@@ -124,7 +128,7 @@ class Newsletter(models.Model):
         open_to_public = self.has_public_form and self.in_use
         return reverse("newsletter_subscribe", args=[self.slug]) if open_to_public else ""
 
-    def get_backoffice_url(self):
+    def get_backoffice_url(self) -> str:
         return reverse("newsletter:inspect", args=[self.pk])
 
 
@@ -147,7 +151,7 @@ class NewsletterIndexPage(RoutablePageMixin, BasePage):
     class Meta:
         verbose_name = "page des newsletters"
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         """Save the page and, if it is new, sync the roles so that newsletter managers can add issues."""
         is_new = self._state.adding
         super().save(*args, **kwargs)
@@ -160,9 +164,9 @@ class NewsletterIndexPage(RoutablePageMixin, BasePage):
         return issues.select_related("newsletter").order_by("-first_published_at", "-pk")
 
     @path("", name="list")
-    def list_newsletters(self, request):
+    def list_newsletters(self, request: HttpRequest) -> HttpResponse:
         newsletters = Newsletter.objects.filter(in_use=True)
-        latest = {}
+        latest: dict[int, list[IssuePage]] = {}
         for issue in self.issues()[: PER_PAGE * 5]:
             latest.setdefault(issue.newsletter_id, []).append(issue)
         rows = [
@@ -171,7 +175,7 @@ class NewsletterIndexPage(RoutablePageMixin, BasePage):
         return self.render(request, context_overrides={"newsletters": rows})
 
     @path("archives/<slug:slug>/", name="archive")
-    def archive(self, request, slug):
+    def archive(self, request: HttpRequest, slug: str) -> HttpResponse:
         """List all the issues of a newsletter, newest first."""
         newsletter = Newsletter.objects.filter(slug=slug).first()
         if newsletter is None:
@@ -260,19 +264,19 @@ class IssuePage(BasePage):
         ]
 
     @property
-    def metadata_description(self):
+    def metadata_description(self) -> str:
         return fill_merge_tags(self.search_description or self.preheader, {})
 
     @property
-    def metadata_image(self):
+    def metadata_image(self) -> Image | None:
         return self.share_image or self.opening_picture
 
     @property
-    def opening_picture(self):
+    def opening_picture(self) -> Image | None:
         return self.picture or self.newsletter.picture
 
     @property
-    def search_date(self):
+    def search_date(self) -> date | None:
         return self.first_published_at and timezone.localdate(self.first_published_at)
 
     def search_text(self) -> str:
@@ -282,14 +286,14 @@ class IssuePage(BasePage):
     default_preview_mode = "email"
 
     @property
-    def preview_modes(self):
+    def preview_modes(self) -> list[tuple[str, str]]:
         return [("", "Sur le site"), ("email", "E-mail"), ("text", "E-mail en texte seul")]
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         self.assign_number()
         return super().save(*args, **kwargs)
 
-    def clean(self):
+    def clean(self) -> None:
         super().clean()
         self.assign_number()
         if self.number == 0:
@@ -310,12 +314,12 @@ class IssuePage(BasePage):
             numbers = dict(taken.values_list("pk", "number"))
             self.number = numbers.get(self.pk) or max(numbers.values(), default=0) + 1
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         """Add the sections as of the first publication, so that an archived issue keeps its dates."""
         day = None if getattr(request, "is_preview", False) else self.first_published_at
         return super().get_context(request, *args, **kwargs) | {"parts": build_issue_sections(self.body, day)}
 
-    def serve_preview(self, request, mode_name):
+    def serve_preview(self, request: HttpRequest, mode_name: str) -> HttpResponse:
         if mode_name not in ("email", "text"):
             return super().serve_preview(request, mode_name)
         from newsletter.issues.email import personalize_with_sample, render_issue_email

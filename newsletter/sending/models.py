@@ -76,7 +76,7 @@ class Campaign(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.issue)
 
     @property
@@ -96,7 +96,7 @@ class Campaign(models.Model):
         is_sending = self.state == self.State.SENDING
         return is_sending and (self.remaining_start_at is None or self.remaining_start_at > timezone.now())
 
-    def get_backoffice_url(self):
+    def get_backoffice_url(self) -> str:
         return reverse("campaign:inspect", args=[self.pk])
 
 
@@ -114,7 +114,7 @@ class TrackedLink(models.Model):
         ordering = ["id"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.label or self.url
 
 
@@ -186,7 +186,7 @@ class Delivery(QueuedEmail):
             models.Index(fields=["campaign", "state"], name="delivery_by_state"),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.campaign}, {self.address or 'sans adresse'}"
 
 
@@ -222,7 +222,7 @@ class RateLimit(models.Model):
         ordering = ["domains"]
         default_permissions = ("add", "change", "delete", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.domains.replace(" ", ", ") or "Tous les envois"
 
     @property
@@ -237,7 +237,7 @@ class RateLimit(models.Model):
         """The provider's domains. The list is empty for the global limit."""
         return self.domains.split()
 
-    def clean(self):
+    def clean(self) -> None:
         """Normalize the domains, and check that none belongs to another rate limit."""
         super().clean()
         self.domains = " ".join(dict.fromkeys(self.domains.lower().replace(",", " ").split()))
@@ -246,7 +246,7 @@ class RateLimit(models.Model):
             message = f"Domaines déjà soumis à une autre limite : {', '.join(sorted(taken))}."
             raise ValidationError({"domains": message})
 
-    def get_backoffice_url(self):
+    def get_backoffice_url(self) -> str:
         return reverse("ratelimit:inspect", args=[self.pk])
 
 
@@ -269,5 +269,5 @@ class Bounce(models.Model):
             models.UniqueConstraint(fields=["delivery", "kind", "status"], name="bounce_recorded_once"),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.get_kind_display()

@@ -5,9 +5,9 @@ from __future__ import annotations
 from django.http import Http404
 from django.shortcuts import get_object_or_404
 from django.views.generic import View
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.transitions import TransitionView
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.mail import preview, services
 from cms.mail.models import Message, State
 

@@ -53,7 +53,7 @@ class MessageFilterSet(WagtailFilterSet):
 
     class Meta:
         model = Message
-        fields = []
+        fields: list[str] = []
 
 
 @dataclass

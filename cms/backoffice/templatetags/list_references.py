@@ -38,7 +38,7 @@ def list_references(context):
 
 def _load_records(pairs: Iterable[Sequence]) -> list[Model]:
     """Load records from (content type id, primary key) pairs, skipping those that no longer exist."""
-    keys = {}
+    keys: dict[type[Model] | None, list[int | str]] = {}
     for content_type_id, key in pairs:
         keys.setdefault(ContentType.objects.get_for_id(content_type_id).model_class(), []).append(key)
     return [record for model in keys if model for record in model._base_manager.filter(pk__in=keys[model])]

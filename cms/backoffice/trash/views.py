@@ -23,7 +23,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
 
 def get_type_label(record: DeletedRecord) -> str:
@@ -31,7 +31,7 @@ def get_type_label(record: DeletedRecord) -> str:
     return capfirst(model._meta.verbose_name) if model else record.content_type.name
 
 
-def can_restore_for_others(user: AbstractUser, model: type[Model] | None) -> bool:
+def can_restore_for_others(user: User, model: type[Model] | None) -> bool:
     """Return whether a user can restore records of a model that someone else deleted.
 
     This requires the add permission, and for pages it must apply to the tree root. For images and documents,
@@ -50,7 +50,7 @@ def can_restore_for_others(user: AbstractUser, model: type[Model] | None) -> boo
     return policy.user_has_permission(user, "add")
 
 
-def can_add_or_delete(user: AbstractUser, model: type[Model] | None) -> bool:
+def can_add_or_delete(user: User, model: type[Model] | None) -> bool:
     """Return whether a user can still add or delete records of a model: they may have lost their role."""
     if model is None:
         return False

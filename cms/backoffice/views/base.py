@@ -1,11 +1,12 @@
-"""What the views of `RecordViewSet` have in common."""
+"""What the views of the back office have in common."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, cast
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Any, cast
 
 from django.db.models import Model
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponseBase
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -17,6 +18,24 @@ class AuthenticatedRequest(HttpRequest):
     """The type of a back-office request, whose user is always signed in."""
 
     user: User
+
+
+if TYPE_CHECKING:
+
+    class PermissionCheckedMixin:
+        """The types of Wagtail's mixin. It has none, so mypy infers that its permissions are always None."""
+
+        permission_required: str | None
+        any_permission_required: Sequence[str] | None
+
+        def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase: ...
+
+        def user_has_permission(self, permission: str | None) -> bool: ...
+
+        def user_has_any_permission(self, permissions: Sequence[str]) -> bool: ...
+
+else:
+    from wagtail.admin.views.generic import PermissionCheckedMixin as PermissionCheckedMixin
 
 
 class ViewSetMixin:

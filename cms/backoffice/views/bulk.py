@@ -24,7 +24,6 @@ from wagtail.admin import messages
 
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.french import format_count
 
 #: The name of the checkboxes of a list, whose values are primary keys.
@@ -62,7 +61,7 @@ def _describe_count(count: int, total: int) -> str:
 class ListActionView(ActionView):
     """Base view for one action on the rows of a list's query string: its selection, or else all its pages."""
 
-    permission_required = "change"  # type: ignore[assignment]
+    permission_required = "change"
     reject_stale_preview = True
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
@@ -94,7 +93,6 @@ class BulkTransitionView(ActionView):
     for one record does not undo or stop the others. The query string is that of the list, to go back to it.
     """
 
-    request: AuthenticatedRequest
     transition = cast(type[TransitionView], None)
     template_name = "cms/backoffice/lists/bulk_transition.html"
 

@@ -23,7 +23,7 @@ from cms.backoffice import detail_buttons
 from cms.backoffice.display import display_value, find_number_columns
 from cms.backoffice.link_permissions import READ_PERMISSIONS
 from cms.backoffice.log_formatting import get_field_label
-from cms.backoffice.views.base import ViewSetMixin
+from cms.backoffice.views.base import AuthenticatedRequest, ViewSetMixin
 from cms.core import merged_records
 from cms.core.french import french_date
 
@@ -227,12 +227,15 @@ class Notice:
     tone: str = "warning"
 
 
-class RecordInspectView(ViewSetMixin, generic.InspectView):  # type: ignore[misc]
+class RecordInspectView(ViewSetMixin, generic.InspectView):
     """The detail page of a record: summary, notices, available actions, and sections in tabs.
 
     The URL of a record that was merged into another redirects to that other record.
     """
 
+    # Repeated here so that a subclass with another mixin does not inherit the conflict with Wagtail's types.
+    model: type[Model]  # type: ignore[assignment]
+    request: AuthenticatedRequest
     history_url_name: str | None = None
     #: Any of these permissions shows the link to the history. They must match those that the history view
     #: requires.

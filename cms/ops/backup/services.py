@@ -91,7 +91,11 @@ class BackupSummary:
 
 
 def get_engine() -> ModuleType:
-    """Return the module that dumps and restores the current database: `sqlite` or `postgresql`."""
+    """Return the module that dumps and restores the current database: `sqlite` or `postgresql`.
+
+    Raises:
+        BackupError: The database is of another kind.
+    """
     engines = {"sqlite": sqlite, "postgresql": postgresql}
     if connection.vendor not in engines:
         raise BackupError(f"La base {connection.vendor} ne peut pas être sauvegardée par cette commande.")

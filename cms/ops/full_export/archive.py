@@ -34,13 +34,11 @@ from cms.security import export_counts, security_log
 from cms.security.models import SecurityEvent
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
     from django.db.models.fields.files import FieldFile
 
 
-def write_export_archive(
-    archive: ZipFile, *, user: AbstractUser, progress: Callable[[int, int], None]
-) -> None:
+def write_export_archive(archive: ZipFile, *, user: User, progress: Callable[[int, int], None]) -> None:
     """Write every table, file and page to the archive, then its table of contents.
 
     Args:
@@ -74,7 +72,7 @@ def write_export_archive(
 
 
 def _write_table(
-    archive: ZipFile, table: ExportedTable, user: AbstractUser, tally: export_counts.ExportCounter
+    archive: ZipFile, table: ExportedTable, user: User, tally: export_counts.ExportCounter
 ) -> tuple[str, str, int, int]:
     """Write a table and its files, and return (path in the archive, name, row count, file count)."""
     name = get_table_name(table.model)
@@ -116,7 +114,7 @@ def _write_page(archive: ZipFile, renderer: StandalonePageRenderer, page: Page) 
     return [(path, page.draft_title)]
 
 
-def _log_export(user: AbstractUser, name: str, **counts: int) -> None:
+def _log_export(user: User, name: str, **counts: int) -> None:
     """Record an exported file in the security log, as if it had been exported from its listing."""
     counts = {key: number or None for key, number in counts.items()}
     url = reverse("full_export")

@@ -36,7 +36,7 @@ class FullExport(models.Model):
         verbose_name_plural = "exports complets"
         default_permissions = ("add",)
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Export du {timezone.localtime(self.requested_at):%d/%m/%Y}"
 
     @property

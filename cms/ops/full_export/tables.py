@@ -123,7 +123,7 @@ class ExportedTable:
             if field.is_relation
         }
         for row in self.model._base_manager.order_by("pk").iterator(chunk_size=1000):
-            cells = []
+            cells: list[object] = []
             for field in self.fields:
                 if field.many_to_many:
                     cells.append([related_names[field][key] for key in m2m_ids[field].get(row.pk, ())])
@@ -184,7 +184,7 @@ class RecordNameCache:
 
 def _get_m2m_ids(field: models.ManyToManyField) -> dict[int, list]:
     """Return {row id: ids of its related records} for a many-to-many field."""
-    related_ids = {}
+    related_ids: dict[int, list] = {}
     columns = f"{field.m2m_field_name()}_id", f"{field.m2m_reverse_field_name()}_id"
     for row_id, related_id in field.remote_field.through._base_manager.order_by("pk").values_list(*columns):
         related_ids.setdefault(row_id, []).append(related_id)

@@ -7,10 +7,10 @@ from django.utils import timezone
 from django.utils.decorators import method_decorator
 from django.views.generic import TemplateView, View
 from wagtail.admin import messages
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
 from cms.backoffice.private_files import generated_file_response, stored_file_response
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.core.errors import BusinessRuleError
 from cms.documents.exports import CSV_CONTENT_TYPE
 from cms.ops.full_export import removed_data, services

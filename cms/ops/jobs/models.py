@@ -60,7 +60,7 @@ class Worker(models.Model):
         ordering = ["-started_at"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.host}:{self.pid}"
 
 
@@ -86,7 +86,7 @@ class PeriodicJob(models.Model):
         ordering = ["name"]
         default_permissions = ("view",)
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
 
@@ -115,7 +115,7 @@ class LastResult(models.Model):
         verbose_name_plural = "derniers résultats"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         if not self.finished_at:
             return "aucun résultat pour l’instant"
         moment = french_date(self.finished_at, "j F Y à H:i")

@@ -6,8 +6,9 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.generic import View
 from wagtail.admin import messages
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.core.primary_keys import parse_pk
 from cms.forms.concurrent_edits import merge_edits, track_edits
 from cms.forms.field_values import RowsValues

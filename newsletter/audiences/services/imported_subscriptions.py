@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 
 
 def get_preferences_by_newsletter(newsletter_ids: Iterable[int]) -> dict[int, NewsletterPreferences]:
+    """Return everybody's preferences by newsletter ID. Unknown IDs are left out."""
     return {
         newsletter.pk: get_newsletter_preferences(newsletter)
         for newsletter in Newsletter.objects.filter(pk__in=newsletter_ids)

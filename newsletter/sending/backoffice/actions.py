@@ -20,7 +20,7 @@ from newsletter.sending.services.uncertain_messages import check_settling, resol
 class CampaignActionView(TransitionView):
     """Base view that applies the action named by `campaign_action` to a campaign, then opens its issue."""
 
-    campaign_action = None
+    campaign_action: CampaignAction | None = None
     permission_required = "approve"
 
     @classmethod

@@ -12,12 +12,12 @@ from django.utils.html import format_html_join
 from django.utils.safestring import mark_safe
 from django.views.generic import View
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets.button import Button, HeaderButton
 
 from association.meetings.schedule import format_long_date
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
 from cms.backoffice.mail.viewsets import EmailPreviewSection
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import (
     CollapsedTableSection,
     FieldsSection,

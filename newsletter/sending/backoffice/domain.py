@@ -5,9 +5,9 @@ from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.views.generic import TemplateView
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.mail.refusals import explain_refusal
 from cms.ops.jobs.models import Operation
 from cms.ops.jobs.results import get_last_result

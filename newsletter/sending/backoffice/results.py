@@ -4,9 +4,9 @@ from dataclasses import dataclass
 
 from django.http import HttpResponseBadRequest
 from django.views.generic import TemplateView
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.breadcrumbs import TopLevelPageMixin
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.core.query_filters import get_chosen
 from cms.documents import exports
 from newsletter.issues.models import Newsletter

@@ -3,9 +3,9 @@
 from collections import Counter
 
 from django import template
-from django.http import HttpRequest
 from django.utils.html import format_html
 
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.backoffice.views.inspection import TableSection, get_transition_buttons
 from cms.core.french import format_thousands
 from newsletter.audiences.services.recipients import get_mailing_lists
@@ -34,7 +34,7 @@ def _get_unfinished_campaign(issue: IssuePage) -> Campaign | None:
 
 
 @register.inclusion_tag("newsletter/sending/backoffice/issue_status.html")
-def issue_status(issue: IssuePage, request: HttpRequest) -> dict:
+def issue_status(issue: IssuePage, request: AuthenticatedRequest) -> dict:
     """Show the campaign in progress with its actions, then the totals of all the campaigns of an issue."""
     context = {"can_view_reports": request.user.has_perm("sending.view_campaign")}
     if current := _get_unfinished_campaign(issue):
@@ -48,7 +48,7 @@ def issue_status(issue: IssuePage, request: HttpRequest) -> dict:
     if not (sent := list(released.select_related("issue").prefetch_related("segments"))):
         return context
     results = get_campaign_results(sent).values()
-    clicks = Counter()
+    clicks: Counter[str] = Counter()
     labels = {}
     for link in get_links_with_clicks(sent):
         clicks[link.url] += link.clicks
@@ -67,7 +67,7 @@ def issue_status(issue: IssuePage, request: HttpRequest) -> dict:
 
 
 @register.inclusion_tag("newsletter/sending/backoffice/issue_sending.html")
-def issue_sending(issue: IssuePage, request: HttpRequest) -> dict:
+def issue_sending(issue: IssuePage, request: AuthenticatedRequest) -> dict:
     """Show the problems of the saved draft, and the fields that test, send or schedule it.
 
     The fields start from the request, or else from the schedule, the saved choices or the usual audience.
