@@ -101,13 +101,15 @@ def ask_again_if_list_changed(request, action_type, objects, action):
 def hash_selection(action: CheckedBulkAction) -> str:
     """Return a hash of the selected rows and, when publishing, of their latest revisions."""
     rows = list(action.rows)
-    publishes = action.action_type == "publish"
-    if publishes:  # Draft descendants may be published along with the selected pages.
-        rows += [draft for row in rows if row.numchild for draft in row.get_descendants().not_live()]
-    keys = [
-        (row.pk, publishes and row.latest_revision_id, publishes and row.latest_revision_created_at)
-        for row in rows
-    ]
+    keys: list[tuple]
+    if action.action_type == "publish":
+        # Draft descendants may be published along with the selected pages.
+        for page in action.rows:
+            if page.numchild:
+                rows.extend(page.get_descendants().not_live())
+        keys = [(row.pk, row.latest_revision_id, row.latest_revision_created_at) for row in rows]
+    else:
+        keys = [(row.pk, False, False) for row in rows]
     return sha256(repr(sorted(keys)).encode()).hexdigest()[:16]
 
 
@@ -127,7 +129,8 @@ def get_listed_pks(request: HttpRequest, model: type[Model], parent_id: str | No
     list_request.GET = request.GET.copy()
     for name in BULK_ACTION_PARAMS:
         list_request.GET.pop(name, None)
-    context = getattr(match.func(list_request, *match.args, **match.kwargs), "context_data", None) or {}
+    response = match.func(list_request, *match.args, **match.kwargs)
+    context = getattr(response, "context_data", None) or {}
     page = context.get("page_obj")
     view = context.get("view")
     if page is None or not issubclass(getattr(view, "model", None) or object, model):

@@ -153,9 +153,9 @@ class RecordChooserViewSet(ChooserViewSet):
 
     def user_can_create(self, user: AbstractUser) -> bool:
         """Return whether the user can create a record in the chooser, which needs a `creation_form_class`."""
-        return bool(self.creation_form_class) and policy_registry.get_by_type(self.model).user_has_permission(
-            user, "add"
-        )
+        if not self.creation_form_class:
+            return False
+        return policy_registry.get_by_type(self.model).user_has_permission(user, "add")
 
     @cached_property
     def widget_class(self):

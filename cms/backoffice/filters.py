@@ -131,16 +131,14 @@ def get_filter_errors(filters: django_filters.FilterSet | None) -> list[str]:
             form.add_error(name, IMPLAUSIBLE_DATE_MESSAGE)
         elif value is None and form.data.get(name, "").strip():  # A yes/no filter reads any word as None.
             form.add_error(name, ValidationError("Choisissez une valeur.", code="invalid_choice"))
-    return [
-        *form.non_field_errors(),
-        *(
-            format_unknown_choice(field.label)
-            if error.code in ("invalid_choice", "invalid_pk_value")
-            else f"Filtre « {field.label} » : {error.messages[0]}"
-            for field in form
-            for error in field.errors.as_data()
-        ),
-    ]
+    errors = [*form.non_field_errors()]
+    for field in form:
+        for error in field.errors.as_data():
+            if error.code in ("invalid_choice", "invalid_pk_value"):
+                errors.append(format_unknown_choice(field.label))
+            else:
+                errors.append(f"Filtre « {field.label} » : {error.messages[0]}")
+    return errors
 
 
 def get_unknown_filter_errors(
@@ -151,7 +149,8 @@ def get_unknown_filter_errors(
     Empty and tracking parameters do not count.
     """
     known = {*others, *TRACKING_PARAMS}
-    for name, field in form.fields.items() if form else ():
+    fields = form.fields if form else {}
+    for name, field in fields.items():
         known |= {f"{name}_{suffix}" for suffix in getattr(field.widget, "suffixes", ())} or {name}
     return [
         f"Le filtre « {name[:40]} » n’existe plus : son champ est supprimé, ou son module désactivé."

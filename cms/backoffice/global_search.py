@@ -98,7 +98,7 @@ class LinkSource(Source):
 
         def count_prefixes(content: str) -> int:
             words = " ".join(["", *WORD_PATTERN.findall(fold_text(content))])
-            return sum(prefix in words for prefix in prefixes)
+            return sum(1 for prefix in prefixes if prefix in words)
 
         matches = [
             link
@@ -283,7 +283,8 @@ def search_sources(sources: Sequence[Source], text: str, limit: int = RESULTS_PE
     groups: list[Group] = []
     for source in sources:
         matches = source.search(text)
-        if count := len(matches) if isinstance(matches, list) else matches.count():
+        count = len(matches) if isinstance(matches, list) else matches.count()
+        if count:
             results = source.get_results(matches, text, limit) if len(groups) < MAX_OPEN_GROUPS else []
             groups.append(Group(source, count, source.get_list_url(text), results))
     return groups

@@ -85,7 +85,8 @@ def reencode_image(content: bytes) -> bytes | None:
         ImageOps.exif_transpose(_to_resizable_mode(image).resize(size, Image.Resampling.LANCZOS))
     )
     image.info.clear()
-    image.save(output := BytesIO(), image_format, quality=90, speed=9)
+    output = BytesIO()
+    image.save(output, image_format, quality=90, speed=9)
     return output.getvalue()
 
 

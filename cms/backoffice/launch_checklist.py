@@ -37,6 +37,10 @@ def is_public() -> bool:
 
 def get_requirements() -> list[HostingRequirement]:
     mail_error = get_last_result(Operation.MAIL).error
+    if mail_error:
+        mail_advice = f"Rétablir l’envoi des e-mails. {explain_refusal(mail_error)}"
+    else:
+        mail_advice = "Relier le site à la messagerie du réseau, et envoyer un e-mail d’essai."
     return [
         HostingRequirement(
             "Adresse publique",
@@ -44,12 +48,7 @@ def get_requirements() -> list[HostingRequirement]:
             "les données déjà saisies.",
             is_public(),
         ),
-        _require_success(
-            Operation.MAIL,
-            f"Rétablir l’envoi des e-mails. {explain_refusal(mail_error)}"
-            if mail_error
-            else "Relier le site à la messagerie du réseau, et envoyer un e-mail d’essai.",
-        ),
+        _require_success(Operation.MAIL, mail_advice),
         _require_success(Operation.BACKUP, "Sauvegarder le site chaque nuit, et vérifier le résultat."),
         _require_success(
             Operation.OFFSITE_COPY,

@@ -51,17 +51,14 @@ class ScreenLink(NamedTuple):
 
 def get_screens(request: AuthenticatedRequest) -> list[ScreenLink]:
     """Return every screen that the user may open, in the order of the menu, then those of added apps."""
-    links = [
-        ScreenLink(
-            screen.label,
-            screen.url,
-            (section.label,) if screen.label == subject.label else (section.label, subject.label),
-            screen.keywords,
-        )
-        for section in SECTIONS
-        for subject in section.subjects
-        for screen in subject.iter_allowed_screens(request.user)
-    ]
+    links = []
+    for section in SECTIONS:
+        for subject in section.subjects:
+            for screen in subject.iter_allowed_screens(request.user):
+                parents = (
+                    (section.label,) if screen.label == subject.label else (section.label, subject.label)
+                )
+                links.append(ScreenLink(screen.label, screen.url, parents, screen.keywords))
     for menu, path in (
         (admin_menu, ()),
         (reports_menu, (REPORTS_LABEL,)),
@@ -87,7 +84,8 @@ def _iter_item_links(
 @cache
 def _get_added_items(menu: Menu) -> list[MenuItem]:
     """Return the items that are registered in one of Wagtail's menus, and that the tree does not have."""
-    urls = {screen.url for section in SECTIONS for subject in section.subjects for screen in subject.screens}
+    subjects = [subject for section in SECTIONS for subject in section.subjects]
+    urls = {screen.url for subject in subjects for screen in subject.screens}
     return [
         item
         for item in menu.registered_menu_items

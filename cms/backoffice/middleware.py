@@ -63,9 +63,11 @@ def is_export(request: HttpRequest, response: HttpResponseBase) -> bool:
 def log_export(request: HttpRequest, counts: export_counts.ExportCounter) -> None:
     """Record an export in the security log, with its path and its filters."""
     query = QueryDict(request.GET.urlencode().replace("%00", ""))  # PostgreSQL cannot store NUL.
-    filters = [
-        (name, logged) for name, values in query.lists() if any(logged := _redact_filter_values(name, values))
-    ]
+    filters = []
+    for name, values in query.lists():
+        logged = _redact_filter_values(name, values)
+        if any(logged):
+            filters.append((name, logged))
     left_out = len(filters[MAX_LOGGED_FILTERS:]) + sum(
         len(values[MAX_VALUES_PER_FILTER:]) for _, values in filters
     )

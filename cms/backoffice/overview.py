@@ -138,11 +138,8 @@ def get_figures(user: AbstractUser, today: date) -> list[tuple[str, Figure]]:
 def get_deadlines(user: AbstractUser, today: date, tasks: Iterable[DashboardPanel]) -> list[Deadline]:
     """Return the nearest deadlines that the user may see, except those that their tasks already name."""
     listed_urls = {url for task in tasks for url in task.listed_urls}
-    deadlines = [
-        deadline
-        for permission, source in _deadlines
-        if user.has_perm(permission)
-        for deadline in source(today)
-        if deadline.url not in listed_urls
-    ]
+    deadlines = []
+    for permission, source in _deadlines:
+        if user.has_perm(permission):
+            deadlines += [deadline for deadline in source(today) if deadline.url not in listed_urls]
     return sorted(deadlines, key=lambda deadline: deadline.day)[:MAX_DEADLINES]

@@ -39,7 +39,9 @@ def search_words(queryset: QuerySet, fields: Collection[str], text: str) -> Quer
     words = fold_text(text).split()
     if fields and all(field.endswith("search_text") for field in fields):
         # These columns have no punctuation, except in e-mail addresses.
-        parts = [part for word in words for part in ([word] if "@" in word else WORD_PATTERN.findall(word))]
+        parts = []
+        for word in words:
+            parts += [word] if "@" in word else WORD_PATTERN.findall(word)
         for part in parts[:MAX_SEARCH_WORDS]:
             queryset = queryset.filter(reduce(or_, (Q((f"{field}__contains", part)) for field in fields)))
         return queryset

@@ -56,7 +56,9 @@ def connect_file_cleanup(model: type[Model]) -> None:
 
 
 def _delete_replaced_file(sender, instance, **kwargs):
-    stored = instance.pk and sender._base_manager.filter(pk=instance.pk).first()
+    if not instance.pk:
+        return
+    stored = sender._base_manager.filter(pk=instance.pk).first()
     if stored and stored.file.name != instance.file.name:
         delete_file_on_commit(stored)
 

@@ -75,7 +75,7 @@ class ActionView(PermissionCheckedMixin, ConcurrentEditsMixin, WagtailAdminTempl
         return list(self.consequences)
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        submitted_hash = self.reject_stale_preview and request.POST.get("preview_hash")
+        submitted_hash = request.POST.get("preview_hash") if self.reject_stale_preview else None
         if not submitted_hash or submitted_hash == _hash_preview(self.get_context_data()):
             return super().post(request, *args, **kwargs)
         form = self.get_form()

@@ -73,7 +73,7 @@ class StoredFileInput(forms.ClearableFileInput):
         chooser = super().render(name, None, attrs, renderer)
         if not self.is_initial(value):
             return chooser
-        clear = not self.is_required and self.clear_checkbox_name(name)
+        clear = "" if self.is_required else self.clear_checkbox_name(name)
         return render_to_string("cms/backoffice/stored_file_input.html", {"chooser": chooser, "clear": clear})
 
 

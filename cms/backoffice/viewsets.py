@@ -111,8 +111,10 @@ class RecordViewSet(ModelViewSet):
 
     def search(self, queryset: QuerySet, text: str) -> QuerySet:
         """Filter the list to the records that have the searched number, or else match every word."""
-        if self.search_numbers and (matches := search_numbers(queryset, self.search_numbers, text)).exists():
-            return matches
+        if self.search_numbers:
+            matches = search_numbers(queryset, self.search_numbers, text)
+            if matches.exists():
+                return matches
         return search_words(queryset, self.search_fields, text)
 
     def after_save(self, record: Any, user: AbstractUser) -> Model:

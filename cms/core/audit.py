@@ -108,15 +108,16 @@ def record(
         changes = instance.get_logged_changes(changes)
     if changes:
         data["fields"] = list(changes)
+    values = None
+    if changes:
+        values = {name: [to_log_value(old), to_log_value(new)] for name, (old, new) in changes.items()}
     return AuditEntry.objects.log_action(
         instance,
         action,
         user=user or context.user,
         uuid=context.uuid,
         data=data,
-        values={name: [to_log_value(old), to_log_value(new)] for name, (old, new) in changes.items()}
-        if changes
-        else None,
+        values=values,
         content_changed=bool(changes),
     )
 

@@ -16,4 +16,7 @@ class QuickClusterableModel(ClusterableModel):
 
         It walks all the relations of the model for each instance, which doubles the cost of loading one.
         """
-        (super() if fields else super(ClusterableModel, self)).__init__(*values, **fields)  # type: ignore[misc]
+        if fields:
+            super().__init__(*values, **fields)
+        else:
+            super(ClusterableModel, self).__init__(*values)

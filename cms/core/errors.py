@@ -12,7 +12,8 @@ class BusinessRuleError(Exception):
 
 def check_length(text: str, max_length: int) -> str:
     """Return a typed text without its outer spaces, or raise BusinessRuleError if it is too long."""
-    if len(text := text.strip()) > max_length:
+    text = text.strip()
+    if len(text) > max_length:
         raise BusinessRuleError(
             f"Ce texte est trop long : {len(text)} caractères, pour {max_length} au plus."
         )

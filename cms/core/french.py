@@ -116,8 +116,9 @@ def elide(word: str, name: object) -> str:
         return elide(word, elide(ARTICLES[first], text))
     if contraction := CONTRACTIONS.get((word, first.lower())):
         return f"{contraction} {rest}"
-    is_elided = word in ("de", "que", "le", "la") and VOWEL_SOUND_PATTERN.match(text)
-    return f"{word[:-1]}’{text}" if is_elided else f"{word} {text}"
+    if word in ("de", "que", "le", "la") and VOWEL_SOUND_PATTERN.match(text):
+        return f"{word[:-1]}’{text}"
+    return f"{word} {text}"
 
 
 def add_article(name: object) -> str:
@@ -126,17 +127,19 @@ def add_article(name: object) -> str:
     return elide(article, name) if article else str(name)
 
 
+def _pluralize(word: str) -> str:
+    if word.endswith(("s", "x", "z")):
+        return word
+    return f"{word}x" if word.endswith("eau") else f"{word}s"
+
+
 def format_count(number: int, words: str) -> str:
     """Format a number and a noun phrase: "1 facture émise", "2 factures émises".
 
     From two upwards, an "s" is added to every word that does not end in "s", "x" or "z"
     ("x" after "eau").
     """
-    invariable_endings = ("s", "x", "z")
-    plural_words = [
-        word if word.endswith(invariable_endings) else word + ("x" if word.endswith("eau") else "s")
-        for word in words.split()
-    ]
+    plural_words = [_pluralize(word) for word in words.split()]
     return f"{number} {agree(number, words, ' '.join(plural_words))}"
 
 

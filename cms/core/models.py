@@ -73,7 +73,8 @@ class AuditEntryManager(BaseAuditEntryManager):
         """
         reader = getattr(user, "audit_reader", None)
         if reader is None:
-            reader = user.audit_reader = copy(user)  # type: ignore[attr-defined]
+            reader = copy(user)
+            user.audit_reader = reader  # type: ignore[attr-defined]
             vars(reader).pop("_allowed_content_type_ids", None)
         return super().viewable_by_user(reader).exclude_restricted(user)
 

@@ -246,14 +246,16 @@ def _get_url_modules(url_name: str) -> tuple[Module, ...]:
 
 @cache
 def _get_modules_by_permission() -> dict[str, tuple[Module, ...]]:
-    return {
-        f"{model._meta.app_label}.{codename}": get_modules(model)
-        for model in apps.get_models()
-        for codename in (
-            *(get_permission_codename(action, model._meta) for action in ("add", "change", "delete", "view")),
-            *dict(model._meta.permissions),
-        )
-    }
+    modules_by_permission = {}
+    for model in apps.get_models():
+        options = model._meta
+        codenames = [
+            get_permission_codename(action, options) for action in ("add", "change", "delete", "view")
+        ]
+        codenames += [codename for codename, _ in options.permissions]
+        for codename in codenames:
+            modules_by_permission[f"{options.app_label}.{codename}"] = get_modules(model)
+    return modules_by_permission
 
 
 class ModuleFieldsMixin:

@@ -23,7 +23,8 @@ def is_slug_reserved(parent: Page, slug: str) -> bool:
 
 def find_free_slug(parent: Page, slug: str, page: Page | None = None) -> str:
     """Return the slug, followed by "-2", "-3"… if a screen or a child other than `page` has it."""
-    siblings = parent.get_children().filter(slug__startswith=slug).exclude(pk=page and page.pk)
+    own_pk = page.pk if page else None
+    siblings = parent.get_children().filter(slug__startswith=slug).exclude(pk=own_pk)
     taken = set(siblings.values_list("slug", flat=True))
     candidates = (slug if number == 1 else f"{slug}-{number}" for number in count(1))
     # A screen that answers for every slug must not make this loop endless, so only the first is compared.

@@ -73,9 +73,11 @@ def html_to_text(html: str) -> str:
     for tag in HTML_TAG_PATTERN.finditer(html):
         name = tag[2].lower()
         if not struck_depth:
-            parts.append(html[position : tag.start()] + " " * (name in BLOCK_TAGS) + tag[0])
+            separator = " " if name in BLOCK_TAGS else ""
+            parts.append(html[position : tag.start()] + separator + tag[0])
         if name in STRUCK_TAGS:
-            struck_depth = max(0, struck_depth + (-1 if tag[1] else 1))
+            is_closing = bool(tag[1])
+            struck_depth = max(0, struck_depth - 1) if is_closing else struck_depth + 1
         position = tag.end()
     if not struck_depth:
         parts.append(html[position:])

@@ -85,7 +85,9 @@ def get_inflected_forms(word: str) -> tuple[str, ...]:
 
 def get_max_edit_distance(word: str) -> int:
     """Return how many typos are tolerated in a word: none under 4 letters, one under 8, otherwise two."""
-    return 0 if len(word) < 4 else 1 if len(word) < 8 else 2
+    if len(word) < 4:
+        return 0
+    return 1 if len(word) < 8 else 2
 
 
 def get_edit_distance(first: str, second: str, max_distance: int) -> int:

@@ -73,22 +73,18 @@ def make_picture(file: bytes, ratio: float, description: str) -> Block:
     return Block("picture", description, parts=[{"file": file, "width": min(166, round(85 * ratio)) or 1}])
 
 
+def _describe_points(curve: dict) -> str:
+    return ", ".join(f"{point['text']} en {point['year']}" for point in curve["points"])
+
+
 def make_curves(curves: Sequence[dict]) -> list[Block]:
     """Lay out curves two to a row, so that a page can break between the rows."""
-    return [
-        Block(
-            "curves",
-            parts=pair,
-            rows=[
-                (
-                    curve["label"],
-                    ", ".join(f"{point['text']} en {point['year']}" for point in curve["points"]),
-                )
-                for curve in pair
-            ],
-        )
-        for pair in (curves[start : start + 2] for start in range(0, len(curves), 2))
-    ]
+    blocks = []
+    for start in range(0, len(curves), 2):
+        pair = curves[start : start + 2]
+        rows = [(curve["label"], _describe_points(curve)) for curve in pair]
+        blocks.append(Block("curves", parts=pair, rows=rows))
+    return blocks
 
 
 def render_pdf(document: BlockDocument) -> bytes:

@@ -47,7 +47,8 @@ def html_to_parts(html: str) -> list[str | dict]:
             heading.set("level", str(len(ranks) + 1))
     targets = {target.get("id"): target for target in reversed(root.xpath(".//*[@id][@level or self::p]"))}
     for link in root.xpath(".//a[starts-with(@href, '#')][not(ancestor::thead or ancestor::*[@level])]"):
-        if (label := link.get("href")[1:]) in targets and link.text_content().strip():
+        label = link.get("href").removeprefix("#")
+        if label in targets and link.text_content().strip():
             link.set("to", label)
             targets[label].set("label", label)
     return _convert_children(root)
@@ -78,9 +79,9 @@ def _is_inline(part: str | dict) -> bool:
 def _has_content(part: str | dict) -> bool:
     if isinstance(part, str):
         return bool(part.strip())
-    return part["tag"] in ("table", "list", "enum", "picture", "contents") or any(
-        map(_has_content, part["children"])
-    )
+    if part["tag"] in ("table", "list", "enum", "picture", "contents"):
+        return True
+    return any(map(_has_content, part["children"]))
 
 
 def _collapse_whitespace(text: str | None) -> str:
@@ -101,7 +102,9 @@ def _convert_marked_element(element: HtmlElement) -> list[str | dict]:
         return _node("link", _convert_children(element), to=element.get("to"))
     if level := element.get("level"):
         return _node("heading", _convert_children(element), level=int(level), label=element.get("label"))
-    return _node("par", _convert_children(element), label=label) if (label := element.get("label")) else []
+    if label := element.get("label"):
+        return _node("par", _convert_children(element), label=label)
+    return []
 
 
 def _convert_element(element: HtmlElement) -> list[str | dict]:
@@ -118,20 +121,16 @@ def _convert_element(element: HtmlElement) -> list[str | dict]:
     if tag in SCRIPT_CHARACTERS:
         return _convert_script(element)
     if tag in ("ul", "ol") and not element.get("data-part"):
-        return _node(
-            "list" if tag == "ul" else "enum", [_convert_children(item) for item in element.findall("li")]
-        )
+        items = [_convert_children(item) for item in element.findall("li")]
+        return _node("list" if tag == "ul" else "enum", items)
     if tag == "table":
         return _convert_table(element)
     if tag in ("summary", "dt", "figcaption") or "alert__title" in classes:
         return _node("par", _node("strong", _convert_children(element)))
     if "alert" in classes:
         return _node("box", _convert_children(element), warns="alert--warning" in classes)
-    kind = (
-        "aside"
-        if tag == "span" and {"meta", "tag", "picture__credit"} & set(classes)
-        else NODE_TYPES.get(tag)
-    )
+    is_aside = tag == "span" and any(name in classes for name in ("meta", "tag", "picture__credit"))
+    kind = "aside" if is_aside else NODE_TYPES.get(tag)
     kind = element.get("data-part", kind)  # The parts of a decision tree name themselves.
     return _node(kind, _convert_children(element)) if kind else _convert_children(element)
 

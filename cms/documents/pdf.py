@@ -151,7 +151,8 @@ def to_template_value(value: object) -> Any:
     if value is None or isinstance(value, (bool, int, float)):
         return value
     if isinstance(value, datetime):
-        return (timezone.localtime(value) if timezone.is_aware(value) else value).isoformat()
+        local_time = timezone.localtime(value) if timezone.is_aware(value) else value
+        return local_time.isoformat()
     if isinstance(value, date):
         return value.isoformat()
     if isinstance(value, Decimal):

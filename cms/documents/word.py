@@ -34,9 +34,10 @@ PARAGRAPH_STYLES = {
 #: The font attribute that each inline node of rich text turns on.
 FONT_ATTRIBUTES = {"strong": "bold", "emph": "italic", "sup": "superscript", "sub": "subscript"}
 LIST_STYLES = {"list": "List Bullet", "enum": "List Number"}
-#: The width of the text, in twentieths of a point, and the characters that a table shares between its
-#: columns. None is widened beyond its share, which leaves room for numbers, since they cannot wrap.
+#: The width of the text, in twentieths of a point.
 TEXT_WIDTH = 9411
+#: The characters that a table shares between its columns. None is widened beyond its share, which leaves room
+#: for numbers, since they cannot wrap.
 TABLE_CHARACTERS = 140
 #: A cell that is aligned to the right: a number with its unit, or what stands for one.
 NUMBER_PATTERN = re.compile(
@@ -49,8 +50,10 @@ def render_docx(source: BlockDocument) -> bytes:
     data = to_template_value(asdict(source))  # Word refuses control characters.
     document = _create_document(data["title"], data["reference"], is_long=bool(source.cover))
     with identity.cache_identity():
-        for block in (Block(**fields) for fields in data["blocks"]):
-            BLOCK_WRITERS.get(block.kind, _add_paragraphs)(document, block)
+        for fields in data["blocks"]:
+            block = Block(**fields)
+            add_block = BLOCK_WRITERS.get(block.kind, _add_paragraphs)
+            add_block(document, block)
         if source.cover:
             _add_cover(document, data["title"], **data["cover"])
     file = BytesIO()
@@ -82,9 +85,8 @@ def _create_document(title: str, reference: str, is_long: bool) -> Document:
     document.core_properties.author = network.name
     document.core_properties.language = "fr-FR"
     styles = [*document.styles.element, *_render_xml("styles", is_long=is_long)]
-    document.styles.element[:] = list(
-        {style.get(qn("w:styleId"), style.tag): style for style in styles}.values()
-    )
+    styles_by_id = {style.get(qn("w:styleId"), style.tag): style for style in styles}
+    document.styles.element[:] = list(styles_by_id.values())
     for language in document.styles.element.iter(qn("w:lang")):  # This selects the spelling checker.
         language.set(qn("w:val"), "fr-FR")
     (page,) = document.sections
@@ -116,18 +118,20 @@ def _add_paragraphs(document: Document, block: Block) -> None:
         paragraph.add_run(line)
 
 
+def _measure_column(column: Sequence[list[str]]) -> int:
+    """Return the length of the longest word of a column's heading, or of the longest line of its cells."""
+    heading, *cells = column
+    texts = heading[0].split()
+    for lines in cells:
+        texts += lines
+    return max(map(len, texts))
+
+
 def _add_table(document: Document, block: Block) -> None:
     """Add a table whose header is repeated on each page, with columns as wide as their text needs."""
     rows = [[str(cell).split("\n") for cell in row] for row in block.rows]
     columns = list(zip(*rows, strict=True))
-    lengths = [
-        6
-        + min(
-            TABLE_CHARACTERS // len(columns),
-            max(map(len, [*heading[0].split(), *(line for cell in cells for line in cell)])),
-        )
-        for heading, *cells in columns
-    ]
+    lengths = [6 + min(TABLE_CHARACTERS // len(columns), _measure_column(column)) for column in columns]
     layout = [
         {
             "width": str(TEXT_WIDTH * length // sum(lengths)),
@@ -186,9 +190,8 @@ def _add_picture(document: Document, file: bytes, width_mm: int, description: st
 
 def _add_drawing(document: Document, block: Block) -> None:
     """Add a chart or a map as a picture, whose alternative text gives its figures."""
-    _add_picture(
-        document, render_png(block), 166, " ; ".join(f"{label} : {value}" for label, value in block.rows)
-    )
+    description = " ; ".join(f"{label} : {value}" for label, value in block.rows)
+    _add_picture(document, render_png(block), width_mm=166, description=description)
 
 
 def _add_photograph(document: Document, block: Block) -> None:

@@ -99,7 +99,8 @@ def merge_edits(form: Any, *, record: Model | None, always_ask: bool = False) ->
     snapshot = load_snapshot(form.data)
     if snapshot is None:
         return None
-    edits = form.concurrent_edits = ConcurrentEdits(snapshot)
+    edits = ConcurrentEdits(snapshot)
+    form.concurrent_edits = edits
     changed = []
     for key, values in iter_fields(form):
         displayed = snapshot.get_digest(key)

@@ -104,9 +104,8 @@ def _get_missing_columns(batch: ImportBatch, reader: LineReader, rows: list[Impo
 
 def _start(batch: ImportBatch) -> bool:
     """Set the status to ANALYSING. Return False if the import is not waiting for analysis."""
-    if not ImportBatch.objects.filter(pk=batch.pk, status__in=(Status.UPLOADED, Status.ANALYSING)).update(
-        status=Status.ANALYSING
-    ):
+    waiting = ImportBatch.objects.filter(pk=batch.pk, status__in=(Status.UPLOADED, Status.ANALYSING))
+    if not waiting.update(status=Status.ANALYSING):
         return False
     batch.refresh_from_db()
     return True
@@ -307,12 +306,8 @@ def find_stale_rows(batch: ImportBatch, rows: list[ImportRow]) -> list[ImportRow
 
 def _as_stored(line_result: LineResult) -> list:
     """Return the compared fields of a LineResult as they would be loaded from the database."""
-    return json.loads(
-        json.dumps(
-            [line_result.state, line_result.object_id, line_result.values, line_result.changes],
-            cls=DjangoJSONEncoder,
-        )
-    )
+    fields = [line_result.state, line_result.object_id, line_result.values, line_result.changes]
+    return json.loads(json.dumps(fields, cls=DjangoJSONEncoder))
 
 
 def _build_line(number: int, cells: dict[str, str], headings: list[str]) -> FileLine:

@@ -56,7 +56,10 @@ class ImportAuditBuilder:
         Args:
             changes: Field name → [old, new], formatted for display.
         """
-        data = {"import": self.batch.pk, **({"line": line} if line else {}), **(data or {})}
+        origin = {"import": self.batch.pk}
+        if line:
+            origin["line"] = line
+        data = origin | (data or {})
         if changes:
             data["fields"] = list(changes)
         return AuditEntry(

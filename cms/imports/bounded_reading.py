@@ -86,12 +86,14 @@ def _run_in_child(limits: ResourceLimits, read: Callable[[], object]) -> tuple[b
     read_fd, write_fd = os.pipe()
     with os.fdopen(read_fd, "rb") as pipe:
         try:
-            if not (child_pid := os.fork()):
+            child_pid = os.fork()
+            if child_pid == 0:
                 _child_main(write_fd, limits, read)
         finally:
             os.close(write_fd)
         payload = pipe.read()
-    return payload, os.waitpid(child_pid, 0)[1] != 0
+    _, exit_status = os.waitpid(child_pid, 0)
+    return payload, exit_status != 0
 
 
 def _child_main(pipe: int, limits: ResourceLimits, read: Callable[[], object]) -> NoReturn:
@@ -124,7 +126,6 @@ def _apply_limits(limits: ResourceLimits, pipe: int) -> None:
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     resource.setrlimit(resource.RLIMIT_CPU, (limits.seconds, limits.seconds))
     with suppress(OSError):  # macOS has no /proc, so memory is not limited there.
-        max_bytes = (
-            int(Path("/proc/self/statm").read_text().split()[5]) * resource.getpagesize() + limits.memory
-        )
+        data_pages = int(Path("/proc/self/statm").read_text().split()[5])
+        max_bytes = data_pages * resource.getpagesize() + limits.memory
         resource.setrlimit(resource.RLIMIT_DATA, (max_bytes, max_bytes))

@@ -128,11 +128,12 @@ class ColumnMappingForm(forms.Form):
 def _get_form_widget(column: Column) -> forms.Select | type[forms.TextInput]:
     """Return a select for a column with few possible values, otherwise a text input."""
     widget = column.widget
-    if not isinstance(widget, ChoiceCellWidget) and not (
-        isinstance(widget, LookupCellWidget) and widget.ask_if_unknown
-    ):
+    if not isinstance(widget, ChoiceCellWidget | LookupCellWidget):
         return forms.TextInput
-    return forms.Select(choices=[("", ""), *((label, label) for label in widget.labels.values())])
+    if isinstance(widget, LookupCellWidget) and not widget.ask_if_unknown:
+        return forms.TextInput
+    choices = [(label, label) for label in widget.labels.values()]
+    return forms.Select(choices=[("", ""), *choices])
 
 
 class RowCorrectionForm(forms.Form):

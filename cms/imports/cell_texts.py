@@ -38,16 +38,18 @@ def cell_to_text(value: object) -> str:
         return str(int(value)) if value.is_integer() and abs(value) < 1e15 else repr(value)
     if isinstance(value, datetime.date):
         text = f"{value.day:02}/{value.month:02}/{value.year:04}"
-        with_hour = isinstance(value, datetime.datetime) and (value.hour or value.minute)
-        return f"{text} {value:%H:%M}" if with_hour else text
+        if isinstance(value, datetime.datetime) and (value.hour or value.minute):
+            return f"{text} {value:%H:%M}"
+        return text
     return str(value)
 
 
 @lru_cache(maxsize=1024)  # Most cells of a table repeat the value of another cell.
 def _normalise_text(typed: str) -> str:
     text = normalize_text(_fix_mojibake(typed))
-    failed = text.startswith("#") and FAILED_FORMULA_PATTERN.fullmatch(text)
-    return "" if failed or text.lower() in EMPTY_CELL_MARKERS else text
+    if text.startswith("#") and FAILED_FORMULA_PATTERN.fullmatch(text):
+        return ""
+    return "" if text.lower() in EMPTY_CELL_MARKERS else text
 
 
 def expand_ditto_marks(rows: Iterable[list]) -> Iterator[list]:

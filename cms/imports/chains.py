@@ -69,9 +69,8 @@ class LinePart:
     @property
     def cells(self) -> dict[str, str]:
         cells = self.line.cells
-        return {
-            name: cells[heading] for name, heading in self.headings.items() if heading in cells
-        } | self.supplied
+        from_file = {name: cells[heading] for name, heading in self.headings.items() if heading in cells}
+        return from_file | self.supplied
 
 
 @contextmanager
@@ -185,11 +184,10 @@ def restore_chained(
     formats: Sequence[ImportFormat], effects: list[ImportEffect], audit_builder: ImportAuditBuilder
 ) -> list[AuditEntry]:
     """Undo the effects, from the last format to the first, and return the unsaved audit entries."""
-    return [
-        entry
-        for import_format, own_effects in _iter_effects_backwards(formats, effects)
-        for entry in import_format.restore(own_effects, audit_builder)
-    ]
+    entries = []
+    for import_format, own_effects in _iter_effects_backwards(formats, effects):
+        entries += import_format.restore(own_effects, audit_builder)
+    return entries
 
 
 def _iter_effects_backwards(
@@ -198,7 +196,7 @@ def _iter_effects_backwards(
     # Formats may modify the data of an effect, which is used twice.
     steps = deepcopy([step for effect in effects for step in effect.undo_data["steps"]])
     for import_format in reversed(formats):
-        if own_effects := [
+        own_effects = [
             ImportEffect(
                 row=ImportRow(**step["row"]),
                 written_at=datetime.fromisoformat(step["written_at"]),
@@ -206,5 +204,6 @@ def _iter_effects_backwards(
             )
             for step in steps
             if step["format"] == import_format.name
-        ]:
+        ]
+        if own_effects:
             yield import_format, own_effects

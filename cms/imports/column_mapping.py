@@ -44,9 +44,8 @@ def find_numeric_headings(table: ParsedTable) -> list[str]:
     numeric = []
     for heading in table.headings:
         cells = [cell for line in table.lines[:200] if (cell := line.cells.get(heading))]
-        if cells and sum(bool(QUANTITY_PATTERN.fullmatch(cell)) for cell in cells) >= MIN_NUMERIC_SHARE * len(
-            cells
-        ):
+        quantities = [cell for cell in cells if QUANTITY_PATTERN.fullmatch(cell)]
+        if cells and len(quantities) >= MIN_NUMERIC_SHARE * len(cells):
             numeric.append(heading)
     return numeric
 
@@ -69,11 +68,8 @@ def get_stored_mapping(import_format: ImportFormat, headings: list[str]) -> dict
     """
     headings_by_key = {get_heading_answer_key(import_format, heading): heading for heading in headings}
     mapping = {headings_by_key[key]: answer for key, answer in get_stored_answers(headings_by_key).items()}
-    return (
-        mapping
-        if len({get_mapped_heading(heading, mapping) for heading in headings}) == len(headings)
-        else {}
-    )
+    mapped_headings = {get_mapped_heading(heading, mapping) for heading in headings}
+    return mapping if len(mapped_headings) == len(headings) else {}
 
 
 def get_mapped_heading(heading: str, mapping: Mapping[str, str]) -> str:
@@ -101,7 +97,9 @@ def apply_column_mapping(
     lines = []
     for line in table.lines:
         cells = {get_mapped_heading(name, mapping): cell for name, cell in line.cells.items()}
-        lines.append(replace(line, cells=cells if is_title_or_total([*cells.values()]) else cells | filled))
+        if not is_title_or_total(list(cells.values())):
+            cells |= filled
+        lines.append(replace(line, cells=cells))
     headings = [*(get_mapped_heading(heading, mapping) for heading in table.headings), *filled]
     renamed = [
         f"« {name} » est associée à « {column_name} »"
@@ -184,12 +182,11 @@ def _get_similarity(heading: str, other: str) -> float:
     others = _get_stems(other)
     expanded = {_expand_abbreviation(word, others) for word in words}
     if words and others and (expanded <= others or others <= expanded):
-        abbreviated = 0.001 * (expanded != words)  # In « Mail pro. », prefer « mail » to « profession ».
-        return (
-            MIN_HEADING_SIMILARITY
-            + (1 - MIN_HEADING_SIMILARITY) * len(expanded & others) / len(expanded | others)
-            - abbreviated
-        )
+        overlap_bonus = (1 - MIN_HEADING_SIMILARITY) * len(expanded & others) / len(expanded | others)
+        score = MIN_HEADING_SIMILARITY + overlap_bonus
+        if expanded != words:
+            score -= 0.001  # In « Mail pro. », prefer « mail » to « profession ».
+        return score
     if any(len(word) < 6 for word in expanded ^ others):  # Short words must be identical: SIREN is not SIRET.
         return 0
     return SequenceMatcher(None, heading, other).ratio() * 0.99

@@ -362,7 +362,8 @@ class LineReader:
 
     def check_line(self, line: FileLine, line_result: LineResult) -> None:
         """Reject the example line of the template file, and a line that has more cells than headings."""
-        if {column: line.cells.get(heading, "") for column, heading in self.headings.items()} == self.example:
+        cells = {column: line.cells.get(heading, "") for column, heading in self.headings.items()}
+        if cells == self.example:
             line_result.add_error("C’est la ligne d’exemple du modèle : elle n’est pas importée.")
         if line.extra_cell_count:
             line_result.add_error(
@@ -401,10 +402,11 @@ class LineReader:
         question = f"{prefix}{normalise_label(cell) or cell}" if cell and ambiguity.is_reusable else ""
         answer = self._answers[prefix].get(question)
         is_answered = answer in dict(choices)
+        answer_first = sorted(choices, key=lambda choice: choice[0] != answer)
         line_result.add_question(
             "Votre réponse est appliquée." if is_answered else str(ambiguity),
             heading,
-            sorted(choices, key=lambda choice: choice[0] != answer),
+            answer_first,
             value=cell,
             remember=question,
             is_likely=is_answered or ambiguity.is_likely,

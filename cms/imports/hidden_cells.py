@@ -72,9 +72,12 @@ def read_sheet_xml(content: bytes, sheet_index: int) -> bytes:
 def _find_elements(xml: bytes, tag: str) -> list[dict[str, str]]:
     """Return the attributes of each element with this local name."""
     elements = []
-    parse_xml_part(
-        xml, lambda name, attributes: elements.append(attributes) if local_name(name) == tag else None
-    )
+
+    def collect(name: str, attributes: dict[str, str]) -> None:
+        if local_name(name) == tag:
+            elements.append(attributes)
+
+    parse_xml_part(xml, collect)
     return elements
 
 
@@ -83,5 +86,5 @@ def _get_column_letters(number: int) -> str:
     letters = ""
     while number:
         number, rest = divmod(number - 1, 26)
-        letters = chr(65 + rest) + letters
+        letters = chr(ord("A") + rest) + letters
     return letters

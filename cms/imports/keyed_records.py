@@ -98,6 +98,11 @@ class KeyedFormat(RecordFormat):
         )
 
 
+def _get_empty_value(field: models.Field) -> str | None:
+    is_text = isinstance(field, models.CharField | models.TextField)
+    return "" if is_text and not field.null else None
+
+
 class KeyedReader(LineReader):
     """The line reader of a KeyedFormat."""
 
@@ -106,10 +111,7 @@ class KeyedReader(LineReader):
         self.format = record_format
         self.record_columns = record_format.record_columns()
         self.empty_values = {
-            field.name: ""
-            if isinstance(field, models.CharField | models.TextField) and not field.null
-            else None
-            for field in record_format.model._meta.concrete_fields
+            field.name: _get_empty_value(field) for field in record_format.model._meta.concrete_fields
         }
 
     def read(self, lines: Sequence[FileLine]) -> list[LineResult]:
@@ -168,9 +170,8 @@ class KeyedReader(LineReader):
             if name in self.format.create_only_fields or name not in self.empty_values:
                 continue
             current = getattr(record, self.format._attname(name))
-            if name in self.format.loosely_compared_fields and normalise_label(
-                value or ""
-            ) == normalise_label(current or ""):
+            is_loose = name in self.format.loosely_compared_fields
+            if is_loose and normalise_label(value or "") == normalise_label(current or ""):
                 continue
             if not self.record_columns[name].widget.is_equal(value, current):
                 changes[name] = [to_json_value(current), to_json_value(value)]

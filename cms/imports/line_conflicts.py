@@ -59,5 +59,7 @@ class LineConflictDetector:
         return f"Même identifiant que la ligne {line}"
 
     def _add_to_index(self, line: int, keys: list[str], values: dict | None = None) -> None:
+        if values is None or not self._needs_values:
+            values = {}
         for key in keys:
-            self._by_key[key].append((line, (values or {}) if self._needs_values else {}))
+            self._by_key[key].append((line, values))

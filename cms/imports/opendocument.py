@@ -65,6 +65,8 @@ def measure_opendocument(content: bytes) -> WorkbookExtent:
 def read_opendocument_layout(content: bytes, sheet_name: str, last_cell: tuple[int, int]) -> SheetLayout:
     """Return the layout of a worksheet, as far as the (row, column) of its last cell, counted from 0."""
     layout = SheetLayout()
+    row_count = last_cell[0] + 1
+    column_count = last_cell[1] + 1
     is_wanted = False
     row = column = declared_columns = 0
 
@@ -80,15 +82,15 @@ def read_opendocument_layout(content: bytes, sheet_name: str, last_cell: tuple[i
         count = int(attributes.get("number-rows-repeated") or attributes.get("number-columns-repeated") or 1)
         if name == "table-column":
             first = declared_columns + 1
-            declared_columns = declared_columns + count
+            declared_columns += count
             if is_hidden:
-                layout.hidden_columns.update(range(first, min(declared_columns, last_cell[1] + 1) + 1))
+                layout.hidden_columns.update(range(first, min(declared_columns, column_count) + 1))
         elif name == "table-row":
             first = row + 1
-            row = row + count
+            row += count
             column = 0
             if is_hidden:
-                layout.hidden_rows.update(range(first, min(row, last_cell[0] + 1) + 1))
+                layout.hidden_rows.update(range(first, min(row, row_count) + 1))
         elif name in ("table-cell", "covered-table-cell"):
             if height := int(attributes.get("number-rows-spanned", 0)):
                 layout.merged_ranges.append(((row - 1, column), (row + height - 2, column)))

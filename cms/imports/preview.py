@@ -127,27 +127,27 @@ class Preview:
         return any(message["level"] == INFO and "choices" in message for message in messages)
 
     @property
-    def questions_notice(self) -> str | int:
-        """A message such as « 23 lignes attendent une précision », or 0 if no row awaits an answer."""
+    def questions_notice(self) -> str:
+        """A message such as « 23 lignes attendent une précision », or "" if no row awaits an answer."""
         number = self.counts["a-preciser"]
-        return (
-            number and f"{format_line_count(number)} {'attendent' if number > 1 else 'attend'} une précision"
-        )
+        if not number:
+            return ""
+        verb = "attendent" if number > 1 else "attend"
+        return f"{format_line_count(number)} {verb} une précision"
 
     @cached_property
     def confirm_label(self) -> str:
         """The label of the confirm button, or "" if confirming would do nothing."""
-        return get_confirm_button_label(
-            self.format,
-            {
-                "new": self.counts["new"],
-                "changed": self.counts["changed"],
-                "asked": self.counts["a-preciser"],
-                "refused": self.counts["refusees"],
-                "excluded": self.counts["ecartees"],
-            },
-            self.format.describe_scope(self.rows_to_write),
-        ) or self.format.describe_refused_rows(self.batch)
+        counts = {
+            "new": self.counts["new"],
+            "changed": self.counts["changed"],
+            "asked": self.counts["a-preciser"],
+            "refused": self.counts["refusees"],
+            "excluded": self.counts["ecartees"],
+        }
+        scope = self.format.describe_scope(self.rows_to_write)
+        label = get_confirm_button_label(self.format, counts, scope)
+        return label or self.format.describe_refused_rows(self.batch)
 
     @property
     def rows_to_write(self) -> QuerySet[ImportRow]:

@@ -34,10 +34,10 @@ def is_title_or_total(cells: list[str]) -> bool:
 def is_heading_row(cells: list[str], names: Collection[str]) -> bool:
     """Return whether a row contains several normalised column names, one in its first two non-empty cells."""
     non_empty = [cell[:MAX_COLUMN_NAME_LENGTH] for cell in cells if cell]
-    return (
-        any(normalise_label(cell) in names for cell in non_empty[:2])
-        and sum(normalise_label(cell) in names for cell in non_empty) > 1
-    )
+    if not any(normalise_label(cell) in names for cell in non_empty[:2]):
+        return False
+    recognised = [cell for cell in non_empty if normalise_label(cell) in names]
+    return len(recognised) > 1
 
 
 def get_first_table_lines(

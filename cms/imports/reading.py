@@ -154,12 +154,11 @@ def _parse_table(
     if not lines:
         raise BusinessRuleError(" ".join(["Ce fichier est vide.", *notes]))
     heading_index = _find_heading_index(lines, names)
+    heading_number, heading_cells = lines[heading_index]
     if heading_index:
         notes.append(
-            f"Le tableau commence à la ligne {lines[heading_index][0]} : les lignes précédentes sont "
-            "ignorées."
+            f"Le tableau commence à la ligne {heading_number} : les lignes précédentes sont ignorées."
         )
-    heading_cells = lines[heading_index][1]
     headings = _clean_headings(heading_cells)
     # The headings are stored again with every row, so they count towards the limits.
     if (
@@ -167,10 +166,8 @@ def _parse_table(
         or len(lines) * len(headings) > MAX_GRID_CELLS
     ):
         raise too_much_text_error()
-    data_lines = [
-        _build_line(*line, headings)
-        for line in get_first_table_lines(lines[heading_index + 1 :], heading_cells, names, notes)
-    ]
+    table_lines = get_first_table_lines(lines[heading_index + 1 :], heading_cells, names, notes)
+    data_lines = [_build_line(number, cells, headings) for number, cells in table_lines]
     if not data_lines:
         raise BusinessRuleError(
             " ".join(["Ce fichier ne contient que des titres de colonnes : aucune ligne à importer.", *notes])
@@ -191,7 +188,8 @@ def _iter_non_empty_lines(
         length += sum(len(value) for value in row if type(value) is str)  # Count before cleaning.
         if length > max_text or line_count >= max_lines:
             raise too_much_text_error()
-        if any(cells := _row_to_texts(row, number)):
+        cells = _row_to_texts(row, number)
+        if any(cells):
             line_count += 1
             yield number, cells
 
@@ -207,13 +205,14 @@ def _row_to_texts(row: list, number: int) -> list[str]:
 
 def _find_heading_index(lines: list[tuple[int, list[str]]], names: Collection[str]) -> int:
     """Return the index of the heading row, which may follow title rows. It is 0 for a one-column table."""
-    candidates = [
-        index
-        for index, (_, cells) in enumerate(lines[:MAX_HEADING_SEARCH_LINES])
-        if sum(map(bool, cells)) > 1
-    ]
-    recognised = [index for index in candidates if is_heading_row(lines[index][1], names)]
-    return next(iter(recognised or candidates), 0)
+    candidates = []
+    for index, (_, cells) in enumerate(lines[:MAX_HEADING_SEARCH_LINES]):
+        filled = [cell for cell in cells if cell]
+        if len(filled) > 1:
+            if is_heading_row(cells, names):
+                return index
+            candidates.append(index)
+    return candidates[0] if candidates else 0
 
 
 def _clean_headings(cells: list[str]) -> list[str]:

@@ -55,6 +55,19 @@ class PendingWrite:
     before: dict | None
     other_records: dict = field(default_factory=dict)
 
+    def build_effect(self) -> ImportEffect:
+        """Return the unsaved effect that undoes this write. The records must have been saved."""
+        other_changes = [
+            [other.pk, to_json_value(other.updated_at), old] for other, old in self.other_records.items()
+        ]
+        return ImportEffect(
+            row_id=self.row.pk,
+            object_id=self.record.pk,
+            before=self.before,
+            undo_data={"also": other_changes} if other_changes else {},
+            written_at=self.record.updated_at,
+        )
+
 
 class RecordFormat(ImportFormat):
     """A format that implements the staleness check, bulk writing and undoing for one record per line.
@@ -126,34 +139,17 @@ class RecordFormat(ImportFormat):
         changed |= {other.pk: other for pending in writes for other in pending.other_records}
         # Updates come first, because a new record may conflict with the previous values of a changed one.
         if changed:
-            self.update(
-                list(changed.values()),
-                sorted({name for pending in writes for name in pending.values} - self.related_fields),
-            )
+            field_names = {name for pending in writes for name in pending.values}
+            self.update(list(changed.values()), sorted(field_names - self.related_fields))
         if new:
             self.create(new)
         self.write_related([(pending.record, pending.values) for pending in writes], audit_builder.user)
-        effects = [
-            ImportEffect(
-                row_id=pending.row.pk,
-                object_id=pending.record.pk,
-                before=pending.before,
-                undo_data={
-                    "also": [
-                        [other.pk, to_json_value(other.updated_at), old]
-                        for other, old in pending.other_records.items()
-                    ]
-                }
-                if pending.other_records
-                else {},
-                written_at=pending.record.updated_at,
-            )
-            for pending in writes
-        ]
+        effects = [pending.build_effect() for pending in writes]
         columns = self.record_columns()
-        return effects, [
-            entry for pending in writes for entry in self.entries(pending, columns, audit_builder)
-        ]
+        entries: list[AuditEntry] = []
+        for pending in writes:
+            entries.extend(self.entries(pending, columns, audit_builder))
+        return effects, entries
 
     def _build_pending_write(self, row: ImportRow, existing: dict[int, Record]) -> PendingWrite:
         """Apply a row to its existing record or to a new one, without saving, and note the old values."""
@@ -164,11 +160,10 @@ class RecordFormat(ImportFormat):
         if changed:
             before = {"updated_at": to_json_value(record.updated_at)}
             for name, (old, _) in row.changes.items():
-                before[name] = (
-                    old
-                    if name in self.related_fields
-                    else to_json_value(getattr(record, self._attname(name)))
-                )
+                if name in self.related_fields:
+                    before[name] = old
+                else:
+                    before[name] = to_json_value(getattr(record, self._attname(name)))
         self.apply(record, values)
         return PendingWrite(row, record, values, before)
 
@@ -255,18 +250,16 @@ class RecordFormat(ImportFormat):
         return {}
 
     def restore(self, effects: list[ImportEffect], audit_builder: ImportAuditBuilder) -> list[AuditEntry]:
-        records = self._locked(
-            {effect.object_id for effect in effects}
-            | {k for e in effects for k, *_ in _get_changes_to_other_records(e)}
-        )
+        keys = {effect.object_id for effect in effects}
+        for effect in effects:
+            keys.update(key for key, _, _ in _get_changes_to_other_records(effect))
+        records = self._locked(keys)
         created_pks = []
         entries = []
         old_values: dict[int, dict] = {}
         for effect in effects:
-            for key, before in [
-                (effect.object_id, effect.before),
-                *((k, old) for k, _, old in _get_changes_to_other_records(effect)),
-            ]:
+            other_changes = [(key, old) for key, _, old in _get_changes_to_other_records(effect)]
+            for key, before in [(effect.object_id, effect.before), *other_changes]:
                 record = records[key]
                 line = effect.row.line
                 if before is None:

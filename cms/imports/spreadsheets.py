@@ -21,7 +21,8 @@ MAX_REJECTED_TEXT_LENGTH = 5_000_000
 
 def write_spreadsheet(kind: str, headings: Sequence[str], rows: Iterable[Sequence]) -> bytes:
     """Return a "csv" or "xlsx" file, with formulas escaped."""
-    return (write_csv if kind == "csv" else write_xlsx)(headings, rows)
+    write = write_csv if kind == "csv" else write_xlsx
+    return write(headings, rows)
 
 
 def build_template_file(import_format: ImportFormat, kind: str) -> bytes:
@@ -82,11 +83,13 @@ def build_rejected_rows_file(batch: ImportBatch, kind: str) -> bytes:
         extra += [heading for heading in row.raw if heading not in batch.headings and heading not in extra]
         rows.append(row)
     headings = [*batch.headings, *extra]
-    lines = [
-        [*(row.raw.get(heading, "") for heading in headings), format_rejection_reasons(row)] for row in rows
-    ]
+    lines = []
+    for row in rows:
+        cells = [row.raw.get(heading, "") for heading in headings]
+        lines.append([*cells, format_rejection_reasons(row)])
     if omitted := refused.count() - len(rows):
-        lines.append([*[""] * len(headings), f"Et {omitted} autres : corrigez votre propre fichier."])
+        empty_cells = [""] * len(headings)
+        lines.append([*empty_cells, f"Et {omitted} autres : corrigez votre propre fichier."])
     return write_spreadsheet(kind, [*headings, REASON_HEADING], lines)
 
 

@@ -53,7 +53,10 @@ def prepare_undo(
         )
     chunks = list(_iter_effect_chunks(batch))
     import_format = get_format(batch.format)
-    if reasons := [reason for effects in chunks for reason in import_format.get_undo_blockers(effects)]:
+    reasons = []
+    for effects in chunks:
+        reasons += import_format.get_undo_blockers(effects)
+    if reasons:
         raise ImportUndoBlockedError(reasons)
     return batch, chunks
 

@@ -108,11 +108,10 @@ def save_column_mapping(
             raise BusinessRuleError("Les colonnes de ce fichier ne sont plus modifiables.")
         import_format = get_format(batch.format)
         numeric = batch.options.get("numeric", ())
-        columns = {
+        columns = columns | {
             heading: import_format.create_column(heading, is_numeric=heading in numeric)
-            if name == NEW_COLUMN_MARKER
-            else name
             for heading, name in columns.items()
+            if name == NEW_COLUMN_MARKER
         }
         chosen = [*filter(None, columns.values()), *filled]
         if duplicate := next((name for name in chosen if chosen.count(name) > 1), None):

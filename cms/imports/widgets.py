@@ -74,9 +74,8 @@ def build_unknown_value_error(text: str, labels: Iterable[str]) -> AmbiguousCell
     similarity = {label: _get_similarity(prefix, normalise_label(label)) for label in labels}
     ranked = sorted(similarity, key=similarity.__getitem__, reverse=True)
     scores = [similarity[label] for label in ranked[:2]]
-    return AmbiguousCellError(
-        "À quoi correspond cette valeur ?", ranked, is_likely=scores[0] > 0.6 and scores.count(scores[0]) == 1
-    )
+    is_likely = scores[0] > 0.6 and scores.count(scores[0]) == 1
+    return AmbiguousCellError("À quoi correspond cette valeur ?", ranked, is_likely=is_likely)
 
 
 def _get_similarity(text: str, label: str) -> float:
@@ -92,7 +91,8 @@ def _get_similarity(text: str, label: str) -> float:
 
 def split_cell_values(text: str) -> list[str]:
     """Split a cell on semicolons, vertical bars and newlines. Commas are kept, because names contain them."""
-    return [part for piece in re.split(r"[;|\n]", text) if (part := " ".join(piece.split()))]
+    parts = [" ".join(piece.split()) for piece in re.split(r"[;|\n]", text)]
+    return [part for part in parts if part]
 
 
 def raise_if_multiple_values(text: str, is_valid: Callable[[str], object]) -> None:
@@ -221,7 +221,9 @@ class ChoiceCellWidget(CellWidget):
         if not value:
             return None
         choice = find_by_stem(value, self.values)
-        if choice is None and (choice := self._find_by_prefix(normalise_label(value))) is None:
+        if choice is None:
+            choice = self._find_by_prefix(normalise_label(value))
+        if choice is None:
             if self.ask_if_unknown:
                 raise build_unknown_value_error(value, self.labels.values())
             raise ValueError("Valeur inconnue. Possibles : " + ", ".join(self.labels.values()) + ".")
@@ -250,7 +252,9 @@ class YesNoCellWidget(CellWidget):
         return word in YES_WORDS
 
     def render(self, value: bool | None, obj: object = None, **kwargs: object) -> str:
-        return "" if value is None else "oui" if value else "non"
+        if value is None:
+            return ""
+        return "oui" if value else "non"
 
 
 class DateCellWidget(CellWidget):
@@ -314,7 +318,8 @@ class LastDayCellWidget(DateCellWidget):
         return last_day + timedelta(days=1) if last_day else None
 
     def render(self, value: date | str | None, obj: object = None, **kwargs: object) -> str:
-        return super().render(date.fromisoformat(str(value)) - timedelta(days=1) if value else None)
+        last_day = date.fromisoformat(str(value)) - timedelta(days=1) if value else None
+        return super().render(last_day)
 
 
 class DecimalCellWidget(CellWidget):
@@ -398,7 +403,8 @@ class LookupCellWidget(CellWidget):
         if not self._is_loaded:
             self._is_loaded = True
             for record in self.model._default_manager.only(*self.by).order_by("pk"):
-                label = self._labels[record.pk] = self.label(record)
+                label = self.label(record)
+                self._labels[record.pk] = label
                 self._pks_by_text.setdefault(normalise_label(label), record.pk)
                 for field in self.by:
                     self._pks_by_text.setdefault(normalise_label(str(getattr(record, field))), record.pk)
@@ -423,7 +429,10 @@ class LookupCellWidget(CellWidget):
         return self._pks_by_text.get(normalise_label(text))
 
     def render(self, value: Any, obj: object = None, **kwargs: object) -> str:
-        return "" if value is None else self.labels.get(value.pk if isinstance(value, Model) else value, "")
+        if value is None:
+            return ""
+        pk = value.pk if isinstance(value, Model) else value
+        return self.labels.get(pk, "")
 
 
 class MultipleLookupCellWidget(LookupCellWidget):

@@ -176,7 +176,8 @@ class _ExtentReader:
         if self._empty_cell:
             self._count_cell()
         if local in TEXT_ELEMENTS:
-            self._length = self._length if self._open else 0
+            if not self._open:
+                self._length = 0
             self._open += 1
         if local == "c":
             self._cell(attributes.get("r"))

@@ -167,7 +167,8 @@ def describe_formatted_cells(content: bytes, sheet_index: int) -> list[str]:
     reader = _FormatReader()
     with ZipFile(BytesIO(content)) as archive:
         for name in {"xl/styles.xml", "xl/sharedStrings.xml"} & set(archive.namelist()):
-            if FORMATTING_WORDS_PATTERN.search(xml := archive.read(name)):
+            xml = archive.read(name)
+            if FORMATTING_WORDS_PATTERN.search(xml):
                 reader.read(xml)
     worksheet = read_sheet_xml(content, sheet_index)
     if any(reader.styles) or any(reader.strings) or FORMATTING_WORDS_PATTERN.search(worksheet):
@@ -233,13 +234,16 @@ class _FormatReader:
         if name == "font" and self._path[-1:] == ["fonts"]:
             self.fonts.append(bool(self._properties))
         elif name == "r" and self._properties and text:
-            is_ordinal = self._properties == {"vertAlign"} and BASELINE_SUPERSCRIPT_PATTERN.fullmatch(text)
-            self._has_formatted_run |= not is_ordinal
+            is_ordinal = self._properties == {"vertAlign"} and bool(
+                BASELINE_SUPERSCRIPT_PATTERN.fullmatch(text)
+            )
+            if not is_ordinal:
+                self._has_formatted_run = True
         elif name == "si":
             self.strings.append(self._has_formatted_run)
         elif name == "c":
             has_formatted_string = self._cell.get("t") == "s" and _is_flagged(self.strings, text)
-            has_formatted_style = text and _is_flagged(self.styles, self._cell.get("s", ""))
+            has_formatted_style = bool(text) and _is_flagged(self.styles, self._cell.get("s", ""))
             if self._has_formatted_run or has_formatted_string or has_formatted_style:
                 self.cells.append(self._cell.get("r", "une cellule"))
 

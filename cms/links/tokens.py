@@ -110,11 +110,13 @@ class PersonalLink(Generic[Target]):
     def token(self) -> str:
         """The signed token. It holds record numbers, times and keyed hashes, but no personal data."""
         email = self.get_required_email()
+        recipient_id = self._identify(self.recipient)[0]
+        email_hash = self._hash(email)[0] if email else ""
         payload = [
             self.target.pk,
-            self._identify(self.recipient)[0],
+            recipient_id,
             self.issued_at.timestamp(),
-            self._hash(email)[0] if email else "",
+            email_hash,
             self._get_recovery_timestamp(),
             self.get_data(),
         ]
@@ -141,7 +143,8 @@ class PersonalLink(Generic[Target]):
     def has_lost_target(cls, token: str) -> bool:
         """Return whether a token is genuine, and its target is gone."""
         try:
-            return cls.get_target(cls._get_signer().unsign_object(token)[0]) is None
+            target_id = cls._get_signer().unsign_object(token)[0]
+            return cls.get_target(target_id) is None
         except signing.BadSignature:
             return False
 
@@ -199,7 +202,7 @@ class PersonalLink(Generic[Target]):
 
         They are revoked when the person's record is taken back from somebody else who had control of it.
         """
-        links_revoked_at = self.person and self.person.links_revoked_at
+        links_revoked_at = self.person.links_revoked_at if self.person else None
         return links_revoked_at.timestamp() if links_revoked_at else 0
 
     def _is_valid_for_person(self, person: Person, email_hash: str, known_recovery: float) -> bool:
@@ -211,9 +214,10 @@ class PersonalLink(Generic[Target]):
             and self.issued_at < cast(datetime, person.links_revoked_at) + MAX_REQUEST_DURATION
         ):
             return False
-        return not email_hash or any(
-            matches_any_signature(email_hash, self._hash(email)) for email in person.get_trusted_emails()
-        )
+        if not email_hash:
+            return True
+        trusted_emails = person.get_trusted_emails()
+        return any(matches_any_signature(email_hash, self._hash(email)) for email in trusted_emails)
 
 
 class RevocableLink(PersonalLink[Target]):
@@ -222,9 +226,12 @@ class RevocableLink(PersonalLink[Target]):
     @classmethod
     def revoke(cls, target: Model, people: Iterable[Person] | None = None) -> None:
         """End the links issued so far for a target: those of some people, or by default all of them."""
-        recipient_ids: Sequence[int | None] = (
-            [None] if people is None else [pk for person in people for pk in _get_ids(person)]
-        )
+        recipient_ids: list[int | None] = []
+        if people is None:
+            recipient_ids.append(None)
+        else:
+            for person in people:
+                recipient_ids.extend(_get_ids(person))
         Revocation.objects.bulk_create(
             Revocation(purpose=cls.purpose, target_id=target.pk, recipient_id=pk) for pk in recipient_ids
         )
@@ -242,7 +249,9 @@ class RevocableLink(PersonalLink[Target]):
         revoked_ids = set(later.values_list("recipient_id", flat=True))
         if None in revoked_ids:
             return True
-        return bool(revoked_ids and self.person and revoked_ids.intersection(_get_ids(self.person)))
+        if not revoked_ids or not self.person:
+            return False
+        return any(pk in revoked_ids for pk in _get_ids(self.person))
 
 
 def _get_ids(person: Person) -> list[int]:

@@ -37,26 +37,31 @@ def _deduplicate_recipients(recipients: Iterable[str]) -> Iterable[str]:
 
 def _queue_for_recipient(mail: EmailMessage, recipient: str) -> None:
     headers = dict(mail.extra_headers)
-    is_html = mail.content_subtype == "html"
     alternatives = getattr(mail, "alternatives", [])
-    html = [part.content for part in alternatives if part.mimetype == "text/html"]
+    html_parts = [part.content for part in alternatives if part.mimetype == "text/html"]
     other_alternatives = [
         (None, part.content, part.mimetype) for part in alternatives if part.mimetype != "text/html"
     ]
+    if mail.content_subtype == "html":
+        text = ""
+        html = str(mail.body)
+    else:
+        text = str(mail.body)
+        html = html_parts[0] if html_parts else ""
+    key = f"{headers[KEY_HEADER]}:{extract_email_address(recipient)}" if KEY_HEADER in headers else None
+    attachments = [_convert_attachment(attachment) for attachment in [*other_alternatives, *mail.attachments]]
     queue_raw_email(
         kind=headers.get(KIND_HEADER, "outbox.other"),
         to=recipient,
         recipient=getattr(mail, "record", None),
         subject=str(mail.subject),
-        text="" if is_html else str(mail.body),
-        html=str(mail.body) if is_html else "".join(html[:1]),
+        text=text,
+        html=html,
         sender=mail.from_email,
         reply_to=", ".join(mail.reply_to),
-        key=f"{headers[KEY_HEADER]}:{extract_email_address(recipient)}" if KEY_HEADER in headers else None,
+        key=key,
         headers={name: value for name, value in headers.items() if name not in OUTBOX_HEADERS},
-        attachments=[
-            _convert_attachment(attachment) for attachment in [*other_alternatives, *mail.attachments]
-        ],
+        attachments=attachments,
     )
 
 

@@ -64,13 +64,17 @@ class BounceReport:
 def find_status_code(reply: str) -> re.Match[str] | None:
     """Find the first specific status code (not x.0.x) in a reply, or else the first one, or else None."""
     matches = list(ENHANCED_STATUS_PATTERN.finditer(reply))
-    return next((match for match in matches if match[2] != "0"), matches[0] if matches else None)
+    for match in matches:
+        if match[2] != "0":
+            return match
+    return matches[0] if matches else None
 
 
 def classify_failure(reply: str) -> BounceKind:
     """Return the cause of a failure from the reply of a server, such as "550 5.1.1 User unknown"."""
     reply = " ".join(reply.split())
-    status = match[0] if (match := find_status_code(reply)) else ""
+    match = find_status_code(reply)
+    status = match[0] if match else ""
     if SENDER_TEXT_PATTERN.search(reply):
         return BounceKind.POLICY
     if HARD_BOUNCE_STATUS_PATTERN.fullmatch(status):
@@ -92,9 +96,8 @@ def parse_bounce(message: Message) -> BounceReport | None:
     parts = {part.get_content_type(): part for part in reversed(outer_parts)}
     if "message/feedback-report" in parts:
         return BounceReport(BounceKind.COMPLAINT)
-    if message.get_content_type() != "multipart/report" and not MAIL_SERVER_PATTERN.search(
-        str(message["From"])
-    ):
+    is_report = message.get_content_type() == "multipart/report"
+    if not is_report and not MAIL_SERVER_PATTERN.search(str(message["From"])):
         return None
     if not scan_message(message):
         return None

@@ -56,7 +56,8 @@ def get_envelope_sender(queue_name: str, pk: int) -> str:
 def make_return_address(queue_name: str, pk: int) -> str:
     """Return the return address of an e-mail, such as "retours+message.12.0123456789ab@reseau.example"."""
     local_part, _, domain = cast(str, to_envelope_address(settings.NEWSLETTER_BOUNCE_ADDRESS)).rpartition("@")
-    return f"{local_part}+{queue_name}.{pk}.{_get_signatures(queue_name, pk)[0]}@{domain}"
+    signature = _get_signatures(queue_name, pk)[0]
+    return f"{local_part}+{queue_name}.{pk}.{signature}@{domain}"
 
 
 def find_return_address(text: str) -> tuple[str, int] | None:
@@ -113,9 +114,12 @@ def read_mailbox() -> tuple[int, int]:
             except Exception as error:  # noqa: BLE001 (anybody can write here: skip it, read the rest)
                 logger.warning("A message that came back cannot be read (%s)", type(error).__name__)
                 is_bounce = False
-            imap.uid("store", uid, "+FLAGS", r"(\Deleted)" if is_bounce else r"(\Seen)")
-            bounce_count = bounce_count + is_bounce
-            other_count = other_count + (not is_bounce)
+            if is_bounce:
+                imap.uid("store", uid, "+FLAGS", r"(\Deleted)")
+                bounce_count += 1
+            else:
+                imap.uid("store", uid, "+FLAGS", r"(\Seen)")
+                other_count += 1
         imap.expunge()
     return bounce_count, other_count
 
@@ -123,8 +127,10 @@ def read_mailbox() -> tuple[int, int]:
 def record_report(raw: bytes) -> bool:
     """Record a bounce or a complaint about one of our e-mails. Return False for any other message."""
     reference = find_return_address(raw.decode("latin-1"))
-    report = reference and parse_bounce(email.message_from_bytes(raw, policy=ShortHeaderPolicy()))
-    if not reference or not report:
+    if not reference:
+        return False
+    report = parse_bounce(email.message_from_bytes(raw, policy=ShortHeaderPolicy()))
+    if not report:
         return False
     queue_name, pk = reference
     QUEUES_BY_NAME[queue_name].record_bounce(pk, report.kind, report.status)

@@ -30,8 +30,9 @@ def check_mail_queue() -> dict[str, bool | int]:
     late += abandoned.count()
     blocked = Message.objects.blocked().count()
     error = get_last_result(Operation.MAIL).error
+    is_server_usable = not error or error.startswith("4")
     return {
-        "ok": not late and not blocked and (not error or error.startswith("4")),
+        "ok": not late and not blocked and is_server_usable,
         "waiting": queued.count(),
         "late": late,
         "blocked": blocked,

@@ -39,7 +39,9 @@ class MessageListView(LocalMailboxView, ListView):
     def get_queryset(self) -> QuerySet[Message]:
         messages = Message.objects.order_by("-pk").defer("text", "html")
         address = canonical_email(self.request.GET.get("a"))
-        return (messages.filter(address__contains=address) if address else messages)[:MAX_LISTED_MESSAGES]
+        if address:
+            messages = messages.filter(address__contains=address)
+        return messages[:MAX_LISTED_MESSAGES]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         search_text = self.request.GET.get("a", "")

@@ -32,7 +32,8 @@ def check_mailbox_limit(*, purpose: str, address: str) -> None:
     key = _get_key(purpose, address)
     if not is_rate_limited(None, "mailbox", key=key):
         return
-    visitor_key = f"{key}:{context.request and get_ip_key(context.request)}"
+    ip_key = get_ip_key(context.request) if context.request else None
+    visitor_key = f"{key}:{ip_key}"
     if is_rate_limited(None, "mailbox_extra_from_ip", key=visitor_key, dry_run=True):
         raise BusinessRuleError(
             f"{SUSPENDED_MESSAGE} Sinon, réessayez depuis une autre connexion Internet, comme celle de votre "

@@ -81,7 +81,8 @@ class MessageQueue(MailQueue[Message]):
         if state in (State.ACCEPTED, State.REJECTED):
             erase_secret_body(row)
         super().record(row, state, code, reply)
-        kind = event or (MessageEvent.Kind.DEFERRED if state == State.QUEUED else state)
+        default_kind = MessageEvent.Kind.DEFERRED if state == State.QUEUED else state
+        kind = event or default_kind
         MessageEvent.objects.create(message=row, kind=kind, detail=f"{code or ''} {reply}".strip()[:300])
 
     @transaction.atomic

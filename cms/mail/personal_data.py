@@ -27,18 +27,16 @@ def get_messages_to(subject: Subject) -> QuerySet[Message]:
     the messages sent to addresses they have verified. A security warning linked to another record is not the
     subject's, and is not erased with them.
     """
-    by_address = Q(address__in=subject.emails) & ~Q(
-        kind__in=kinds.get_warning_codes(), recipient_id__isnull=False
-    )
+    linked_warning = Q(kind__in=kinds.get_warning_codes(), recipient_id__isnull=False)
+    by_address = Q(address__in=subject.emails) & ~linked_warning
     by_record = Q(pk__in=[])
     for model, key in (("person", subject.person_id), ("user", subject.user_id)):
         record = {"recipient_type__app_label": "people", "recipient_type__model": model}
         by_record |= Q(recipient_id=key or 0, **record)
     if subject.is_self_service:
         by_record &= Q(address__in=subject.emails)
-        by_address &= Q(recipient_id=None) | ~Q(
-            recipient_type__model__in=("person", "user")
-        )  # The address may have belonged to somebody else before.
+        # The address may have belonged to somebody else before.
+        by_address &= Q(recipient_id=None) | ~Q(recipient_type__model__in=("person", "user"))
         if not subject.include_mentions:  # The user may have left a shared mailbox that they once verified.
             return Message.objects.filter(by_record)
     return Message.objects.filter(by_address | by_record)

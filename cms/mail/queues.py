@@ -147,9 +147,10 @@ class MailQueue(ABC, Generic[Row]):
             code: The SMTP code, or None if the connection broke before the e-mail could leave.
         """
         for row in self._lock(owner, [key], State.CLAIMED, State.SENDING):
-            row.attempts += row.state == State.CLAIMED
+            if row.state == State.CLAIMED:  # Otherwise mark_sending() has counted this attempt.
+                row.attempts += 1
             wait = None if is_permanent_failure(code) else get_retry_delay(row.attempts, random.random())  # noqa: S311
-            row.not_before = wait and Now() + wait
+            row.not_before = Now() + wait if wait else None
             self.record(row, State.QUEUED if wait else State.REJECTED, code, reply)
             if is_permanent_failure(code) and classify_failure(reply) == BounceKind.HARD_BOUNCE:
                 self.report_dead_address(row)

@@ -81,12 +81,11 @@ def to_envelope_address(address: str) -> str | None:
     except UnicodeError:
         return None
     ascii_email = f"{local_part}@{domain}"
-    is_valid = (
-        LOCAL_PART_PATTERN.fullmatch(local_part)
-        and not re.search(r'[<>@"]|=\?', local_part)
-        and DOMAIN_PATTERN.fullmatch(domain)
-    )
-    return ascii_email if at and is_valid and len(ascii_email) <= MAX_EMAIL_ADDRESS_LENGTH else None
+    if not at or len(ascii_email) > MAX_EMAIL_ADDRESS_LENGTH:
+        return None
+    if not LOCAL_PART_PATTERN.fullmatch(local_part) or re.search(r'[<>@"]|=\?', local_part):
+        return None
+    return ascii_email if DOMAIN_PATTERN.fullmatch(domain) else None
 
 
 def clean_header_text(text: str) -> str:

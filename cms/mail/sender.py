@@ -114,16 +114,16 @@ class QueueSender:
         total = 0
         connection_count = len(self.connections)
         last_housekeeping = time.monotonic()
-        while not self.stop.is_set() and (
-            rows := self.queue.claim(self.owner, BATCH_SIZE * connection_count)
-        ):
+        while not self.stop.is_set():
+            rows = self.queue.claim(self.owner, BATCH_SIZE * connection_count)
+            if not rows:
+                break
             total += len(rows)
             reset_queries()  # Django keeps every query when DEBUG is on.
             for start in range(0, len(rows), connection_count):
                 if not self.stop.is_set():
-                    self._send_round(
-                        list(map(OutgoingEmail, rows[start : start + connection_count], self.connections))
-                    )
+                    pairs = zip(rows[start : start + connection_count], self.connections, strict=False)
+                    self._send_round([OutgoingEmail(row, smtp) for row, smtp in pairs])
             self._save_accepted()
             self.queue.after_batch(rows)
             if time.monotonic() > last_housekeeping + HOUSEKEEPING_SECONDS:
@@ -192,7 +192,8 @@ class QueueSender:
         self._run_steps(emails, lambda email: email.smtp.send_final_dot(), self._read_last_reply)
 
     def _read_last_reply(self, email: OutgoingEmail) -> None:
-        self.accepted.append((email.row.pk, *email.smtp.read_final_reply()))
+        code, reply = email.smtp.read_final_reply()
+        self.accepted.append((email.row.pk, code, reply))
         self.journal.record_accepted(email.row.pk)
         self.last_outcome = ""
 

@@ -114,10 +114,11 @@ def queue_raw_email(
     is_unverified = has_unverified_recipient or message_kind.has_unverified_recipient
     is_secret = message_kind.is_secret or has_personal_link(text, html, *map(_get_calendar_text, attachments))
     address = extract_email_address(to)
+    recipient_type = ContentType.objects.get_for_model(recipient) if recipient else None
     content = {
         "kind": kind,
         "address": address[: rules.MAX_EMAIL_ADDRESS_LENGTH],
-        "recipient_type": ContentType.objects.get_for_model(recipient) if recipient else None,
+        "recipient_type": recipient_type,
         "recipient_id": recipient.pk if recipient else None,
         "related_record": get_reference(related_record) if related_record else "",
         "sender": _format_sender(sender),

@@ -64,7 +64,9 @@ class Mentions:
     """
 
     def __init__(self, subject: Subject, *, is_search_only: bool = False) -> None:
-        raw_names = [*subject.names, *(_split_compound_names(subject.names) if is_search_only else ())]
+        raw_names = list(subject.names)
+        if is_search_only:
+            raw_names += _split_compound_names(subject.names)
         names = [tuple(split_words(part) for part in name) for name in raw_names]
         self.is_bounded = subject.is_self_service
         self.names = [(first, last) for first, last in names if last and (first or is_search_only)]
@@ -102,7 +104,8 @@ class Mentions:
         mailbox, which a stranger could register.
         """
         ends: list[int] = []  # For each character, the offset at which it ends in the folded text.
-        for match in self.pattern.finditer(fold_characters(text)) if self.pattern else ():
+        matches = self.pattern.finditer(fold_characters(text)) if self.pattern else ()
+        for match in matches:
             ends = ends or list(accumulate(map(len, map(_fold_character, text))))
             start = bisect(ends, match.start())
             end = bisect(ends, match.end() - 1) + 1
@@ -278,7 +281,10 @@ def _try_parse_json(value: object) -> dict | list | None:
 
 def _dict_or_pairs(pairs: list[tuple[str, object]]) -> dict | list[list]:
     """Return a JSON object as a dictionary, or as a list of pairs if a duplicate key would lose a value."""
-    return mapping if len(mapping := dict(pairs)) == len(pairs) else [list(pair) for pair in pairs]
+    mapping = dict(pairs)
+    if len(mapping) == len(pairs):
+        return mapping
+    return [list(pair) for pair in pairs]
 
 
 def _is_safe_json(value: object, max_depth: int) -> bool:

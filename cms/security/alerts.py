@@ -49,17 +49,15 @@ def alert_if_burst(event: SecurityEvent) -> None:
 def alert_if_many_failures(event: SecurityEvent) -> None:
     recent = SecurityEvent.objects.filter(kind__in=FAILURE_KINDS, created_at__gt=event.created_at - ONE_HOUR)
     # Anybody can sign up with any e-mail address, so an unverified account has nothing to protect.
-    is_verified = event.user and event.user.emailaddress_set.filter(verified=True).exists()
-    if is_verified and (number := recent.filter(user=event.user).count()) >= ACCOUNT_FAILURE_THRESHOLD:
-        send_alert("refusals", event, f"account:{event.user_id}", {"number": number})
-    if event.ip and (number := count_from_network(recent, event.ip)) >= IP_FAILURE_THRESHOLD:
-        send_alert(
-            "attack",
-            event,
-            f"ip:{get_ip_network(event.ip, IPV6_SITE_PREFIX_LENGTH)}",
-            {"number": number},
-            notify_user=False,
-        )
+    if event.user and event.user.emailaddress_set.filter(verified=True).exists():
+        account_count = recent.filter(user=event.user).count()
+        if account_count >= ACCOUNT_FAILURE_THRESHOLD:
+            send_alert("refusals", event, f"account:{event.user_id}", {"number": account_count})
+    if event.ip:
+        network_count = count_from_network(recent, event.ip)
+        if network_count >= IP_FAILURE_THRESHOLD:
+            network = get_ip_network(event.ip, IPV6_SITE_PREFIX_LENGTH)
+            send_alert("attack", event, f"ip:{network}", {"number": network_count}, notify_user=False)
     if event.user and event.user.was_staff:
         staff_count = recent.filter(user__was_staff=True).order_by().values("user").distinct().count()
         if staff_count >= STAFF_ACCOUNT_THRESHOLD:
@@ -73,9 +71,8 @@ def count_from_network(events: QuerySet[SecurityEvent], ip: str) -> int:
     latest = (
         events.exclude(ip=None).order_by("-created_at").values_list("ip", flat=True)[:MAX_COMPARED_EVENTS]
     )
-    return [get_ip_network(other_ip or "", IPV6_SITE_PREFIX_LENGTH) for other_ip in latest].count(
-        get_ip_network(ip, IPV6_SITE_PREFIX_LENGTH)
-    )
+    networks = [get_ip_network(other_ip or "", IPV6_SITE_PREFIX_LENGTH) for other_ip in latest]
+    return networks.count(get_ip_network(ip, IPV6_SITE_PREFIX_LENGTH))
 
 
 def alert_if_many_exports(event: SecurityEvent) -> None:
@@ -92,9 +89,9 @@ def alert_if_many_exports(event: SecurityEvent) -> None:
     reported = earlier.filter(details__has_key="told").values_list("details__told", flat=True)
     if people > BASELINE_FACTOR * max(reported, default=0) or people >= ALWAYS_ALERT_THRESHOLD:
         magnitude = (people // EXPORT_THRESHOLD).bit_length()  # Each doubling alerts again within the hour.
-        if send_alert(
-            "exports", event, f"exports:{event.user_id}:{magnitude}", {"number": people}, notify_user=False
-        ):
+        throttle_key = f"exports:{event.user_id}:{magnitude}"
+        was_sent = send_alert("exports", event, throttle_key, {"number": people}, notify_user=False)
+        if was_sent:
             exports.filter(pk=event.pk).update(details=event.details | {"told": people})
 
 

@@ -19,7 +19,8 @@ class BankDetailsAlertMixin:
     def save(self: Any, *args: Any, **kwargs: Any) -> None:
         before = type(self).objects.filter(pk=self.pk).values_list(*self.bank_detail_fields).first() or ()
         super().save(*args, **kwargs)  # type: ignore[misc]
-        text = "\n".join(filter(None, (getattr(self, name) for name in self.bank_detail_fields)))
+        after = [getattr(self, name) for name in self.bank_detail_fields]
+        text = "\n".join(filter(None, after))
         if context.request is None or " ".join(before).split() == text.split():
             return
         fields = {"event": "bank_details_changed", "account": context.request.user.pk, "of": self._meta.label}

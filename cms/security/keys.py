@@ -69,4 +69,5 @@ def matches_any_signature(given: str, expected: Iterable[str]) -> bool:
 
 def make_cipher(purpose: bytes, keys: Iterable[str]) -> MultiFernet:
     """Return a cipher that encrypts with the first key and decrypts with any of them."""
-    return MultiFernet([Fernet(urlsafe_b64encode(sha256(purpose + key.encode()).digest())) for key in keys])
+    digests = [sha256(purpose + key.encode()).digest() for key in keys]
+    return MultiFernet([Fernet(urlsafe_b64encode(digest)) for digest in digests])

@@ -90,9 +90,18 @@ class MalformedRequestMiddleware(MiddlewareMixin):
         if isinstance(error, MultiValueDictKeyError):
             raise BadRequest(f"The field {error} is missing.") from error
         if isinstance(error, OverflowError | ValueError | NoReverseMatch):
-            sent = [value for data in (request.GET, request.POST) for _, row in data.lists() for value in row]
-            if any(_is_faulty_id(value, error) for value in (request.path, *sent)):
+            sent = _get_sent_values(request)
+            if any(_is_faulty_id(value, error) for value in sent):
                 raise BadRequest("An ID is malformed.") from error
+
+
+def _get_sent_values(request: HttpRequest) -> list[str]:
+    """Return the path of a request, and every value of its query string and of its form."""
+    sent = [request.path]
+    for data in (request.GET, request.POST):
+        for _, values in data.lists():
+            sent += values
+    return sent
 
 
 def _is_faulty_id(value: str, error: Exception) -> bool:
@@ -121,15 +130,27 @@ class BusyServerMiddleware(MiddlewareMixin):
 def follow_redirect(request: HttpRequest, path: str) -> HttpResponse | None:
     """Apply the redirect of a path, unless its page is unpublished: the new URL would reveal its title."""
     redirect = get_redirect(request, path)
-    if not redirect or (redirect.redirect_page and not redirect.redirect_page.live) or not redirect.link:
+    if not redirect:
         return None
-    return (HttpResponsePermanentRedirect if redirect.is_permanent else HttpResponseRedirect)(redirect.link)
+    if redirect.redirect_page and not redirect.redirect_page.live:
+        return None
+    if not redirect.link:
+        return None
+    if redirect.is_permanent:
+        return HttpResponsePermanentRedirect(redirect.link)
+    return HttpResponseRedirect(redirect.link)
 
 
 def lacks_final_slash(request: HttpRequest) -> bool:
     """Tell whether a view or a live page answers at the requested path followed by a slash."""
-    match = not request.path.endswith("/") and is_valid_path(f"{request.path_info}/")
-    return bool(match and (match.url_name != "wagtail_serve" or Page.route_for_request(request, *match.args)))
+    if request.path.endswith("/"):
+        return False
+    match = is_valid_path(f"{request.path_info}/")
+    if not match:
+        return False
+    if match.url_name == "wagtail_serve":
+        return bool(Page.route_for_request(request, *match.args))
+    return True
 
 
 class RedirectMiddleware(MiddlewareMixin):
@@ -140,7 +161,8 @@ class RedirectMiddleware(MiddlewareMixin):
         if is_reserved or response.status_code != HTTPStatus.NOT_FOUND or lacks_final_slash(request):
             return response
         path = Redirect.normalise_path(request.get_full_path(), decode_unicode=False)
-        for candidate in dict.fromkeys([path, path.partition("?")[0]]):
+        path_without_query = path.partition("?")[0]
+        for candidate in dict.fromkeys([path, path_without_query]):
             if redirect := follow_redirect(request, candidate):
                 return redirect
         return response

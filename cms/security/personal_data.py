@@ -28,8 +28,10 @@ def anonymise_events(rows: QuerySet[SecurityEvent], subject: Subject) -> None:
     """
     user_id = subject.user_id or 0
     if get_user_model().objects.filter(pk=user_id, was_staff=True).exists():
-        for event in (events := list(rows)):
-            event.details |= {"account": user_id} if event.user_id == user_id else {"by": user_id}
+        events = list(rows)
+        for event in events:
+            key = "account" if event.user_id == user_id else "by"
+            event.details[key] = user_id
         SecurityEvent.objects.bulk_update(events, ["details"])
         return
     all_exports = rows.filter(kind=SecurityEvent.Kind.EXPORTED, user=user_id)

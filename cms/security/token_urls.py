@@ -45,10 +45,9 @@ TOKEN_PATH_PREFIXES = (
 )
 #: A URL may be percent-encoded inside another one: /compte/login/?next=%2Fseances%2F…
 SLASH_PATTERN = "(?:/|%(?:25)*2F)"
+_ANY_PREFIX_PATTERN = "|".join(TOKEN_PATH_PREFIXES).replace("/", SLASH_PATTERN)
 #: Both Python and nginx use this pattern, ignoring case.
-TOKEN_PREFIX_PATTERN = (
-    f"{SLASH_PATTERN}(?:{'|'.join(TOKEN_PATH_PREFIXES).replace('/', SLASH_PATTERN)}){SLASH_PATTERN}"
-)
+TOKEN_PREFIX_PATTERN = f"{SLASH_PATTERN}(?:{_ANY_PREFIX_PATTERN}){SLASH_PATTERN}"
 
 _TOKEN_PATH_PATTERN = re.compile(f"{TOKEN_PREFIX_PATTERN}.", re.IGNORECASE)
 _URL_DELIMITERS = r"\s\"'<>"
@@ -69,6 +68,6 @@ def is_token_path(path: str) -> bool:
 
 def redact_tokens(text: str) -> str:
     """Replace with "***" the rest of each token URL in a text, and any signature or Fernet token."""
-    return _SIGNATURE_PATTERN.sub(
-        ":***", _FERNET_TOKEN_PATTERN.sub("***", _PREFIX_AND_TOKEN_PATTERN.sub(r"\1***", text))
-    )
+    text = _PREFIX_AND_TOKEN_PATTERN.sub(r"\1***", text)
+    text = _FERNET_TOKEN_PATTERN.sub("***", text)
+    return _SIGNATURE_PATTERN.sub(":***", text)

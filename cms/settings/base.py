@@ -438,7 +438,9 @@ WAGTAILAPI_LIMIT_MAX = 50
 # Each daily backup is also copied there: s3://… or sftp://… (docs/backups.md).
 BACKUP_OFFSITE_URL = env.str("BACKUP_OFFSITE_URL", default="")
 # The worker writes a daily backup here and keeps BACKUP_KEEP archives. An empty value disables backups.
-BACKUP_DIR = env.str("BACKUP_DIR", default="") or (str(DATA_DIR / "backups") if BACKUP_OFFSITE_URL else "")
+BACKUP_DIR = env.str("BACKUP_DIR", default="")
+if BACKUP_OFFSITE_URL and not BACKUP_DIR:
+    BACKUP_DIR = str(DATA_DIR / "backups")
 # The public key (age1…) that encrypts backups. Without one, they are not encrypted.
 BACKUP_PUBLIC_KEY = env.str("BACKUP_PUBLIC_KEY", default="")
 BACKUP_KEEP = max(1, env.int("BACKUP_KEEP", default=14))

@@ -319,7 +319,9 @@ def get_criteria_values(
     """
     values_by_person: dict[int, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
     criteria = get_criteria(codes)
-    for code in criteria if codes is None else codes:
+    if codes is None:
+        codes = criteria.keys()
+    for code in codes:
         for rows, person, value in criteria[code].rows():
             matching = rows.filter(**{f"{person}__in": people, f"{value}__isnull": False}).order_by()
             for person_id, person_value in matching.values_list(person, value):

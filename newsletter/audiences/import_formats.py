@@ -134,22 +134,20 @@ class ContactsFormat(KeyedFormat):
 
     def _subscribe(self, newsletters, values, record, line_result, reader):
         """Keep the newsletters for which the address has no recorded preference, and report its opt-outs."""
-        contact = record and record.pk
+        contact = record.pk if record else None
         preferences = {
             newsletter_id: get_recorded_preference(
                 self.preferences[newsletter_id], values["address"], contact
             )
             for newsletter_id in newsletters
         }
-        if refused := [
-            newsletter_id for newsletter_id, is_subscribed in preferences.items() if is_subscribed is False
-        ]:
+        refused = [pk for pk, is_subscribed in preferences.items() if is_subscribed is False]
+        if refused:
             column = reader.columns["newsletters"]
             message = "Cette adresse s’est désinscrite de cette newsletter : elle n’est pas réabonnée."
             line_result.add_message(INFO, message, column.column_name, column.display(refused))
-        if new := [
-            newsletter_id for newsletter_id, is_subscribed in preferences.items() if is_subscribed is None
-        ]:
+        new = [pk for pk, is_subscribed in preferences.items() if is_subscribed is None]
+        if new:
             values["newsletters"] = new
 
     def get_preview_warnings(self, rows):
@@ -169,9 +167,9 @@ class ContactsFormat(KeyedFormat):
                 f"{count_label} : aucune newsletter ne leur sera envoyée, même si l’import est annulé."
             )
         addresses = rows.exclude(values__address=None).values_list("values__address", flat=True)
-        if known := set(addresses).intersection(
-            PersonEmail.objects.reliable().values_list("address", flat=True)
-        ):
+        reliable_addresses = PersonEmail.objects.reliable().values_list("address", flat=True)
+        known = set(addresses).intersection(reliable_addresses)
+        if known:
             sentences.append(
                 f"{format_count(len(known), 'adresse')} déjà dans « Personnes » : les abonnements "
                 "figureront sur la fiche de la personne, sauf si l’adresse est partagée."

@@ -67,7 +67,8 @@ def evaluate_tree(
         return condition(tree["is"], tree["of"])
     if "not" in tree:
         return negate(evaluate_tree(tree["not"], condition, match_all, match_any, negate))
-    join, parts = (match_all, tree["all"]) if "all" in tree else (match_any, tree["any"])
+    join = match_all if "all" in tree else match_any
+    parts = tree["all"] if "all" in tree else tree["any"]
     return join([evaluate_tree(part, condition, match_all, match_any, negate) for part in parts])
 
 

@@ -51,9 +51,11 @@ class SubscriptionPreferencesMixin:
         crisis newsletter). Otherwise a MISSION newsletter is received by default, except by website
         subscribers, who are in no segment. They receive a crisis newsletter if they subscribe to any other.
         """
-        for newsletter_id in (newsletter.pk,) if newsletter.is_for_crises else (newsletter.pk, None):
-            if preferences.get(newsletter_id) is not None:
-                return preferences[newsletter_id]
+        preference = preferences.get(newsletter.pk)
+        if preference is None and not newsletter.is_for_crises:
+            preference = preferences.get(None)
+        if preference is not None:
+            return preference
         if newsletter.is_for_crises and self._is_reader():
             return True in preferences.values()
         return newsletter.legal_basis == Newsletter.LegalBasis.MISSION and not self._is_reader()
@@ -107,9 +109,9 @@ class SubscriptionPreferencesMixin:
             is_subscribed = str(newsletter.pk) in selected_ids
             # Leaving a public-interest (MISSION) newsletter ticked is not a subscription: it is still sent
             # only when the person is in its audience.
-            is_subscription = is_subscribed and (
-                newsletter.legal_basis == Newsletter.LegalBasis.CONSENT or preferences.get(newsletter.pk)
-            )
+            needs_consent = newsletter.legal_basis == Newsletter.LegalBasis.CONSENT
+            was_subscribed = bool(preferences.get(newsletter.pk))
+            is_subscription = is_subscribed and (needs_consent or was_subscribed)
             if is_subscribed != receives or is_subscription:
                 record_preference(
                     subscriber=self.subscriber,

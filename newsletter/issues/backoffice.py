@@ -124,10 +124,9 @@ DETAIL_FIELDS = [
 
 def count_subscribers(newsletter: Newsletter) -> int:
     """Count the subscribers who would receive the newsletter now."""
-    return sum(
-        recipient.reason == REASON_SUBSCRIBED and not recipient.exclusion_reason
-        for recipient in get_candidates(newsletter)
-    )
+    candidates = get_candidates(newsletter)
+    subscribers = [recipient for recipient in candidates if recipient.reason == REASON_SUBSCRIBED]
+    return sum(1 for subscriber in subscribers if not subscriber.exclusion_reason)
 
 
 def describe_issue_template(newsletter: Newsletter) -> str:
@@ -301,7 +300,7 @@ class NewContentView(IssueActionView):
     @cached_property
     def new_content(self):
         day = parse_plausible_date(self.request.GET.get("depuis", ""))
-        since = day and timezone.make_aware(datetime.combine(day, time()))
+        since = timezone.make_aware(datetime.combine(day, time())) if day else None
         return services.find_new_content(self.issue, readers=self.readers, since=since)
 
     def get_consequences(self):
@@ -438,14 +437,17 @@ class SaveAsTemplateView(IssueActionView):
 
     def get_consequences(self):
         newsletter = self.issue.newsletter
-        return [
+        sentences = [
             f"Chaque nouveau numéro de « {newsletter} » commencera comme ce brouillon : mêmes "
             "textes, mêmes blocs, même image.",
             "Les pages du site et les formations ne sont pas conservées : utilisez « Ajouter des "
             "contenus » dans chaque numéro.",
-            *(["Le modèle actuel sera remplacé."] if newsletter.issue_template else []),
-            *([RESTRICTION_WARNING] if self.issue.view_restrictions.exists() else []),
         ]
+        if newsletter.issue_template:
+            sentences.append("Le modèle actuel sera remplacé.")
+        if self.issue.view_restrictions.exists():
+            sentences.append(RESTRICTION_WARNING)
+        return sentences
 
     def perform(self, data):
         if not self.issue.get_latest_revision_as_object().body:

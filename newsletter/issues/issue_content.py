@@ -127,18 +127,25 @@ def _build_page_item(pick, pages, public_ids, now):
     image = pick["image"] or getattr(page, "metadata_image", None)
     notice = getattr(page, "search_notice", "")
     event = event_to_agenda_entry(page) if isinstance(page, EventPage) else None
-    past = event and event.starts_at < now
     overline = (_format_dates(event), event.place) if event else (page.specific_class._meta.verbose_name,)
+    if notice:
+        warning = f"La newsletter indiquera « {notice} »."
+    elif event and event.starts_at < now:
+        warning = "La date est passée."
+    else:
+        warning = ""
+    alt = getattr(image, "description", "") if image else ""
+    error = "" if page.pk in public_ids else "Cette page n’est pas publique."
     return SectionItem(
-        pick["title"] or page.title,
-        absolute_url(page.get_url() or ""),
-        pick["summary"] or getattr(page, "metadata_description", ""),
-        " · ".join(filter(None, (notice, *map(capfirst, overline)))),
-        event and event.starts_at,
-        image if pick["with_image"] else None,
-        getattr(image, "description", "") if image else "",
-        "" if page.pk in public_ids else "Cette page n’est pas publique.",
-        f"La newsletter indiquera « {notice} »." if notice else "La date est passée." if past else "",
+        title=pick["title"] or page.title,
+        url=absolute_url(page.get_url() or ""),
+        text=pick["summary"] or getattr(page, "metadata_description", ""),
+        overline=" · ".join(filter(None, (notice, *map(capfirst, overline)))),
+        starts_at=event.starts_at if event else None,
+        image=image if pick["with_image"] else None,
+        alt=alt,
+        error=error,
+        warning=warning,
     )
 
 

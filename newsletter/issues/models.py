@@ -277,7 +277,7 @@ class IssuePage(BasePage):
 
     @property
     def search_date(self) -> date | None:
-        return self.first_published_at and timezone.localdate(self.first_published_at)
+        return timezone.localdate(self.first_published_at) if self.first_published_at else None
 
     def search_text(self) -> str:
         """Return the text to index, with its merge tags replaced by their defaults, as on the site."""

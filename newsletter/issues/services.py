@@ -96,12 +96,14 @@ def save_as_template(*, issue: IssuePage, user: User | None = None) -> Newslette
 
 def _empty_featured_blocks(body: StreamValue) -> list[tuple[str, object]]:
     """Return the blocks of a body. Those of featured content keep their title and lose their items."""
-    return [
-        (block.block_type, {"title": block.value["title"], FEATURED_LIST_FIELDS[block.block_type]: []})
-        if block.block_type in FEATURED_LIST_FIELDS
-        else (block.block_type, block.value)
-        for block in body
-    ]
+    blocks = []
+    for block in body:
+        value = block.value
+        if block.block_type in FEATURED_LIST_FIELDS:
+            list_field = FEATURED_LIST_FIELDS[block.block_type]
+            value = {"title": value["title"], list_field: []}
+        blocks.append((block.block_type, value))
+    return blocks
 
 
 # The code below finds the content that readers have not received yet (« Ajouter des contenus »).
@@ -252,5 +254,6 @@ def _add_to_blocks(
         )
         part = next(empty_blocks, None)
         if part is None:
-            blocks.append(part := {"type": block_type, "value": dict(defaults)})
+            part = {"type": block_type, "value": dict(defaults)}
+            blocks.append(part)
         part["value"][list_field] = picks[start : start + MAX_ITEMS_PER_BLOCK]

@@ -66,11 +66,9 @@ class CrisisAlertPart(CrisisPart):
         if not announcement.audiences:
             return ["Aucun e-mail ne sera envoyé."]
         newsletter = get_crisis_newsletter()
-        if errors := [
-            item.text
-            for item in run_preflight_checks(build_alert_issue(newsletter, crisis, announcement))
-            if item.is_blocking
-        ]:
+        problems = run_preflight_checks(build_alert_issue(newsletter, crisis, announcement))
+        errors = [problem.text for problem in problems if problem.is_blocking]
+        if errors:
             raise BusinessRuleError(" ".join(errors))
         check_suppression_key()
         candidates = [

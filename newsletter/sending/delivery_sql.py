@@ -67,7 +67,8 @@ WHERE id = taken.column1 AND lease_owner = %s AND state || '' IN ('sending', 'un
 @cache
 def format_statement(statement: str, vendor: str, seconds: int, number: int) -> str:
     """Complete a statement with the database's clock expressions and the placeholders for its rows."""
-    keys = ", ".join(["(%s, %s, %s)" if statement is MARK_ACCEPTED else "%s"] * number)
+    placeholder = "(%s, %s, %s)" if statement is MARK_ACCEPTED else "%s"
+    keys = ", ".join([placeholder] * number)
     if vendor == "postgresql":
         now = "statement_timestamp()"
         return statement.format(now=now, lease=f"{now} + interval '{seconds} seconds'", keys=keys)

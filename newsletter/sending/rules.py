@@ -240,7 +240,8 @@ def apply_rate_limit(
         raise ValueError("a rate is at least one a minute: to stop, pause")
     interval = timedelta(minutes=1) / per_minute
     start = max(next_send_at or now, now - max(BURST_WINDOW, interval))
-    number = max(0, min(requested, int((now - start) / interval) + (start <= now)))
+    due_count = int((now - start) / interval) + 1 if start <= now else 0
+    number = max(0, min(requested, due_count))
     return number, start + interval * number
 
 

@@ -32,14 +32,15 @@ def build_messages_section(
     """Build the section of the latest messages, without the kinds and subjects that the user may not see."""
     can_open = user.has_perm("outbox.view_message")
     visible = messages.exclude(kind__in=kinds.get_hidden_codes(user)).defer("text", "html")
-    rows = [
-        [
-            link_to_record(message) if can_open else kinds.get_safe_title(message),
-            *([message.address] if with_address else []),
-            french_date(message.created_at),
-            status_tag(message.get_state_display(), get_message_tone(message)),
-        ]
-        for message in visible[:MAX_MESSAGES_SHOWN]
-    ]
-    headings = ["Objet", *(["Destinataire"] if with_address else []), "Date", "Statut"]
+    rows = []
+    for message in visible[:MAX_MESSAGES_SHOWN]:
+        title = link_to_record(message) if can_open else kinds.get_safe_title(message)
+        status = status_tag(message.get_state_display(), get_message_tone(message))
+        row = [title, french_date(message.created_at), status]
+        if with_address:
+            row.insert(1, message.address)
+        rows.append(row)
+    headings = ["Objet", "Date", "Statut"]
+    if with_address:
+        headings.insert(1, "Destinataire")
     return TableSection("Derniers e-mails envoyés", headings, rows, "Aucun.", tab=tab)

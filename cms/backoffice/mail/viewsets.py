@@ -115,8 +115,10 @@ class MessageInspectView(RecordInspectView):
 
     def get_recipient_link(self, message: Message) -> str:
         """Return a link to the recipient's record, or "" if there is none or the user may not view it."""
-        model = message.recipient_type and message.recipient_type.model_class()
-        policy = model and policy_registry.get_by_type(model)
+        model = message.recipient_type.model_class() if message.recipient_type else None
+        if model is None:
+            return ""
+        policy = policy_registry.get_by_type(model)
         if not policy or not policy.user_has_any_permission(self.request.user, ["add", "change", "view"]):
             return ""
         record = model._default_manager.filter(pk=message.recipient_id).first()
@@ -125,17 +127,21 @@ class MessageInspectView(RecordInspectView):
     def get_history(self) -> list[TimelineEvent]:
         """Return the timeline entries of the delivery history, newest first."""
         events = self.object.events.select_related("user").order_by("-created_at", "-pk")
-        return [
-            TimelineEvent(
-                on=timezone.localdate(event.created_at),
-                label=event.get_kind_display(),
-                details=[event.detail] if event.detail else [],
-                byline=f"{timezone.localtime(event.created_at):%d/%m/%Y %H:%M}"
-                + (f" par {event.user}" if event.user else ""),
-                tone=TONES.get(event.kind, ""),
+        history = []
+        for event in events:
+            byline = f"{timezone.localtime(event.created_at):%d/%m/%Y %H:%M}"
+            if event.user:
+                byline += f" par {event.user}"
+            history.append(
+                TimelineEvent(
+                    on=timezone.localdate(event.created_at),
+                    label=event.get_kind_display(),
+                    details=[event.detail] if event.detail else [],
+                    byline=byline,
+                    tone=TONES.get(event.kind, ""),
+                )
             )
-            for event in events
-        ]
+        return history
 
     def get_body_sections(self) -> list[FieldsSection | EmailPreviewSection]:
         """Return the sections that show the body, or a placeholder if the message is confidential."""

@@ -24,15 +24,14 @@ def list_references(context):
     record = record["item"] if isinstance(record, dict) else record
     referrers = _load_records(get_referrers(with_descendants(record))) if record else []
     finder = AdminURLFinder(context["request"].user)
+    is_deletion = context["request"].resolver_match.url_name == "delete"
     return {
         "count": len(referrers),
         "referrers": [
             (str(referrer), finder.get_edit_url(referrer)) for referrer in referrers[:MAX_LISTED_REFERRERS]
         ],
         "unlisted_count": max(len(referrers) - MAX_LISTED_REFERRERS, 0),
-        "retention_days": TRASH_RETENTION.days
-        if context["request"].resolver_match.url_name == "delete"
-        else None,
+        "retention_days": TRASH_RETENTION.days if is_deletion else None,
     }
 
 

@@ -186,7 +186,8 @@ def restore(*, record: DeletedRecord, user: AbstractUser | None) -> Model:
         policy = cast("CollectionOwnershipPermissionPolicy", policy_registry.get_by_type(model))
         if restored.collection not in policy.collections_user_has_any_permission_for(user, ["add", "change"]):
             raise BusinessRuleError("Vous ne pouvez plus déposer de fichier dans sa collection.")
-    if reason := hasattr(restored, "get_restore_error") and restored.get_restore_error():
+    reason = restored.get_restore_error() if hasattr(restored, "get_restore_error") else ""
+    if reason:
         raise BusinessRuleError(reason)
     restored = _resave(restored)
     _update_reference_index(trash_item.referrers)

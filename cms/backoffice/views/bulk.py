@@ -98,7 +98,8 @@ class BulkTransitionView(ActionView):
 
     def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
         super().setup(request, *args, **kwargs)
-        self.label, self.button_label = self.transition.label, self.transition.button_label
+        self.label = self.transition.label
+        self.button_label = self.transition.button_label
         self.is_destructive = self.transition.is_destructive
         self.parameters = request.POST if request.method == "POST" else request.GET
         # The transition must not see the list's filters: « À la date du » would give it past states. The body
@@ -147,7 +148,8 @@ class BulkTransitionView(ActionView):
 
     def get_form(self, form_class: type[forms.Form] | None = None) -> forms.Form:
         """Return the longest of the records' forms, so that a question that only some need is asked."""
-        return max(self.possible_views, key=lambda view: len(view.get_form_class().base_fields)).get_form()
+        longest = max(self.possible_views, key=lambda view: len(view.get_form_class().base_fields))
+        return longest.get_form()
 
     def get_merged_form(self) -> forms.Form:
         """Merge nothing, because the initial values of one record say nothing of the others."""
@@ -177,9 +179,10 @@ class BulkTransitionView(ActionView):
             messages.info(self.request, "Cette action a déjà été lancée : vérifiez son résultat.")
             return redirect(self.get_back_url())
         outcomes = [Outcome(**values) for values in stored]
+        accepted = [outcome for outcome in outcomes if outcome.is_accepted]
         context = super().get_context_data(form=forms.Form()) | {
             "outcomes": sorted(outcomes, key=lambda outcome: outcome.is_accepted),
-            "subject": _describe_count(sum(outcome.is_accepted for outcome in outcomes), len(outcomes)),
+            "subject": _describe_count(len(accepted), len(outcomes)),
         }
         return TemplateResponse(self.request, "cms/backoffice/lists/bulk_result.html", context)
 
@@ -209,9 +212,11 @@ class BulkTransitionView(ActionView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         views = self.possible_views
-        return super().get_context_data(**kwargs) | {
+        context = super().get_context_data(**kwargs)
+        outcomes = [Outcome(str(view.object), True, view.get_consequences()) for view in views]
+        return context | {
             "subject": _describe_count(len(views), len(self.views)),
-            "outcomes": [Outcome(str(view.object), True, view.get_consequences()) for view in views],
+            "outcomes": outcomes,
             "ignored_records": [view.object for view in self.views if view not in views],
             "selected_keys": [str(view.object.pk) for view in views],
             "token": secrets.token_urlsafe(12),

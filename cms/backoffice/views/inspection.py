@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from datetime import date
 from functools import cached_property
-from itertools import chain
 from typing import TYPE_CHECKING, Any, TypedDict, cast
 
 from django.contrib.admin.utils import quote, unquote
@@ -212,7 +211,9 @@ def arrange_actions(actions: Sequence[ActionButton], defaults: Sequence[ActionBu
     « Modifier ». A record whose work is over may have none. Destructive actions come last in the menu.
     """
     ordered = sorted(actions, key=lambda action: action["is_destructive"])
-    primary = next(chain((action for action in actions if action["is_primary"]), defaults), None)
+    marked = [action for action in actions if action["is_primary"]]
+    candidates = marked or defaults
+    primary = candidates[0] if candidates else None
     return {
         "primary_action": primary,
         "other_actions": [action for action in ordered if action is not primary],
@@ -321,7 +322,11 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):
         """
         rows: list[tuple[str, object]] = []
         for name in names:
-            label, source = name if isinstance(name, tuple) else (self.get_label(name), name)
+            if isinstance(name, tuple):
+                label, source = name
+            else:
+                label = self.get_label(name)
+                source = name
             value = source(self.object) if callable(source) else self.get_value(source)
             if value not in (None, "", []):
                 rows.append((label, display_value(value)))

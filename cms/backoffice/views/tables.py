@@ -101,7 +101,9 @@ def _get_export_value(column: Column, record: Model) -> object:
 def _render_value(column: Column, record: Model, value: Any) -> str:
     """Return the HTML content of a cell."""
     if isinstance(column, BooleanColumn):
-        icon, colour, label = ("check", "positive-100", "Oui") if value else ("cross", "text-error", "Non")
+        icon = "check" if value else "cross"
+        colour = "positive-100" if value else "text-error"
+        label = "Oui" if value else "Non"
         return f'{_render_icon(icon, f"default w-text-{colour}")}<span class="w-sr-only">{label}</span>'
     if value is None or value == "":
         return ""

@@ -21,7 +21,9 @@ def check_backup() -> dict:
     host may back up the whole machine.
     """
     last = get_last_result(Operation.BACKUP)
-    age = last.finished_at and round((timezone.now() - last.finished_at).total_seconds() / 3600)
+    age = None
+    if last.finished_at:
+        age = round((timezone.now() - last.finished_at).total_seconds() / 3600)
     result = {"ok": not (settings.BACKUP_DIR and last.is_failing), "age_h": age}
     return result if settings.BACKUP_DIR or last.is_working else result | {"advice": NO_BACKUP_ADVICE}
 

@@ -37,12 +37,14 @@ class S3Folder:
         if not bucket_name:
             raise BackupError(INVALID_URL_MESSAGE)
         self.prefix = f"{folder}/" if folder else ""
+        scheme = "http" if url.scheme == "s3+http" else "https"
+        host = url.netloc.rpartition("@")[2]
         self.bucket = boto3.resource(
             "s3",
-            endpoint_url=f"{'http' if url.scheme == 's3+http' else 'https'}://{url.netloc.rpartition('@')[2]}",
+            endpoint_url=f"{scheme}://{host}",
             region_name=dict(parse_qsl(url.query)).get("region"),
-            aws_access_key_id=url.username and unquote(url.username),
-            aws_secret_access_key=url.password and unquote(url.password),
+            aws_access_key_id=None if url.username is None else unquote(url.username),
+            aws_secret_access_key=None if url.password is None else unquote(url.password),
             # Several providers reject the optional checksums that boto3 sends by default.
             config=Config(
                 connect_timeout=TIMEOUT_SECONDS,

@@ -75,7 +75,8 @@ def delete_orphan_files(*, force: bool = False) -> int:
     orphans = [orphan for orphan in orphans if _is_still_old(*orphan)]
     for alias, name in orphans:
         storages[alias].delete(name)
-    if remaining_count := sum(storages[alias].exists(name) for alias, name in orphans):
+    remaining_count = sum(1 for alias, name in orphans if storages[alias].exists(name))
+    if remaining_count:
         raise BackupError(f"Fichiers qui n’ont pas pu être supprimés : {remaining_count}.")
     return len(orphans)
 
@@ -106,7 +107,8 @@ def _list_old_files(alias: str, prefixes: tuple[str, ...]) -> list[str]:
     storage = get_storage(alias)
     cutoff = timezone.now() - MIN_ORPHAN_AGE
     if folder := get_storage_folders()[alias]:
-        names = [name for path in list_files(folder) if (name := path.as_posix()).startswith(prefixes)]
+        all_names = (path.as_posix() for path in list_files(folder))
+        names = [name for name in all_names if name.startswith(prefixes)]
         return [name for name in names if _is_still_old(alias, name)]
     root = f"{storage.location}/"
     old_keys = (
@@ -114,4 +116,5 @@ def _list_old_files(alias: str, prefixes: tuple[str, ...]) -> list[str]:
         for s3_object in storage.bucket.objects.filter(Prefix=root)
         if s3_object.last_modified < cutoff
     )
-    return [name for key in old_keys if (name := key.removeprefix(root)).startswith(prefixes)]
+    old_names = [key.removeprefix(root) for key in old_keys]
+    return [name for name in old_names if name.startswith(prefixes)]

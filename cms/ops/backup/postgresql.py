@@ -24,7 +24,9 @@ from cms.ops.backup.restored_data import post_restore_statements
 from cms.ops.backup.signature import CHUNK_BYTES
 
 #: The output of pg_dump, and the SQL script with the rows of the redacted tables, which we dump ourselves.
-MEMBERS = (DUMP, ROWS) = ("database.dump", "database.rows.sql")
+DUMP = "database.dump"
+ROWS = "database.rows.sql"
+MEMBERS = (DUMP, ROWS)
 MAX_LOCKS_HINT = (
     "Réglez max_locks_per_transaction = 256 dans postgresql.conf, redémarrez PostgreSQL, et recommencez."
 )
@@ -278,7 +280,8 @@ def _write_restore_script(
     is_complete = _write_dump_sections(script, folder / DUMP, error_file, "pre-data", "data")
     with (folder / ROWS).open("rb") as rows:
         shutil.copyfileobj(rows, script, CHUNK_BYTES)
-    is_complete = is_complete and _write_dump_sections(script, folder / DUMP, error_file, "post-data")
+    if is_complete:
+        is_complete = _write_dump_sections(script, folder / DUMP, error_file, "post-data")
     if is_complete:
         script.write(STABLE_OUTPUT_SQL.encode())
         for table, (rows, checksum) in tables.items():

@@ -303,13 +303,15 @@ def _extract_to_staging(
 
 
 def _build_summary(path: Path, manifest: Manifest) -> BackupSummary:
+    files = [name for name in manifest.members if name.startswith(f"{FILES_FOLDER}/")]
+    remote_storages = tuple(name for name, where in manifest.storages.items() if where == "elsewhere")
     return BackupSummary(
         path=path,
         size=path.stat().st_size,
         tables=len(manifest.tables),
         rows=sum(rows for rows, _ in manifest.tables.values()),
-        files=sum(name.startswith(f"{FILES_FOLDER}/") for name in manifest.members),
-        remote_storages=tuple(name for name, where in manifest.storages.items() if where == "elsewhere"),
+        files=len(files),
+        remote_storages=remote_storages,
         made_at=manifest.made_at,
         has_data_key=manifest.hash_key_fingerprint == get_key_fingerprint(get_hash_key()),
         is_trial=manifest.vendor != connection.vendor,
@@ -364,9 +366,7 @@ def get_commit() -> str:
 
 
 def _get_latest_by_app(names: Collection[tuple[str, str]]) -> dict[str, str]:
-    return {
-        app: max(name for other, name in names if other == app) for app in sorted({app for app, _ in names})
-    }
+    return dict(sorted(names))  # Each name of an app replaces the previous one.
 
 
 def get_code_migrations() -> dict[str, str]:

@@ -162,11 +162,13 @@ class StandalonePageRenderer:
         for element in main.find_all(REMOVED_TAGS):
             element.decompose()
         for image in main.find_all("img"):
-            rendition = self.renditions.filter(
-                file=unquote(image.get("src", "")).partition("/media/")[2]
-            ).first()
-            path = rendition and root_prefix + quote(get_archive_path(rendition.image, rendition.image.file))
-            image.attrs = {"src": path, "alt": image.get("alt", "")} if path else {}
+            file_name = unquote(image.get("src", "")).partition("/media/")[2]
+            rendition = self.renditions.filter(file=file_name).first()
+            if rendition:
+                source = root_prefix + quote(get_archive_path(rendition.image, rendition.image.file))
+                image.attrs = {"src": source, "alt": image.get("alt", "")}
+            else:
+                image.attrs = {}
         for link in main.find_all("a", href=DOCUMENT_URL_PATTERN):
             if path := self.document_paths.get(DOCUMENT_URL_PATTERN.search(link["href"])[1]):
                 link["href"] = root_prefix + quote(path)

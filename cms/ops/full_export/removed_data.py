@@ -30,13 +30,12 @@ def save_rows(model_label: str, title: str, columns: Mapping[str, str]) -> migra
     def write_file(apps: Apps, schema_editor: object) -> None:
         model = apps.get_model(model_label)
         labels = {field.name: dict(field.flatchoices) for field in model._meta.fields if field.choices}
-        rows = [
-            [
-                labels[name].get(value, value) if name in labels else value
-                for name, value in zip(columns.values(), row, strict=True)
-            ]
-            for row in model._base_manager.order_by("pk").values_list(*columns.values())
-        ]
+        rows = []
+        for values in model._base_manager.order_by("pk").values_list(*columns.values()):
+            row = []
+            for lookup, value in zip(columns.values(), values, strict=True):
+                row.append(labels[lookup].get(value, value) if lookup in labels else value)
+            rows.append(row)
         if rows:
             name = f"{REMOVED_DATA_FOLDER}/{title}.csv"
             storages["private"].delete(name)  # An upgrade that failed later may have left the file.

@@ -91,18 +91,23 @@ def _build_job_row(
     job: registry.JobDefinition, job_state: PeriodicJob | None, *, now: datetime, alive: Collection[UUID]
 ) -> dict:
     status, needs_attention = _get_job_status(job_state, now=now, alive=alive)
-    return {
+    row: dict[str, object] = {
         "label": job.label,
         "period": describe_schedule(job.cron),
-        "last_run": job_state and job_state.last_started_at,
-        "duration": _format_seconds(job_state.last_duration)
-        if job_state and job_state.last_duration is not None
-        else "",
-        "next_run": job_state and job_state.due_at,
+        "last_run": None,
+        "duration": "",
+        "next_run": None,
         "state": status,
         "troubled": needs_attention,
-        "error": job_state.last_error if job_state else "",
+        "error": "",
     }
+    if job_state:
+        row["last_run"] = job_state.last_started_at
+        row["next_run"] = job_state.due_at
+        row["error"] = job_state.last_error
+        if job_state.last_duration is not None:
+            row["duration"] = _format_seconds(job_state.last_duration)
+    return row
 
 
 def _get_job_status(

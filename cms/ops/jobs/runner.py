@@ -31,7 +31,9 @@ def run_due_jobs(worker: Worker, jobs: Iterable[registry.JobDefinition] | None =
     heartbeat.record_heartbeat(worker)
     _create_missing_rows()
     run_names = []
-    for job in registry.get_jobs() if jobs is None else jobs:
+    if jobs is None:
+        jobs = registry.get_jobs()
+    for job in jobs:
         if not is_available(job.function):
             _skip(job)
         elif claim_job(job, worker):

@@ -64,14 +64,16 @@ def get_title(record: logging.LogRecord) -> str:
 def get_tags(record: logging.LogRecord) -> dict[str, str]:
     """Return where an error happened. The route is the URL pattern, without the values of its arguments."""
     match = getattr(getattr(record, "request", None), "resolver_match", None)
-    tags = {"reference": request_reference.get(), "route": match and f"/{match.route}"}
-    return {name: str(value) for name, value in (tags | getattr(record, "fields", {})).items() if value}
+    route = f"/{match.route}" if match else None
+    tags = {"reference": request_reference.get(), "route": route}
+    tags |= getattr(record, "fields", {})
+    return {name: str(value) for name, value in tags.items() if value}
 
 
 def get_fingerprint(record: logging.LogRecord) -> str:
     """Return a hash that the occurrences of one error share, whichever page or row they concern."""
     error = get_exception(record)
-    origin = error and describe_error(error, max_frames=1)
+    origin = describe_error(error, max_frames=1) if error else None
     parts = (record.name, record.lineno, origin, getattr(record, "fields", None))
     return hashlib.sha256(repr(parts).encode()).hexdigest()[:16]
 

@@ -159,14 +159,14 @@ def get_condition_rows(lines: list[dict]) -> list[list[str]]:
     """Return a row of labels for each condition of a segment: its join, its criterion and its values."""
     value_labels = get_criteria_labels(lines)
     criteria = get_criteria(value_labels)
-    return [
-        [
-            JOIN_LABELS.get(line["join"], "et") if rank or line["join"] == EXCEPT else "",
-            criteria[line["is"]].label,
-            ", ".join(value_labels[line["is"]].get(value, "(valeur supprimée)") for value in line["of"]),
-        ]
-        for rank, line in enumerate(lines)
-    ]
+    rows = []
+    for rank, line in enumerate(lines):
+        shows_join = rank > 0 or line["join"] == EXCEPT
+        join = JOIN_LABELS.get(line["join"], "et") if shows_join else ""
+        code = line["is"]
+        values = [value_labels[code].get(value, "(valeur supprimée)") for value in line["of"]]
+        rows.append([join, criteria[code].label, ", ".join(values)])
+    return rows
 
 
 def describe_conditions(lines: list[dict]) -> list[str]:

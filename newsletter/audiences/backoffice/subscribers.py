@@ -27,9 +27,12 @@ def add_subscriber_details(preferences: Iterable[SubscriptionPreference]) -> lis
         row.name = str(person or row.contact)
         row.address = (person.preferred_email or "") if person else row.contact.address
         is_blocked = address_hash(row.address) in suppressed
-        row.status = (
-            "Désinscrit" if not row.is_active else "Abonné, adresse bloquée" if is_blocked else "Abonné"
-        )
+        if not row.is_active:
+            row.status = "Désinscrit"
+        elif is_blocked:
+            row.status = "Abonné, adresse bloquée"
+        else:
+            row.status = "Abonné"
     return rows
 
 

@@ -59,7 +59,9 @@ class SubscriptionRequestView(ActionView):
     @cached_property
     def subscriber(self) -> Person | Contact:
         model = SUBSCRIBER_MODELS.get(self.kwargs["kind"])
-        subscriber = model and model.objects.filter(pk=self.kwargs["pk"]).first()
+        if model is None:
+            raise Http404
+        subscriber = model.objects.filter(pk=self.kwargs["pk"]).first()
         if subscriber is None:
             raise Http404
         return subscriber

@@ -52,21 +52,25 @@ def import_subscriptions(
     hashes = {contact.address: address_hash(contact.address) for contact, _ in subscriptions}
     suppressions = Suppression.objects.filter(address_hash__in=hashes.values())
     suppressed = set(suppressions.values_list("address_hash", flat=True))
-    SubscriptionPreference.objects.bulk_create(
-        SubscriptionPreference(
-            contact=contact,
-            newsletter_id=newsletter_id,
-            is_subscribed=True,
-            source=SubscriptionPreference.Source.IMPORT,
-            at=min(timezone.make_aware(datetime.combine(contact.known_since, time.min)), timezone.now()),
-            proof={"evidence": contact.source},
-            recorded_by=user,
-        )
-        for contact, newsletter_ids in subscriptions
-        if hashes[contact.address] not in suppressed
-        for newsletter_id in newsletter_ids
-        if get_recorded_preference(preferences[newsletter_id], contact.address, contact.pk) is None
-    )
+    new_preferences = []
+    for contact, newsletter_ids in subscriptions:
+        if hashes[contact.address] in suppressed:
+            continue
+        for newsletter_id in newsletter_ids:
+            if get_recorded_preference(preferences[newsletter_id], contact.address, contact.pk) is not None:
+                continue
+            collected_at = timezone.make_aware(datetime.combine(contact.known_since, time.min))
+            preference = SubscriptionPreference(
+                contact=contact,
+                newsletter_id=newsletter_id,
+                is_subscribed=True,
+                source=SubscriptionPreference.Source.IMPORT,
+                at=min(collected_at, timezone.now()),
+                proof={"evidence": contact.source},
+                recorded_by=user,
+            )
+            new_preferences.append(preference)
+    SubscriptionPreference.objects.bulk_create(new_preferences)
 
 
 def delete_imported_subscriptions(subscriptions: Collection[tuple[int, int]]) -> None:

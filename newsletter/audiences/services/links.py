@@ -66,23 +66,23 @@ def load_recipient_token(
         to_unsubscribe: The link only unsubscribes. It then survives a merge, whatever became of the address.
     """
     try:
-        kind, recipient_id, newsletter_id, *email_hashes = signing.Signer(salt=RECIPIENT_SALT).unsign_object(
-            token
-        )
+        payload = signing.Signer(salt=RECIPIENT_SALT).unsign_object(token)
+        kind, recipient_id, newsletter_id, *email_hashes = payload
     except (signing.BadSignature, ValueError):
         return None
-    subscriber: Person | Contact | None = (
-        merged_records.get_record_or_successor(Person.objects.not_erased(), recipient_id)
-        if kind == "p"
-        else merged_records.get_record_or_successor(Contact.objects.all(), recipient_id)
-    )
+    subscriber: Person | Contact | None
+    if kind == "p":
+        subscriber = merged_records.get_record_or_successor(Person.objects.not_erased(), recipient_id)
+    else:
+        subscriber = merged_records.get_record_or_successor(Contact.objects.all(), recipient_id)
     if subscriber is None:
         return None
-    must_check_email = (
-        isinstance(subscriber, Contact)
-        or subscriber.links_revoked_at
-        or (not to_unsubscribe and merged_records.get_merged_pks(subscriber))
-    )
+    if isinstance(subscriber, Contact) or subscriber.links_revoked_at:
+        must_check_email = True
+    elif to_unsubscribe:
+        must_check_email = False
+    else:
+        must_check_email = bool(merged_records.get_merged_pks(subscriber))
     if must_check_email and email_hashes and not _owns_email(subscriber, email_hashes[0]):
         return None
     newsletter = Newsletter.objects.filter(pk=newsletter_id).first()
@@ -140,16 +140,12 @@ def load_subscription_token(token: str) -> tuple[str, Newsletter] | None:
     except InvalidToken:
         return None
     address, newsletter_id = json.loads(payload)
-    made_at = datetime.fromtimestamp(
-        _get_request_cipher().extract_timestamp(token.encode()) + 1, UTC
-    )  # Rounded up.
+    timestamp = _get_request_cipher().extract_timestamp(token.encode())
+    made_at = datetime.fromtimestamp(timestamp + 1, UTC)  # Rounded up.
     if Suppression.objects.filter(address_hash=address_hash(address), at__gte=made_at).exists():
         return None
-    if (
-        _get_opt_outs(address)
-        .filter(Q(newsletter=newsletter_id) | Q(newsletter=None), at__gte=made_at)
-        .exists()
-    ):
+    opt_outs = _get_opt_outs(address).filter(Q(newsletter=newsletter_id) | Q(newsletter=None))
+    if opt_outs.filter(at__gte=made_at).exists():
         return None
     newsletter = Newsletter.objects.filter(pk=newsletter_id, in_use=True).first()
     return (address, newsletter) if newsletter else None

@@ -32,7 +32,9 @@ def get_subscriber_lookup(subscriber: Person | Contact) -> dict[str, Person | Co
 
 def resolve_subscriber(subscriber: Person | Contact) -> Person | Contact:
     """Return the person who is this contact, or else the subscriber unchanged."""
-    return (subscriber.get_owner() if isinstance(subscriber, Contact) else None) or subscriber
+    if isinstance(subscriber, Contact):
+        return subscriber.get_owner() or subscriber
+    return subscriber
 
 
 @transaction.atomic
@@ -188,9 +190,12 @@ def get_newsletter_preferences(newsletter: Newsletter) -> NewsletterPreferences:
         "person", "contact", "newsletter", "is_subscribed", "at"
     ):
         key = (owner_ids[contact], None) if contact in owner_ids else (person, contact)
-        (general if newsletter_id is None else latest)[key] = (at, is_subscribed)
-    for person, given, at in () if newsletter.is_for_crises else _get_consents():
-        general[person, None] = max(filter(None, (general.get((person, None)), (at, given))))
+        choices = general if newsletter_id is None else latest
+        choices[key] = (at, is_subscribed)
+    if not newsletter.is_for_crises:
+        for person, given, at in _get_consents():
+            consent = (at, given)
+            general[person, None] = max(general.get((person, None), consent), consent)
     for choices in (latest, general):
         choices |= {
             (None, contact): choices[person, None]
@@ -204,14 +209,17 @@ def get_newsletter_preferences(newsletter: Newsletter) -> NewsletterPreferences:
     for key, (at, is_subscribed) in (*latest.items(), *general.items()):
         if not is_subscribed:
             opted_out_at[key] = max(at, opted_out_at.get(key, at))
+    people = {person: is_subscribed for (person, _), is_subscribed in resolved.items() if person}
+    contacts = {contact: is_subscribed for (_, contact), is_subscribed in resolved.items() if contact}
+    consenting = {person for (person, _), (_, is_subscribed) in general.items() if person and is_subscribed}
+    subscribed_at = {key: at for key, (at, is_subscribed) in latest.items() if is_subscribed}
+    current_opt_outs = {key: at for key, at in opted_out_at.items() if resolved[key] is False}
     return NewsletterPreferences(
-        {person: is_subscribed for (person, _), is_subscribed in resolved.items() if person},
-        {contact: is_subscribed for (_, contact), is_subscribed in resolved.items() if contact},
-        frozenset(person for (person, _), (_, is_subscribed) in general.items() if person and is_subscribed),
-        subscribed_at_by_key={key: at for key, (at, is_subscribed) in latest.items() if is_subscribed},
-        opted_out_at_by_email=_get_opted_out_emails(
-            newsletter, {key: at for key, at in opted_out_at.items() if resolved[key] is False}
-        ),
+        people=people,
+        contacts=contacts,
+        consenting=frozenset(consenting),
+        subscribed_at_by_key=subscribed_at,
+        opted_out_at_by_email=_get_opted_out_emails(newsletter, current_opt_outs),
         owner_ids=owner_ids,
     )
 

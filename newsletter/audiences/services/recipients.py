@@ -175,11 +175,10 @@ def exclude_unusable_emails(recipients: Iterable[Recipient], taken: Iterable[str
             exclusion = DUPLICATE_EMAIL
         if not exclusion:
             seen.add(recipient.address)
-        candidates.append(
-            recipient
-            if exclusion == recipient.exclusion_reason
-            else replace(recipient, exclusion_reason=exclusion)
-        )
+        if exclusion == recipient.exclusion_reason:
+            candidates.append(recipient)
+        else:
+            candidates.append(replace(recipient, exclusion_reason=exclusion))
     return candidates
 
 
@@ -189,19 +188,18 @@ def add_recipient_details(candidates: Sequence[Recipient], *segments: Segment) -
     names = {person.pk: person.formal_name for person in people.only("title", "first_name", "last_name")}
     workplaces = _get_workplaces(people.values("pk"))
     reasons = _get_segment_reasons(segments, people.values("pk"))
-    return [
-        replace(
-            recipient,
-            name=names[recipient.person],
-            organisation=workplaces.get(recipient.person, ""),
-            reason=REASON_SUBSCRIBED
-            if recipient.reason == REASON_SUBSCRIBED
-            else reasons.get(recipient.person) or recipient.reason or REASON_WORKS_WITH_NETWORK,
-        )
-        if recipient.person
-        else recipient
-        for recipient in candidates
-    ]
+    detailed = []
+    for recipient in candidates:
+        if not recipient.person:
+            detailed.append(recipient)
+            continue
+        reason = recipient.reason
+        if reason != REASON_SUBSCRIBED:
+            reason = reasons.get(recipient.person) or reason or REASON_WORKS_WITH_NETWORK
+        name = names[recipient.person]
+        workplace = workplaces.get(recipient.person, "")
+        detailed.append(replace(recipient, name=name, organisation=workplace, reason=reason))
+    return detailed
 
 
 def _get_people_to_load(person_ids: Collection[int]) -> QuerySet[Person]:
@@ -241,22 +239,20 @@ def _get_person_candidates(
         address = addresses.get(person_id, "")
         email_opted_out = preferences.has_email_opted_out((person_id, None), address)
         has_consented = person_id in preferences.consenting
-        yield Recipient(
-            "",
-            address,
-            person=person_id,
-            reason=REASON_SUBSCRIBED
-            if is_subscribed
-            else REASON_CONSENTED
-            if has_consented
-            else REASON_CRISIS_ALERT
-            if _is_crisis_newsletter(newsletter)
-            else "",
-            exclusion_reason=_get_exclusion_reason(
-                newsletter, is_subscribed, email_opted_out, has_consented=has_consented
-            )
-            or (UNCONFIRMED_IDENTITY_REASON if person_id in unconfirmed else ""),
+        if is_subscribed:
+            reason = REASON_SUBSCRIBED
+        elif has_consented:
+            reason = REASON_CONSENTED
+        elif _is_crisis_newsletter(newsletter):
+            reason = REASON_CRISIS_ALERT
+        else:
+            reason = ""
+        exclusion_reason = _get_exclusion_reason(
+            newsletter, is_subscribed, email_opted_out, has_consented=has_consented
         )
+        if not exclusion_reason and person_id in unconfirmed:
+            exclusion_reason = UNCONFIRMED_IDENTITY_REASON
+        yield Recipient("", address, person=person_id, reason=reason, exclusion_reason=exclusion_reason)
 
 
 def _get_subscriptions(newsletter: Newsletter) -> QuerySet[SubscriptionPreference]:
@@ -296,11 +292,9 @@ def _get_exclusion_reason(
         return OPTED_OUT
     if email_opted_out:
         return SHARED_EMAIL_OPTED_OUT
-    return (
-        NOT_SUBSCRIBED
-        if is_subscribed is None and _requires_consent(newsletter) and not has_consented
-        else ""
-    )
+    if is_subscribed is None and _requires_consent(newsletter) and not has_consented:
+        return NOT_SUBSCRIBED
+    return ""
 
 
 def _is_crisis_newsletter(newsletter: Newsletter | None) -> bool:
@@ -384,18 +378,14 @@ def _get_contact_candidates(
         )
     for contact in Contact.objects.filter(chosen):
         is_subscribed = preferences.contacts.get(contact.pk)
+        given_reason = f"votre adresse a été donnée au réseau ({contact.source})"
+        email_opted_out = preferences.has_email_opted_out((None, contact.pk), contact.address)
         yield Recipient(
             contact.name,
             contact.address,
             contact.organisation,
             contact=contact.pk,
             kind=contact.kind,
-            reason=REASON_SUBSCRIBED
-            if is_subscribed
-            else f"votre adresse a été donnée au réseau ({contact.source})",
-            exclusion_reason=_get_exclusion_reason(
-                newsletter,
-                is_subscribed,
-                preferences.has_email_opted_out((None, contact.pk), contact.address),
-            ),
+            reason=REASON_SUBSCRIBED if is_subscribed else given_reason,
+            exclusion_reason=_get_exclusion_reason(newsletter, is_subscribed, email_opted_out),
         )

@@ -105,8 +105,9 @@ class CampaignInspectView(RecordInspectView):
             for state in Delivery.State
             if current_progress.counts.get(state)
         ]
+        progress_sections = [ProgressSection(campaign, current_progress)] if campaign.approved_at else []
         return [
-            *([ProgressSection(campaign, current_progress)] if campaign.approved_at else []),
+            *progress_sections,
             self.build_fields_section(
                 "Envoi",
                 ["issue", ("Cible", "audience"), "subject", "preheader", "approved_by", "approved_at"],

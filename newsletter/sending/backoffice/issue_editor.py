@@ -250,13 +250,13 @@ class SendIssueView(IssueActionView):
         if earlier := self.issue.campaigns.filter(state=Campaign.State.SCHEDULED).first():
             day = french_date(earlier.scheduled_at, "j F Y à H:i")
             sentences.append(f"L’envoi déjà programmé le {day} sera annulé.")
-        return [
-            *sentences,
-            *([NO_MAIL_SERVER_MESSAGE] if is_sending_disabled() else []),
-            "Vous pouvez le corriger jusque-là : la dernière version enregistrée partira."
-            if scheduled_at
-            else "Les e-mails envoyés ne peuvent pas être rappelés.",
-        ]
+        if is_sending_disabled():
+            sentences.append(NO_MAIL_SERVER_MESSAGE)
+        if scheduled_at:
+            sentences.append("Vous pouvez le corriger jusque-là : la dernière version enregistrée partira.")
+        else:
+            sentences.append("Les e-mails envoyés ne peuvent pas être rappelés.")
+        return sentences
 
     def perform(self, data):
         send_issue(

@@ -51,9 +51,8 @@ def get_issue_ids_received_by_audience(campaign: Campaign) -> set[int]:
     sent = Delivery.objects.filter(state__in=SENT_STATES).order_by()
     readers = sent.filter(campaign=campaign).order_by("address_hash")  # Hash order gives a random sample.
     sample = readers.values_list("person", "contact")[:SAMPLE_SIZE]
-    people, contacts = (
-        ({key for key in keys if key} for keys in zip(*sample, strict=True)) if sample else ((), ())
-    )
+    people = {person for person, _ in sample if person}
+    contacts = {contact for _, contact in sample if contact}
     sample_deliveries = sent.filter(Q(person__in=people) | Q(contact__in=contacts))
     counts = sample_deliveries.values_list("campaign__issue").annotate(Count("address_hash", distinct=True))
     return {campaign.issue_id} | {issue for issue, number in counts if 2 * number >= len(sample)}

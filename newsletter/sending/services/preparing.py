@@ -135,17 +135,17 @@ def mark_previous_recipients(issue: IssuePage, candidates: list[Recipient]) -> l
     received = earlier.filter(state__in=ALREADY_RECEIVED_REASONS).exclude(bounces__kind__in=NOT_RECEIVED)
     for address, person, contact, state in received.values_list("address_hash", "person", "contact", "state"):
         reasons |= dict.fromkeys((address, (person, contact)), ALREADY_RECEIVED_REASONS[state])
-    return [
-        replace(
-            recipient,
-            exclusion_reason=recipient.exclusion_reason
+    if not reasons:
+        return list(candidates)
+    recipients = []
+    for recipient in candidates:
+        reason = (
+            recipient.exclusion_reason
             or reasons.get((recipient.person, recipient.contact))
-            or reasons.get(address_hash(recipient.address), ""),
+            or reasons.get(address_hash(recipient.address), "")
         )
-        if reasons
-        else recipient
-        for recipient in candidates
-    ]
+        recipients.append(replace(recipient, exclusion_reason=reason))
+    return recipients
 
 
 def _create_campaign(

@@ -19,11 +19,10 @@ def send_test_issue(*, issue: IssuePage, user: User, to: Iterable[str]) -> None:
     content = render_issue_email(issue)
     name = user.get_full_name()
     for address in to:
-        is_own_address = address == user.email and name
-        personalized = personalize_with_sample(
-            content,
-            {"salutation": spell_out_greeting(f"Bonjour {name},"), "nom": name} if is_own_address else {},
-        )
+        values = {}
+        if address == user.email and name:
+            values = {"salutation": spell_out_greeting(f"Bonjour {name},"), "nom": name}
+        personalized = personalize_with_sample(content, values)
         queue_raw_email(
             kind="sending.trial",
             to=address,

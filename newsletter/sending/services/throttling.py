@@ -59,7 +59,10 @@ def _get_sendable_filter() -> Q:
     for campaign, remaining_start_at, hours in rows:
         if in_office_time or hours != Newsletter.SendingHours.OFFICE:
             is_open_to_all = remaining_start_at and remaining_start_at <= now
-            (open_to_all if is_open_to_all else first_batch_only).append(campaign)
+            if is_open_to_all:
+                open_to_all.append(campaign)
+            else:
+                first_batch_only.append(campaign)
     return Q(campaign__in=open_to_all) | Q(campaign__in=first_batch_only, is_in_first_batch=True)
 
 

@@ -45,7 +45,8 @@ def issue_status(issue: IssuePage, request: AuthenticatedRequest) -> dict:
             "progress": ProgressSection(current, get_campaign_progress(current)),
         }
     released = Campaign.objects.filter(issue=issue.pk).exclude(released_at=None).defer("html", "text")
-    if not (sent := list(released.select_related("issue").prefetch_related("segments"))):
+    sent = list(released.select_related("issue").prefetch_related("segments"))
+    if not sent:
         return context
     results = get_campaign_results(sent).values()
     clicks: Counter[str] = Counter()
@@ -88,7 +89,7 @@ def issue_sending(issue: IssuePage, request: AuthenticatedRequest) -> dict:
             recipients = [*usual.lists, *(segment.pk for segment in usual.segments.all())]
         else:
             recipients = get_mailing_lists(newsletter)
-        scheduled_at = current and current.scheduled_at
+        scheduled_at = current.scheduled_at if current else None
     form = SendingForm(
         initial={"recipients": recipients, "scheduled_at": scheduled_at}, newsletter=newsletter
     )
@@ -98,6 +99,6 @@ def issue_sending(issue: IssuePage, request: AuthenticatedRequest) -> dict:
             initial={"test_to": request.user.email}, use_required_attribute=False
         ),
         "form": form,
-        "is_running": current and current.state != Campaign.State.SCHEDULED,
+        "is_running": current is not None and current.state != Campaign.State.SCHEDULED,
         "was_sent": Campaign.objects.filter(issue=issue.pk).exclude(released_at=None).exists(),
     }
