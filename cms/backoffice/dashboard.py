@@ -87,6 +87,11 @@ class DashboardPanel:
         return [entry.url for entry in self.entries] or [url for _, url in self.lines]
 
     @property
+    def is_truncated(self) -> bool:
+        """Whether the panel lists some of its records, but not all."""
+        return self.unlisted_count > 0 and bool(self.entries or self.lines)
+
+    @property
     def unlisted_count(self) -> int:
         """The number of records that are counted but not listed."""
         return max(self.count - len(self.entries or self.lines), 0)
@@ -239,9 +244,22 @@ def get_panels(
         )
 
 
-def get_quick_links(own: Collection[str], team: Collection[str]) -> list[tuple[str, str, str]]:
-    """Return (label, URL, icon name) for the first quick links. See `get_user_panels()` for the arguments."""
-    links = [link for link in _quick_links if link.permission in (team if link.for_administrators else own)]
-    return [
-        (link.label, url, link.icon) for link in links if is_available(link.target) and (url := link.url)
-    ][:MAX_QUICK_LINKS]
+@dataclass(frozen=True)
+class QuickLinkButton:
+    """A quick link whose URL is known."""
+
+    label: str
+    url: str
+    icon: str
+
+
+def get_quick_links(own: Collection[str], team: Collection[str]) -> list[QuickLinkButton]:
+    """Return the buttons of the first quick links. See `get_user_panels()` for the arguments."""
+    buttons = []
+    for link in _quick_links:
+        permissions = team if link.for_administrators else own
+        if link.permission not in permissions or not is_available(link.target):
+            continue
+        if url := link.url:
+            buttons.append(QuickLinkButton(link.label, url, link.icon))
+    return buttons[:MAX_QUICK_LINKS]

@@ -72,7 +72,15 @@ def register(
     return add
 
 
-def get_steps(user: User) -> list[tuple[Step, bool]]:
+@dataclass(frozen=True)
+class StepStatus:
+    """A step of the checklist, and whether it is done."""
+
+    step: Step
+    is_done: bool
+
+
+def get_steps(user: User) -> list[StepStatus]:
     """Return the steps in order, each with whether it is done.
 
     The list is empty once all the steps are done, or if the user lacks the permission for any of them.
@@ -80,8 +88,8 @@ def get_steps(user: User) -> list[tuple[Step, bool]]:
     available = [step for step in _steps if is_available(step.is_done)]
     if not all(has_permission(user, step.permission) for step in available):
         return []
-    steps = [(step, step.is_done()) for step in sorted(available, key=lambda step: step.rank)]
-    return [] if all(done for _, done in steps) else steps
+    steps = [StepStatus(step, step.is_done()) for step in sorted(available, key=lambda step: step.rank)]
+    return [] if all(status.is_done for status in steps) else steps
 
 
 def is_dismissed_by(user: User) -> bool:

@@ -46,7 +46,8 @@ def store_overviews() -> None:
     hooks.search_for_hooks()  # The apps register their tasks and figures with their hooks.
     is_administrator = Q(is_superuser=True) | Q(groups__name=roles.Role.NETWORK_ADMINISTRATOR.label)
     for user in get_user_model().objects.filter(is_administrator, is_active=True).distinct():
-        tasks = dashboard.get_user_panels(user, *roles.get_responsibilities(user), dashboard.Priority.HIGH)
+        permissions = roles.get_responsibilities(user)
+        tasks = dashboard.get_user_panels(user, permissions.own, permissions.team, dashboard.Priority.HIGH)
         found = Overview(
             overview.get_figures(user, timezone.localdate()),
             {task.permission for task in tasks},
@@ -64,7 +65,9 @@ class TodayPanel(Component):
 
     def __init__(self, request: HttpRequest) -> None:
         self.user = request.user
-        self.own_permissions, self.team_permissions = roles.get_responsibilities(self.user)
+        permissions = roles.get_responsibilities(self.user)
+        self.own_permissions = permissions.own
+        self.team_permissions = permissions.team
         #: Whether to show the onboarding checklist even though the user dismissed it.
         self.shows_dismissed_steps = "premiers-pas" in request.GET
 
@@ -77,27 +80,32 @@ class TodayPanel(Component):
         groups = [group.name for group in self.user.groups.all()]
         is_administrator = self.user.is_superuser or roles.Role.NETWORK_ADMINISTRATOR.label in groups
         today = timezone.localdate()
-        found, computed_at = (
-            precomputed.load(f"overview:{self.user.pk}") if is_administrator else (None, None)
-        )
-        figures = (
-            found.figures if found else overview.get_figures(self.user, today) if is_administrator else []
-        )
+        found = None
+        computed_at = None
+        figures = []
+        if is_administrator:
+            found, computed_at = precomputed.load(f"overview:{self.user.pk}")
+            figures = found.figures if found else overview.get_figures(self.user, today)
         steps = first_steps.get_steps(self.user) if not found or found.has_steps else []
         is_dismissed = not self.shows_dismissed_steps and first_steps.is_dismissed_by(self.user)
         watched = self.team_permissions & found.task_permissions if found else self.team_permissions
         panels = dashboard.get_home_panels(self.user, self.own_permissions, watched)
+        role_names = ", ".join(groups)
+        if not role_names and self.user.is_superuser:
+            role_names = "Administration technique"
+        done_steps = [status for status in steps if status.is_done]
+        allowed_figures = [figure for permission, figure in figures if self.user.has_perm(permission)]
         return {
             "first_name": self.user.first_name,
             "day": french_date(today, "l j F Y"),
-            "roles": ", ".join(groups) or ("Administration technique" if self.user.is_superuser else ""),
+            "roles": role_names,
             "steps": steps,
-            "steps_done": sum(done for _, done in steps),
+            "steps_done": len(done_steps),
             "steps_dismissible_id": first_steps.DISMISSIBLE_ID,
             "are_steps_dismissed": is_dismissed,
             "dashboard_panels": panels,
             "quick_links": dashboard.get_quick_links(self.own_permissions, self.team_permissions),
-            "figures": [figure for permission, figure in figures if self.user.has_perm(permission)],
+            "figures": allowed_figures,
             "computed_at": french_time(computed_at),
             "deadlines": overview.get_deadlines(self.user, today, panels) if is_administrator else [],
         }
@@ -116,7 +124,9 @@ class AllTasksView(WagtailAdminTemplateMixin, TemplateView):
     def get_context_data(self, **kwargs):
         user = self.request.user
         shows_team = "equipe" in self.request.GET
-        own, team = roles.get_responsibilities(user)
+        permissions = roles.get_responsibilities(user)
+        own = permissions.own
+        team = permissions.team
         if shows_team:
             panels = list(dashboard.get_panels(user, own, team))
         else:

@@ -10,6 +10,7 @@ Each app declares what a role can do in its `permissions` module, which is impor
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import dataclass
 
 from django.contrib.auth.models import AbstractUser, Group, Permission
 from django.core.exceptions import ImproperlyConfigured
@@ -146,15 +147,20 @@ def get_roles_granted(permission: str) -> list[Role]:
     return [role for role, granted in _granted.items() if permission in granted]
 
 
-def get_responsibilities(user: AbstractUser) -> tuple[set[str], set[str]]:
+@dataclass(frozen=True)
+class Responsibilities:
+    """The permissions that a user is responsible for, and those of the whole team."""
+
+    own: set[str]
+    #: The same as `own`, unless the user is a network administrator or a superuser.
+    team: set[str]
+
+
+def get_responsibilities(user: AbstractUser) -> Responsibilities:
     """Return the permissions whose tasks appear on a user's dashboard.
 
     Network administrators and superusers can do everything. They are only responsible for the permissions
     granted directly to the network administrator, and for the roles that no active user has.
-
-    Returns:
-        The permissions that the user is responsible for, then those of the whole team. The second set is the
-        same as the first unless the user is a network administrator or a superuser.
     """
     roles = _get_roles(user.groups.all())
     is_administrator = user.is_superuser or Role.NETWORK_ADMINISTRATOR in roles
@@ -163,7 +169,9 @@ def get_responsibilities(user: AbstractUser) -> tuple[set[str], set[str]]:
         roles |= set(Role) - _get_roles(Group.objects.filter(user__is_active=True))
     own = set().union(*(_granted[role] | _get_conditional_permissions(role) for role in roles))
     team = get_role_permissions(Role.NETWORK_ADMINISTRATOR) if is_administrator else own
-    return set(filter(is_permission_available, own)), set(filter(is_permission_available, team))
+    return Responsibilities(
+        own=set(filter(is_permission_available, own)), team=set(filter(is_permission_available, team))
+    )
 
 
 def _get_conditional_permissions(role: Role) -> set[str]:

@@ -39,6 +39,8 @@ TEXT_WIDTH = 9411
 #: The characters that a table shares between its columns. None is widened beyond its share, which leaves room
 #: for numbers, since they cannot wrap.
 TABLE_CHARACTERS = 140
+#: A table of up to this many rows, with its header, stays on one page.
+MAX_UNBROKEN_ROWS = 11
 #: A cell that is aligned to the right: a number with its unit, or what stands for one.
 NUMBER_PATTERN = re.compile(
     r"[−+]?\d[\d\s,]*(%|€|jours?|points?|sur\s\d+)?\*?|–?|masqué|stable|non comparable.*|rupture de série"
@@ -139,7 +141,9 @@ def _add_table(document: Document, block: Block) -> None:
         }
         for length, column in zip(lengths, columns, strict=True)
     ]
-    _add_xml(document, "table", columns=layout, rows=[list(zip(row, layout, strict=True)) for row in rows])
+    cells = [list(zip(row, layout, strict=True)) for row in rows]
+    kept_row_count = len(rows) - 1 if 1 < len(rows) <= MAX_UNBROKEN_ROWS else 1
+    _add_xml(document, "table", columns=layout, rows=cells, kept_row_count=kept_row_count)
 
 
 def _add_cover(

@@ -29,7 +29,7 @@ def answer_row_questions(*, batch: ImportBatch, answers: Mapping[tuple[int, int]
         BusinessRuleError: An answer is not one of the choices, or the import is no longer in preview.
     """
     batch = lock_batch_in_preview(batch)
-    columns, _ = match_headings(batch.headings, get_format(batch.format).columns())
+    columns = match_headings(batch.headings, get_format(batch.format).columns()).matched
     filled: dict[int, dict[str, str]] = {}
     for row in batch.rows.filter(line__in={line for line, _ in answers}):
         for index, message in enumerate(row.messages):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from django import forms
@@ -42,6 +43,16 @@ class MappingField(forms.ChoiceField):
     """The select that maps one column of the file. `samples` shows the first cells of that column."""
 
     samples = ""
+
+
+@dataclass(frozen=True)
+class ColumnMapping:
+    """How the user chose to read the columns of a file."""
+
+    #: File heading → format column.
+    columns: dict[str, str]
+    #: Format column → constant value for all lines.
+    filled: dict[str, str]
 
 
 class ColumnMappingForm(forms.Form):
@@ -112,17 +123,15 @@ class ColumnMappingForm(forms.Form):
             self[name] for name, column in self.missing_columns.items() if column not in self.needed_columns
         ]
 
-    def get_mapping(self) -> tuple[dict[str, str], dict[str, str]]:
-        """Return (file heading → format column, format column → constant value for all lines).
-
-        An empty constant is kept only for a needed column that is not mapped.
-        """
+    def get_mapping(self) -> ColumnMapping:
+        """Return the choices. An empty constant is kept only for a needed column that is not mapped."""
         columns = {heading: self.cleaned_data[name] for name, heading in self.headings.items()}
         filled = {column_name: self.cleaned_data[name] for name, column_name in self.missing_columns.items()}
         empty = self.needed_columns - set(columns.values())
-        return columns, {
+        constants = {
             column_name: cell for column_name, cell in filled.items() if cell or column_name in empty
         }
+        return ColumnMapping(columns, constants)
 
 
 def _get_form_widget(column: Column) -> forms.Select | type[forms.TextInput]:
@@ -151,7 +160,7 @@ class RowCorrectionForm(forms.Form):
         self.absent_fields: set[str] = set()
         columns = {column.column_name: column for column in import_format.columns()}
         try:
-            matched, _ = match_headings(headings, list(columns.values()))
+            matched = match_headings(headings, list(columns.values())).matched
         except BusinessRuleError:
             matched = {}
         extra_headings = [heading for heading in row.raw if heading not in headings]

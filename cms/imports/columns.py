@@ -108,11 +108,18 @@ def index_columns_by_heading(columns: Iterable[Column]) -> dict[str, Column]:
     }
 
 
-def match_headings(headings: Iterable[str], columns: Sequence[Column]) -> tuple[dict[str, str], list[str]]:
-    """Match the headings of a file with the columns of a format.
+@dataclass(frozen=True)
+class HeadingMatches:
+    """The headings of a file, compared with the columns of a format."""
 
-    Returns:
-        Format column name → file heading, and the file headings that match no column.
+    #: Format column name → file heading.
+    matched: dict[str, str]
+    #: The file headings that match no column.
+    unused: list[str]
+
+
+def match_headings(headings: Iterable[str], columns: Sequence[Column]) -> HeadingMatches:
+    """Match the headings of a file with the columns of a format.
 
     Raises:
         ColumnMappingError: A required column is missing, or two headings match the same column.
@@ -133,4 +140,4 @@ def match_headings(headings: Iterable[str], columns: Sequence[Column]) -> tuple[
             matched[column.column_name] = heading
     if missing := [column for column in columns if column.required and column.column_name not in matched]:
         raise ColumnMappingError.for_missing_columns(missing)
-    return matched, unused
+    return HeadingMatches(matched, unused)

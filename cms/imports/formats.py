@@ -289,7 +289,9 @@ class LineReader:
     def __init__(self, resource: Resource, headings: list[str]) -> None:
         self.resource = resource
         self.columns = {name: resource.fields[name] for name in resource.get_import_order()}
-        self.headings, self.unused = match_headings(headings, list(self.columns.values()))
+        matches = match_headings(headings, list(self.columns.values()))
+        self.headings = matches.matched
+        self.unused = matches.unused
         self.present_columns = {
             name: column for name, column in self.columns.items() if column.column_name in self.headings
         }

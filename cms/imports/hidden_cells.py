@@ -2,6 +2,7 @@
 
 import posixpath
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from io import BytesIO
 from zipfile import ZipFile
 
@@ -13,8 +14,16 @@ from cms.imports.workbook_size import WORKBOOK_RELATIONSHIPS_PATH, local_name, p
 MAX_LISTED_POSITIONS = 10
 
 
-def find_hidden_rows_and_columns(content: bytes, sheet_index: int) -> tuple[set[int], set[int]]:
-    """Return the numbers of the hidden rows and of the hidden columns of a worksheet, counted from 1.
+@dataclass(frozen=True)
+class HiddenCells:
+    """The numbers of the hidden rows and columns of a worksheet, counted from 1."""
+
+    rows: set[int]
+    columns: set[int]
+
+
+def find_hidden_rows_and_columns(content: bytes, sheet_index: int) -> HiddenCells:
+    """Return the hidden rows and columns of a worksheet.
 
     Args:
         sheet_index: The position of the worksheet in the workbook, from 0.
@@ -39,7 +48,7 @@ def find_hidden_rows_and_columns(content: bytes, sheet_index: int) -> tuple[set[
 
     if b"hidden" in xml:
         parse_xml_part(xml, note)
-    return rows, columns
+    return HiddenCells(rows, columns)
 
 
 def describe_hidden_cells(rows: Sequence[int], columns: Iterable[int]) -> Iterator[str]:

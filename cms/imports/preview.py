@@ -35,6 +35,13 @@ class PreviewRow:
     changes: list[tuple[str, str, str]]  # (label, old value, new value)
 
     @property
+    def applied_answers(self) -> list[dict]:
+        """The messages of the row that give an earlier answer, with its other choices."""
+        return [
+            message for message in self.row.messages if message["level"] == INFO and message.get("choices")
+        ]
+
+    @property
     def can_be_included(self) -> bool:
         return self.row.state in (State.NEW, State.CHANGED)
 

@@ -119,9 +119,10 @@ def read_rows(kind: str, content: bytes, *, limits: ResourceLimits, max_text: in
 
     def read() -> tuple[list, list[str]]:
         notes: list[str] = []
-        rows = (
-            iter_csv_rows(content, MAX_SUMMARY_LINES) if kind == "csv" else read_worksheet(content, notes)[1]
-        )
+        if kind == "csv":
+            rows = iter_csv_rows(content, MAX_SUMMARY_LINES)
+        else:
+            rows = read_worksheet(content, notes).rows
         return list(_iter_non_empty_lines(rows, inf, max_text)), notes
 
     return read_with_limits(limits, read)
@@ -145,11 +146,13 @@ def _parse_table(
     kind: str, content: bytes, names: Collection[str], max_lines: float, max_text: int, sheet_name: str
 ) -> ParsedTable:
     notes: list[str] = []
-    sheet_name, rows = (
-        ("", expand_ditto_marks(iter_csv_rows(content)))
-        if kind == "csv"
-        else read_worksheet(content, notes, sheet_name)
-    )
+    if kind == "csv":
+        sheet_name = ""
+        rows = expand_ditto_marks(iter_csv_rows(content))
+    else:
+        worksheet = read_worksheet(content, notes, sheet_name)
+        sheet_name = worksheet.name
+        rows = worksheet.rows
     lines = list(_iter_non_empty_lines(rows, max_lines, max_text))
     if not lines:
         raise BusinessRuleError(" ".join(["Ce fichier est vide.", *notes]))

@@ -56,7 +56,7 @@ def start_undo(*, batch: ImportBatch, user: User) -> ImportBatch:
     if ImportEffect.objects.filter(row__batch=batch).count() <= MAX_INLINE_UNDO_RECORDS:
         return undo(batch=batch, user=user)
     with transaction.atomic():
-        batch, _ = prepare_undo(batch)
+        batch = prepare_undo(batch).batch
         batch.status = Status.UNDOING
         batch.undone_by = user
         batch.save(update_fields=["status", "undone_by"])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -33,9 +34,15 @@ class ImportUndoBlockedError(BusinessRuleError):
         super().__init__(f"Cet import ne peut plus être annulé : {subject} changé depuis.")
 
 
-def prepare_undo(
-    batch: ImportBatch, status: str = Status.CONFIRMED
-) -> tuple[ImportBatch, list[list[ImportEffect]]]:
+@dataclass(frozen=True)
+class PreparedUndo:
+    """A locked import that can be undone."""
+
+    batch: ImportBatch
+    effect_chunks: list[list[ImportEffect]]
+
+
+def prepare_undo(batch: ImportBatch, status: str = Status.CONFIRMED) -> PreparedUndo:
     """Lock an import, check that it can be undone, and return it with its effects in chunks.
 
     Args:
@@ -58,7 +65,7 @@ def prepare_undo(
         reasons += import_format.get_undo_blockers(effects)
     if reasons:
         raise ImportUndoBlockedError(reasons)
-    return batch, chunks
+    return PreparedUndo(batch, chunks)
 
 
 @transaction.atomic
@@ -67,7 +74,8 @@ def undo(*, batch: ImportBatch, user: User | None, status: str = Status.CONFIRME
 
     Raises the same errors as prepare_undo().
     """
-    batch, chunks = prepare_undo(batch, status)
+    prepared = prepare_undo(batch, status)
+    batch = prepared.batch
     # Save the status first, so that code that reacts to changes (such as search indexing) knows that this is
     # a bulk change.
     batch.status = Status.UNDONE
@@ -77,7 +85,7 @@ def undo(*, batch: ImportBatch, user: User | None, status: str = Status.CONFIRME
     batch.save(update_fields=["status", "undone_by", "undone_at", "error"])
     import_format = get_format(batch.format)
     audit_builder = ImportAuditBuilder(batch, user)
-    for effects in reversed(chunks):
+    for effects in reversed(prepared.effect_chunks):
         try:
             entries = import_format.restore(effects, audit_builder)
         except ProtectedError as error:

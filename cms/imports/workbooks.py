@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from dataclasses import dataclass
 from io import BytesIO
 from zipfile import BadZipFile, ZipFile
 
@@ -29,7 +30,15 @@ PARSE_ERRORS = (CalamineError, BadZipFile, ValueError, LookupError, OSError, EOF
 DAMAGED_WORKBOOK_MESSAGE = "Ce classeur est endommagé ou incomplet : enregistrez-le à nouveau."
 
 
-def read_worksheet(content: bytes, notes: list[str], name: str = "") -> tuple[str, Iterator[list]]:
+@dataclass(frozen=True)
+class WorksheetRows:
+    """The name of a worksheet, and its rows, which can be read once."""
+
+    name: str
+    rows: Iterator[list]
+
+
+def read_worksheet(content: bytes, notes: list[str], name: str = "") -> WorksheetRows:
     """Return the name and the rows of a worksheet, by default the first table. A hidden row is empty.
 
     Args:
@@ -54,9 +63,9 @@ def read_worksheet(content: bytes, notes: list[str], name: str = "") -> tuple[st
         else:
             index = workbook.sheet_names.index(worksheet.name)
             notes += describe_formatted_cells(content, index)
-            hidden_rows, hidden_columns = find_hidden_rows_and_columns(content, index)
-            layout = SheetLayout(hidden_rows, hidden_columns, worksheet.merged_cell_ranges or [])
-        return worksheet.name, _iter_visible_cells(worksheet, layout, notes)
+            hidden = find_hidden_rows_and_columns(content, index)
+            layout = SheetLayout(hidden.rows, hidden.columns, worksheet.merged_cell_ranges or [])
+        return WorksheetRows(worksheet.name, _iter_visible_cells(worksheet, layout, notes))
     except PARSE_ERRORS:
         raise BusinessRuleError(DAMAGED_WORKBOOK_MESSAGE) from None
 

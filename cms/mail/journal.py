@@ -9,6 +9,7 @@ import fcntl
 import os
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
+from dataclasses import dataclass
 from pathlib import Path
 
 from django.conf import settings
@@ -16,6 +17,14 @@ from django.conf import settings
 FINAL_DOT_SENT = "?"
 ACCEPTED_BY_SERVER = "="
 BOOT_ID_PATH = Path("/proc/sys/kernel/random/boot_id")
+
+
+@dataclass(frozen=True)
+class JournalEntries:
+    """The primary keys of the e-mails whose final dot may have left, and of those that were accepted."""
+
+    final_dot_sent: set[int]
+    accepted: set[int]
 
 
 def _get_folder(queue_name: str) -> Path:
@@ -67,8 +76,7 @@ class SenderJournal:
         """Record that the server has accepted this e-mail."""
         self._write(f"{ACCEPTED_BY_SERVER}{key}")
 
-    def read_entries(self) -> dict[str, set[int]]:
-        """Return the current entries, as {FINAL_DOT_SENT: primary keys, ACCEPTED_BY_SERVER: primary keys}."""
+    def read_entries(self) -> JournalEntries:
         return _parse_entries(self.path.read_text().splitlines()[1:])
 
     def _write(self, *lines: str) -> None:
@@ -87,12 +95,12 @@ class SenderJournal:
 
 
 @contextmanager
-def read_abandoned(path: Path) -> Iterator[dict[str, set[int]] | None]:
+def read_abandoned(path: Path) -> Iterator[JournalEntries | None]:
     """Lock the journal of a dead sender, yield its entries, and delete it when the block ends.
 
     Yields:
-        {FINAL_DOT_SENT: primary keys, ACCEPTED_BY_SERVER: primary keys}, or None if the sender is still
-        alive, the file cannot be opened, or the machine has rebooted since it was written.
+        The entries, or None if the sender is still alive, the file cannot be opened, or the machine has
+        rebooted since it was written.
     """
     try:
         file = os.open(path, os.O_RDWR)
@@ -115,12 +123,12 @@ def read_abandoned(path: Path) -> Iterator[dict[str, set[int]] | None]:
         os.close(file)
 
 
-def _parse_entries(lines: Iterable[str]) -> dict[str, set[int]]:
+def _parse_entries(lines: Iterable[str]) -> JournalEntries:
     entries: dict[str, set[int]] = {FINAL_DOT_SENT: set(), ACCEPTED_BY_SERVER: set()}
     for line in lines:
         with suppress(KeyError, ValueError):  # The last line may be truncated.
             entries[line[:1]].add(int(line[1:]))
-    return entries
+    return JournalEntries(final_dot_sent=entries[FINAL_DOT_SENT], accepted=entries[ACCEPTED_BY_SERVER])
 
 
 def list_journals(queue_name: str) -> dict[str, Path]:

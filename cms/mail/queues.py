@@ -179,14 +179,14 @@ class MailQueue(ABC, Generic[Row]):
         claimed.update(state=State.QUEUED, **self.no_lease)
 
     @transaction.atomic
-    def recover(self, owner: str, progress: dict[str, set[int]]) -> None:
+    def recover(self, owner: str, progress: journal.JournalEntries) -> None:
         """Settle the rows that a stopped sender holds, according to its journal."""
         self.release(owner)
         sending = self.model._default_manager.filter(lease_owner=owner, state=State.SENDING)
         for row in sending.select_for_update(of=("self",)):
-            if row.pk in progress[journal.ACCEPTED_BY_SERVER]:
+            if row.pk in progress.accepted:
                 self.record(row, State.ACCEPTED, None, "")
-            elif row.pk in progress[journal.FINAL_DOT_SENT]:
+            elif row.pk in progress.final_dot_sent:
                 self._record_crash(row)
             else:  # Without its final dot, an e-mail was not sent.
                 self.record(row, State.QUEUED, None, "L’envoi a été interrompu avant la fin de l’e-mail.")

@@ -28,8 +28,11 @@ class SubscriptionPreferencesView(PersonalLinkMixin, SubscriptionPreferencesMixi
     invalid_link_template = "newsletter/audiences/invalid_link.html"
 
     def load_link(self, token):
-        self.subscriber, newsletter = links.load_recipient_token(token) or (None, None)
-        return newsletter and PersonalLink(newsletter)
+        loaded = links.load_recipient_token(token)
+        if loaded is None:
+            return None
+        self.subscriber = loaded.subscriber
+        return PersonalLink(loaded.newsletter)
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {"masked_email": mask_email(self.address)}
@@ -52,8 +55,11 @@ class UnsubscribeView(PersonalLinkMixin, TemplateView):
     stopped = False
 
     def load_link(self, token):
-        self.subscriber, newsletter = links.load_recipient_token(token, to_unsubscribe=True) or (None, None)
-        return newsletter and PersonalLink(newsletter)
+        loaded = links.load_recipient_token(token, to_unsubscribe=True)
+        if loaded is None:
+            return None
+        self.subscriber = loaded.subscriber
+        return PersonalLink(loaded.newsletter)
 
     def get_context_data(self, **kwargs):
         context = {
@@ -111,8 +117,11 @@ class ConfirmSubscriptionView(PersonalLinkMixin, TemplateView):
     done = False
 
     def load_link(self, token):
-        self.address, newsletter = links.load_subscription_token(token) or (None, None)
-        return newsletter and PersonalLink(newsletter)
+        loaded = links.load_subscription_token(token)
+        if loaded is None:
+            return None
+        self.address = loaded.address
+        return PersonalLink(loaded.newsletter)
 
     def get_context_data(self, **kwargs):
         context = {

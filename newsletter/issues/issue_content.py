@@ -276,8 +276,15 @@ SECTION_BUILDERS: dict[str, Callable] = {
 }
 
 
-def get_featured_ids(body: StreamValue) -> tuple[set[int], set[int]]:
-    """Return the IDs of the pages and the IDs of the courses that an issue features."""
+@dataclass(frozen=True)
+class FeaturedIds:
+    """The IDs of the pages and of the courses that an issue features."""
+
+    pages: set[int]
+    courses: set[int]
+
+
+def get_featured_ids(body: StreamValue) -> FeaturedIds:
     pages = set()
     courses = set()
     for block in body:
@@ -285,7 +292,7 @@ def get_featured_ids(body: StreamValue) -> tuple[set[int], set[int]]:
             pages |= {pick["page"].pk for pick in block.value["picks"] if pick["page"]}
         elif block.block_type == "trainings":
             courses |= {pick["course"].pk for pick in block.value["courses"] if pick["course"]}
-    return pages, courses
+    return FeaturedIds(pages, courses)
 
 
 def build_issue_sections(body: StreamValue, now: datetime | None = None) -> list[IssueSection]:

@@ -119,7 +119,7 @@ def _check_repeated_pages(issue: IssuePage) -> Iterator[PreflightProblem]:
     """Warn about pages that the previous issue also featured, as happens after duplicating it."""
     other_issues = type(issue).objects.live().filter(newsletter=issue.newsletter_id).exclude(pk=issue.pk)
     if last := other_issues.order_by("-first_published_at").first():
-        repeated_ids = get_featured_ids(issue.body)[0] & get_featured_ids(last.body)[0]
+        repeated_ids = get_featured_ids(issue.body).pages & get_featured_ids(last.body).pages
         for title in (
             Page.objects.filter(pk__in=repeated_ids).order_by("title").values_list("title", flat=True)
         ):

@@ -202,7 +202,8 @@ def _get_featured_content(issue: IssuePage, was_received: bool) -> FeaturedConte
     """Return what an issue features: as published if the audience received it, or else as last drafted."""
     if not (was_received and issue.live):
         issue = issue.get_latest_revision_as_object()
-    return FeaturedContent(issue, was_received, *get_featured_ids(issue.body))
+    featured = get_featured_ids(issue.body)
+    return FeaturedContent(issue, was_received, featured.pages, featured.courses)
 
 
 def _get_revised_guideline_ids(since: datetime, received: list[FeaturedContent]) -> set[int]:

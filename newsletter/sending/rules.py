@@ -223,9 +223,17 @@ def is_action_allowed(state: str, action: CampaignAction) -> bool:
 BURST_WINDOW = timedelta(seconds=6)
 
 
+@dataclass(frozen=True)
+class SendingAllowance:
+    """How many e-mails may be sent now, and when the next one may."""
+
+    count: int
+    next_send_at: datetime
+
+
 def apply_rate_limit(
     next_send_at: datetime | None, now: datetime, per_minute: int, requested: int
-) -> tuple[int, datetime]:
+) -> SendingAllowance:
     """Return how many of the requested e-mails may be sent now, and when the next one may.
 
     Over any period, the total never exceeds the rate for that period plus six seconds.
@@ -242,7 +250,7 @@ def apply_rate_limit(
     start = max(next_send_at or now, now - max(BURST_WINDOW, interval))
     due_count = int((now - start) / interval) + 1 if start <= now else 0
     number = max(0, min(requested, due_count))
-    return number, start + interval * number
+    return SendingAllowance(count=number, next_send_at=start + interval * number)
 
 
 # Safeguards: slowing down, pausing automatically, and the first batch.

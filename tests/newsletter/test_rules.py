@@ -33,7 +33,9 @@ def test_rate_limit_holds_over_any_period(per_minute, visits):
     batches = []
     for wait, requested in visits:
         now += timedelta(seconds=wait)
-        number, next_send_at = apply_rate_limit(next_send_at, now, per_minute, requested)
+        allowance = apply_rate_limit(next_send_at, now, per_minute, requested)
+        number = allowance.count
+        next_send_at = allowance.next_send_at
         assert 0 <= number <= requested
         batches.append((now, number))
     interval = timedelta(minutes=1) / per_minute
@@ -50,8 +52,9 @@ def test_all_queued_messages_are_eventually_sent(per_minute, asked):
     next_send_at = None
     minutes = 0
     while asked > 0:
-        number, next_send_at = apply_rate_limit(next_send_at, now, per_minute, asked)
-        asked = asked - number
+        allowance = apply_rate_limit(next_send_at, now, per_minute, asked)
+        next_send_at = allowance.next_send_at
+        asked -= allowance.count
         now = now + timedelta(seconds=2)
         minutes = minutes + 1 / 30
         assert minutes < 400

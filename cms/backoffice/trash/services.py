@@ -130,21 +130,21 @@ def copy_to_trash(*, record: Model, user: AbstractUser | None) -> DeletedRecord:
         ProtectedError: A foreign key protects the record from deletion.
     """
     records = snapshot.with_descendants(record)
-    rows, nulled_foreign_keys = snapshot.take_snapshot(records)
+    deletion = snapshot.take_snapshot(records)
     trash_item = DeletedRecord.objects.create(
         content_type=ContentType.objects.get_for_model(
             record.specific if isinstance(record, Page) else record
         ),
         object_id=str(record.pk),
         title=str(record)[:300],
-        rows=rows,
-        nulled_foreign_keys=nulled_foreign_keys,
+        rows=deletion.rows,
+        nulled_foreign_keys=deletion.nulled_foreign_keys,
         referrers=snapshot.get_referrers(records),
         ancestor_ids=page_placement.get_ancestor_ids(record) if isinstance(record, Page) else [],
         deleted_by=cast("User | None", user),
     )
-    for row, field, name in snapshot.iter_stored_files(rows):
-        _copy_file(trash_item, row, field, name)
+    for file in snapshot.iter_stored_files(deletion.rows):
+        _copy_file(trash_item, file.row, file.field, file.name)
     return trash_item
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass
 
 from django.apps import apps
 from django.core.serializers import serialize
@@ -39,25 +40,32 @@ def collect_deletions(records: Sequence[Model]) -> Collector:
     return collector
 
 
-def take_snapshot(records: Sequence[Model]) -> tuple[list[dict], list[list]]:
-    """Return `DeletedRecord.rows` and `DeletedRecord.nulled_foreign_keys` for a deletion of the records.
+@dataclass(frozen=True)
+class DeletionSnapshot:
+    """What a deletion removes or resets, in the format of the same fields of DeletedRecord."""
+
+    rows: list[dict]
+    nulled_foreign_keys: list[list]
+
+
+def take_snapshot(records: Sequence[Model]) -> DeletionSnapshot:
+    """Serialise what a deletion of the records would remove or reset.
 
     Raises:
         ProtectedError: A foreign key protects one of the records.
     """
     collector = collect_deletions(records)
-    keys = defaultdict(set)
+    keys: dict[type[Model], set] = defaultdict(set)
     for model, instances in collector.data.items():
         keys[model._meta.concrete_model] |= {item.pk for item in instances}
     for rows in collector.fast_deletes:
         keys[rows.model] |= set(rows.values_list("pk", flat=True))
-    serialized = [
-        row
-        for model, pks in keys.items()
-        if pks and model._meta.label_lower not in REGENERATED_MODELS
-        for row in serialize_rows(model, pks)
-    ]
-    return serialized, [item for item in iter_nulled_foreign_keys(collector) if item[2]]
+    serialized: list[dict] = []
+    for model, pks in keys.items():
+        if pks and model._meta.label_lower not in REGENERATED_MODELS:
+            serialized.extend(serialize_rows(model, pks))
+    nulled = [[label, name, values] for label, name, values in iter_nulled_foreign_keys(collector) if values]
+    return DeletionSnapshot(serialized, nulled)
 
 
 def serialize_rows(model: type[Model], keys: Collection) -> list[dict]:
@@ -94,9 +102,18 @@ def get_referrers(records: Sequence[Model]) -> list[list]:
     ]
 
 
-def iter_stored_files(rows: Iterable[dict]) -> Iterator[tuple[dict, FileField, str]]:
-    """Yield (row, file field, stored file name) for each file in the serialised rows."""
+@dataclass(frozen=True)
+class StoredFile:
+    """A file of a serialised row. `name` is its name in the storage of the field."""
+
+    row: dict
+    field: FileField
+    name: str
+
+
+def iter_stored_files(rows: Iterable[dict]) -> Iterator[StoredFile]:
+    """Yield each file of the serialised rows."""
     for row in rows:
         for field in apps.get_model(row["model"])._meta.local_fields:
             if isinstance(field, FileField) and (name := row["fields"].get(field.name)):
-                yield row, field, name
+                yield StoredFile(row, field, name)

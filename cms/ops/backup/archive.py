@@ -291,10 +291,18 @@ class ArchiveReader:
             os.utime(target, (member.mtime, member.mtime))
 
 
-def split_member_name(name: str) -> tuple[str, Path]:
-    """Split the member name files/<storage>/<path> into (storage alias, path)."""
+@dataclass(frozen=True)
+class StoredPath:
+    """The alias of a storage, and the path of a file in it."""
+
+    storage: str
+    path: Path
+
+
+def split_member_name(name: str) -> StoredPath:
+    """Split the member name files/<storage>/<path> into its storage and its path."""
     _, storage, *parts = PurePosixPath(name).parts
-    return storage, Path(*parts)
+    return StoredPath(storage, Path(*parts))
 
 
 @contextmanager

@@ -5,6 +5,7 @@ They may contain erased data, so the worker deletes them daily. They remain in b
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any, cast
 
@@ -38,8 +39,16 @@ def register_protected_files(get_names: Callable[[], Iterable[str]]) -> None:
     _protected_file_providers.append(get_names)
 
 
-def find_orphan_files() -> tuple[list[tuple[str, str]], int]:
-    """Return the (storage alias, name) of each orphan file, and the number of files that were examined.
+@dataclass(frozen=True)
+class OrphanSearch:
+    """The (storage alias, name) of each orphan file, and the number of files that were examined."""
+
+    orphans: list[tuple[str, str]]
+    examined_count: int
+
+
+def find_orphan_files() -> OrphanSearch:
+    """Find the stored files to which nothing refers.
 
     Only the upload folders of file fields are examined, and only the files that are more than a day old.
     """
@@ -54,7 +63,8 @@ def find_orphan_files() -> tuple[list[tuple[str, str]], int]:
     referenced = {name for get_names in _protected_file_providers for name in get_names()}
     for field in (file_field for storage_fields in fields.values() for file_field in storage_fields):
         referenced.update(field.model._base_manager.values_list(field.name, flat=True))
-    return [(alias, name) for alias, name in old_files if name not in referenced], len(old_files)
+    orphans = [(alias, name) for alias, name in old_files if name not in referenced]
+    return OrphanSearch(orphans, examined_count=len(old_files))
 
 
 def delete_orphan_files(*, force: bool = False) -> int:
@@ -69,10 +79,10 @@ def delete_orphan_files(*, force: bool = False) -> int:
     """
     if not is_bucket_owner(claim=force):
         raise BackupError(OTHER_DATABASE_MESSAGE)
-    orphans, examined_count = find_orphan_files()
-    if len(orphans) * 2 > examined_count and not force:
+    search = find_orphan_files()
+    if len(search.orphans) * 2 > search.examined_count and not force:
         raise BackupError(TOO_MANY_ORPHANS_MESSAGE)
-    orphans = [orphan for orphan in orphans if _is_still_old(*orphan)]
+    orphans = [orphan for orphan in search.orphans if _is_still_old(*orphan)]
     for alias, name in orphans:
         storages[alias].delete(name)
     remaining_count = sum(1 for alias, name in orphans if storages[alias].exists(name))

@@ -286,8 +286,10 @@ def _extract_to_staging(
         def get_target(name: str) -> Path:
             if name in database.MEMBERS:
                 return staging / name
-            storage, path = split_member_name(name)
-            return folders[storage] / storages.STAGING_FOLDER / path if storage in folders else staging / name
+            stored = split_member_name(name)
+            if stored.storage not in folders:
+                return staging / name
+            return folders[stored.storage] / storages.STAGING_FOLDER / stored.path
 
         try:
             for folder in folders.values():

@@ -62,9 +62,11 @@ def periodic(name: str, *, label: str, cron: str) -> Callable[[Callable], Callab
     return register
 
 
-def split_by_frequency() -> tuple[list[JobDefinition], list[JobDefinition]]:
+def split_by_frequency() -> list[list[JobDefinition]]:
     """Split the jobs into those that run several times an hour and the others, which may take long."""
-    return [job for job in get_jobs() if job.is_frequent], [job for job in get_jobs() if not job.is_frequent]
+    frequent = [job for job in get_jobs() if job.is_frequent]
+    others = [job for job in get_jobs() if not job.is_frequent]
+    return [frequent, others]
 
 
 def get_jobs() -> list[JobDefinition]:

@@ -10,6 +10,7 @@ database, and must keep its format for ever. A subscription request has no recor
 from __future__ import annotations
 
 import json
+from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from functools import cache
 from typing import Literal
@@ -54,9 +55,15 @@ def _hash_email(address: str) -> list[str]:
     return [signature[:16] for signature in make_signatures(RECIPIENT_SALT, address)]
 
 
-def load_recipient_token(
-    token: str, *, to_unsubscribe: bool = False
-) -> tuple[Person | Contact, Newsletter] | None:
+@dataclass(frozen=True)
+class RecipientToken:
+    """What the token in the footer of a newsletter names."""
+
+    subscriber: Person | Contact
+    newsletter: Newsletter
+
+
+def load_recipient_token(token: str, *, to_unsubscribe: bool = False) -> RecipientToken | None:
     """Return the recipient and the newsletter of a footer token, or None if it is no longer valid.
 
     A token is invalid if its signature is wrong, or if its recipient was erased. For a contact, or a person
@@ -86,7 +93,7 @@ def load_recipient_token(
     if must_check_email and email_hashes and not _owns_email(subscriber, email_hashes[0]):
         return None
     newsletter = Newsletter.objects.filter(pk=newsletter_id).first()
-    return (subscriber, newsletter) if newsletter else None
+    return RecipientToken(subscriber, newsletter) if newsletter else None
 
 
 def _owns_email(subscriber: Person | Contact, email_hash: str) -> bool:
@@ -129,7 +136,15 @@ def make_subscription_token(address: str, newsletter: Newsletter) -> str:
     )
 
 
-def load_subscription_token(token: str) -> tuple[str, Newsletter] | None:
+@dataclass(frozen=True)
+class SubscriptionToken:
+    """What the token of a subscription request names."""
+
+    address: str
+    newsletter: Newsletter
+
+
+def load_subscription_token(token: str) -> SubscriptionToken | None:
     """Return the e-mail address and the newsletter of a subscription request, or None if it is not valid.
 
     A token is invalid if it is damaged or expired, if the address was suppressed or opted out after it was
@@ -148,7 +163,7 @@ def load_subscription_token(token: str) -> tuple[str, Newsletter] | None:
     if opt_outs.filter(at__gte=made_at).exists():
         return None
     newsletter = Newsletter.objects.filter(pk=newsletter_id, in_use=True).first()
-    return (address, newsletter) if newsletter else None
+    return SubscriptionToken(address, newsletter) if newsletter else None
 
 
 def _get_opt_outs(address: str) -> QuerySet[SubscriptionPreference]:

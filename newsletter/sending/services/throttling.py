@@ -79,16 +79,16 @@ def _get_capacity(rate_limit: RateLimit, requested: int) -> int:
     if not rate_limit.per_minute:
         return requested
     now = rate_limit.database_now
-    return apply_rate_limit(rate_limit.next_send_at, now, rate_limit.per_minute, requested)[0]
+    return apply_rate_limit(rate_limit.next_send_at, now, rate_limit.per_minute, requested).count
 
 
 def _consume_capacity(rate_limit: RateLimit, ids: list[int]) -> list[int]:
     """Count deliveries against a rate limit, and return their IDs unchanged."""
     if rate_limit.per_minute and ids:
-        next_send_at = apply_rate_limit(
+        allowance = apply_rate_limit(
             rate_limit.next_send_at, rate_limit.database_now, rate_limit.per_minute, len(ids)
-        )[1]
-        RateLimit.objects.filter(pk=rate_limit.pk).update(next_send_at=next_send_at)
+        )
+        RateLimit.objects.filter(pk=rate_limit.pk).update(next_send_at=allowance.next_send_at)
     return ids
 
 

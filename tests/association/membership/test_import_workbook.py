@@ -125,8 +125,8 @@ def test_two_years_side_by_side_are_recognised_announced_and_undone():
         get_format("memberships"), batch, {field.name: field.initial or "" for field in form}
     )
     assert form.is_valid()
-    columns, filled = form.get_mapping()
-    batch = save_column_mapping(batch=batch, columns=columns, filled=filled)
+    mapping = form.get_mapping()
+    batch = save_column_mapping(batch=batch, columns=mapping.columns, filled=mapping.filled)
     (announcement,) = Preview(batch).warnings
     assert f"2 factures ({euros(900)}) et 2 paiements ({euros(900)})" in announcement.replace(
         "\xa0f", " f"

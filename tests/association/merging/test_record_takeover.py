@@ -162,7 +162,10 @@ def test_footer_link_sent_to_unverified_email_gives_no_access():
     tokens = [make_recipient_token(person, newsletter) for person in (second, fake)]
     for other in (second, fake):
         merge(model="people.Person", survivor_id=real.pk, absorbed_id=other.pk, user=None)
-    assert [newsletter_links.load_recipient_token(token) for token in tokens] == [(real, newsletter), None]
+    assert [newsletter_links.load_recipient_token(token) for token in tokens] == [
+        newsletter_links.RecipientToken(real, newsletter),
+        None,
+    ]
 
 
 def test_unverified_email_is_not_used_even_when_no_other_is_known():

@@ -53,7 +53,7 @@ def get_completed_steps(client):
 
 def test_new_site_shows_checklist_and_tracks_progress(first, staff):
     page = first.get("/admin/")
-    assert [step.title for step, _ in page.context["steps"]] == IN_ORDER
+    assert [status.step.title for status in page.context["steps"]] == IN_ORDER
     assert get_completed_steps(first) == []
     for step, _ in page.context["steps"]:
         assert first.get(step.url, follow=True).status_code == 200, step.title

@@ -87,9 +87,9 @@ def test_deleted_export_leaves_no_version(storage):
 
 def test_orphan_file_is_found_after_a_day(storage, db, monkeypatch):
     name = storages["default"].save("original_images/photo.jpg", ContentFile(b"content"))
-    assert orphan_files.find_orphan_files()[0] == []
+    assert orphan_files.find_orphan_files().orphans == []
     monkeypatch.setattr(orphan_files, "MIN_ORPHAN_AGE", timedelta(minutes=-1))
-    assert orphan_files.find_orphan_files()[0] == [("default", name)]
+    assert orphan_files.find_orphan_files().orphans == [("default", name)]
 
 
 def test_restore_uploads_files_of_archive_to_bucket(storage, db, tmp_path, monkeypatch):

@@ -73,8 +73,8 @@ def stage_export(content, newsletter, name="export.csv"):
     data |= {field.name: typed[field.label] for field in blank.needed_constant_fields if field.label in typed}
     form = ColumnMappingForm(get_format("contacts"), batch, data)
     assert form.is_valid()
-    columns, filled = form.get_mapping()
-    return save_column_mapping(batch=batch, columns=columns, filled=filled)
+    mapping = form.get_mapping()
+    return save_column_mapping(batch=batch, columns=mapping.columns, filled=mapping.filled)
 
 
 def get_outcome(address):

@@ -96,7 +96,7 @@ def test_link_sent_to_unverified_address_expires_after_merge(newsletter):
         person=unverified, address="autre@chu.invalid", source=PersonEmail.FROM_TRAINING
     )
     token = make_recipient_token(unverified, newsletter)
-    assert links.load_recipient_token(token) == (unverified, newsletter)
+    assert links.load_recipient_token(token) == links.RecipientToken(unverified, newsletter)
     merge(model="people.Person", survivor_id=unverified.pk, absorbed_id=verified.pk, user=None)
     assert links.load_recipient_token(token) is None
 
@@ -104,7 +104,7 @@ def test_link_sent_to_unverified_address_expires_after_merge(newsletter):
 def test_contact_link_expires_when_address_changes(newsletter):
     contact = Contact.objects.create(address="moi@reseau.invalid", source="Congrès")
     token = make_recipient_token(contact, newsletter)
-    assert links.load_recipient_token(token) == (contact, newsletter)
+    assert links.load_recipient_token(token) == links.RecipientToken(contact, newsletter)
     Contact.objects.update(address="jeanne@exemple.invalid")
     assert (
         links.load_recipient_token(token) is None

@@ -37,9 +37,11 @@ class ColumnMappingView(BatchMixin, ImportPageMixin, TemplateView):
             return self.redirect_to_batch()
         form = ColumnMappingForm(self.format, self.batch, request.POST, user=request.user)
         if form.is_valid():
-            columns, filled = form.get_mapping()
+            mapping = form.get_mapping()
             try:
-                save_column_mapping(batch=self.batch, columns=columns, filled=filled, user=request.user)
+                save_column_mapping(
+                    batch=self.batch, columns=mapping.columns, filled=mapping.filled, user=request.user
+                )
             except BusinessRuleError as error:
                 form.add_error(None, str(error))
             else:

@@ -62,9 +62,9 @@ def test_scan_needed_to_undo_merge_is_kept():
     )
     journal_entry = {"act": "drop", "model": "membership.signature", "pk": 1, "before": {"scan": name}}
     with in_two_days():
-        assert orphan_files.find_orphan_files()[0] == [("private", name)]
+        assert orphan_files.find_orphan_files().orphans == [("private", name)]
         Merge.objects.update(journal=merge_record.journal | {"entries": [journal_entry]})
-        assert orphan_files.find_orphan_files()[0] == []
+        assert orphan_files.find_orphan_files().orphans == []
 
 
 def test_storage_deletion_failure_fails_job(monkeypatch):

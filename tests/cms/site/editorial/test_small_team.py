@@ -35,7 +35,7 @@ def publishes(client, page, **fields):
 
 
 def get_first_steps(user):
-    return {step.title: done for step, done in first_steps.get_steps(user)}
+    return {status.step.title: status.is_done for status in first_steps.get_steps(user)}
 
 
 def test_publishing_without_approval_can_be_enabled_and_disabled(client, staff, site, draft):

@@ -16,7 +16,7 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, delete: bool, **options: Any) -> None:
         if not delete:
-            for alias, name in orphan_files.find_orphan_files()[0]:
+            for alias, name in orphan_files.find_orphan_files().orphans:
                 self.stdout.write(f"{alias}: {name}")
             return
         try:
