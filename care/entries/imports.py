@@ -16,7 +16,7 @@ from care.entries.values import get_entry_values
 from care.models import Change, Entry
 from cms.imports.analysis import find_stale_rows
 from cms.imports.audit_entries import CHANGE, CREATE, RESTORE
-from cms.imports.formats import INFO, ImportFormat, LineReader
+from cms.imports.formats import INFO, ImportFormat, LineReader, WrittenRows
 from cms.imports.models import ImportEffect
 from cms.imports.records import State, format_changes_for_display, lock_records
 from cms.imports.widgets import CellWidget
@@ -130,7 +130,7 @@ class EntriesFormat(ImportFormat):
                 ImportEffect(row_id=row.pk, object_id=entry.pk, before=before, written_at=entry.updated_at)
             )
             logged.append(audit_builder.build_entry(entry, CHANGE if before else CREATE, line=row.line))
-        return effects, logged
+        return WrittenRows(effects, logged)
 
     def get_undo_blockers(self, effects):
         entry_ids = [effect.object_id for effect in effects]

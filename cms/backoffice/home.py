@@ -84,7 +84,9 @@ class TodayPanel(Component):
         computed_at = None
         figures = []
         if is_administrator:
-            found, computed_at = precomputed.load(f"overview:{self.user.pk}")
+            stored = precomputed.load(f"overview:{self.user.pk}")
+            found = stored.value
+            computed_at = stored.computed_at
             figures = found.figures if found else overview.get_figures(self.user, today)
         steps = first_steps.get_steps(self.user) if not found or found.has_steps else []
         is_dismissed = not self.shows_dismissed_steps and first_steps.is_dismissed_by(self.user)

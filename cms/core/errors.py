@@ -1,7 +1,8 @@
 """The exception that services raise to refuse an action, and helpers for guards and bulk actions."""
 
 from collections.abc import Callable, Iterable
-from typing import TypeVar
+from dataclasses import dataclass
+from typing import Generic, TypeVar
 
 Item = TypeVar("Item")
 
@@ -32,15 +33,18 @@ def get_refusal(guard: Callable[..., object], *args: object, **kwargs: object) -
     return ""
 
 
-def apply_to_each(
-    records: Iterable[Item], action: Callable[[Item], object]
-) -> tuple[list[Item], list[tuple[Item, str]]]:
+@dataclass(frozen=True)
+class BatchOutcome(Generic[Item]):
+    """The records that succeeded, and a (record, error message) pair for each one that was refused."""
+
+    done: list[Item]
+    refused: list[tuple[Item, str]]
+
+
+def apply_to_each(records: Iterable[Item], action: Callable[[Item], object]) -> BatchOutcome[Item]:
     """Call an action on each record, and continue when it raises BusinessRuleError.
 
     The caller should show the error messages. Otherwise the user thinks that there was nothing to do.
-
-    Returns:
-        The records that succeeded, and a (record, error message) pair for each one that was refused.
     """
     done = []
     refused = []
@@ -51,4 +55,4 @@ def apply_to_each(
             refused.append((record, str(error)))
         else:
             done.append(record)
-    return done, refused
+    return BatchOutcome(done, refused)

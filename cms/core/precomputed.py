@@ -5,6 +5,7 @@ missing, so it stays right while the worker is stopped. Nothing that is issued o
 """
 
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -17,8 +18,16 @@ def store(name: str, value: object, *, lifetime: timedelta) -> None:
     cache.set(f"precomputed:{timezone.localdate()}:{name}", (value, timezone.now()), lifetime.total_seconds())
 
 
-def load(name: str) -> tuple[Any, datetime | None]:
-    """Return a value and when it was stored, or (None, None) if it is missing."""
+@dataclass(frozen=True)
+class StoredValue:
+    """A value and when it was stored. Both are None if it is missing."""
+
+    value: Any
+    computed_at: datetime | None
+
+
+def load(name: str) -> StoredValue:
     with suppress(AttributeError, ImportError):  # An upgrade may have moved the class of the value.
-        return cache.get(f"precomputed:{timezone.localdate()}:{name}", (None, None))
-    return None, None
+        value, computed_at = cache.get(f"precomputed:{timezone.localdate()}:{name}", (None, None))
+        return StoredValue(value, computed_at)
+    return StoredValue(None, None)

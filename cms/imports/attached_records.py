@@ -1,6 +1,7 @@
 """Detection of rows that refer to imported records, and that undoing the import would delete."""
 
 from collections.abc import Collection, Iterator
+from dataclasses import dataclass
 from typing import cast
 
 from django.db.models import ForeignObjectRel, ManyToManyRel, Max, Model
@@ -14,12 +15,22 @@ def find_referencing_models(
     Args:
         excluded_models: The models to skip, because the import creates and checks their rows itself.
     """
-    return ((pk, model_name) for pk, model_name, _ in find_latest_references(model, pks, excluded_models))
+    for reference in find_latest_references(model, pks, excluded_models):
+        yield reference.record_pk, reference.model_name
+
+
+@dataclass(frozen=True)
+class LatestReference:
+    """The last row of a model that refers to a record."""
+
+    record_pk: int
+    model_name: str
+    referring_pk: str
 
 
 def find_latest_references(
     model: type[Model], pks: Collection[int], excluded_models: Collection[type[Model]] = ()
-) -> Iterator[tuple[int, str, str]]:
+) -> Iterator[LatestReference]:
     """Yield the same as find_referencing_models(), plus the highest referring primary key, as a string.
 
     Comparing that key with an earlier one shows whether another row was added in between.
@@ -38,7 +49,7 @@ def find_latest_references(
         if referring_model is model:
             references = references.exclude(pk__in=pks)
         for pk, last in references.order_by().values_list(f"{name}_id").annotate(Max("pk")):
-            yield pk, str(related_model._meta.verbose_name), str(last)
+            yield LatestReference(pk, str(related_model._meta.verbose_name), str(last))
 
 
 def _get_reverse_relations(model: type[Model]) -> list[ForeignObjectRel]:

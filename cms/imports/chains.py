@@ -123,8 +123,8 @@ def run_format(
         ]
     if not (rows and audit_builder):
         return []
-    effects, entries = import_format.write(rows, audit_builder)
-    for same_parts, row, effect in zip(parts_by_values.values(), rows, effects, strict=True):
+    written = import_format.write(rows, audit_builder)
+    for same_parts, row, effect in zip(parts_by_values.values(), rows, written.effects, strict=True):
         same_parts[0].line.effects.append(
             {
                 "format": import_format.name,
@@ -139,7 +139,7 @@ def run_format(
         )
         for part in same_parts:
             part.object_id = effect.object_id
-    return entries
+    return written.entries
 
 
 def _read_parts(import_format: ImportFormat, parts: Sequence[LinePart]) -> None:

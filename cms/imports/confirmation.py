@@ -104,9 +104,9 @@ def _confirm(
         stale += import_format.find_stale_rows(batch, rows)
         if stale:
             continue  # Stop writing, but check the other chunks to report every stale row.
-        effects, entries = import_format.write(rows, audit_builder)
-        ImportEffect.objects.bulk_create(effects, batch_size=CHUNK_SIZE)
-        AuditEntry.objects.bulk_create(entries, batch_size=CHUNK_SIZE)
+        written = import_format.write(rows, audit_builder)
+        ImportEffect.objects.bulk_create(written.effects, batch_size=CHUNK_SIZE)
+        AuditEntry.objects.bulk_create(written.entries, batch_size=CHUNK_SIZE)
         for row in rows:
             counts[row.state] += 1
     if stale:

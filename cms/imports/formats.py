@@ -150,6 +150,14 @@ class FileWarning:
     answer: str
 
 
+@dataclass(frozen=True)
+class WrittenRows:
+    """The unsaved effects of written rows, one for each, and their unsaved audit entries."""
+
+    effects: list[ImportEffect]
+    entries: list[AuditEntry]
+
+
 class ImportFormat:
     """The base class for one type of importable file. Subclasses define what its lines mean.
 
@@ -260,9 +268,7 @@ class ImportFormat:
         """Lock the records of these rows, and return the rows whose records changed since the preview."""
         raise NotImplementedError
 
-    def write(
-        self, rows: list[ImportRow], audit_builder: ImportAuditBuilder
-    ) -> tuple[list[ImportEffect], list[AuditEntry]]:
+    def write(self, rows: list[ImportRow], audit_builder: ImportAuditBuilder) -> WrittenRows:
         """Write the rows with bulk queries, and return their unsaved effects and audit entries."""
         raise NotImplementedError
 

@@ -102,28 +102,34 @@ def read_sheet_names(content: bytes) -> list[str]:
     return read_with_limits(IMPORT_LIMITS, lambda: list_tables(content))
 
 
-def read_rows(kind: str, content: bytes, *, limits: ResourceLimits, max_text: int) -> tuple[list, list[str]]:
+@dataclass(frozen=True)
+class FileRows:
+    """All the rows of a file."""
+
+    #: The (line number, texts of the cells) of each row that is not empty.
+    rows: list[tuple[int, list[str]]]
+    #: French sentences that say what was left out of a workbook.
+    notes: list[str]
+
+
+def read_rows(kind: str, content: bytes, *, limits: ResourceLimits, max_text: int) -> FileRows:
     """Read all the rows of a checked file that holds several tables, or a summary above its table.
 
     Args:
         limits: The memory and time that reading may take.
         max_text: The number of characters beyond which the file is refused.
 
-    Returns:
-        (line number, texts of the cells) for each row that is not empty, and French sentences that say what
-        was left out of a workbook.
-
     Raises:
         BusinessRuleError: The file cannot be read.
     """
 
-    def read() -> tuple[list, list[str]]:
+    def read() -> FileRows:
         notes: list[str] = []
         if kind == "csv":
             rows = iter_csv_rows(content, MAX_SUMMARY_LINES)
         else:
             rows = read_worksheet(content, notes).rows
-        return list(_iter_non_empty_lines(rows, inf, max_text)), notes
+        return FileRows(list(_iter_non_empty_lines(rows, inf, max_text)), notes)
 
     return read_with_limits(limits, read)
 

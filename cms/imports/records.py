@@ -16,7 +16,7 @@ from django.utils.timezone import localtime
 from cms.imports.analysis import find_stale_rows
 from cms.imports.attached_records import find_referencing_models
 from cms.imports.audit_entries import CHANGE, CREATE, RESTORE, ImportAuditBuilder
-from cms.imports.formats import ImportFormat
+from cms.imports.formats import ImportFormat, WrittenRows
 from cms.imports.models import ImportBatch, ImportEffect, ImportRow
 
 if TYPE_CHECKING:
@@ -125,9 +125,7 @@ class RecordFormat(ImportFormat):
             lock_records(model, {row.values[name] for row in rows})
         lock_records(self.model, {row.object_id for row in rows if row.object_id})
 
-    def write(
-        self, rows: list[ImportRow], audit_builder: ImportAuditBuilder
-    ) -> tuple[list[ImportEffect], list[AuditEntry]]:
+    def write(self, rows: list[ImportRow], audit_builder: ImportAuditBuilder) -> WrittenRows:
         existing = self._lock_changed_records(rows)
         writes = [self._build_pending_write(row, existing) for row in rows]
         new = [pending.record for pending in writes if pending.before is None]
@@ -149,7 +147,7 @@ class RecordFormat(ImportFormat):
         entries: list[AuditEntry] = []
         for pending in writes:
             entries.extend(self.entries(pending, columns, audit_builder))
-        return effects, entries
+        return WrittenRows(effects, entries)
 
     def _build_pending_write(self, row: ImportRow, existing: dict[int, Record]) -> PendingWrite:
         """Apply a row to its existing record or to a new one, without saving, and note the old values."""

@@ -109,9 +109,9 @@ class YearMeasurements:
 
     def reuse_stored(self) -> datetime | None:
         """Take the readings that the worker stored, if any, and return their time for the screen to show."""
-        readings, computed_at = precomputed.load(self._stored_name)
-        self._read |= readings or {}
-        return computed_at
+        stored = precomputed.load(self._stored_name)
+        self._read |= stored.value or {}
+        return stored.computed_at
 
     def by_organisation(self, indicator: Indicator) -> dict[int, Measurement]:
         """Map each organisation id to its recorded value, or else to the value computed for it."""

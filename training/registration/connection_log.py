@@ -159,12 +159,12 @@ def _read_rows(file: UploadedFile) -> tuple[list, list[str]]:
     checked = check_file(file.name, content)
     if checked.kind == "xlsx" and not checked.is_small:
         raise BusinessRuleError("Ce fichier est trop volumineux : enregistrez le relevé au format .csv.")
-    rows, notes = read_rows(
+    log = read_rows(
         checked.kind, content, limits=PUBLIC_UPLOAD_LIMITS, max_text=len(content) + MAX_SMALL_FILE_TEXT_LENGTH
     )
-    if len(rows) > MAX_LOG_ROWS:
+    if len(log.rows) > MAX_LOG_ROWS:
         raise BusinessRuleError("Ce fichier est trop long pour un relevé de connexion.")
-    return rows, notes
+    return log.rows, log.notes
 
 
 def _describe_period(connections: list[Connection]) -> str:

@@ -137,11 +137,11 @@ class ReconciliationView(StatementUploadView):
             return super().post(request, *args, **kwargs)
         decided = [row for row in self.rows if request.POST.get(row.field_name)]
         decided.sort(key=lambda row: row.line.amount > 0)  # A credit that came back must not pay first.
-        done, refused = apply_to_each(decided, self.apply_decision)
-        if done:
-            messages.success(request, f"{format_count(len(done), 'opération traitée')}.")
-        if refused:
-            messages.error(request, " ".join(f"{row.line}. {error}" for row, error in refused[:5]))
+        outcome = apply_to_each(decided, self.apply_decision)
+        if outcome.done:
+            messages.success(request, f"{format_count(len(outcome.done), 'opération traitée')}.")
+        if outcome.refused:
+            messages.error(request, " ".join(f"{row.line}. {error}" for row, error in outcome.refused[:5]))
         return redirect(self.get_back_url())
 
     def apply_decision(self, row: Row) -> None:

@@ -201,15 +201,15 @@ class DuesFormat(RecordFormat):
         return super().record_columns() | {"reduction_reason": Column("Motif", widget=TextCellWidget())}
 
     def write(self, rows, audit_builder):
-        effects, entries = super().write(rows, audit_builder)
+        written = super().write(rows, audit_builder)
         dues = Due.objects.select_related("membership__organisation", "college", "invoice")
-        dues = dues.in_bulk([effect.object_id for effect in effects])
-        for row, effect in zip(rows, effects, strict=True):
+        dues = dues.in_bulk([effect.object_id for effect in written.effects])
+        for row, effect in zip(rows, written.effects, strict=True):
             effect.undo_data = write_to_ledger(dues[effect.object_id], row.values, audit_builder.user)
-        balances = get_balances(effects)
-        for effect in effects:
+        balances = get_balances(written.effects)
+        for effect in written.effects:
             effect.undo_data["balance"] = balances[effect.object_id]
-        return effects, entries
+        return written
 
     def get_related_changes(self, effects):
         balances = get_balances(effects)

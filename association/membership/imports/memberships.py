@@ -33,7 +33,7 @@ from association.membership.services.membership_import import (
 from association.organisations.imports.organisation_matching import OrganisationMatcher
 from cms.core.french import format_count, format_list
 from cms.imports.columns import normalise_label
-from cms.imports.formats import LineReader, LineResult
+from cms.imports.formats import LineReader, LineResult, WrittenRows
 from cms.imports.models import ImportEffect, ImportRow
 from cms.imports.records import RecordFormat, State
 
@@ -138,7 +138,7 @@ class MembershipsFormat(RecordFormat):
                 audit_builder.build_entry(result.membership, action, line=row.line, changes=changes)
                 for action, changes in result.audit_entries
             ]
-        return effects, entries
+        return WrittenRows(effects, entries)
 
     def get_related_changes(self, effects):
         return find_undo_blockers({effect.object_id: effect.undo_data for effect in effects})

@@ -51,7 +51,7 @@ from cms.imports.chains import (
 )
 from cms.imports.column_mapping import YEAR_PATTERN, suggest_column_mapping
 from cms.imports.confirmation import StaleRowsError
-from cms.imports.formats import ERROR, INFO, WARNING, ImportFormat, LineReader, LineResult
+from cms.imports.formats import ERROR, INFO, WARNING, ImportFormat, LineReader, LineResult, WrittenRows
 from cms.imports.models import ImportBatch, ImportEffect
 from cms.imports.reading import FileLine
 from cms.imports.records import State, lock_records
@@ -171,7 +171,7 @@ class WorkbookFormat(ImportFormat):
             )
             for row, line in pairs
         ]
-        return effects, run.entries
+        return WrittenRows(effects, run.entries)
 
     def get_undo_blockers(self, effects):
         return get_chained_undo_blockers(FORMATS, effects, _make_preview_audit_builder())

@@ -275,10 +275,10 @@ def _get_other_references(membership_ids: list[int]) -> dict[int, list[list[str]
     Dues and signing links are such models.
     """
     attached = defaultdict(list)
-    for pk, label, last_pk in find_latest_references(
+    for reference in find_latest_references(
         Membership, membership_ids, excluded_models=CHILD_MODELS.values()
     ):
-        attached[pk].append([label, last_pk])
+        attached[reference.record_pk].append([reference.model_name, reference.referring_pk])
     return attached
 
 

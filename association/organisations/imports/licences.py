@@ -112,7 +112,7 @@ class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
             record.licence_lines = serialise_licences(record.licences.all())
 
     def write(self, rows, audit_builder):
-        effects, entries = super().write(rows, audit_builder)
+        written = super().write(rows, audit_builder)
         organisations = self._locked([row.object_id for row in rows])
         file_date = DateCellWidget().clean(
             audit_builder.batch.rows.values_list("raw", flat=True).first()["Date du fichier"]
@@ -124,9 +124,9 @@ class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
                 if "licences" in row.changes
             }
         )
-        for effect in effects:
+        for effect in written.effects:
             effect.undo_data = undo_data.get(effect.object_id, {})
-        return effects, entries
+        return written
 
     def restore(self, effects, audit_builder):
         undo_licence_sync([effect.undo_data for effect in effects])

@@ -26,7 +26,7 @@ from association.people.services.people_import_undo import undo_people_import
 from association.records.names import is_same_spelling
 from cms.core.french import elide, format_list, format_since
 from cms.imports.audit_entries import CHANGE, CREATE, RESTORE
-from cms.imports.formats import LineReader, LineResult
+from cms.imports.formats import LineReader, LineResult, WrittenRows
 from cms.imports.models import ImportBatch, ImportEffect
 from cms.imports.records import RecordFormat, State, format_changes_for_display
 
@@ -156,7 +156,7 @@ class PeopleFormat(CustomFieldsFormatMixin, RecordFormat):
                         result.person, CHANGE, line=row.line, changes=changes, data=posts
                     )
                 )
-        return effects, entries
+        return WrittenRows(effects, entries)
 
     def get_related_changes(self, effects):
         related = snapshot_related_records({effect.object_id for effect in effects})

@@ -29,5 +29,5 @@ def get_former_contacts(cutoff: datetime) -> QuerySet[Person]:
 
 def erase_former_contacts(rows: Iterable[Person]) -> int:
     """Erase the people and return the number erased. Any who cannot be are left for the next run."""
-    erased, _ = apply_to_each(list(rows), lambda person: erase_person(person=person))
+    erased = apply_to_each(list(rows), lambda person: erase_person(person=person)).done
     return len(erased)

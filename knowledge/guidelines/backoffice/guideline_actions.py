@@ -368,10 +368,10 @@ class AskDeclarationsView(GuidelineTransition):
         return sentences
 
     def perform(self, data):
-        _, refused = apply_to_each(
+        outcome = apply_to_each(
             self.people, lambda person: request_declaration(person=person, user=self.request.user)
         )
-        for _, reason in refused:
+        for _, reason in outcome.refused:
             messages.warning(self.request, reason)
         return self.object
 

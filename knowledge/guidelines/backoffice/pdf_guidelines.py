@@ -111,13 +111,13 @@ class PublishPdfsBulkAction(DocumentBulkAction):
 
     def execute_action(self, objects):
         common = {"user": self.request.user, **self.cleaned_form.cleaned_data}
-        done, refused = apply_to_each(
+        outcome = apply_to_each(
             self.forms,
             lambda pdf: create_pdf_guideline(document=pdf, **common, **self.forms[pdf].cleaned_data),
         )
-        for document, reason in refused:
+        for document, reason in outcome.refused:
             messages.error(self.request, f"« {document} » : {reason}")
-        return len(done), 0
+        return len(outcome.done), 0
 
     def get_success_message(self, count, child_count):
         return f"Publication terminée : {format_count(count, 'référentiel')} en ligne." if count else None

@@ -239,16 +239,16 @@ def issue_all(*, session: CourseSession, payers: Iterable[str], kind: str, user:
     """
     issued = []
     known_payers = get_session_payers(session)
-    keys, refused = apply_to_each(
+    outcome = apply_to_each(
         payers, lambda key: issued.append(issue(session=session, payer=key, kind=kind, user=user))
     )
-    reasons = " ".join(dict.fromkeys(reason for _, reason in refused))
+    reasons = " ".join(dict.fromkeys(reason for _, reason in outcome.refused))
     if not issued:
         raise BusinessRuleError(reasons)
     get_recipient: Callable = get_invoice_recipient if kind == BillingDocumentKind.INVOICE else recipient_for
     unsent = ", ".join(document.number for document in issued if not get_recipient(document))
     to_post = f"À envoyer par courrier, faute d’adresse e-mail : {unsent}." if unsent else ""
-    counts = count_documents(kind, [payer for payer in known_payers if payer.key in keys])
+    counts = count_documents(kind, [payer for payer in known_payers if payer.key in outcome.done])
     return " ".join(filter(None, [f"{counts}.", to_post, reasons]))
 
 

@@ -231,7 +231,7 @@ def record_roll_call(
         )
 
     before = slot.marks.count()
-    _, failures = apply_to_each(entries.items(), record_entry)
+    failures = apply_to_each(entries.items(), record_entry).refused
     if failures:
         raise BusinessRuleError(" ".join(dict.fromkeys(reason for _, reason in failures)))
     return slot.marks.count() - before

@@ -9,6 +9,7 @@ from association.people.models import Person
 from cms.core.french import elide
 from cms.core.models import AuditEntry
 from cms.imports.audit_entries import CREATE, RESTORE, ImportAuditBuilder
+from cms.imports.formats import WrittenRows
 from cms.imports.models import ImportEffect, ImportRow
 from cms.imports.records import lock_records
 from training.catalogue.models import CourseSession
@@ -23,10 +24,8 @@ from training.registration.services.walk_ins import add_past_participant
 ANONYMOUS_SEATS_KEY = "unnamed"
 
 
-def register_rows(
-    rows: Sequence[ImportRow], audit_builder: ImportAuditBuilder
-) -> tuple[list[ImportEffect], list[AuditEntry]]:
-    """Register the people in row order and return (unsaved ImportEffects, unsaved AuditEntries).
+def register_rows(rows: Sequence[ImportRow], audit_builder: ImportAuditBuilder) -> WrittenRows:
+    """Register the people in row order.
 
     The caller has locked the sessions and revalidated the rows. E-mails are sent after the commit.
     """
@@ -59,7 +58,7 @@ def register_rows(
             )
         )
         entries.append(audit_builder.build_entry(registration, CREATE, line=row.line))
-    return effects, entries
+    return WrittenRows(effects, entries)
 
 
 def get_undo_blockers(effects: Sequence[ImportEffect]) -> list[str]:

@@ -376,13 +376,13 @@ def _apply_to_each(dues: Iterable[Due], action: Callable[[Due], object]) -> tupl
     Raises:
         BusinessRuleError: The action failed for every due.
     """
-    done, refused = apply_to_each(dues, action)
-    reasons = list(dict.fromkeys(reason for _, reason in refused))
+    outcome = apply_to_each(dues, action)
+    reasons = list(dict.fromkeys(reason for _, reason in outcome.refused))
     if len(reasons) > MAX_REPORTED_ERRORS:
         reasons[MAX_REPORTED_ERRORS:] = [f"De même pour {len(reasons) - MAX_REPORTED_ERRORS} autres."]
-    if not done:
+    if not outcome.done:
         raise BusinessRuleError(" ".join(reasons))
-    return done, " ".join(reasons)
+    return outcome.done, " ".join(reasons)
 
 
 def get_pro_rata(due: Due) -> tuple[Decimal, str]:
