@@ -106,10 +106,9 @@ def record(
     data = _get_context_data(context) | (data or {})
     if changes and hasattr(instance, "get_logged_changes"):
         changes = instance.get_logged_changes(changes)
-    if changes:
-        data["fields"] = list(changes)
     values = None
     if changes:
+        data["fields"] = list(changes)
         values = {name: [to_log_value(old), to_log_value(new)] for name, (old, new) in changes.items()}
     return AuditEntry.objects.log_action(
         instance,

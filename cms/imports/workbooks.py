@@ -243,9 +243,8 @@ class _FormatReader:
         if name == "font" and self._path[-1:] == ["fonts"]:
             self.fonts.append(bool(self._properties))
         elif name == "r" and self._properties and text:
-            is_ordinal = self._properties == {"vertAlign"} and bool(
-                BASELINE_SUPERSCRIPT_PATTERN.fullmatch(text)
-            )
+            is_only_raised = self._properties == {"vertAlign"}
+            is_ordinal = is_only_raised and bool(BASELINE_SUPERSCRIPT_PATTERN.fullmatch(text))
             if not is_ordinal:
                 self._has_formatted_run = True
         elif name == "si":

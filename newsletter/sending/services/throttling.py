@@ -58,7 +58,7 @@ def _get_sendable_filter() -> Q:
     )
     for campaign, remaining_start_at, hours in rows:
         if in_office_time or hours != Newsletter.SendingHours.OFFICE:
-            is_open_to_all = remaining_start_at and remaining_start_at <= now
+            is_open_to_all = remaining_start_at is not None and remaining_start_at <= now
             if is_open_to_all:
                 open_to_all.append(campaign)
             else:

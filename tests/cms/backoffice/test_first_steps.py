@@ -48,15 +48,15 @@ def first(client):
 
 
 def get_completed_steps(client):
-    return [step.title for step, done in client.get("/admin/").context["steps"] if done]
+    return [status.step.title for status in client.get("/admin/").context["steps"] if status.is_done]
 
 
 def test_new_site_shows_checklist_and_tracks_progress(first, staff):
     page = first.get("/admin/")
     assert [status.step.title for status in page.context["steps"]] == IN_ORDER
     assert get_completed_steps(first) == []
-    for step, _ in page.context["steps"]:
-        assert first.get(step.url, follow=True).status_code == 200, step.title
+    for status in page.context["steps"]:
+        assert first.get(status.step.url, follow=True).status_code == 200, status.step.title
     CollegeFactory()
     change_rules(required_texts=[])
     staff(Role.NETWORK_ADMINISTRATOR)
@@ -89,11 +89,11 @@ def test_network_identity_and_region_are_set_on_one_page(first):
 
 def test_steps_about_money_are_left_out_without_billing(first, switch_off):
     switch_off(Module.BILLING)
-    titles = {step.title for step, _ in first.get("/admin/").context["steps"]}
+    titles = {status.step.title for status in first.get("/admin/").context["steps"]}
     assert set(IN_ORDER) - titles == {"Indiquer le SIRET du réseau", "Fixer les tarifs des cotisations"}
 
 
 def test_network_administrator_gets_the_checklist_without_being_a_superuser(staff):
     init_site()
     steps = get_steps(staff(Role.NETWORK_ADMINISTRATOR))
-    assert [step.title for step, _ in steps] == IN_ORDER
+    assert [status.step.title for status in steps] == IN_ORDER

@@ -1,4 +1,4 @@
-{# rows: the (lines, column) of each cell, the header first. A short table stays on one page. #}
+{# rows: the (lines, column) of each cell, the header first. The first kept_row_count rows stay with the next one. #}
 <w:body xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main">
   <w:tbl>
     <w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="9411" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr>
@@ -10,7 +10,7 @@
           <w:tc>
             <w:tcPr><w:tcW w:w="{{ column.width }}" w:type="dxa"/>{% if forloop.parentloop.first %}<w:shd w:val="clear" w:color="auto" w:fill="EEF2F2"/>{% endif %}</w:tcPr>
             <w:p>
-              <w:pPr><w:pStyle w:val="NoSpacing"/>{% if forloop.parentloop.first or rows|length < 12 and not forloop.parentloop.last %}<w:keepNext/>{% endif %}{% if column.is_numeric and not forloop.first %}<w:jc w:val="right"/>{% endif %}</w:pPr>
+              <w:pPr><w:pStyle w:val="NoSpacing"/>{% if forloop.parentloop.counter <= kept_row_count %}<w:keepNext/>{% endif %}{% if column.is_numeric and not forloop.first %}<w:jc w:val="right"/>{% endif %}</w:pPr>
               {% for line in lines %}
                 <w:r>
                   <w:rPr>{% if not forloop.first %}<w:rStyle w:val="SubtleEmphasis"/>{% endif %}{% if forloop.parentloop.parentloop.first %}<w:b/>{% endif %}</w:rPr>
