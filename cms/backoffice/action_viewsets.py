@@ -24,6 +24,7 @@ class ActionViewSet(ViewSet):
         extra_views: Additional views: (URL route, view class, URL name).
     """
 
+    name: str  # type: ignore[assignment]
     model: type[Model]
     index_url_name: str
     transitions: Sequence[type[TransitionView]] = ()

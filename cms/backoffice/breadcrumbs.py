@@ -2,14 +2,13 @@
 
 from typing import Any
 
-from django.http import HttpRequest
 from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 
 
 class TopLevelPageMixin(WagtailAdminTemplateMixin):
     """A back-office page whose breadcrumbs are the home page, then its own `page_title`."""
 
-    request: HttpRequest
+    request: Any  # HttpRequest or AuthenticatedRequest, as the view declares.
 
     def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         return [*self.breadcrumbs_items, {"url": self.request.path, "label": self.page_title}]

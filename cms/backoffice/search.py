@@ -39,7 +39,7 @@ def search_words(queryset: QuerySet, fields: Collection[str], text: str) -> Quer
     words = fold_text(text).split()
     if fields and all(field.endswith("search_text") for field in fields):
         # These columns have no punctuation, except in e-mail addresses.
-        parts = []
+        parts: list[str] = []
         for word in words:
             parts += [word] if "@" in word else WORD_PATTERN.findall(word)
         for part in parts[:MAX_SEARCH_WORDS]:

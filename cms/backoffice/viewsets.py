@@ -51,7 +51,7 @@ class RecordViewSet(ModelViewSet):
     """
 
     model: type[Model]
-    name: str  # type: ignore[assignment]
+    name: str
     copy_view_enabled = False
     inspect_view_enabled = True
     delete_enabled = False

@@ -20,7 +20,8 @@ SANDBOX = "allow-popups allow-popups-to-escape-sandbox"
 class HasHtml(Protocol):
     """An e-mail with an HTML body: a Message or a rendered newsletter."""
 
-    html: str
+    @property
+    def html(self) -> str: ...
 
 
 def make_preview_response(message: HasHtml) -> HttpResponse:

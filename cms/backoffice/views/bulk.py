@@ -61,7 +61,7 @@ def _describe_count(count: int, total: int) -> str:
 class ListActionView(ActionView):
     """Base view for one action on the rows of a list's query string: its selection, or else all its pages."""
 
-    permission_required = "change"
+    permission_required: str = "change"
     reject_stale_preview = True
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:

@@ -72,7 +72,7 @@ class StaffActionView(ActionView):
 
     request: AuthenticatedRequest
     model = RoleAssignment
-    permission_required = "manage"  # type: ignore[assignment]
+    permission_required = "manage"
     header_icon = "group"
     subject_model: type[Model] = User
 
