@@ -52,6 +52,7 @@ class RecordViewSet(ModelViewSet):
     """
 
     model: type[Model]
+    name: str
     copy_view_enabled = False
     inspect_view_enabled = True
     delete_enabled = False
@@ -65,7 +66,7 @@ class RecordViewSet(ModelViewSet):
     search_backend_name = None
 
     index_view_class = RecordIndexView
-    add_view_class = RecordCreateView
+    add_view_class: type[RecordCreateView | ActionView] = RecordCreateView  # type: ignore[assignment]
     edit_view_class = RecordEditView
     delete_view_class = RecordDeleteView
     inspect_view_class = RecordInspectView
@@ -101,7 +102,7 @@ class RecordViewSet(ModelViewSet):
         """Return the records available to the list, the export, the detail page, the history and actions."""
         return self.model._default_manager.select_related(*self.select_related)
 
-    def can_edit(self, record: Model) -> bool:
+    def can_edit(self, record: Any) -> bool:
         """Return whether the list and the detail page offer « Modifier » for a record in this state."""
         return True
 
@@ -111,11 +112,13 @@ class RecordViewSet(ModelViewSet):
 
     def search(self, queryset: QuerySet, text: str) -> QuerySet:
         """Filter the list to the records that have the searched number, or else match every word."""
-        if self.search_numbers and (matches := search_numbers(queryset, self.search_numbers, text)).exists():
-            return matches
+        if self.search_numbers:
+            matches = search_numbers(queryset, self.search_numbers, text)
+            if matches.exists():
+                return matches
         return search_words(queryset, self.search_fields, text)
 
-    def after_save(self, record: Model, user: AbstractUser) -> Model:
+    def after_save(self, record: Any, user: AbstractUser) -> Model:
         """Run follow-up work after the add or edit form has saved a record, and return the record."""
         return record
 

@@ -150,6 +150,14 @@ class FileWarning:
     answer: str
 
 
+@dataclass(frozen=True)
+class WrittenRows:
+    """The unsaved effects of written rows, one for each, and their unsaved audit entries."""
+
+    effects: list[ImportEffect]
+    entries: list[AuditEntry]
+
+
 class ImportFormat:
     """The base class for one type of importable file. Subclasses define what its lines mean.
 
@@ -260,9 +268,7 @@ class ImportFormat:
         """Lock the records of these rows, and return the rows whose records changed since the preview."""
         raise NotImplementedError
 
-    def write(
-        self, rows: list[ImportRow], audit_builder: ImportAuditBuilder
-    ) -> tuple[list[ImportEffect], list[AuditEntry]]:
+    def write(self, rows: list[ImportRow], audit_builder: ImportAuditBuilder) -> WrittenRows:
         """Write the rows with bulk queries, and return their unsaved effects and audit entries."""
         raise NotImplementedError
 
@@ -289,7 +295,9 @@ class LineReader:
     def __init__(self, resource: Resource, headings: list[str]) -> None:
         self.resource = resource
         self.columns = {name: resource.fields[name] for name in resource.get_import_order()}
-        self.headings, self.unused = match_headings(headings, list(self.columns.values()))
+        matches = match_headings(headings, list(self.columns.values()))
+        self.headings = matches.matched
+        self.unused = matches.unused
         self.present_columns = {
             name: column for name, column in self.columns.items() if column.column_name in self.headings
         }
@@ -362,7 +370,8 @@ class LineReader:
 
     def check_line(self, line: FileLine, line_result: LineResult) -> None:
         """Reject the example line of the template file, and a line that has more cells than headings."""
-        if {column: line.cells.get(heading, "") for column, heading in self.headings.items()} == self.example:
+        cells = {column: line.cells.get(heading, "") for column, heading in self.headings.items()}
+        if cells == self.example:
             line_result.add_error("C’est la ligne d’exemple du modèle : elle n’est pas importée.")
         if line.extra_cell_count:
             line_result.add_error(
@@ -401,10 +410,11 @@ class LineReader:
         question = f"{prefix}{normalise_label(cell) or cell}" if cell and ambiguity.is_reusable else ""
         answer = self._answers[prefix].get(question)
         is_answered = answer in dict(choices)
+        answer_first = sorted(choices, key=lambda choice: choice[0] != answer)
         line_result.add_question(
             "Votre réponse est appliquée." if is_answered else str(ambiguity),
             heading,
-            sorted(choices, key=lambda choice: choice[0] != answer),
+            answer_first,
             value=cell,
             remember=question,
             is_likely=is_answered or ambiguity.is_likely,

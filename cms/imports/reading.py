@@ -102,27 +102,34 @@ def read_sheet_names(content: bytes) -> list[str]:
     return read_with_limits(IMPORT_LIMITS, lambda: list_tables(content))
 
 
-def read_rows(kind: str, content: bytes, *, limits: ResourceLimits, max_text: int) -> tuple[list, list[str]]:
+@dataclass(frozen=True)
+class FileRows:
+    """All the rows of a file."""
+
+    #: The (line number, texts of the cells) of each row that is not empty.
+    rows: list[tuple[int, list[str]]]
+    #: French sentences that say what was left out of a workbook.
+    notes: list[str]
+
+
+def read_rows(kind: str, content: bytes, *, limits: ResourceLimits, max_text: int) -> FileRows:
     """Read all the rows of a checked file that holds several tables, or a summary above its table.
 
     Args:
         limits: The memory and time that reading may take.
         max_text: The number of characters beyond which the file is refused.
 
-    Returns:
-        (line number, texts of the cells) for each row that is not empty, and French sentences that say what
-        was left out of a workbook.
-
     Raises:
         BusinessRuleError: The file cannot be read.
     """
 
-    def read() -> tuple[list, list[str]]:
+    def read() -> FileRows:
         notes: list[str] = []
-        rows = (
-            iter_csv_rows(content, MAX_SUMMARY_LINES) if kind == "csv" else read_worksheet(content, notes)[1]
-        )
-        return list(_iter_non_empty_lines(rows, inf, max_text)), notes
+        if kind == "csv":
+            rows = iter_csv_rows(content, MAX_SUMMARY_LINES)
+        else:
+            rows = read_worksheet(content, notes).rows
+        return FileRows(list(_iter_non_empty_lines(rows, inf, max_text)), notes)
 
     return read_with_limits(limits, read)
 
@@ -145,21 +152,22 @@ def _parse_table(
     kind: str, content: bytes, names: Collection[str], max_lines: float, max_text: int, sheet_name: str
 ) -> ParsedTable:
     notes: list[str] = []
-    sheet_name, rows = (
-        ("", expand_ditto_marks(iter_csv_rows(content)))
-        if kind == "csv"
-        else read_worksheet(content, notes, sheet_name)
-    )
+    if kind == "csv":
+        sheet_name = ""
+        rows = expand_ditto_marks(iter_csv_rows(content))
+    else:
+        worksheet = read_worksheet(content, notes, sheet_name)
+        sheet_name = worksheet.name
+        rows = worksheet.rows
     lines = list(_iter_non_empty_lines(rows, max_lines, max_text))
     if not lines:
         raise BusinessRuleError(" ".join(["Ce fichier est vide.", *notes]))
     heading_index = _find_heading_index(lines, names)
+    heading_number, heading_cells = lines[heading_index]
     if heading_index:
         notes.append(
-            f"Le tableau commence à la ligne {lines[heading_index][0]} : les lignes précédentes sont "
-            "ignorées."
+            f"Le tableau commence à la ligne {heading_number} : les lignes précédentes sont ignorées."
         )
-    heading_cells = lines[heading_index][1]
     headings = _clean_headings(heading_cells)
     # The headings are stored again with every row, so they count towards the limits.
     if (
@@ -167,10 +175,8 @@ def _parse_table(
         or len(lines) * len(headings) > MAX_GRID_CELLS
     ):
         raise too_much_text_error()
-    data_lines = [
-        _build_line(*line, headings)
-        for line in get_first_table_lines(lines[heading_index + 1 :], heading_cells, names, notes)
-    ]
+    table_lines = get_first_table_lines(lines[heading_index + 1 :], heading_cells, names, notes)
+    data_lines = [_build_line(number, cells, headings) for number, cells in table_lines]
     if not data_lines:
         raise BusinessRuleError(
             " ".join(["Ce fichier ne contient que des titres de colonnes : aucune ligne à importer.", *notes])
@@ -191,7 +197,8 @@ def _iter_non_empty_lines(
         length += sum(len(value) for value in row if type(value) is str)  # Count before cleaning.
         if length > max_text or line_count >= max_lines:
             raise too_much_text_error()
-        if any(cells := _row_to_texts(row, number)):
+        cells = _row_to_texts(row, number)
+        if any(cells):
             line_count += 1
             yield number, cells
 
@@ -207,13 +214,14 @@ def _row_to_texts(row: list, number: int) -> list[str]:
 
 def _find_heading_index(lines: list[tuple[int, list[str]]], names: Collection[str]) -> int:
     """Return the index of the heading row, which may follow title rows. It is 0 for a one-column table."""
-    candidates = [
-        index
-        for index, (_, cells) in enumerate(lines[:MAX_HEADING_SEARCH_LINES])
-        if sum(map(bool, cells)) > 1
-    ]
-    recognised = [index for index in candidates if is_heading_row(lines[index][1], names)]
-    return next(iter(recognised or candidates), 0)
+    candidates = []
+    for index, (_, cells) in enumerate(lines[:MAX_HEADING_SEARCH_LINES]):
+        filled = [cell for cell in cells if cell]
+        if len(filled) > 1:
+            if is_heading_row(cells, names):
+                return index
+            candidates.append(index)
+    return candidates[0] if candidates else 0
 
 
 def _clean_headings(cells: list[str]) -> list[str]:

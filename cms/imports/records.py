@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from django.db import models
 from django.db.models import prefetch_related_objects
@@ -16,7 +16,7 @@ from django.utils.timezone import localtime
 from cms.imports.analysis import find_stale_rows
 from cms.imports.attached_records import find_referencing_models
 from cms.imports.audit_entries import CHANGE, CREATE, RESTORE, ImportAuditBuilder
-from cms.imports.formats import ImportFormat
+from cms.imports.formats import ImportFormat, WrittenRows
 from cms.imports.models import ImportBatch, ImportEffect, ImportRow
 
 if TYPE_CHECKING:
@@ -55,6 +55,19 @@ class PendingWrite:
     before: dict | None
     other_records: dict = field(default_factory=dict)
 
+    def build_effect(self) -> ImportEffect:
+        """Return the unsaved effect that undoes this write. The records must have been saved."""
+        other_changes = [
+            [other.pk, to_json_value(other.updated_at), old] for other, old in self.other_records.items()
+        ]
+        return ImportEffect(
+            row_id=self.row.pk,
+            object_id=self.record.pk,
+            before=self.before,
+            undo_data={"also": other_changes} if other_changes else {},
+            written_at=self.record.updated_at,
+        )
+
 
 class RecordFormat(ImportFormat):
     """A format that implements the staleness check, bulk writing and undoing for one record per line.
@@ -70,7 +83,7 @@ class RecordFormat(ImportFormat):
         record_noun: The French name of a record in messages, with its article.
     """
 
-    model: type[Record]
+    model: type[Any]  # A model like Record, from which none can inherit.
     locked_relations: tuple[str, ...] = ()
     non_field_names: frozenset[str] = frozenset()
     related_fields: frozenset[str] = frozenset()
@@ -112,9 +125,7 @@ class RecordFormat(ImportFormat):
             lock_records(model, {row.values[name] for row in rows})
         lock_records(self.model, {row.object_id for row in rows if row.object_id})
 
-    def write(
-        self, rows: list[ImportRow], audit_builder: ImportAuditBuilder
-    ) -> tuple[list[ImportEffect], list[AuditEntry]]:
+    def write(self, rows: list[ImportRow], audit_builder: ImportAuditBuilder) -> WrittenRows:
         existing = self._lock_changed_records(rows)
         writes = [self._build_pending_write(row, existing) for row in rows]
         new = [pending.record for pending in writes if pending.before is None]
@@ -126,34 +137,17 @@ class RecordFormat(ImportFormat):
         changed |= {other.pk: other for pending in writes for other in pending.other_records}
         # Updates come first, because a new record may conflict with the previous values of a changed one.
         if changed:
-            self.update(
-                list(changed.values()),
-                sorted({name for pending in writes for name in pending.values} - self.related_fields),
-            )
+            field_names = {name for pending in writes for name in pending.values}
+            self.update(list(changed.values()), sorted(field_names - self.related_fields))
         if new:
             self.create(new)
         self.write_related([(pending.record, pending.values) for pending in writes], audit_builder.user)
-        effects = [
-            ImportEffect(
-                row_id=pending.row.pk,
-                object_id=pending.record.pk,
-                before=pending.before,
-                undo_data={
-                    "also": [
-                        [other.pk, to_json_value(other.updated_at), old]
-                        for other, old in pending.other_records.items()
-                    ]
-                }
-                if pending.other_records
-                else {},
-                written_at=pending.record.updated_at,
-            )
-            for pending in writes
-        ]
+        effects = [pending.build_effect() for pending in writes]
         columns = self.record_columns()
-        return effects, [
-            entry for pending in writes for entry in self.entries(pending, columns, audit_builder)
-        ]
+        entries: list[AuditEntry] = []
+        for pending in writes:
+            entries.extend(self.entries(pending, columns, audit_builder))
+        return WrittenRows(effects, entries)
 
     def _build_pending_write(self, row: ImportRow, existing: dict[int, Record]) -> PendingWrite:
         """Apply a row to its existing record or to a new one, without saving, and note the old values."""
@@ -164,11 +158,10 @@ class RecordFormat(ImportFormat):
         if changed:
             before = {"updated_at": to_json_value(record.updated_at)}
             for name, (old, _) in row.changes.items():
-                before[name] = (
-                    old
-                    if name in self.related_fields
-                    else to_json_value(getattr(record, self._attname(name)))
-                )
+                if name in self.related_fields:
+                    before[name] = old
+                else:
+                    before[name] = to_json_value(getattr(record, self._attname(name)))
         self.apply(record, values)
         return PendingWrite(row, record, values, before)
 
@@ -255,18 +248,16 @@ class RecordFormat(ImportFormat):
         return {}
 
     def restore(self, effects: list[ImportEffect], audit_builder: ImportAuditBuilder) -> list[AuditEntry]:
-        records = self._locked(
-            {effect.object_id for effect in effects}
-            | {k for e in effects for k, *_ in _get_changes_to_other_records(e)}
-        )
+        keys = {effect.object_id for effect in effects}
+        for effect in effects:
+            keys.update(key for key, _, _ in _get_changes_to_other_records(effect))
+        records = self._locked(keys)
         created_pks = []
         entries = []
         old_values: dict[int, dict] = {}
         for effect in effects:
-            for key, before in [
-                (effect.object_id, effect.before),
-                *((k, old) for k, _, old in _get_changes_to_other_records(effect)),
-            ]:
+            other_changes = [(key, old) for key, _, old in _get_changes_to_other_records(effect)]
+            for key, before in [(effect.object_id, effect.before), *other_changes]:
                 record = records[key]
                 line = effect.row.line
                 if before is None:

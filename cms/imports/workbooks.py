@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from dataclasses import dataclass
 from io import BytesIO
 from zipfile import BadZipFile, ZipFile
 
@@ -29,7 +30,15 @@ PARSE_ERRORS = (CalamineError, BadZipFile, ValueError, LookupError, OSError, EOF
 DAMAGED_WORKBOOK_MESSAGE = "Ce classeur est endommagé ou incomplet : enregistrez-le à nouveau."
 
 
-def read_worksheet(content: bytes, notes: list[str], name: str = "") -> tuple[str, Iterator[list]]:
+@dataclass(frozen=True)
+class WorksheetRows:
+    """The name of a worksheet, and its rows, which can be read once."""
+
+    name: str
+    rows: Iterator[list]
+
+
+def read_worksheet(content: bytes, notes: list[str], name: str = "") -> WorksheetRows:
     """Return the name and the rows of a worksheet, by default the first table. A hidden row is empty.
 
     Args:
@@ -54,9 +63,9 @@ def read_worksheet(content: bytes, notes: list[str], name: str = "") -> tuple[st
         else:
             index = workbook.sheet_names.index(worksheet.name)
             notes += describe_formatted_cells(content, index)
-            hidden_rows, hidden_columns = find_hidden_rows_and_columns(content, index)
-            layout = SheetLayout(hidden_rows, hidden_columns, worksheet.merged_cell_ranges or [])
-        return worksheet.name, _iter_visible_cells(worksheet, layout, notes)
+            hidden = find_hidden_rows_and_columns(content, index)
+            layout = SheetLayout(hidden.rows, hidden.columns, worksheet.merged_cell_ranges or [])
+        return WorksheetRows(worksheet.name, _iter_visible_cells(worksheet, layout, notes))
     except PARSE_ERRORS:
         raise BusinessRuleError(DAMAGED_WORKBOOK_MESSAGE) from None
 
@@ -167,7 +176,8 @@ def describe_formatted_cells(content: bytes, sheet_index: int) -> list[str]:
     reader = _FormatReader()
     with ZipFile(BytesIO(content)) as archive:
         for name in {"xl/styles.xml", "xl/sharedStrings.xml"} & set(archive.namelist()):
-            if FORMATTING_WORDS_PATTERN.search(xml := archive.read(name)):
+            xml = archive.read(name)
+            if FORMATTING_WORDS_PATTERN.search(xml):
                 reader.read(xml)
     worksheet = read_sheet_xml(content, sheet_index)
     if any(reader.styles) or any(reader.strings) or FORMATTING_WORDS_PATTERN.search(worksheet):
@@ -233,13 +243,15 @@ class _FormatReader:
         if name == "font" and self._path[-1:] == ["fonts"]:
             self.fonts.append(bool(self._properties))
         elif name == "r" and self._properties and text:
-            is_ordinal = self._properties == {"vertAlign"} and BASELINE_SUPERSCRIPT_PATTERN.fullmatch(text)
-            self._has_formatted_run |= not is_ordinal
+            is_only_raised = self._properties == {"vertAlign"}
+            is_ordinal = is_only_raised and bool(BASELINE_SUPERSCRIPT_PATTERN.fullmatch(text))
+            if not is_ordinal:
+                self._has_formatted_run = True
         elif name == "si":
             self.strings.append(self._has_formatted_run)
         elif name == "c":
             has_formatted_string = self._cell.get("t") == "s" and _is_flagged(self.strings, text)
-            has_formatted_style = text and _is_flagged(self.styles, self._cell.get("s", ""))
+            has_formatted_style = bool(text) and _is_flagged(self.styles, self._cell.get("s", ""))
             if self._has_formatted_run or has_formatted_string or has_formatted_style:
                 self.cells.append(self._cell.get("r", "une cellule"))
 

@@ -147,9 +147,10 @@ class MailQueue(ABC, Generic[Row]):
             code: The SMTP code, or None if the connection broke before the e-mail could leave.
         """
         for row in self._lock(owner, [key], State.CLAIMED, State.SENDING):
-            row.attempts += row.state == State.CLAIMED
+            if row.state == State.CLAIMED:  # Otherwise mark_sending() has counted this attempt.
+                row.attempts += 1
             wait = None if is_permanent_failure(code) else get_retry_delay(row.attempts, random.random())  # noqa: S311
-            row.not_before = wait and Now() + wait
+            row.not_before = Now() + wait if wait else None
             self.record(row, State.QUEUED if wait else State.REJECTED, code, reply)
             if is_permanent_failure(code) and classify_failure(reply) == BounceKind.HARD_BOUNCE:
                 self.report_dead_address(row)
@@ -178,14 +179,14 @@ class MailQueue(ABC, Generic[Row]):
         claimed.update(state=State.QUEUED, **self.no_lease)
 
     @transaction.atomic
-    def recover(self, owner: str, progress: dict[str, set[int]]) -> None:
+    def recover(self, owner: str, progress: journal.JournalEntries) -> None:
         """Settle the rows that a stopped sender holds, according to its journal."""
         self.release(owner)
         sending = self.model._default_manager.filter(lease_owner=owner, state=State.SENDING)
         for row in sending.select_for_update(of=("self",)):
-            if row.pk in progress[journal.ACCEPTED_BY_SERVER]:
+            if row.pk in progress.accepted:
                 self.record(row, State.ACCEPTED, None, "")
-            elif row.pk in progress[journal.FINAL_DOT_SENT]:
+            elif row.pk in progress.final_dot_sent:
                 self._record_crash(row)
             else:  # Without its final dot, an e-mail was not sent.
                 self.record(row, State.QUEUED, None, "L’envoi a été interrompu avant la fin de l’e-mail.")

@@ -127,18 +127,25 @@ def _build_page_item(pick, pages, public_ids, now):
     image = pick["image"] or getattr(page, "metadata_image", None)
     notice = getattr(page, "search_notice", "")
     event = event_to_agenda_entry(page) if isinstance(page, EventPage) else None
-    past = event and event.starts_at < now
     overline = (_format_dates(event), event.place) if event else (page.specific_class._meta.verbose_name,)
+    if notice:
+        warning = f"La newsletter indiquera « {notice} »."
+    elif event and event.starts_at < now:
+        warning = "La date est passée."
+    else:
+        warning = ""
+    alt = getattr(image, "description", "") if image else ""
+    error = "" if page.pk in public_ids else "Cette page n’est pas publique."
     return SectionItem(
-        pick["title"] or page.title,
-        absolute_url(page.get_url() or ""),
-        pick["summary"] or getattr(page, "metadata_description", ""),
-        " · ".join(filter(None, (notice, *map(capfirst, overline)))),
-        event and event.starts_at,
-        image if pick["with_image"] else None,
-        getattr(image, "description", "") if image else "",
-        "" if page.pk in public_ids else "Cette page n’est pas publique.",
-        f"La newsletter indiquera « {notice} »." if notice else "La date est passée." if past else "",
+        title=pick["title"] or page.title,
+        url=absolute_url(page.get_url() or ""),
+        text=pick["summary"] or getattr(page, "metadata_description", ""),
+        overline=" · ".join(filter(None, (notice, *map(capfirst, overline)))),
+        starts_at=event.starts_at if event else None,
+        image=image if pick["with_image"] else None,
+        alt=alt,
+        error=error,
+        warning=warning,
     )
 
 
@@ -269,8 +276,15 @@ SECTION_BUILDERS: dict[str, Callable] = {
 }
 
 
-def get_featured_ids(body: StreamValue) -> tuple[set[int], set[int]]:
-    """Return the IDs of the pages and the IDs of the courses that an issue features."""
+@dataclass(frozen=True)
+class FeaturedIds:
+    """The IDs of the pages and of the courses that an issue features."""
+
+    pages: set[int]
+    courses: set[int]
+
+
+def get_featured_ids(body: StreamValue) -> FeaturedIds:
     pages = set()
     courses = set()
     for block in body:
@@ -278,7 +292,7 @@ def get_featured_ids(body: StreamValue) -> tuple[set[int], set[int]]:
             pages |= {pick["page"].pk for pick in block.value["picks"] if pick["page"]}
         elif block.block_type == "trainings":
             courses |= {pick["course"].pk for pick in block.value["courses"] if pick["course"]}
-    return pages, courses
+    return FeaturedIds(pages, courses)
 
 
 def build_issue_sections(body: StreamValue, now: datetime | None = None) -> list[IssueSection]:

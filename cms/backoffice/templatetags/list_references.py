@@ -24,21 +24,20 @@ def list_references(context):
     record = record["item"] if isinstance(record, dict) else record
     referrers = _load_records(get_referrers(with_descendants(record))) if record else []
     finder = AdminURLFinder(context["request"].user)
+    is_deletion = context["request"].resolver_match.url_name == "delete"
     return {
         "count": len(referrers),
         "referrers": [
             (str(referrer), finder.get_edit_url(referrer)) for referrer in referrers[:MAX_LISTED_REFERRERS]
         ],
         "unlisted_count": max(len(referrers) - MAX_LISTED_REFERRERS, 0),
-        "retention_days": TRASH_RETENTION.days
-        if context["request"].resolver_match.url_name == "delete"
-        else None,
+        "retention_days": TRASH_RETENTION.days if is_deletion else None,
     }
 
 
 def _load_records(pairs: Iterable[Sequence]) -> list[Model]:
     """Load records from (content type id, primary key) pairs, skipping those that no longer exist."""
-    keys = {}
+    keys: dict[type[Model] | None, list[int | str]] = {}
     for content_type_id, key in pairs:
         keys.setdefault(ContentType.objects.get_for_id(content_type_id).model_class(), []).append(key)
     return [record for model in keys if model for record in model._base_manager.filter(pk__in=keys[model])]

@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from datetime import date
 from functools import cached_property
-from itertools import chain
 from typing import TYPE_CHECKING, Any, TypedDict, cast
 
 from django.contrib.admin.utils import quote, unquote
@@ -23,7 +22,7 @@ from cms.backoffice import detail_buttons
 from cms.backoffice.display import display_value, find_number_columns
 from cms.backoffice.link_permissions import READ_PERMISSIONS
 from cms.backoffice.log_formatting import get_field_label
-from cms.backoffice.views.base import ViewSetMixin
+from cms.backoffice.views.base import AuthenticatedRequest, ViewSetMixin
 from cms.core import merged_records
 from cms.core.french import french_date
 
@@ -212,7 +211,9 @@ def arrange_actions(actions: Sequence[ActionButton], defaults: Sequence[ActionBu
     « Modifier ». A record whose work is over may have none. Destructive actions come last in the menu.
     """
     ordered = sorted(actions, key=lambda action: action["is_destructive"])
-    primary = next(chain((action for action in actions if action["is_primary"]), defaults), None)
+    marked = [action for action in actions if action["is_primary"]]
+    candidates = marked or defaults
+    primary = candidates[0] if candidates else None
     return {
         "primary_action": primary,
         "other_actions": [action for action in ordered if action is not primary],
@@ -227,12 +228,15 @@ class Notice:
     tone: str = "warning"
 
 
-class RecordInspectView(ViewSetMixin, generic.InspectView):  # type: ignore[misc]
+class RecordInspectView(ViewSetMixin, generic.InspectView):
     """The detail page of a record: summary, notices, available actions, and sections in tabs.
 
     The URL of a record that was merged into another redirects to that other record.
     """
 
+    # Repeated here so that a subclass with another mixin does not inherit the conflict with Wagtail's types.
+    model: type[Model]  # type: ignore[assignment]
+    request: AuthenticatedRequest
     history_url_name: str | None = None
     #: Any of these permissions shows the link to the history. They must match those that the history view
     #: requires.
@@ -318,7 +322,11 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):  # type: ignore[misc
         """
         rows: list[tuple[str, object]] = []
         for name in names:
-            label, source = name if isinstance(name, tuple) else (self.get_label(name), name)
+            if isinstance(name, tuple):
+                label, source = name
+            else:
+                label = self.get_label(name)
+                source = name
             value = source(self.object) if callable(source) else self.get_value(source)
             if value not in (None, "", []):
                 rows.append((label, display_value(value)))

@@ -9,8 +9,9 @@ from django.utils import timezone
 from django.utils.formats import number_format
 from django.views.generic import TemplateView
 from django_tasks_db.models import DBTaskResult
-from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 
+from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.core.modules import is_available
 from cms.ops.jobs import health, registry
 from cms.ops.jobs.late_jobs import get_job_states, is_late
@@ -90,18 +91,23 @@ def _build_job_row(
     job: registry.JobDefinition, job_state: PeriodicJob | None, *, now: datetime, alive: Collection[UUID]
 ) -> dict:
     status, needs_attention = _get_job_status(job_state, now=now, alive=alive)
-    return {
+    row: dict[str, object] = {
         "label": job.label,
         "period": describe_schedule(job.cron),
-        "last_run": job_state and job_state.last_started_at,
-        "duration": _format_seconds(job_state.last_duration)
-        if job_state and job_state.last_duration is not None
-        else "",
-        "next_run": job_state and job_state.due_at,
+        "last_run": None,
+        "duration": "",
+        "next_run": None,
         "state": status,
         "troubled": needs_attention,
-        "error": job_state.last_error if job_state else "",
+        "error": "",
     }
+    if job_state:
+        row["last_run"] = job_state.last_started_at
+        row["next_run"] = job_state.due_at
+        row["error"] = job_state.last_error
+        if job_state.last_duration is not None:
+            row["duration"] = _format_seconds(job_state.last_duration)
+    return row
 
 
 def _get_job_status(

@@ -58,8 +58,11 @@ def _get_sendable_filter() -> Q:
     )
     for campaign, remaining_start_at, hours in rows:
         if in_office_time or hours != Newsletter.SendingHours.OFFICE:
-            is_open_to_all = remaining_start_at and remaining_start_at <= now
-            (open_to_all if is_open_to_all else first_batch_only).append(campaign)
+            is_open_to_all = remaining_start_at is not None and remaining_start_at <= now
+            if is_open_to_all:
+                open_to_all.append(campaign)
+            else:
+                first_batch_only.append(campaign)
     return Q(campaign__in=open_to_all) | Q(campaign__in=first_batch_only, is_in_first_batch=True)
 
 
@@ -76,16 +79,16 @@ def _get_capacity(rate_limit: RateLimit, requested: int) -> int:
     if not rate_limit.per_minute:
         return requested
     now = rate_limit.database_now
-    return apply_rate_limit(rate_limit.next_send_at, now, rate_limit.per_minute, requested)[0]
+    return apply_rate_limit(rate_limit.next_send_at, now, rate_limit.per_minute, requested).count
 
 
 def _consume_capacity(rate_limit: RateLimit, ids: list[int]) -> list[int]:
     """Count deliveries against a rate limit, and return their IDs unchanged."""
     if rate_limit.per_minute and ids:
-        next_send_at = apply_rate_limit(
+        allowance = apply_rate_limit(
             rate_limit.next_send_at, rate_limit.database_now, rate_limit.per_minute, len(ids)
-        )[1]
-        RateLimit.objects.filter(pk=rate_limit.pk).update(next_send_at=next_send_at)
+        )
+        RateLimit.objects.filter(pk=rate_limit.pk).update(next_send_at=allowance.next_send_at)
     return ids
 
 

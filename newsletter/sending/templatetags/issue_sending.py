@@ -3,9 +3,9 @@
 from collections import Counter
 
 from django import template
-from django.http import HttpRequest
 from django.utils.html import format_html
 
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.backoffice.views.inspection import TableSection, get_transition_buttons
 from cms.core.french import format_thousands
 from newsletter.audiences.services.recipients import get_mailing_lists
@@ -34,7 +34,7 @@ def _get_unfinished_campaign(issue: IssuePage) -> Campaign | None:
 
 
 @register.inclusion_tag("newsletter/sending/backoffice/issue_status.html")
-def issue_status(issue: IssuePage, request: HttpRequest) -> dict:
+def issue_status(issue: IssuePage, request: AuthenticatedRequest) -> dict:
     """Show the campaign in progress with its actions, then the totals of all the campaigns of an issue."""
     context = {"can_view_reports": request.user.has_perm("sending.view_campaign")}
     if current := _get_unfinished_campaign(issue):
@@ -45,10 +45,11 @@ def issue_status(issue: IssuePage, request: HttpRequest) -> dict:
             "progress": ProgressSection(current, get_campaign_progress(current)),
         }
     released = Campaign.objects.filter(issue=issue.pk).exclude(released_at=None).defer("html", "text")
-    if not (sent := list(released.select_related("issue").prefetch_related("segments"))):
+    sent = list(released.select_related("issue").prefetch_related("segments"))
+    if not sent:
         return context
     results = get_campaign_results(sent).values()
-    clicks = Counter()
+    clicks: Counter[str] = Counter()
     labels = {}
     for link in get_links_with_clicks(sent):
         clicks[link.url] += link.clicks
@@ -67,7 +68,7 @@ def issue_status(issue: IssuePage, request: HttpRequest) -> dict:
 
 
 @register.inclusion_tag("newsletter/sending/backoffice/issue_sending.html")
-def issue_sending(issue: IssuePage, request: HttpRequest) -> dict:
+def issue_sending(issue: IssuePage, request: AuthenticatedRequest) -> dict:
     """Show the problems of the saved draft, and the fields that test, send or schedule it.
 
     The fields start from the request, or else from the schedule, the saved choices or the usual audience.
@@ -88,7 +89,7 @@ def issue_sending(issue: IssuePage, request: HttpRequest) -> dict:
             recipients = [*usual.lists, *(segment.pk for segment in usual.segments.all())]
         else:
             recipients = get_mailing_lists(newsletter)
-        scheduled_at = current and current.scheduled_at
+        scheduled_at = current.scheduled_at if current else None
     form = SendingForm(
         initial={"recipients": recipients, "scheduled_at": scheduled_at}, newsletter=newsletter
     )
@@ -98,6 +99,6 @@ def issue_sending(issue: IssuePage, request: HttpRequest) -> dict:
             initial={"test_to": request.user.email}, use_required_attribute=False
         ),
         "form": form,
-        "is_running": current and current.state != Campaign.State.SCHEDULED,
+        "is_running": current is not None and current.state != Campaign.State.SCHEDULED,
         "was_sent": Campaign.objects.filter(issue=issue.pk).exclude(released_at=None).exists(),
     }
