@@ -129,9 +129,9 @@ def _preside(meeting, secretary):
 
 def _date_minutes(meeting):
     """Mark the minutes as drafted eight days later. Their PDF is rendered only on approval."""
-    chair, clerk = meeting.get_signers()
+    signers = meeting.get_signers()
     written = {"state": State.DRAFTED, "minutes_drafted_at": meeting.closed_at + timedelta(days=8)}
-    Meeting.objects.filter(pk=meeting.pk).update(**written, chair=chair, secretary=clerk)
+    Meeting.objects.filter(pk=meeting.pk).update(**written, chair=signers.chair, secretary=signers.secretary)
 
 
 def _approve(body, meeting, secretary):

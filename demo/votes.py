@@ -103,7 +103,9 @@ def hold_ballot(
         colleges=[resolution.college_id] if resolution.college_id else None,
     )
     names = dict(College.objects.values_list("pk", "short_name")) | {None: EX_OFFICIO}
-    boxes, places = group_into_ballot_boxes(votes, names, secret=secret)
+    assignment = group_into_ballot_boxes(votes, names, secret=secret)
+    boxes = assignment.boxes
+    places = assignment.box_indexes
     ballot = Ballot.objects.create(
         resolution=resolution,
         secret=secret,
@@ -135,7 +137,7 @@ def hold_ballot(
     ]
     others = [Tally() for _ in boxes] if by_phone else tallies
     result_sheet = build_result_sheet(ballot, tallies, others, _assessors() if secret else [])
-    ballot.result_sheet = result_sheet | compute_ballot_result(ballot, sum_tallies(boxes, tallies)[1])
+    ballot.result_sheet = result_sheet | compute_ballot_result(ballot, sum_tallies(boxes, tallies).weighted)
     ballot.outcome = ballot.result_sheet["outcome"]
     ballot.save(update_fields=["result_sheet", "outcome"])
     return ballot

@@ -51,7 +51,8 @@ def merge_mandates(sides: MergeSides) -> list[AddStep | ChangeStep | ConflictNot
             else row.term.subtract([other.term for other in holders])
         )
         if pieces == [row.term]:
-            moved += [] if row.pk in survivor_ids else [row]
+            if row.pk not in survivor_ids:
+                moved.append(row)
             continue
         collisions.append(ConflictNotice(f"« {row.seat} » : {HOLDER_AND_DEPUTY_MESSAGE}"))
         if not pieces:
@@ -61,8 +62,9 @@ def merge_mandates(sides: MergeSides) -> list[AddStep | ChangeStep | ConflictNot
         first, *others = pieces
         shortened.append(ChangeStep.only(row, person_id=sides.survivor.pk, **_get_changed_fields(row, first)))
         adds += [AddStep(_copy_for_period(row, piece, sides.survivor)) for piece in others]
+    moves = [MoveStep(moved)] if moved else []
     # Deputy mandates are deleted or shortened first, so that no step violates a database constraint.
-    return [*drops, *shortened, *([MoveStep(moved)] if moved else []), *adds, *collisions]
+    return [*drops, *shortened, *moves, *adds, *collisions]
 
 
 def _get_changed_fields(row: Mandate, piece: Term) -> dict:
@@ -108,10 +110,11 @@ def merge_presences(sides: MergeSides) -> list:
 
     A person who sits for a member votes through their account, so they must not be given another's meanwhile.
     """
-    given_an_account = [
-        *(sides.survivor_rows if sides.absorbed.user_id else ()),
-        *(sides.absorbed_rows if sides.survivor.user_id else ()),
-    ]
+    given_an_account = []
+    if sides.absorbed.user_id:
+        given_an_account += sides.survivor_rows
+    if sides.survivor.user_id:
+        given_an_account += sides.absorbed_rows
     for row in given_an_account:
         meeting = row.participant.meeting
         if row.left_at is None and _is_ongoing(meeting) and not row.participant.is_guest:
@@ -151,7 +154,8 @@ def _is_member_row(row: Participant) -> bool:
 def _merge_pairs_and_move_others(sides: MergeSides, pairs: Sequence[tuple[Participant, Participant]]) -> list:
     merged_rows = [row for _, row in pairs]
     moved = [row for row in sides.absorbed_rows if row not in merged_rows]
-    return [*merge_participants(pairs), *([MoveStep(moved)] if moved else [])]
+    moves = [MoveStep(moved)] if moved else []
+    return [*merge_participants(pairs), *moves]
 
 
 #: A person has one candidacy per election. The result of the ballot keeps the votes for both names.

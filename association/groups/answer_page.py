@@ -57,16 +57,18 @@ class InvitationAnswerView(PersonalLinkMixin, ConcurrentEditsMixin, FormView):
         meeting = self.invitee.meeting
         person = self.invitee.person
         is_member = meeting.group.roles.active().excluding_guests().filter(person=person).exists()
+        documents = meeting.documents.all() if is_member else ()
+        minutes_path = ""
+        if is_member and meeting.minutes:
+            minutes_path = GroupFileLink(meeting.group, person, meeting).path
         return super().get_context_data(**kwargs) | {
             "meeting": meeting,
             "person": person,
             "documents": [
                 (document.title, GroupFileLink(meeting.group, person, document).path)
-                for document in (meeting.documents.all() if is_member else ())
+                for document in documents
             ],
-            "minutes_path": is_member
-            and meeting.minutes
-            and GroupFileLink(meeting.group, person, meeting).path,
+            "minutes_path": minutes_path,
             "day": format_long_date(meeting.starts_at),
             "when": format_meeting_time(meeting),
             "where": format_meeting_place(meeting),

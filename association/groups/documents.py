@@ -33,6 +33,19 @@ def build_minutes_data(
         replaces: When the previous version was published.
     """
     invitees = list(meeting.invitees.all())
+    presences = []
+    for presence, heading in PRESENCE_HEADINGS:
+        names = [_describe_invitee(invitee) for invitee in invitees if invitee.presence == presence]
+        if names:
+            presences.append([heading, names])
+    decisions = [
+        {"text": decision.text, "method": decision.get_method_display()}
+        for decision in meeting.decisions.all()
+    ]
+    actions = [
+        {"text": action.text, "owner": action.owner.formal_name, "due": format_due_date(action)}
+        for action in meeting.actions.all()
+    ]
     return {
         "title": f"{meeting.title} – groupe {meeting.group}",
         "reference": f"Compte rendu n° {meeting.pk}",
@@ -41,20 +54,11 @@ def build_minutes_data(
         "place": format_meeting_place(meeting),
         "version": format_minutes_version(meeting, correction=correction, replaces=replaces),
         "attendance": format_attendance(row.presence for row in invitees),
-        "presences": [
-            [heading, [_describe_invitee(row) for row in invitees if row.presence == presence]]
-            for presence, heading in PRESENCE_HEADINGS
-            if any(row.presence == presence for row in invitees)
-        ],
+        "presences": presences,
         "agenda": split_agenda(meeting.agenda),
         "summary": meeting.summary,
-        "decisions": [
-            {"text": row.text, "method": row.get_method_display()} for row in meeting.decisions.all()
-        ],
-        "actions": [
-            {"text": row.text, "owner": row.owner.formal_name, "due": format_due_date(row)}
-            for row in meeting.actions.all()
-        ],
+        "decisions": decisions,
+        "actions": actions,
     }
 
 

@@ -39,7 +39,10 @@ class GroupFileLink(PersonalLink[WorkingGroup]):
         ]
 
     def get_data(self) -> object:
-        return self.record and [isinstance(self.record, GroupMeeting), self.record.pk]
+        if self.record is None:
+            return None
+        is_minutes = isinstance(self.record, GroupMeeting)
+        return [is_minutes, self.record.pk]
 
     def is_valid(self) -> bool:
         is_minutes, pk = self.data

@@ -87,14 +87,13 @@ class RolesFormat(TermFormat):
 
     def get_field_values(self, cells, line_result, known):
         person = known.person(cells, line_result)
-        values = {name: cells.get(name) for name in ("group", "role", "start_on")} | {
-            "person": person and person.pk
-        }
+        values = {name: cells.get(name) for name in ("group", "role", "start_on")}
+        values["person"] = person.pk if person else None
         values |= {name: cells[name] for name in ("end_on", "decision") if name in cells}
         if any(name in cells for name in IDENTIFIER_FIELDS):
             has_organisation = any(cells.get(name) for name in IDENTIFIER_FIELDS)
             organisation = known.organisation(cells, line_result) if has_organisation else None
-            values["organisation"] = organisation and organisation.pk
+            values["organisation"] = organisation.pk if organisation else None
         return values
 
     def get_new_values(self, row):

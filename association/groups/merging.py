@@ -55,7 +55,8 @@ def merge_invitations(sides: MergeSides) -> list[DropStep | ChangeStep | MoveSte
         )
         if values := _get_inherited_values(survivor_row, row):
             changes.append(ChangeStep(survivor_row, values))
-    return [*drops, *changes, *([MoveStep(moved)] if moved else []), *notices]
+    moves = [MoveStep(moved)] if moved else []
+    return [*drops, *changes, *moves, *notices]
 
 
 def _get_inherited_values(survivor: Invitee, dropped: Invitee) -> dict[str, Any]:

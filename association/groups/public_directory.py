@@ -96,7 +96,13 @@ def get_public_members(group: WorkingGroup) -> PublicGroupMembers:
     )
 
 
-def get_public_deliverables(group: WorkingGroup) -> tuple[list[Deliverable], list[Deliverable]]:
+@dataclass(frozen=True)
+class PublicDeliverables:
+    pending: list[Deliverable]
+    delivered: list[Deliverable]
+
+
+def get_public_deliverables(group: WorkingGroup) -> PublicDeliverables:
     """Return a group's public deliverables: those pending (soonest first) and delivered (latest first)."""
     rows = list(
         Deliverable.objects.filter(group=group, is_public=True).order_by(
@@ -104,4 +110,5 @@ def get_public_deliverables(group: WorkingGroup) -> tuple[list[Deliverable], lis
         )
     )
     pending = [row for row in rows if row.delivered_on is None]
-    return pending, rows[len(pending) :]
+    delivered = [row for row in rows if row.delivered_on is not None]
+    return PublicDeliverables(pending, delivered)

@@ -33,16 +33,16 @@ class ProposeDatesForm(forms.Form):
         super().__init__(*args, **kwargs)
         if is_addition:
             del self.fields["title"]
+        required_dates = 1 if is_addition else 2
         for row in range(1, MAX_DATES + 1):
-            self.fields[f"day_{row}"] = NativeDateField(
-                f"Date {row}", required=row <= (1 if is_addition else 2)
-            )
+            self.fields[f"day_{row}"] = NativeDateField(f"Date {row}", required=row <= required_dates)
             self.fields[f"begins_{row}"] = make_time_field(f"Début {row}", required=row == 1)
             self.fields[f"ends_{row}"] = make_time_field(f"Fin {row}", required=row == 1)
         self.rows = [
             [self[f"{name}_{row}"] for name in ("day", "begins", "ends")] for row in range(1, MAX_DATES + 1)
         ]
-        self.first_rows, self.more_rows = self.rows[:DATES_SHOWN], self.rows[DATES_SHOWN:]
+        self.first_rows = self.rows[:DATES_SHOWN]
+        self.more_rows = self.rows[DATES_SHOWN:]
 
     def clean(self):
         data = super().clean()
@@ -50,18 +50,24 @@ class ProposeDatesForm(forms.Form):
             return data
         slots = []
         times = None
-        for row in self.rows:
-            day, begins, ends = (data[field.name] for field in row)
+        for day_field, begins_field, ends_field in self.rows:
+            day = data[day_field.name]
+            begins = data[begins_field.name]
+            ends = data[ends_field.name]
             if not day:
                 if begins or ends:
-                    self.add_error(row[0].name, "Indiquez la date.")
-            elif bool(begins) != bool(ends):
-                self.add_error(row[2].name, "Indiquez une heure de début et une heure de fin.")
-            elif times := (begins, ends) if begins else times:
+                    self.add_error(day_field.name, "Indiquez la date.")
+                continue
+            if bool(begins) != bool(ends):
+                self.add_error(ends_field.name, "Indiquez une heure de début et une heure de fin.")
+                continue
+            if begins:  # Otherwise the date takes the times of the row above.
+                times = (begins, ends)
+            if times:
                 try:
                     slots.append(make_slot(day, *times))
                 except ValidationError as error:
-                    self.add_error(row[2].name, error)
+                    self.add_error(ends_field.name, error)
                     break
         return data | {"slots": slots}
 
@@ -148,7 +154,12 @@ class DatePollMixin:
         if chosen.starts_at <= timezone.now():
             raise BusinessRuleError("Cette date est déjà passée.")
         date_polls.close_poll(owner=self.owner, user=self.request.user)
-        mode = (modes.MIXED if place else modes.REMOTE) if link else modes.ON_SITE
+        if link and place:
+            mode = modes.MIXED
+        elif link:
+            mode = modes.REMOTE
+        else:
+            mode = modes.ON_SITE
         url = self.plan_meeting(title=poll.title, mode=mode, place=place, link=link, **chosen._asdict())
         messages.success(self.request, "La date est retenue. Complétez l’ordre du jour, puis convoquez.")
         return url

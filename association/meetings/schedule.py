@@ -43,7 +43,7 @@ def make_slot(day: date, begins: time, ends: time) -> Slot:
     Raises:
         ValidationError: The meeting would end before it starts.
     """
-    slot = Slot(*make_datetime_range(day, begins, ends))
+    slot = make_datetime_range(day, begins, ends)
     duration = slot.ends_at - slot.starts_at
     if duration <= timedelta(0) or (ends <= begins and duration > MAX_OVERNIGHT_DURATION):
         raise ValidationError(
@@ -53,14 +53,13 @@ def make_slot(day: date, begins: time, ends: time) -> Slot:
     return slot
 
 
-def make_datetime_range(day: date, begins: time, ends: time) -> tuple[datetime, datetime]:
-    """Return the (start, end) of a meeting as aware local datetimes.
+def make_datetime_range(day: date, begins: time, ends: time) -> Slot:
+    """Return the start and the end of a meeting as aware local datetimes.
 
     An end time that is not after the start time is on the next day.
     """
-    return _make_local_datetime(day, begins), _make_local_datetime(
-        day if ends > begins else day + timedelta(days=1), ends
-    )
+    end_day = day if ends > begins else day + timedelta(days=1)
+    return Slot(_make_local_datetime(day, begins), _make_local_datetime(end_day, ends))
 
 
 def _make_local_datetime(day: date, hour: time) -> datetime:

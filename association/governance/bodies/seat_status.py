@@ -101,7 +101,9 @@ def group_seats_by_college(items: Iterable[SeatState | PublicSeat]) -> list[Coll
         (college for college in colleges if college), key=lambda item: (item.order, item.name)
     )
     groups = [CollegeSeats(college.name, colleges[college]) for college in ordered_colleges]
-    return [*groups, *([CollegeSeats(NO_COLLEGE_HEADING, colleges[None])] if None in colleges else [])]
+    if None in colleges:
+        groups.append(CollegeSeats(NO_COLLEGE_HEADING, colleges[None]))
+    return groups
 
 
 def get_seats_needing_attention(on: date | None = None) -> list[SeatState]:

@@ -36,7 +36,7 @@ class Signatory:
         """The French title printed with the signature, such as « présidence du réseau »."""
         return f"{self.office.label.lower()} du réseau"
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.person.formal_name}, {self.capacity}"
 
 
@@ -58,12 +58,12 @@ def get_offices(
     Args:
         mandates: The result of `get_officer_mandates()`, if the caller has already loaded it.
     """
-    committee = body if body and body.kind not in NETWORK_BODY_KINDS else None
-    rows = [
-        row
-        for row in (get_officer_mandates(on) if mandates is None else mandates)
-        if (row.seat.body == committee if committee else row.seat.body.kind in SIGNING_BODY_KINDS)
-    ]
+    if mandates is None:
+        mandates = get_officer_mandates(on)
+    if body and body.kind not in NETWORK_BODY_KINDS:
+        rows = [mandate for mandate in mandates if mandate.seat.body == body]
+    else:
+        rows = [mandate for mandate in mandates if mandate.seat.body.kind in SIGNING_BODY_KINDS]
     offices: dict[Person, Seat.Office] = {}
     for row in sorted(rows, key=lambda row: (OFFICE_ORDER.index(row.seat.office), row.seat.order)):
         offices.setdefault(row.person, Seat.Office(row.seat.office))

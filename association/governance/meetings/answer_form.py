@@ -105,6 +105,21 @@ class ConvocationAnswerForm(forms.Form):
         )
 
 
+@dataclass(frozen=True)
+class NamedParticipant:
+    participant: Participant
+    name: str
+    details: str
+
+
+@dataclass(frozen=True)
+class HolderGroup:
+    """The possible proxy holders of one college, whose name is empty if there is no other college."""
+
+    college_name: str
+    holders: list[NamedParticipant]
+
+
 @dataclass
 class AnswerChoice:
     """An answer offered as a button, with the deputies or holders to choose from if it needs one."""
@@ -113,8 +128,7 @@ class AnswerChoice:
     #: Whether this is the current answer.
     stands: bool = False
     deputies: list = field(default_factory=list)
-    #: The possible proxy holders, as returned by group_by_college().
-    holders: list = field(default_factory=list)
+    holder_groups: list[HolderGroup] = field(default_factory=list)
     blank: bool = False
 
     @property
@@ -124,7 +138,7 @@ class AnswerChoice:
     @property
     def many(self) -> bool:
         """Return whether there are too many holders to find one without a search."""
-        return sum(len(rows) for _, rows in self.holders) > 8
+        return sum(len(group.holders) for group in self.holder_groups) > 8
 
 
 def get_answer_choices(
@@ -147,37 +161,37 @@ def get_answer_choices(
         if kind == Kind.PROXY:
             if participant.is_guest or holds or not participant.has_vote:
                 continue
-            choice.holders = group_by_college(get_possible_holders(participant))
+            choice.holder_groups = group_by_college(get_possible_holders(participant))
             choice.blank = participant.meeting.rule_set.takes_blank_proxies
-            if not choice.holders and not choice.blank:
+            if not choice.holder_groups and not choice.blank:
                 continue
         available.append(choice)
     return available
 
 
-def group_by_college(
-    participants: Iterable[Participant],
-) -> list[tuple[str, list[tuple[Participant, str, str]]]]:
-    """Group possible proxy holders as [(college name, [(participant, name, details)])].
+def group_by_college(participants: Iterable[Participant]) -> list[HolderGroup]:
+    """Group possible proxy holders by college.
 
-    The college name is empty if there is only one college. Those who answered that they will attend come
-    first, because a proxy counts only if its holder is present.
+    Those who answered that they will attend come first, because a proxy counts only if its holder is present.
     """
-    groups = {}
+    holders_by_college: dict[str, list[NamedParticipant]] = {}
     for participant in participants:
-        groups.setdefault(str(participant.college or EX_OFFICIO), []).append(
-            (participant, *get_name_and_details(participant))
-        )
-    return [
-        (name if len(groups) > 1 else "", sorted(entries, key=lambda entry: not entry[0].is_attending))
-        for name, entries in groups.items()
-    ]
+        college_name = str(participant.college or EX_OFFICIO)
+        holders_by_college.setdefault(college_name, []).append(get_name_and_details(participant))
+    groups = []
+    for college_name, holders in holders_by_college.items():
+        holders.sort(key=lambda holder: not holder.participant.is_attending)
+        heading = college_name if len(holders_by_college) > 1 else ""
+        groups.append(HolderGroup(heading, holders))
+    return groups
 
 
-def get_name_and_details(participant: Participant) -> tuple[str, str]:
-    """Return (name, details) of a participant: (organisation, person) at an assembly, else the reverse."""
+def get_name_and_details(participant: Participant) -> NamedParticipant:
+    """Name a participant by its organisation and then its person at an assembly, else the reverse."""
     person = participant.person.formal_name if participant.person else ""
     organisation = str(participant.organisation or "")
-    labels = [organisation, person] if participant.seat_id is None else [person, organisation]
-    name, *details = [part for part in labels if part] or [str(participant)]
-    return name, "".join(details)
+    if not (person and organisation):
+        return NamedParticipant(participant, name=person or organisation or str(participant), details="")
+    if participant.seat_id is None:
+        return NamedParticipant(participant, name=organisation, details=person)
+    return NamedParticipant(participant, name=person, details=organisation)

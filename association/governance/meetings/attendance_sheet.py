@@ -48,13 +48,16 @@ def render_badges(meeting: Meeting, lines: Iterable[ParticipantLine]) -> bytes:
 def _get_row_data(line: ParticipantLine) -> dict[str, str]:
     participant = line.participant
     proxy = line.proxy
+    holder_name = ""
+    if proxy is not None:
+        holder_name = proxy.holder.title if proxy.holder else "en blanc"
     return {
         "title": line.title,
         "about": line.subtitle,
         "voices": _format_votes(participant),
         "barred": participant.no_vote_reason,
-        "proxy": "" if proxy is None else proxy.holder.title if proxy.holder else "en blanc",
-        "deputy": participant.answer == Answer.Kind.DEPUTY and str(line.expected_attendee) or "",
+        "proxy": holder_name,
+        "deputy": str(line.expected_attendee) if participant.answer == Answer.Kind.DEPUTY else "",
     }
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from django.utils import timezone
@@ -32,6 +33,15 @@ if TYPE_CHECKING:
 
 Audience = AgendaItem.Audience
 State = Meeting.State
+
+
+@dataclass(frozen=True)
+class Headline:
+    """The banner at the top of a convocation. `tone` is "info", "success" or "warning"."""
+
+    tone: str
+    title: str
+    text: str
 
 
 class Convocation:
@@ -81,7 +91,7 @@ class Convocation:
         """Return the active proxies that the member holds, each with its giver's name."""
         rows = self.participant.held_proxies.filter(ended_at=None)
         rows = rows.select_related("giver__organisation", "giver__person", "giver__seat__body")
-        return [(row, get_name_and_details(row.giver)[0]) for row in rows]
+        return [(row, get_name_and_details(row.giver).name) for row in rows]
 
     @property
     def can_decline(self) -> bool:
@@ -185,11 +195,9 @@ class Convocation:
         """
         if self.proxy:
             holder = self.proxy.holder
-            return (
-                f"Vous donnez pouvoir {elide('à', get_name_and_details(holder)[0])}."
-                if holder
-                else "Vous donnez pouvoir en blanc."
-            )
+            if holder is None:
+                return "Vous donnez pouvoir en blanc."
+            return f"Vous donnez pouvoir {elide('à', get_name_and_details(holder).name)}."
         if self.valid_answer is None:
             return ""
         if self.latest_answer.kind == Kind.DEPUTY:
@@ -197,88 +205,93 @@ class Convocation:
         return f"{self.latest_answer.get_kind_display()}."
 
     @property
-    def headline(self) -> tuple[str, str, str] | None:
-        """Return the banner at the top of the page as (level, title, text), or None."""
-        return (
-            self._get_consultation_headline()
-            if self.meeting.is_consultation
-            else self._get_meeting_headline()
-        )
+    def headline(self) -> Headline | None:
+        if self.meeting.is_consultation:
+            return self._get_consultation_headline()
+        return self._get_meeting_headline()
 
-    def _get_meeting_headline(self) -> tuple[str, str, str] | None:
+    def _get_meeting_headline(self) -> Headline | None:
         meeting = self.meeting
         if meeting.state == State.CANCELLED:
-            return "warning", "Cette séance est annulée", meeting.cancellation_reason
+            return Headline("warning", "Cette séance est annulée", meeting.cancellation_reason)
         if meeting.is_recorded_afterwards:
-            return "info", "Cette séance a eu lieu", ""
+            return Headline("info", "Cette séance a eu lieu", "")
         if meeting.state in State.held():
             quorum_note = " Le quorum n’était pas atteint." if meeting.without_quorum else ""
-            return "info", "Cette séance a eu lieu", f"{self._describe_past_attendance()}{quorum_note}"
+            return Headline(
+                "info", "Cette séance a eu lieu", f"{self._describe_past_attendance()}{quorum_note}"
+            )
         if self.is_past:
-            return "info", "", MEETING_DAY_PASSED_MESSAGE
+            return Headline("info", "", MEETING_DAY_PASSED_MESSAGE)
         if self.current_presence:
             since = french_time(self.current_presence.arrived_at)
             if self.is_attending:
-                return "success", "Votre présence est enregistrée", f"Depuis {since}."
-            return "info", "", f"{self.current_presence.person.formal_name} siège depuis {since}."
+                return Headline("success", "Votre présence est enregistrée", f"Depuis {since}.")
+            return Headline("info", "", f"{self.current_presence.person.formal_name} siège depuis {since}.")
         if meeting.state == State.OPEN:
             proxy_note = f" {self.answer_summary}" if self.proxy else ""
-            return (
+            return Headline(
                 "info",
                 "La séance est en cours",
                 f"Il n’est plus possible de répondre à la convocation.{proxy_note}",
             )
+        return self._get_answer_headline()
+
+    def _get_answer_headline(self) -> Headline | None:
         if not self.can_answer:
             return self._get_deputy_headline()
         if self.invalid_answer_message:
-            return "warning", "Votre réponse est de nouveau attendue", self.invalid_answer_message
-        return (
-            ("success", "Votre réponse est enregistrée", self.answer_summary) if self.answer_summary else None
-        )
+            return Headline("warning", "Votre réponse est de nouveau attendue", self.invalid_answer_message)
+        if self.answer_summary:
+            return Headline("success", "Votre réponse est enregistrée", self.answer_summary)
+        return None
 
-    def _get_consultation_headline(self) -> tuple[str, str, str] | None:
+    def _get_consultation_headline(self) -> Headline | None:
         meeting = self.meeting
         if meeting.state == State.CANCELLED:
-            return "warning", "Cette consultation est annulée", meeting.cancellation_reason
+            return Headline("warning", "Cette consultation est annulée", meeting.cancellation_reason)
         if not self.is_upcoming:
             note = "Faute de quorum, aucune décision n’est prise." if meeting.without_quorum else ""
-            return "info", "Cette consultation est close", note
+            return Headline("info", "Cette consultation est close", note)
         if not self.participant.has_vote:
-            return (
+            return Headline(
                 "info",
                 "",
                 "Vous n’avez pas voix délibérative : ces textes vous sont transmis pour information.",
             )
         if not self.can_answer:
-            return "info", "", f"C’est {elide('à', self.representatives.holder.formal_name)} de voter."
+            return Headline(
+                "info", "", f"C’est {elide('à', self.representatives.holder.formal_name)} de voter."
+            )
         if self.latest_answer:
-            return "success", "Votre vote est enregistré", "Vous pouvez le modifier jusqu’à la clôture."
+            return Headline(
+                "success", "Votre vote est enregistré", "Vous pouvez le modifier jusqu’à la clôture."
+            )
         return None
 
     def _describe_past_attendance(self) -> str:
         """Say who attended a past meeting for the member, or who held its proxy."""
         presence = self.participant.presences.select_related("person").first()
         if presence is None:
-            holder = self.proxy and self.proxy.holder
-            return (
-                f"Vous aviez donné pouvoir {elide('à', get_name_and_details(holder)[0])}."
-                if holder
-                else "Vous n’y avez pas participé."
-            )
+            if self.proxy and self.proxy.holder:
+                return f"Vous aviez donné pouvoir {elide('à', get_name_and_details(self.proxy.holder).name)}."
+            return "Vous n’y avez pas participé."
         if presence.person in (None, self.person):
             return "Vous y avez participé."
         return f"{presence.person.formal_name} y siégeait."
 
-    def _get_deputy_headline(self) -> tuple[str, str, str]:
+    def _get_deputy_headline(self) -> Headline:
         holder = self.representatives.holder.formal_name
         if self.is_expected_deputy:
-            return "success", "Votre présence est attendue à cette séance", f"{holder} compte sur vous."
+            return Headline(
+                "success", "Votre présence est attendue à cette séance", f"{holder} compte sur vous."
+            )
         status = (
             "a répondu : votre présence n’est pas nécessaire"
             if self.latest_answer
             else "n’a pas encore répondu"
         )
-        return "info", "", f"{holder} {status}. Vous assurez sa suppléance."
+        return Headline("info", "", f"{holder} {status}. Vous assurez sa suppléance.")
 
     @property
     def audiences(self) -> set[str]:

@@ -10,7 +10,7 @@ from django.db.models import Exists, OuterRef, Q
 
 from association.governance.meetings.convocation_document import format_participant
 from association.governance.meetings.rules.proxies import GivenProxy, RollMember
-from association.governance.meetings.rules.proxy_history import TimedValue, get_proxy_history
+from association.governance.meetings.rules.proxy_history import ProxyHistory, TimedValue, get_proxy_history
 from association.governance.meetings.services.officers import get_offices_at_opening
 from association.governance.models import (
     EX_OFFICIO,
@@ -70,29 +70,23 @@ class AttendanceSummary:
         self.closed = meeting.closed_at
         self.is_remote = meeting.mode == Meeting.Mode.REMOTE
         self.has_real_times = not meeting.is_opened_afterwards
-        #: By giver: who held each proxy and when, and the proxies that never counted.
-        self.proxy_holders, self.uncounted_proxies = get_proxy_history(
-            {
-                participant.pk: RollMember(
-                    participant.pk, participant.college_id, participant.vote_weight * participant.has_vote
-                )
-                for participant in self.lines
-            },
-            [
-                TimedValue(row.participant_id, row.arrived_at, row.left_at)
-                for rows in self.presences.values()
-                for row in rows
-            ],
-            [
-                TimedValue(
-                    GivenProxy(row.giver_id, row.holder_id), row.assigned_at or row.given_at, row.ended_at
-                )
-                for row in Proxy.objects.filter(giver__meeting=meeting).exclude(holder=None).order_by("pk")
-            ],
-            meeting.rule_set.proxy_rule,
-            opened=self.opened,
-            closed=self.closed,
-        )
+        self.proxy_history = self._get_proxy_history(meeting)
+
+    def _get_proxy_history(self, meeting: Meeting) -> ProxyHistory:
+        roll = {}
+        for participant in self.lines:
+            weight = participant.vote_weight if participant.has_vote else 0
+            roll[participant.pk] = RollMember(participant.pk, participant.college_id, weight)
+        presences = [
+            TimedValue(presence.participant_id, presence.arrived_at, presence.left_at)
+            for presence in chain.from_iterable(self.presences.values())
+        ]
+        given = []
+        for proxy in Proxy.objects.filter(giver__meeting=meeting).exclude(holder=None).order_by("pk"):
+            since = proxy.assigned_at or proxy.given_at
+            given.append(TimedValue(GivenProxy(proxy.giver_id, proxy.holder_id), since, proxy.ended_at))
+        rule = meeting.rule_set.proxy_rule
+        return get_proxy_history(roll, presences, given, rule, opened=self.opened, closed=self.closed)
 
     def has_attended(self, participant: Participant) -> bool:
         return participant.pk in self.presences
@@ -112,8 +106,9 @@ class AttendanceSummary:
 
     def _format_with_weight(self, pk: int) -> str:
         """Return a member's name, followed by its number of votes if some members have several."""
-        has_weight = self.is_weighted and pk in self.weights
-        return self.named[pk] + (f", {self.weights[pk]} voix" if has_weight else "")
+        if self.is_weighted and pk in self.weights:
+            return f"{self.named[pk]}, {self.weights[pk]} voix"
+        return self.named[pk]
 
     def _count_members(self, ids: list[int]) -> str | int:
         """Return a number of members or, if some have several votes, « 12 (36 voix) »."""
@@ -126,17 +121,16 @@ class AttendanceSummary:
         Those who arrived before the first vote missed none, and are not named.
         """
         previous = max((at for at in self.vote_times if at < ballot.opened_at), default=None)
-        movements = sorted(
-            (
-                at,
-                f"{noun} {elide('de', self.named[pk])}"
-                + (f" à {french_time(at)}" if self.has_real_times else ""),
-            )
-            for pk in self.weights
-            for row in self.presences.get(pk, [])
-            for noun, at in (("arrivée", previous and row.arrived_at), ("départ", row.left_at))
-            if at and (previous or self.opened) < at < ballot.opened_at
-        )
+        since = previous or self.opened
+        movements = []
+        for pk in self.weights:
+            for presence in self.presences.get(pk, []):
+                arrived_at = presence.arrived_at if previous else None
+                for noun, at in (("arrivée", arrived_at), ("départ", presence.left_at)):
+                    if at and since < at < ballot.opened_at:
+                        when = f" à {french_time(at)}" if self.has_real_times else ""
+                        movements.append((at, f"{noun} {elide('de', self.named[pk])}{when}"))
+        movements.sort()
         return f"Avant ce vote : {' ; '.join(text for _, text in movements)}." if movements else ""
 
     def get_uncounted_vote_blocks(self, resolution: Resolution) -> Iterator[Block]:
@@ -158,18 +152,19 @@ class AttendanceSummary:
 
         With a single college, only the total row is returned.
         """
-        counts = {}
+        counts: dict[str, list[list[int]]] = {}
         for participant in self.lines:
             if not participant.has_vote:
                 continue
-            count = counts.setdefault(_get_college_name(participant), [[], [], [], []])
-            count[0].append(participant.pk)
+            columns = counts.setdefault(_get_college_name(participant), [[], [], [], []])
+            voting, present, represented, voted_ahead = columns
+            voting.append(participant.pk)
             if self.has_attended(participant):
-                count[1].append(participant.pk)
+                present.append(participant.pk)
             elif participant.pk in self.written_voter_ids:
-                count[3].append(participant.pk)
-            elif participant.pk in self.proxy_holders:
-                count[2].append(participant.pk)
+                voted_ahead.append(participant.pk)
+            elif participant.pk in self.proxy_history.holders:
+                represented.append(participant.pk)
         if not counts:
             return []
         total = {"Ensemble": [list(chain(*column)) for column in zip(*counts.values(), strict=True)]}
@@ -181,13 +176,8 @@ class AttendanceSummary:
         present = []
         attendees = sorted(self._get_attendees(), key=self._get_rank)
         for member, representative, times in map(self._get_attendee_row, attendees):
-            present.append(
-                ", ".join(
-                    filter(
-                        None, [member, representative and f"que supplée {add_article(representative)}", times]
-                    )
-                )
-            )
+            deputy = f"que supplée {add_article(representative)}" if representative else ""
+            present.append(", ".join(filter(None, [member, deputy, times])))
         yield from _list_names("Présent", present)
         yield from _list_names(
             "Pouvoir", [f"{giver} {elide('à', holder)}" for giver, holder in self.proxies()]
@@ -225,32 +215,34 @@ class AttendanceSummary:
         people = dict.fromkeys(row.person for row in rows if row.person)
         if participant.seat_id:  # The seat's holder is already named in the first column.
             people.pop(participant.person, None)
-        details = [
-            self._format_with_weight(participant.pk),
-            office.label.lower() if (office := self.offices.get(participant.person_id)) else "",
-            "" if participant.has_vote else "sans droit de vote",
-            "à distance" if not self.is_remote and all(row.remote for row in rows) else "",
-            "vote par correspondance valable en son absence"
-            if participant.pk in self.written_voter_ids
-            else "",
-        ]
+        details = [self._format_with_weight(participant.pk)]
+        if office := self.offices.get(participant.person_id):
+            details.append(office.label.lower())
+        if not participant.has_vote:
+            details.append("sans droit de vote")
+        if not self.is_remote and all(row.remote for row in rows):
+            details.append("à distance")
+        if participant.pk in self.written_voter_ids:
+            details.append("vote par correspondance valable en son absence")
+        periods = [self._format_period(row.arrived_at, row.left_at) for row in rows]
         return [
             ", ".join(filter(None, details)),
             ", ".join(person.formal_name for person in people),
-            ", puis ".join(filter(None, (self._format_period(row.arrived_at, row.left_at) for row in rows))),
+            ", puis ".join(filter(None, periods)),
         ]
 
     def _format_period(self, since: datetime, until: datetime | None) -> str:
         """Return « à partir de 19 h », « jusqu’à 20 h », both, or "" for the whole meeting."""
         if not self.has_real_times:
             return ""
-        is_late = self.opened and since > min([self.opened + ROLL_CALL_DURATION, *self.vote_times])
-        has_left = until and not (self.closed and until >= self.closed)
-        clauses = [
-            is_late and f"à partir de {french_time(since)}",
-            has_left and f"jusqu’à {french_time(until)}",
-        ]
-        return " ".join(filter(None, clauses))
+        clauses = []
+        if self.opened:
+            late_after = min([self.opened + ROLL_CALL_DURATION, *self.vote_times])
+            if since > late_after:
+                clauses.append(f"à partir de {french_time(since)}")
+        if until and (self.closed is None or until < self.closed):
+            clauses.append(f"jusqu’à {french_time(until)}")
+        return " ".join(clauses)
 
     def guests(self) -> list[str]:
         return [
@@ -263,16 +255,13 @@ class AttendanceSummary:
         """Return a row per proxy: [giver, who held it and when, or why it never counted]."""
         rows = []
         for participant in self.lines:
-            if holders := self.proxy_holders.get(participant.pk):
-                rows.append(
-                    [
-                        self._format_with_weight(participant.pk),
-                        ", puis ".join(map(self._format_proxy_holder, holders))
-                        + (WRITTEN_VOTE_PREVAILS if participant.pk in self.written_voter_ids else ""),
-                    ]
-                )
-            elif participant.pk in self.uncounted_proxies and not self.has_attended(participant):
-                proxy, obstacle = self.uncounted_proxies[participant.pk]
+            if holders := self.proxy_history.holders.get(participant.pk):
+                text = ", puis ".join(map(self._format_proxy_holder, holders))
+                if participant.pk in self.written_voter_ids:
+                    text += WRITTEN_VOTE_PREVAILS
+                rows.append([self._format_with_weight(participant.pk), text])
+            elif participant.pk in self.proxy_history.uncounted and not self.has_attended(participant):
+                proxy, obstacle = self.proxy_history.uncounted[participant.pk]
                 text = f"{self.named[proxy.holder]}, non compté : {obstacle.label}"
                 rows.append([self.named[participant.pk], text])
         return rows
@@ -288,7 +277,7 @@ class AttendanceSummary:
     def get_excused_names(self) -> list[str]:
         """Return the members who answered that they would not attend, and whose vote nobody cast."""
         attendee_ids = {row.person_id for rows in self.presences.values() for row in rows if row.person_id}
-        counted_ids = {*self.presences, *self.proxy_holders, *self.written_voter_ids}
+        counted_ids = {*self.presences, *self.proxy_history.holders, *self.written_voter_ids}
         return [
             self.named[participant.pk]
             for participant in self.lines

@@ -73,9 +73,9 @@ def build_minutes(meeting: Meeting, signatures: Sequence[Approval] = ()) -> Bloc
     records = list(meeting.quorum_records.all())
     kind = "Procès-verbal de carence" if meeting.without_quorum else "Procès-verbal"
     title = f"{kind} {format_minutes_subject(meeting)}"
-    reference = meeting.title + (
-        f", version {meeting.minutes_version}" if meeting.minutes_version > 1 else ""
-    )
+    reference = meeting.title
+    if meeting.minutes_version > 1:
+        reference += f", version {meeting.minutes_version}"
     closing = [*_get_closing_blocks(meeting), *get_signature_blocks(meeting, signatures)]
     if meeting.is_consultation:
         return BlockDocument(
@@ -88,17 +88,10 @@ def build_minutes(meeting: Meeting, signatures: Sequence[Approval] = ()) -> Bloc
         last = [record for record in records if record.item_id is None][-1]
         quorums = [f"Le {_state_quorum(last.explanation, reached=False)}"] if meeting.without_quorum else []
         records = [record for record in records if record.item_id]
-    blocks = [
-        Block(
-            "text",
-            "\n".join(
-                [describe_opening(meeting), _describe_short_notice(meeting), _describe_officers(meeting)]
-            ),
-        ),
-        Block("heading", "Présences et quorum"),
-        *(_get_college_blocks(attendance) if meeting.body.is_assembly else attendance.get_name_blocks()),
-        *(Block("text", sentence) for sentence in [*quorums, *meeting.later_changes.splitlines()]),
-    ]
+    opening = [describe_opening(meeting), _describe_short_notice(meeting), _describe_officers(meeting)]
+    blocks = [Block("text", "\n".join(opening)), Block("heading", "Présences et quorum")]
+    blocks += _get_college_blocks(attendance) if meeting.body.is_assembly else attendance.get_name_blocks()
+    blocks += [Block("text", sentence) for sentence in [*quorums, *meeting.later_changes.splitlines()]]
     if titles := [item.title for _, items in parts for item in items]:
         blocks += [Block("heading", "Ordre du jour"), Block("list", "\n".join(titles))]
     writer = ProceedingsWriter(meeting, records, attendance)
@@ -137,7 +130,7 @@ def _describe_officers(meeting: Meeting) -> str:
     sentences = []
     if chairs := describe_chairs(meeting):
         sentences.append(f"La séance est présidée par {add_article(chairs)}.")
-    if secretary := meeting.get_signers()[1]:
+    if secretary := meeting.get_signers().secretary:
         sentences.append(f"Le secrétariat de séance est assuré par {add_article(secretary)}.")
     if assessors := describe_assessors(meeting):
         sentences.append(
@@ -147,20 +140,20 @@ def _describe_officers(meeting: Meeting) -> str:
 
 
 def _get_college_blocks(attendance: AttendanceSummary) -> Iterator[Block]:
-    yield Block(
-        "text",
+    introduction = (
         "La feuille de présence est annexée au présent procès-verbal. Sur l’ensemble de la séance, la "
         "participation est la suivante."
-        + (
+    )
+    if attendance.is_weighted:
+        introduction += (
             " Les résultats des votes, abstentions et blancs compris, sont comptés en voix : l’annexe donne "
             "celles de chaque membre."
-            if attendance.is_weighted
-            else ""
-        ),
-    )
+        )
+    yield Block("text", introduction)
     if rows := attendance.colleges():
         headings = ["Collège", "Membres ayant voix délibérative", "Présents", "Représentés"]
-        headings += ["Votes par correspondance"] if attendance.written_voter_ids else []
+        if attendance.written_voter_ids:
+            headings.append("Votes par correspondance")
         yield make_table(headings, [row[: len(headings)] for row in rows])
 
 

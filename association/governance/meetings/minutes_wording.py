@@ -68,11 +68,12 @@ def describe_opening(meeting: Meeting) -> str:
 def get_signature_blocks(meeting: Meeting, signatures: Sequence[Approval] = ()) -> list[Block]:
     """Return a box for each signer, with their electronic signature or else room to sign by hand."""
     statements = {signature.subject: signature.statement for signature in signatures}
-    roles = {"minutes": "La présidence", "secretary": "Le secrétariat"}
+    signers = meeting.get_signers()
+    boxes = [("minutes", "La présidence", signers.chair), ("secretary", "Le secrétariat", signers.secretary)]
     suffix = "" if meeting.is_consultation else " de séance"
     rows = [
         (role + suffix, name, statements.get(subject, "Date et signature"))
-        for (subject, role), name in zip(roles.items(), meeting.get_signers(), strict=True)
+        for subject, role, name in boxes
         if name or subject in statements
     ]
     return [Block("signatures", rows=rows)] if rows else []

@@ -74,12 +74,14 @@ class DeclareView(ActionView):
     def get_context_data(self, **kwargs):
         changes = get_pending_changes()
         officers = get_officers()
+        due_on = changes[0].due_on if changes else None
+        has_statutes = any(change.is_statutes for change in changes)
         return super().get_context_data(**kwargs) | {
             "changes": changes,
             "declaration_subject": describe_subject(changes),
-            "due_on": french_date(changes[0].due_on) if changes else "",
-            "is_late": changes and changes[0].due_on < today(),
-            "has_statutes": any(change.is_statutes for change in changes),
+            "due_on": french_date(due_on) if due_on else "",
+            "is_late": due_on is not None and due_on < today(),
+            "has_statutes": has_statutes,
             "decisions": get_supporting_decisions(changes),
             "has_rna": NetworkSettings.objects.exclude(rna="").exists(),
             "officers": officers,

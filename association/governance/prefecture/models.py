@@ -24,7 +24,7 @@ class PrefectureDeclaration(models.Model):
         verbose_name_plural = "déclarations en préfecture"
         ordering = ["-declared_on"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Déclaration du {french_date(self.declared_on)}"
 
     def get_backoffice_url(self) -> str:
@@ -46,5 +46,5 @@ class OfficerDetails(models.Model):
         verbose_name_plural = "coordonnées des dirigeants"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Coordonnées {elide('de', self.person)}"

@@ -69,9 +69,10 @@ def render_officer_list_pdf() -> bytes:
         for officer in get_officers()
     ]
     headings = ["Nom et prénom", "Fonction", "Profession", "Nationalité", "Domicile"]
-    blocks = [
-        *(Block("text", value, lead=label) for label, value in identity),
-        *([Block("table", rows=[headings, *rows])] if rows else []),
+    blocks = [Block("text", value, lead=label) for label, value in identity]
+    if rows:
+        blocks.append(Block("table", rows=[headings, *rows]))
+    blocks += [
         Block("text", f"Liste à jour au {french_date(today())} (loi du 1er juillet 1901, article 5)."),
         Block("signatures", rows=[("Pour l’association", "", "Nom, fonction, date et signature")]),
     ]

@@ -36,6 +36,10 @@ class RegisterFilterSet(WagtailFilterSet):
         fields = ["year"]
 
 
+def _describe_signatures(entry: RegisterEntry) -> str:
+    return ". ".join(signature.statement for signature in entry.meeting.get_online_signatures())
+
+
 class EntryInspectView(RecordInspectView):
     @property
     def header_buttons(self):
@@ -65,12 +69,7 @@ class EntryInspectView(RecordInspectView):
                     "body",
                     ("Séance", lambda row: link_to_record(row.meeting)),
                     ("Approuvé le", lambda row: row.meeting.minutes_approved_on),
-                    (
-                        "Signatures",
-                        lambda row: ". ".join(
-                            signature.statement for signature in row.meeting.get_online_signatures()
-                        ),
-                    ),
+                    ("Signatures", _describe_signatures),
                     "entered_at",
                     "seal",
                 ],

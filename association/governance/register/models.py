@@ -2,7 +2,7 @@
 
 from django.db import models
 from django.db.models import Exists, OuterRef
-from django.http import Http404
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from wagtail.admin.panels import FieldPanel
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from wagtail.fields import RichTextField
@@ -41,7 +41,7 @@ class GovernancePage(RoutablePageMixin, BasePage):
         verbose_name = "page des instances"
 
     @path("", name="list")
-    def list_bodies(self, request):
+    def list_bodies(self, request: HttpRequest) -> HttpResponse:
         """List the bodies, with their purpose and their president."""
         return self.render(
             request,
@@ -51,7 +51,7 @@ class GovernancePage(RoutablePageMixin, BasePage):
         )
 
     @path("textes-fondateurs/", name="founding_texts")
-    def founding_texts(self, request):
+    def founding_texts(self, request: HttpRequest) -> HttpResponse:
         """List every adopted version of the founding texts, the one in force first."""
         readable = Exists(get_unrestricted_documents().filter(pk=OuterRef("document")))
         rows = (
@@ -59,12 +59,13 @@ class GovernancePage(RoutablePageMixin, BasePage):
             .select_related("document")
             .annotate(readable=readable)
         )
-        texts = [
-            (kind.label, [(text, text.readable) for text in rows if text.kind == kind])
-            for kind in FoundingText.Kind
-        ]
+        texts = []
+        for kind in FoundingText.Kind:
+            versions = [(text, text.readable) for text in rows if text.kind == kind]
+            if versions:
+                texts.append((kind.label, versions))
         context = {
-            "texts": [(name, versions) for name, versions in texts if versions],
+            "texts": texts,
             "breadcrumbs": [*self.breadcrumbs(request), ("Textes fondateurs", "")],
         }
         return self.render(
@@ -72,11 +73,14 @@ class GovernancePage(RoutablePageMixin, BasePage):
         )
 
     @path("<slug:slug>/", name="body")
-    def show_body(self, request, slug):
+    def show_body(self, request: HttpRequest, slug: str) -> HttpResponse:
         """Show the members of a published body, by college."""
         body = self.get_published_body_or_404(slug)
         public_bodies = public_directory.build_public_bodies([body])
         members = get_section_page(request, MembersPage)
+        decisions = []
+        if body.publishes_decisions:
+            decisions = pair_with_results(get_public_decisions(body)[:LATEST_DECISIONS_COUNT])
         return self.render(
             request,
             template="association/governance/register/body.html",
@@ -85,15 +89,13 @@ class GovernancePage(RoutablePageMixin, BasePage):
                 "body": body,
                 "colleges": public_directory.get_assembly_colleges() if body.is_assembly else [],
                 "members_url": members.get_url(request) if members else "",
-                "decisions": pair_with_results(get_public_decisions(body)[:LATEST_DECISIONS_COUNT])
-                if body.publishes_decisions
-                else [],
+                "decisions": decisions,
                 "breadcrumbs": [*self.breadcrumbs(request), (body.name, "")],
             },
         )
 
     @path("<slug:slug>/decisions/", name="decisions")
-    def decisions(self, request, slug):
+    def decisions(self, request: HttpRequest, slug: str) -> HttpResponse:
         """List the decisions of a body that publishes them."""
         body = self.get_published_body_or_404(slug, publishes_decisions=True)
         rows = paginate(get_public_decisions(body), request.GET.get("page"), DECISIONS_PER_PAGE)
@@ -110,11 +112,11 @@ class GovernancePage(RoutablePageMixin, BasePage):
         )
 
     @path("<slug:slug>/decisions/<int:pk>/", name="extract")
-    def extract(self, request, slug, pk):
+    def extract(self, request: HttpRequest, slug: str, pk: int) -> HttpResponseBase:
         return serve_decision_extract(self.get_published_body_or_404(slug, publishes_decisions=True), pk)
 
     @staticmethod
-    def get_published_body_or_404(slug: str, **filters) -> Body:
+    def get_published_body_or_404(slug: str, **filters: bool) -> Body:
         body = public_directory.get_published_bodies().filter(slug=slug, **filters).first()
         if body is None:
             raise Http404
@@ -151,5 +153,5 @@ class RegisterEntry(models.Model):
             models.UniqueConstraint(fields=["body", "year", "number"], name="register_number_once"),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.body.short_name} {self.year}-{self.number}"

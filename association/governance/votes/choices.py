@@ -35,7 +35,7 @@ class BallotOption:
             for candidate in self.candidates
         )
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.name} ({self.about})" if self.about else self.name
 
 

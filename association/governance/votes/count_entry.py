@@ -1,6 +1,7 @@
 """The entry of a vote count, on the meeting console or on an assessor's phone."""
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 
 from django.utils.text import capfirst
 
@@ -13,6 +14,14 @@ from cms.core.errors import BusinessRuleError
 
 #: A larger number is assumed to be a typing mistake.
 MAX_VOTE_COUNT = 100_000
+
+
+@dataclass(frozen=True)
+class CountField:
+    name: str
+    label: str
+    #: What was submitted, to show it again.
+    value: str
 
 
 class CountEntry:
@@ -30,11 +39,10 @@ class CountEntry:
     @property
     def boxes(self) -> list[dict]:
         """Return, for each ballot box, its name, the number of electors left to count and its fields."""
+        remaining = counting.count_remaining_electors(self.ballot)
         return [
-            {"name": box.name, "left": number, "fields": self.fields(index)}
-            for index, (box, number) in enumerate(
-                zip(self.ballot.boxes, counting.count_remaining_electors(self.ballot), strict=True)
-            )
+            {"name": box.name, "left": remaining[index], "fields": self.fields(index)}
+            for index, box in enumerate(self.ballot.boxes)
         ]
 
     def get_success_message(self, ballot: Ballot) -> str:
@@ -54,22 +62,23 @@ class CountEntry:
             "Votre comptage est enregistré. Une seconde personne doit saisir le sien, sans voir vos chiffres."
         )
 
-    def fields(self, box_index: int) -> list[tuple[str, str, str]]:
-        """Return the (name, label, submitted value) of each field of one ballot box."""
-        ballot = self.ballot
-        typed = self.data
-        if ballot.resolution.is_election:
-            fields = [("bulletins", "Bulletins trouvés"), ("blancs", "Blancs"), ("nuls", "Nuls")]
-            fields += [
-                (option.key, capfirst(option.name)) for option in get_remaining_options(ballot.resolution)
-            ]
-        elif self.is_show_of_hands:
-            fields = [(AGAINST, "Contre"), ("blancs", "Abstentions"), (FOR, "Pour")]
-        else:
-            fields = [(FOR, "Pour"), (AGAINST, "Contre"), ("blancs", "Blancs"), ("nuls", "Nuls")]
-        return [
-            (f"{box_index}-{name}", label, typed.get(f"{box_index}-{name}", "")) for name, label in fields
-        ]
+    def get_labels(self) -> dict[str, str]:
+        """Map the key of each figure to enter to its label, in the order of the form."""
+        resolution = self.ballot.resolution
+        if resolution.is_election:
+            candidates = {option.key: capfirst(option.name) for option in get_remaining_options(resolution)}
+            return {"bulletins": "Bulletins trouvés", "blancs": "Blancs", "nuls": "Nuls", **candidates}
+        if self.is_show_of_hands:
+            return {AGAINST: "Contre", "blancs": "Abstentions", FOR: "Pour"}
+        return {FOR: "Pour", AGAINST: "Contre", "blancs": "Blancs", "nuls": "Nuls"}
+
+    def fields(self, box_index: int) -> list[CountField]:
+        """Return the fields of one ballot box."""
+        fields = []
+        for key, label in self.get_labels().items():
+            name = f"{box_index}-{key}"
+            fields.append(CountField(name, label, self.data.get(name, "")))
+        return fields
 
     def tallies(self) -> list[Tally]:
         """Parse the submitted data into one Tally per ballot box.
@@ -82,16 +91,14 @@ class CountEntry:
         if self.is_show_of_hands and not typed & indexes:
             raise BusinessRuleError("Rien n’est saisi. Si personne n’est contre, saisissez 0.")
         tallies = []
-        for index, (box, left) in enumerate(
-            zip(self.ballot.boxes, counting.count_remaining_electors(self.ballot), strict=True)
-        ):
-            if left and not self.is_show_of_hands and str(index) not in typed:
+        remaining = counting.count_remaining_electors(self.ballot)
+        for index, box in enumerate(self.ballot.boxes):
+            if self.is_show_of_hands:
+                tallies.append(self.parse_show_of_hands(index, remaining[index]))
+            elif remaining[index] and str(index) not in typed:
                 raise BusinessRuleError(f"{box.name} : rien n’est saisi. Si personne n’a voté, saisissez 0.")
-            tallies.append(
-                self.parse_show_of_hands(index, left)
-                if self.is_show_of_hands
-                else self.parse_paper_ballots(index)
-            )
+            else:
+                tallies.append(self.parse_paper_ballots(index))
         return tallies
 
     def parse_show_of_hands(self, box_index: int, left: int) -> Tally:
@@ -122,14 +129,16 @@ class CountEntry:
             raise BusinessRuleError("Saisissez des nombres entiers.")
         return int(typed)
 
-    def describe_differences(self, differences):
+    def describe_differences(self, differences: list[counting.CountDiscrepancy]) -> str:
         """Name the fields that differ, without their figures, so that one counter cannot copy the other."""
-        labels = {name.partition("-")[2]: label for name, label, _ in self.fields(0)}
+        labels = self.get_labels()
         differing = []
-        for _, first, second in differences:
-            pairs = {"blancs": (first.blank, second.blank), "nuls": (first.void, second.void)}
-            pairs |= {
-                option: (first.get_votes(option), second.get_votes(option)) for option in self.ballot.options
-            }
-            differing += [labels[name] for name, (a, b) in pairs.items() if a != b]
+        for difference in differences:
+            if difference.first.blank != difference.second.blank:
+                differing.append(labels["blancs"])
+            if difference.first.void != difference.second.void:
+                differing.append(labels["nuls"])
+            for option in self.ballot.options:
+                if difference.first.get_votes(option) != difference.second.get_votes(option):
+                    differing.append(labels[option])
         return ", ".join(dict.fromkeys(differing)) or "le nombre de bulletins n’est pas le même"

@@ -63,49 +63,46 @@ def extract_pdf(resolution: Resolution, hidden: Collection[str] = ()) -> bytes:
 
 
 def _redact_block(block: Block, names: Collection[str]) -> Block:
-    rows = [
-        [redact_candidate_names(names, cell) if isinstance(cell, str) else cell for cell in row]
-        for row in block.rows
-    ]
+    rows = []
+    for row in block.rows:
+        rows.append([redact_candidate_names(names, cell) if isinstance(cell, str) else cell for cell in row])
     return replace(block, text=redact_candidate_names(names, block.text), rows=rows)
 
 
 def render_result_sheet_pdf(result_sheet: dict) -> bytes:
     """Render the result sheet of a ballot: the electors, the outcome and each step of the count."""
-    election = result_sheet["kind"] == "election"
-    return pdf.compile(
-        "association/governance/votes/documents/result.typ",
-        result_sheet
-        | {
-            "title": result_sheet["question"],
-            "about": f"{result_sheet['body']}, {result_sheet['meeting']}",
-            "on": result_sheet["day"],
-            "outcome": BallotOutcome(result_sheet["outcome"]).label,
-            "votes": ""
-            if election or are_figures_withheld(result_sheet)
-            else describe_vote_totals(result_sheet),
-            "ranking": [
-                [label, "" if are_figures_withheld(result_sheet) else str(number), chosen]
-                for label, number, chosen in rank_options(result_sheet)
-            ],
-            "steps": describe_count_steps(result_sheet),
-            "by_code": ", ".join(result_sheet.get("by_code", [])),
-            "receipts": [format_code_in_groups(receipt) for receipt in result_sheet.get("receipts", [])],
-            "corrections": result_sheet.get("corrections", []),
-            "redone": result_sheet.get("redone", "").rstrip("."),
-            "electorate": format_count(len(result_sheet["electors"]), "votant"),
-            "voters": [
-                [
-                    elector["member"],
-                    elector["college"],
-                    elector["voices"],
-                    elector["cast_by"],
-                    _describe_choice(result_sheet, elector),
-                ]
-                for elector in result_sheet["electors"]
-            ],
-        },
-    )
+    is_election = result_sheet["kind"] == "election"
+    is_withheld = are_figures_withheld(result_sheet)
+    ranking = [
+        [option.label, "" if is_withheld else str(option.votes), option.is_elected]
+        for option in rank_options(result_sheet)
+    ]
+    voters = [
+        [
+            elector["member"],
+            elector["college"],
+            elector["voices"],
+            elector["cast_by"],
+            _describe_choice(result_sheet, elector),
+        ]
+        for elector in result_sheet["electors"]
+    ]
+    data = result_sheet | {
+        "title": result_sheet["question"],
+        "about": f"{result_sheet['body']}, {result_sheet['meeting']}",
+        "on": result_sheet["day"],
+        "outcome": BallotOutcome(result_sheet["outcome"]).label,
+        "votes": "" if is_election or is_withheld else describe_vote_totals(result_sheet),
+        "ranking": ranking,
+        "steps": describe_count_steps(result_sheet),
+        "by_code": ", ".join(result_sheet.get("by_code", [])),
+        "receipts": [format_code_in_groups(receipt) for receipt in result_sheet.get("receipts", [])],
+        "corrections": result_sheet.get("corrections", []),
+        "redone": result_sheet.get("redone", "").rstrip("."),
+        "electorate": format_count(len(result_sheet["electors"]), "votant"),
+        "voters": voters,
+    }
+    return pdf.compile("association/governance/votes/documents/result.typ", data)
 
 
 def _describe_choice(result_sheet: dict, elector: dict) -> str:

@@ -71,7 +71,7 @@ class Resolution(models.Model):
         verbose_name_plural = "décisions"
         ordering = ["item", "order", "id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return Truncator(self.text).chars(120)
 
     @property
@@ -160,7 +160,7 @@ class Candidate(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.entered_name or str(self.person)
 
     @property
@@ -195,7 +195,7 @@ class Ballot(models.Model):
         REDONE = "redone", "Refait"
 
         @classmethod
-        def running(cls):
+        def running(cls) -> frozenset[str]:
             return frozenset({cls.OPEN, cls.COUNTING})
 
     resolution = models.ForeignKey(
@@ -241,7 +241,7 @@ class Ballot(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return (
             f"{self.resolution}, tour {self.round}" if self.resolution.is_election else str(self.resolution)
         )
@@ -325,7 +325,7 @@ class Elector(models.Model):
             models.UniqueConstraint(fields=["ballot", "participant"], name="elector_once_a_ballot")
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.participant)
 
 
@@ -358,7 +358,7 @@ class WrittenVote(models.Model):
             models.UniqueConstraint(fields=["resolution", "participant"], name="written_vote_once")
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.participant)
 
 
@@ -378,7 +378,7 @@ class SecretVote(models.Model):
         verbose_name_plural = "votes secrets"
         ordering = ["key"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.key)
 
 
@@ -400,7 +400,7 @@ class TellerCount(models.Model):
             models.UniqueConstraint(fields=["ballot", "entered_by"], name="count_once_an_assessor")
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.ballot}, {self.entered_by}"
 
 
@@ -422,7 +422,7 @@ class VotingCode(models.Model):
         verbose_name_plural = "codes de vote"
         ordering = ["participant", "id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.participant)
 
 
@@ -451,5 +451,5 @@ class Interest(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.participant} : {self.reason}"

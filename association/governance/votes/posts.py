@@ -101,10 +101,11 @@ def group_by_post(
     posts = get_posts(resolution)
     if len(posts) == 1:
         return {posts[0]: list(candidates)}
-    return {
-        post: [candidate for candidate in candidates if candidate.seat_id in {seat.pk for seat in post.seats}]
-        for post in posts
-    }
+    candidates_by_post = {}
+    for post in posts:
+        seat_ids = {seat.pk for seat in post.seats}
+        candidates_by_post[post] = [candidate for candidate in candidates if candidate.seat_id in seat_ids]
+    return candidates_by_post
 
 
 def count_open_seats(resolution: Resolution) -> dict[ElectedPost, int]:

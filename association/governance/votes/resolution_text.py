@@ -65,7 +65,10 @@ def _get_ballot_blocks(
 ) -> Iterator[Block]:
     if introduction:
         yield Block("text", introduction)
-    yield from _get_round_blocks(ballot) if resolution.is_election else [_get_result_block(ballot)]
+    if resolution.is_election:
+        yield from _get_round_blocks(ballot)
+    else:
+        yield _get_result_block(ballot)
     if notes := describe_ballot_incidents(ballot, public=public):
         yield Block("text", notes)
     if not public and (votes := describe_recorded_votes(ballot)):
@@ -94,9 +97,10 @@ def _describe_amendment(resolution: Resolution) -> str:
     if at < meeting.opened_at:
         when = f"le {french_date(at)}, après la convocation"
     changes = " ; ".join(describe_changes(resolution.initial_text, resolution.text))
+    details = f" : {changes}" if changes else ""
     return (
         f"Le projet inscrit à l’ordre du jour était : « {resolution.initial_text} »\n"
-        f"Il a été amendé {when}{changes and f' : {changes}'}. Le vote porte sur le texte amendé."
+        f"Il a été amendé {when}{details}. Le vote porte sur le texte amendé."
     )
 
 
@@ -148,10 +152,18 @@ def _get_round_blocks(ballot: Ballot) -> Iterator[Block]:
     }
     reasons = {names[key]: f" ({reason})" for key, reason in result_sheet.get("chosen", [])}
     rows = []
-    for label, votes, is_elected in rank_options(result_sheet):
-        result = f"Élue : {seated[label]}" if label in seated else "Élue" if is_list else "Siège obtenu"
-        result = result + reasons.get(label, "") if is_elected else "Non élue" if is_list else "Sans siège"
-        rows.append([capfirst(label) if is_list else label, "" if withheld else votes, result])
+    for option in rank_options(result_sheet):
+        reason = reasons.get(option.label, "")
+        if not option.is_elected:
+            result = "Non élue" if is_list else "Sans siège"
+        elif option.label in seated:
+            result = f"Élue : {seated[option.label]}{reason}"
+        elif is_list:
+            result = f"Élue{reason}"
+        else:
+            result = f"Siège obtenu{reason}"
+        label = capfirst(option.label) if is_list else option.label
+        rows.append([label, "" if withheld else option.votes, result])
     yield make_table(["Candidature", "Voix", "Résultat"], rows)
 
 

@@ -38,7 +38,15 @@ def build_result_sheet(
     """
     resolution = ballot.resolution
     meeting = ballot.resolution.item.meeting
-    boxes = (get_publishable_tallies if ballot.secret else zip)(ballot.boxes, tallies)
+    if ballot.secret:
+        published = get_publishable_tallies(ballot.boxes, tallies)
+        counted_by_hand = []
+        paper_count = sum(tally.ballots for tally in others)
+    else:
+        published = list(zip(ballot.boxes, tallies, strict=False))
+        counted_by_hand = list(zip(ballot.boxes, others, strict=True))
+        paper_count = 0
+    voter_count = sum(tally.ballots for tally in tallies)
     return {
         "version": RESULT_FORMAT_VERSION,
         "body": str(meeting.body),
@@ -53,15 +61,13 @@ def build_result_sheet(
         "rule": _serialize_rule(meeting.rule_set, resolution),
         "options": _get_option_labels(ballot),
         "most": ballot.max_choices,
-        "urns": [_serialize_ballot_box(*pair) for pair in boxes],
-        "by_hand": []
-        if ballot.secret
-        else [_serialize_ballot_box(*pair) for pair in zip(ballot.boxes, others, strict=True)],
+        "urns": [_serialize_ballot_box(box, tally) for box, tally in published],
+        "by_hand": [_serialize_ballot_box(box, tally) for box, tally in counted_by_hand],
         "present": get_total_votes(ballot),
         "electors": _serialize_electors(ballot),
-        "voter_count": sum(tally.ballots for tally in tallies),
+        "voter_count": voter_count,
         "assessors": assessors,
-        "papers": sum(tally.ballots for tally in others) if ballot.secret else 0,
+        "papers": paper_count,
         "by_code": ballot.voters_by_code,
         "receipts": get_ballot_receipts(ballot),
         "corrections": ballot.corrections,
@@ -91,7 +97,7 @@ def get_weighted_totals(result_sheet: dict) -> Tally:
     """Return the weighted total of all the ballot boxes of a result sheet."""
     boxes = [BallotBox(box["name"], box["voices"], box["electors"]) for box in result_sheet["urns"]]
     tallies = [Tally(box["ballots"], box["blank"], box["void"], box["votes"]) for box in result_sheet["urns"]]
-    return sum_tallies(boxes, tallies)[1]
+    return sum_tallies(boxes, tallies).weighted
 
 
 def _serialize_ballot_box(box: BallotBox, tally: Tally) -> dict:
@@ -136,21 +142,20 @@ def _get_option_labels(ballot: Ballot) -> dict[str, str]:
 def _serialize_electors(ballot: Ballot) -> list[dict]:
     """Return each elector and who casts its vote, with the choice unless the ballot is secret."""
     roll = _get_participants_by_id(ballot.resolution.item.meeting)
-    return [
-        {
+    entries = []
+    for elector in ballot.electors.order_by("pk"):
+        member = roll[elector.participant_id]
+        entry: dict[str, object] = {
             "member": format_participant(member),
             "college": member.college.short_name if member.college else "",
             "voices": member.vote_weight,
             "cast_by": "" if elector.caster_id == member.pk else format_participant(roll[elector.caster_id]),
-            **(
-                {}
-                if ballot.secret
-                else {"urn": elector.box_index, "choice": elector.choice if elector.voted else None}
-            ),
         }
-        for elector in ballot.electors.order_by("pk")
-        for member in [roll[elector.participant_id]]
-    ]
+        if not ballot.secret:
+            entry["urn"] = elector.box_index
+            entry["choice"] = elector.choice if elector.voted else None
+        entries.append(entry)
+    return entries
 
 
 def _get_participants_by_id(meeting: Meeting) -> dict[int, Participant]:

@@ -1,6 +1,7 @@
 """French descriptions of the result of a ballot, for screens and documents."""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 
 from django.utils.text import capfirst
 
@@ -29,7 +30,7 @@ def describe_voting_method(ballot: Ballot) -> str:
     written = ballot.written_vote_count
     suffix = f", avec {format_count(written, 'vote')} par correspondance" if written else ""
     if not ballot.secret:
-        return ("au vote nominatif" if ballot.by_phone else "à main levée") + suffix
+        return f"au vote nominatif{suffix}" if ballot.by_phone else f"à main levée{suffix}"
     if not ballot.by_phone:
         return f"au scrutin secret{suffix}"
     paper = " et sur papier" if ballot.result_sheet.get("papers") else ""
@@ -51,16 +52,15 @@ def describe_recorded_votes(ballot: Ballot) -> list[str]:
     """Return lines such as « Pour (2) : Mme A, M. B. » for a finished recorded vote, else an empty list."""
     if not (ballot.by_name and ballot.result_sheet):
         return []
+    labels: dict[tuple[str, ...] | None, str]
     labels = {(option,): label for option, label in ballot.result_sheet["options"].items()}
     labels |= {(): "Abstention", None: "N’ont pas pris part au vote"}
-    electors_by_answer = {answer: [] for answer in labels}
+    electors_by_answer: dict[tuple[str, ...] | None, list[dict]] = {answer: [] for answer in labels}
     for elector in ballot.result_sheet["electors"]:
-        electors_by_answer[None if elector["choice"] is None else tuple(elector["choice"])].append(elector)
-    name = (
-        "{member} ({voices} voix)"
-        if ballot.total_weight > len(ballot.result_sheet["electors"])
-        else "{member}"
-    )
+        answer = None if elector["choice"] is None else tuple(elector["choice"])
+        electors_by_answer[answer].append(elector)
+    is_weighted = ballot.total_weight > len(ballot.result_sheet["electors"])
+    name = "{member} ({voices} voix)" if is_weighted else "{member}"
     return [
         f"{labels[answer]} ({len(electors)}) : {', '.join(map(name.format_map, electors))}."
         for answer, electors in electors_by_answer.items()
@@ -84,19 +84,17 @@ def describe_count(ballot: Ballot, *, is_brief: bool = False) -> str:
     if are_figures_withheld(ballot.result_sheet):
         return FIGURES_WITHHELD_MESSAGE
     votes = describe_vote_totals(ballot.result_sheet)
-    if casting := ballot.result_sheet.get("casting_vote"):
-        return f"{votes}, " + (
-            "sans voix prépondérante"
-            if casting == "nobody"
-            else "avec la voix prépondérante de la présidence"
-        )
+    casting_vote = ballot.result_sheet.get("casting_vote")
+    if casting_vote == "nobody":
+        return f"{votes}, sans voix prépondérante"
+    if casting_vote:
+        return f"{votes}, avec la voix prépondérante de la présidence"
     rule = _get_majority_rule(ballot.result_sheet)
     if ballot.outcome == BallotOutcome.TIED or (is_brief and rule.is_simple):
         return votes
-    needed, whole = get_majority_threshold(
-        rule, get_weighted_totals(ballot.result_sheet), present=ballot.result_sheet["present"]
-    )
-    return f"{votes} ; il en fallait {needed} ({rule.fraction_label} de {whole})"
+    totals = get_weighted_totals(ballot.result_sheet)
+    threshold = get_majority_threshold(rule, totals, present=ballot.result_sheet["present"])
+    return f"{votes} ; il en fallait {threshold.needed} ({rule.fraction_label} de {threshold.base_votes})"
 
 
 def describe_last_result(resolution: Resolution) -> str:
@@ -192,12 +190,26 @@ def describe_turnout(ballot: Ballot) -> str:
     return f"{voters} ({votes} voix) sur {electors} ({ballot.total_weight} voix)"
 
 
-def rank_options(result_sheet: dict) -> list[tuple[str, int, bool]]:
-    """Return (label, votes, is elected) for each option, sorted by most votes in an election."""
+@dataclass(frozen=True)
+class OptionResult:
+    label: str
+    #: In weighted votes.
+    votes: int
+    is_elected: bool
+
+
+def rank_options(result_sheet: dict) -> list[OptionResult]:
+    """Return the result of each option, sorted by most votes in an election."""
     tally = get_weighted_totals(result_sheet)
-    chosen = {*result_sheet.get("elected", []), *(key for key, _ in result_sheet.get("chosen", []))}
-    rows = [(label, tally.get_votes(key), key in chosen) for key, label in result_sheet["options"].items()]
-    return sorted(rows, key=lambda row: -row[1]) if result_sheet["kind"] == "election" else rows
+    elected = set(result_sheet.get("elected", []))
+    elected.update(key for key, _ in result_sheet.get("chosen", []))
+    options = [
+        OptionResult(label, tally.get_votes(key), is_elected=key in elected)
+        for key, label in result_sheet["options"].items()
+    ]
+    if result_sheet["kind"] == "election":
+        options.sort(key=lambda option: -option.votes)
+    return options
 
 
 def _describe_election_result(result_sheet: dict) -> str:
@@ -208,10 +220,13 @@ def _describe_election_result(result_sheet: dict) -> str:
     reasons = {names[key]: f", {reason}" for key, reason in result_sheet.get("chosen", [])}
     elected = []
     others = []
-    for name, votes, is_elected in rank_options(result_sheet):
-        reason = reasons.get(name, "") if is_elected else ""
-        count = "" if are_figures_withheld(result_sheet) else f" avec {votes} voix"
-        (elected if is_elected else others).append(f"{name}{count}{seated.get(name, '')}{reason}")
+    for option in rank_options(result_sheet):
+        count = "" if are_figures_withheld(result_sheet) else f" avec {option.votes} voix"
+        description = f"{option.label}{count}{seated.get(option.label, '')}"
+        if option.is_elected:
+            elected.append(description + reasons.get(option.label, ""))
+        else:
+            others.append(description)
     won = "Sièges obtenus" if len(elected) > 1 or seated else "Siège obtenu"
     clauses = [f"{won} : {format_list(elected)}" if elected else "Personne n’est élu"]
     if others:
@@ -224,7 +239,7 @@ def describe_election_details(result_sheet: dict, *, with_threshold: bool = True
     names = result_sheet["options"]
     sitting = result_sheet.get("sitting", {})
     clauses = []
-    elected = [name for name, _, is_elected in rank_options(result_sheet) if is_elected]
+    elected = [option for option in rank_options(result_sheet) if option.is_elected]
     if without := _describe_blank_and_void(result_sheet):
         clauses.append(", ".join(without))
     if tied := result_sheet["tied"]:
@@ -232,7 +247,8 @@ def describe_election_details(result_sheet: dict, *, with_threshold: bool = True
     if with_threshold and result_sheet["absolute"] and not are_figures_withheld(result_sheet):
         half = f"plus de la moitié de {get_weighted_totals(result_sheet).valid}"
         clauses.append(f"il fallait {format_count(result_sheet['needed'], 'voix')} ({half})")
-    if left := result_sheet["seats"] - (sum(map(len, sitting.values())) if sitting else len(elected)):
+    filled_seats = sum(len(people) for people in sitting.values()) if sitting else len(elected)
+    if left := result_sheet["seats"] - filled_seats:
         clauses.append(f"{format_count(left, 'siège')} {'restent' if left > 1 else 'reste'} à pourvoir")
     if are_figures_withheld(result_sheet):
         clauses.append(FIGURES_WITHHELD_MESSAGE)

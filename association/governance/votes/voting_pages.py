@@ -60,19 +60,36 @@ def get_latest_outcomes(meeting_ids: set[int], as_member_ids: set[int]) -> dict[
     return dict(rows.order_by("-closed_at").values_list("pk", "outcome")[:MAX_RESULTS_SHOWN])
 
 
-@dataclass
-class OpenBallot:
-    """An open ballot in which the user has votes.
+@dataclass(frozen=True)
+class DisplayedOption:
+    value: str
+    label: str
+    description: str = ""
+
+
+@dataclass(frozen=True)
+class MemberVote:
+    """A vote that the user casts in the name of one member.
 
     Attributes:
-        waiting: For each vote to cast, (elector ID, member name, instruction given with the proxy).
-        cast: The same for each vote already cast, followed by the choice unless it is secret.
+        instruction: The instruction given with the proxy, if any.
+        choice: What was chosen, in French. It is empty until the vote is cast, and for a secret vote.
     """
 
+    elector_id: int
+    member_name: str
+    instruction: str
+    choice: str = ""
+
+
+@dataclass
+class OpenBallot:
+    """An open ballot, with the user's votes that are still to cast (`waiting`) and already cast."""
+
     ballot: Ballot
-    options: list
-    waiting: list = field(default_factory=list)
-    cast: list = field(default_factory=list)
+    options: list[DisplayedOption]
+    waiting: list[MemberVote] = field(default_factory=list)
+    cast: list[MemberVote] = field(default_factory=list)
 
     @property
     def secrecy_warning(self) -> str:
@@ -82,7 +99,7 @@ class OpenBallot:
         """Return the labels of the chosen options, « Abstention » for none, or "" for a secret vote."""
         if choice is None:
             return ""
-        return ", ".join(label for value, label, _ in self.options if value in choice) or "Abstention"
+        return ", ".join(option.label for option in self.options if option.value in choice) or "Abstention"
 
 
 class VotingPage(TemplateView):
@@ -167,29 +184,25 @@ class VotingPage(TemplateView):
         """Return the open ballots in which the user has votes, cast or not."""
         by_ballot = {}
         for elector in self.electors:
-            due = by_ballot.get(elector.ballot_id)
-            if due is None:
-                due = by_ballot[elector.ballot_id] = OpenBallot(
-                    elector.ballot, self.get_ballot_options(elector.ballot)
-                )
-            voter = (
-                elector.pk,
-                format_participant(elector.participant),
-                self.instructions.get(elector.participant_id, ""),
-            )
+            if elector.ballot_id not in by_ballot:
+                options = self.get_ballot_options(elector.ballot)
+                by_ballot[elector.ballot_id] = OpenBallot(elector.ballot, options)
+            open_ballot = by_ballot[elector.ballot_id]
+            name = format_participant(elector.participant)
+            instruction = self.instructions.get(elector.participant_id, "")
             if elector.voted:
-                due.cast.append((*voter, due.describe_choice(elector.choice)))
+                choice = open_ballot.describe_choice(elector.choice)
+                open_ballot.cast.append(MemberVote(elector.pk, name, instruction, choice))
             else:
-                due.waiting.append(voter)
+                open_ballot.waiting.append(MemberVote(elector.pk, name, instruction))
         return list(by_ballot.values())
 
     @staticmethod
-    def get_ballot_options(ballot: Ballot) -> list[tuple[str, str, str]]:
-        """Return the (value, label, description) of each option."""
+    def get_ballot_options(ballot: Ballot) -> list[DisplayedOption]:
         if not ballot.resolution.is_election:
-            return [(FOR, "Pour", ""), (AGAINST, "Contre", "")]
+            return [DisplayedOption(FOR, "Pour"), DisplayedOption(AGAINST, "Contre")]
         return [
-            (option.key, capfirst(option.name), option.about)
+            DisplayedOption(option.key, capfirst(option.name), option.about)
             for option in get_remaining_options(ballot.resolution)
         ]
 
@@ -220,12 +233,13 @@ class VotingPage(TemplateView):
 
     def get_context_data(self, **kwargs):
         decided = Ballot.objects.filter(pk__in=self.decided).select_related("resolution")
+        due = []
+        for open_ballot in self.open_ballots:
+            receipts = [format_code_in_groups(receipt) for receipt in self.own_receipts(open_ballot.ballot)]
+            due.append((open_ballot, receipts))
         return super().get_context_data(**kwargs) | {
             "refused": self.refused,
-            "due": [
-                (entry, [format_code_in_groups(receipt) for receipt in self.own_receipts(entry.ballot)])
-                for entry in self.open_ballots
-            ],
+            "due": due,
             "waits": not any(entry.waiting for entry in self.open_ballots),
             "results": [self.result(entry) for entry in decided.order_by("-closed_at")],
             "state": self.state,
@@ -238,12 +252,14 @@ class VotingPage(TemplateView):
         """Return the template data for a result, including which of this phone's receipts were counted."""
         counted = ballot.result_sheet.get("receipts", [])
         own = self.own_receipts(ballot)
+        counted_receipts = [format_code_in_groups(receipt) for receipt in own if receipt in counted]
+        missing_receipts = [format_code_in_groups(receipt) for receipt in own if receipt not in counted]
         return {
             "question": ballot.resolution,
             "description": describe_ballot_result(ballot),
             "paper_ballots": describe_paper_ballots(ballot),
             "by_code": ballot.result_sheet.get("by_code", []),
-            "counted_receipts": [format_code_in_groups(receipt) for receipt in own if receipt in counted],
-            "missing_receipts": [format_code_in_groups(receipt) for receipt in own if receipt not in counted],
+            "counted_receipts": counted_receipts,
+            "missing_receipts": missing_receipts,
             "token": ReceiptsLink(ballot).token if counted else "",
         }

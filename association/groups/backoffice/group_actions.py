@@ -117,10 +117,10 @@ class BaseStopGroupView(GroupTransitionView):
     """Base view for suspending or closing a group. It lists the upcoming meetings before confirmation."""
 
     def perform(self, data):
-        group, cancellations = super().perform(data)
-        for report in cancellations:
+        stopped = super().perform(data)
+        for report in stopped.cancellations:
             report_emails(self.request, report, f"« {report.meeting.title} », annulée : ")
-        return group
+        return stopped.group
 
     def describe_convened_meetings(self) -> list[str]:
         """Return a French sentence for each upcoming meeting that is already convened."""

@@ -100,16 +100,16 @@ class BaseNotifyInviteesView(NotifyInviteesView, MeetingTransitionView):
 
     @cached_property
     def addressees(self) -> list[Addressee]:
-        return [
-            Addressee(
-                name=str(invitee.person),
-                details=invitee.get_role_display()
-                + (f" · {invitee.organisation}" if invitee.organisation else ""),
-                email=invitee.person.preferred_email,
-                phone=invitee.person.phone,
+        addressees = []
+        for invitee in self.get_invitees(self.object):
+            person = invitee.person
+            details = invitee.get_role_display()
+            if invitee.organisation:
+                details += f" · {invitee.organisation}"
+            addressees.append(
+                Addressee(name=str(person), details=details, email=person.preferred_email, phone=person.phone)
             )
-            for invitee in self.get_invitees(self.object)
-        ]
+        return addressees
 
 
 class ConveneMeetingView(RecipientListView, BaseNotifyInviteesView):
@@ -137,9 +137,8 @@ class ConveneMeetingView(RecipientListView, BaseNotifyInviteesView):
         ]
         if without_email:
             is_singular = without_email == 1
-            people, pronoun = (
-                ("Une personne n’a", "la") if is_singular else (f"{without_email} personnes n’ont", "les")
-            )
+            people = "Une personne n’a" if is_singular else f"{without_email} personnes n’ont"
+            pronoun = "la" if is_singular else "les"
             sentences.append(
                 f"{people} pas d’adresse e-mail : prévenez-{pronoun} par un autre moyen (voir la liste)."
             )

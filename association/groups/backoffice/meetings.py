@@ -138,21 +138,15 @@ class MeetingInspectView(RecordInspectView):
         return list(rows.prefetch_related("person__emails"))
 
     def get_sections(self):
-        sections = [
-            self.build_fields_section(
-                "Réunion",
-                [
-                    "group",
-                    ("Date", format_meeting_time),
-                    ("Lieu", format_meeting_place),
-                    *([("Visioconférence", "link")] if self.can_view_details else []),
-                    ("Ordre du jour", lambda meeting: "\n".join(split_agenda(meeting.agenda))),
-                    "convened_at",
-                    "reminded_on",
-                ],
-            ),
-            FieldsSection("Totaux", self.totals()),
+        fields = ["group", ("Date", format_meeting_time), ("Lieu", format_meeting_place)]
+        if self.can_view_details:
+            fields.append(("Visioconférence", "link"))
+        fields += [
+            ("Ordre du jour", lambda meeting: "\n".join(split_agenda(meeting.agenda))),
+            "convened_at",
+            "reminded_on",
         ]
+        sections = [self.build_fields_section("Réunion", fields), FieldsSection("Totaux", self.totals())]
         return [*sections, *self.get_restricted_sections()] if self.can_view_details else sections
 
     def get_restricted_sections(self) -> list[TableSection | FieldsSection]:

@@ -83,6 +83,14 @@ class ParticipationReport(GroupReportView):
             for column in COLUMNS_BY_DETAIL_LEVEL[self.form.level]
         ]
 
+    def get_row_context(self, row):
+        return {
+            "names": [str(name) for name in self._names(row)],
+            "person": row.get("person_pk"),
+            "counts": [row[count] for count in COUNT_LABELS],
+            "rate": to_percent(row["rate"]),
+        }
+
     def figures(self):
         page = Paginator(self.form.rows(), PER_PAGE).get_page(self.request.GET.get("p"))
         query = self.request.GET.copy()
@@ -90,15 +98,7 @@ class ParticipationReport(GroupReportView):
             query.pop(name, None)
         return {
             "page": page,
-            "rows": [
-                {
-                    "names": [str(name) for name in self._names(row)],
-                    "person": row.get("person_pk"),
-                    "counts": [row[count] for count in COUNT_LABELS],
-                    "rate": to_percent(row["rate"]),
-                }
-                for row in page
-            ],
+            "rows": [self.get_row_context(row) for row in page],
             "headings": [COLUMN_HEADINGS[column] for column in COLUMNS_BY_DETAIL_LEVEL[self.form.level]],
             "counts": list(COUNT_LABELS.values()),
             "query_string": query.urlencode(),

@@ -33,9 +33,9 @@ class GroupHomeView(GroupPage, TemplateView):
     def get_context_data(self, **kwargs):
         group = self.group
         meeting = filter_upcoming_meetings(group.meetings.all()).first()
-        invitee = (
-            meeting and Invitee.objects.still_valid().filter(meeting=meeting, person=self.person).first()
-        )
+        invitee = None
+        if meeting:
+            invitee = Invitee.objects.still_valid().filter(meeting=meeting, person=self.person).first()
         return super().get_context_data(**kwargs) | {
             **get_group_context(group),
             "leads": is_group_lead(group, self.person),

@@ -65,6 +65,8 @@ class GroupManagementView(LeadPageMixin, TemplateView):
         desk = LeadMeetingPanel(group, self.get_selected_meeting_id())
         tabs = {name: label for name, label in TABS.items() if name != "derniere" or desk.last}
         tab = TAB_BY_ANCHOR.get(problem, problem) or self.request.GET.get("onglet")
+        if tab not in tabs:
+            tab = "derniere" if desk.has_minutes_to_write else "prochaine"
         meeting_forms = desk.blank_forms()
         for form in meeting_forms.values():
             track_edits(form)
@@ -74,7 +76,7 @@ class GroupManagementView(LeadPageMixin, TemplateView):
             "page_title": f"Animer : {group}",
             "problem": problem,
             "tabs": tabs,
-            "tab": tab if tab in tabs else "derniere" if desk.has_minutes_to_write else "prochaine",
+            "tab": tab,
             "forms": self.blank_forms() | meeting_forms | (bound or {}),
             "desk": desk,
             "settled": settled.order_by("-updated_at")[:MAX_CLOSED_ACTIONS_SHOWN],

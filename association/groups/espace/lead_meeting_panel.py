@@ -102,7 +102,7 @@ class LeadMeetingPanel:
         return [action for action in GroupMeetingAction if is_action_allowed(self.last, action)]
 
     def blank_forms(self) -> dict[str, Form]:
-        forms_by_name = {"plan": forms.MeetingForm(auto_id="preparer-%s")}
+        forms_by_name: dict[str, Form] = {"plan": forms.MeetingForm(auto_id="preparer-%s")}
         if self.next:
             initial = forms.MeetingForm.get_initial_for(self.next)
             forms_by_name["change"] = forms.MeetingForm(initial=initial, auto_id="modifier-%s")

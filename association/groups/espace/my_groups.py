@@ -22,16 +22,21 @@ class MyGroupsView(PersonalAreaMixin, TemplateView):
         groups = list(get_accessible_groups(self.request.user))
         group_ids = [group.pk for group in groups]
         roles = {}
-        for row in (
-            GroupRole.objects.active().excluding_guests().filter(person=self.person, group__in=group_ids)
-        ):
-            roles.setdefault(row.group_id, []).append(row)
+        active_roles = GroupRole.objects.active().excluding_guests()
+        for role in active_roles.filter(person=self.person, group__in=group_ids):
+            roles.setdefault(role.group_id, []).append(role)
         next_meetings = {}
-        for meeting in filter_upcoming_meetings(
-            GroupMeeting.objects.filter(group__in=group_ids).defer("agenda", "summary")
-        ):
+        meetings = GroupMeeting.objects.filter(group__in=group_ids).defer("agenda", "summary")
+        for meeting in filter_upcoming_meetings(meetings):
             next_meetings.setdefault(meeting.group_id, meeting)
-        invitations = list(get_upcoming_invitations(self.person))
+        invitations = [
+            {
+                "invitation": invitation,
+                "meeting": invitation.meeting,
+                "answers": invitation.meeting.answer_choices,
+            }
+            for invitation in get_upcoming_invitations(self.person)
+        ]
         return super().get_context_data(**kwargs) | {
             "groups": [
                 {
@@ -43,14 +48,7 @@ class MyGroupsView(PersonalAreaMixin, TemplateView):
                 }
                 for group in groups
             ],
-            "invitations": [
-                {
-                    "invitation": invitation,
-                    "meeting": invitation.meeting,
-                    "answers": invitation.meeting.answer_choices,
-                }
-                for invitation in invitations
-            ],
+            "invitations": invitations,
             "actions": get_assigned_actions(self.person, group_ids),
             "today": today(),
         }

@@ -29,7 +29,7 @@ class Decision(models.Model):
         verbose_name_plural = "décisions"
         ordering = ["order", "id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.text[:80]
 
 
@@ -67,7 +67,7 @@ class Action(models.Model):
         ]
         indexes = [models.Index(fields=["group", "due_on"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.text
 
 
@@ -103,5 +103,5 @@ class Deliverable(models.Model):
         verbose_name_plural = "livrables"
         ordering = ["delivered_on", "due_on", "id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title

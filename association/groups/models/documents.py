@@ -33,5 +33,5 @@ class GroupDocument(SoftDeletable):
         verbose_name_plural = "documents de groupe"
         ordering = ["-uploaded_at", "-id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title

@@ -65,13 +65,13 @@ class WorkingGroup(ShippedDataModel, DatePollOwner):
             ("report_workinggroup", "Consulter la participation aux groupes de travail"),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
     def get_backoffice_url(self) -> str:
         return reverse("group:inspect", args=[self.pk])
 
-    def clean(self):
+    def clean(self) -> None:
         if self.referral_guidance and not self.tumour_site_id:
             raise ValidationError(
                 {"tumour_site": "Choisissez la localisation pour laquelle l’orientation sera affichée."}
@@ -99,7 +99,7 @@ class StatusPeriod(Dated):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_status_display()} depuis le {self.start_on:%d/%m/%Y}"
 
     @property

@@ -63,7 +63,7 @@ class GroupMeeting(BaseMeeting):
         ]
         indexes = [models.Index(fields=["group", "state", "starts_at"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.title} – {self.group}"
 
     @property
@@ -136,5 +136,5 @@ class Invitee(models.Model):
         ]
         indexes = [models.Index(fields=["person", "presence"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.person} – {self.meeting}"

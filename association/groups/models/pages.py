@@ -1,6 +1,6 @@
 """The public pages of the working groups. `public_directory.py` decides what they may show."""
 
-from django.http import Http404
+from django.http import Http404, HttpRequest, HttpResponse
 from wagtail.admin.panels import FieldPanel
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from wagtail.fields import RichTextField
@@ -25,35 +25,36 @@ class GroupsPage(RoutablePageMixin, BasePage):
         verbose_name = "page des groupes de travail"
 
     @path("", name="list")
-    def list_groups(self, request):
+    def list_groups(self, request: HttpRequest) -> HttpResponse:
         """List the groups by kind, with the overall composition of their members."""
         overall = get_composition(public_directory.get_public_groups())
+        figures = []
+        if overall.total >= MIN_MEMBERS_FOR_FIGURES:
+            figures = [overall.get_breakdown("family"), overall.get_breakdown("facility")]
         return self.render(
             request,
             context_overrides={
                 "kinds": public_directory.get_public_groups_by_kind(),
                 "total": overall.total,
-                "figures": [overall.get_breakdown("family"), overall.get_breakdown("facility")]
-                if overall.total >= MIN_MEMBERS_FOR_FIGURES
-                else [],
+                "figures": figures,
             },
         )
 
     @path("<slug:slug>/", name="group")
-    def group(self, request, slug):
+    def group(self, request: HttpRequest, slug: str) -> HttpResponse:
         """Show one group. A closed or unpublished group gives a 404."""
         group = public_directory.get_public_groups().select_related("tumour_site").filter(slug=slug).first()
         if group is None:
             raise Http404
-        pending, delivered = public_directory.get_public_deliverables(group)
+        deliverables = public_directory.get_public_deliverables(group)
         return self.render(
             request,
             template="association/groups/group.html",
             context_overrides={
                 "group": group,
                 "people": public_directory.get_public_members(group),
-                "pending": pending,
-                "delivered": delivered,
+                "pending": deliverables.pending,
+                "delivered": deliverables.delivered,
                 "breadcrumbs": [*self.breadcrumbs(request), (group.name, "")],
             },
         )

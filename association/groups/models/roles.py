@@ -67,7 +67,7 @@ class GroupRole(Dated):
         ]
         indexes = [models.Index(fields=["person", "end_on"]), models.Index(fields=["group", "end_on"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.person}, {self.get_role_display().lower()} {elide('de', self.group)}"
 
     @property

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import date
 from itertools import chain, count
 from typing import TYPE_CHECKING
@@ -55,7 +56,9 @@ def start_group(
     if group.periods.exists():
         raise BusinessRuleError(f"« {group} » a déjà commencé : rouvrez-le.")
     period = StatusPeriod.objects.create(group=group, start_on=on, decision=decision)
-    changes = {"start_on": [None, on]} | ({"decision": [None, decision]} if decision else {})
+    changes: dict[str, list] = {"start_on": [None, on]}
+    if decision:
+        changes["decision"] = [None, decision]
     audit.record(group, "groups.create", user=user, data={"period": period.pk}, changes=changes)
     return period
 
@@ -115,6 +118,14 @@ def correct_start_date(*, group: WorkingGroup, start_on: date, user: User | None
     audit.record(group, "groups.correct_history", user=user, changes=changes)
 
 
+@dataclass(frozen=True)
+class StoppedGroup:
+    """A group that was just suspended or closed, and who was notified of each cancelled meeting."""
+
+    group: WorkingGroup
+    cancellations: list[NotificationResult]
+
+
 @transaction.atomic
 def suspend(
     *,
@@ -124,17 +135,18 @@ def suspend(
     reason: str = "",
     cancel_meetings: bool = False,
     user: User | None = None,
-) -> tuple[WorkingGroup, list[NotificationResult]]:
+) -> StoppedGroup:
     """Suspend an active group from a day. Its roles continue, but it cannot convene meetings.
 
     Args:
         cancel_meetings: Cancel the meetings convened for that day or later.
 
-    Returns:
-        The group, and one NotificationResult per cancelled meeting.
+    Raises:
+        BusinessRuleError: The status cannot change on that day.
     """
     notifications = _cancel_meetings(group, on, "suspendu", user) if cancel_meetings else []
-    return _change_status(group, StatusAction.SUSPEND, on, decision, reason, user), notifications
+    group = _change_status(group, StatusAction.SUSPEND, on, decision, reason, user)
+    return StoppedGroup(group, notifications)
 
 
 def resume(
@@ -150,20 +162,18 @@ def resume(
 @transaction.atomic
 def close(
     *, group: WorkingGroup, on: date, decision: str = "", reason: str = "", user: User | None = None
-) -> tuple[WorkingGroup, list[NotificationResult]]:
+) -> StoppedGroup:
     """Close a group, end its current roles and cancel the meetings convened for that day or later.
 
     Args:
         on: The first day on which the group is closed.
 
-    Returns:
-        The group, and one NotificationResult per cancelled meeting.
-
     Raises:
         BusinessRuleError: The status cannot change on that day, or a role starts on that day or later.
     """
     notifications = _cancel_meetings(group, on, "clos", user)
-    return _change_status(group, StatusAction.CLOSE, on, decision, reason, user), notifications
+    group = _change_status(group, StatusAction.CLOSE, on, decision, reason, user)
+    return StoppedGroup(group, notifications)
 
 
 @transaction.atomic
@@ -184,7 +194,8 @@ def _change_status(
         current.end_on = on
         if change.begins is None:
             # Closing creates no period, so its decision and reason are stored on the last one.
-            current.reason = _join_lines(current.reason, decision and f"Clôture : {decision}", reason)
+            closing_decision = f"Clôture : {decision}" if decision else ""
+            current.reason = _join_lines(current.reason, closing_decision, reason)
         current.save()
     if change.begins:
         new_period = StatusPeriod.objects.create(

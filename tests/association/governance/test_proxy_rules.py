@@ -7,6 +7,7 @@ from hypothesis import strategies as st
 from association.governance.meetings.rules.proxies import (
     GivenProxy,
     ProxyDenialReason,
+    ProxyPartition,
     ProxyRule,
     RollMember,
     UncountedReason,
@@ -24,9 +25,9 @@ def by_key(roll):
 @given(oracle.rooms(), oracle.proxy_rules)
 def test_valid_proxies_match_statutes(room, rule):
     roll, present, proxies = room
-    counted, uncounted = partition_proxies(by_key(roll), present, proxies, rule)
-    assert counted == oracle.get_valid_proxies(roll, present, proxies, rule)
-    givers = [proxy.giver for proxy in (*counted, *(proxy for proxy, _ in uncounted))]
+    partition = partition_proxies(by_key(roll), present, proxies, rule)
+    assert partition.counted == oracle.get_valid_proxies(roll, present, proxies, rule)
+    givers = [proxy.giver for proxy in (*partition.counted, *partition.uncounted)]
     assert sorted(givers) == sorted({proxy.giver for proxy in proxies}), "each proxy counts, or says why not"
 
 
@@ -42,7 +43,7 @@ def test_merged_members_have_proxy_limits_of_one_member(data, rule):
     roll = {key: member for key, member in by_key(roll).items() if key != absorbed}
     present = {now(key) for key in present}
     proxies = [GivenProxy(now(proxy.giver), now(proxy.holder)) for proxy in proxies]
-    counted, _ = partition_proxies(roll, present, proxies, rule)
+    counted = partition_proxies(roll, present, proxies, rule).counted
     holders = [proxy.holder for proxy in counted]
     givers = [proxy.giver for proxy in counted]
     assert all(holders.count(holder) <= rule.cap for holder in holders)
@@ -54,8 +55,8 @@ def test_merged_members_have_proxy_limits_of_one_member(data, rule):
 def test_valid_proxies_all_count_when_only_holders_are_present(data, rule):
     """Proxies accepted one by one never form a chain or exceed the cap, so only blank ones are uncounted."""
     roll, _, proxies = data.draw(oracle.rooms(allowed_by=rule))
-    _, uncounted = partition_proxies(by_key(roll), {proxy.holder for proxy in proxies}, proxies, rule)
-    assert {reason for _, reason in uncounted} <= {UncountedReason.BLANK}
+    partition = partition_proxies(by_key(roll), {proxy.holder for proxy in proxies}, proxies, rule)
+    assert set(partition.uncounted.values()) <= {UncountedReason.BLANK}
 
 
 ROLL = {key: RollMember(key, college) for key, college in [("a", 1), ("b", 1), ("c", 1), ("d", 1), ("e", 2)]}
@@ -66,9 +67,9 @@ def test_proxy_cannot_be_subdelegated():
     active = [GivenProxy("b", "a")]
     assert get_proxy_denial_reason(ROLL, active, GivenProxy("a", "c"), ONE) == ProxyDenialReason.GIVER_HOLDS
     assert get_proxy_denial_reason(ROLL, active, GivenProxy("c", "b"), ONE) == ProxyDenialReason.HOLDER_GAVE
-    counted, uncounted = partition_proxies(ROLL, {"c"}, [GivenProxy("a", "b"), GivenProxy("b", "c")], ONE)
-    assert counted == [GivenProxy("b", "c")]
-    assert uncounted == [(GivenProxy("a", "b"), UncountedReason.HOLDER_ABSENT)]
+    partition = partition_proxies(ROLL, {"c"}, [GivenProxy("a", "b"), GivenProxy("b", "c")], ONE)
+    assert partition.counted == [GivenProxy("b", "c")]
+    assert partition.uncounted == {GivenProxy("a", "b"): UncountedReason.HOLDER_ABSENT}
 
 
 #: « x » has no vote, and « z » is not on the roll.
@@ -92,10 +93,8 @@ WIDER_ROLL = ROLL | {"x": RollMember("x", 1, vote_weight=0)}
 def test_uncounted_proxy_comes_with_its_first_obstacle(giver, holder, present, reason):
     earlier = GivenProxy("d", "a")
     proxy = GivenProxy(giver, holder)
-    assert partition_proxies(WIDER_ROLL, {"a", *present}, [earlier, proxy], ONE) == (
-        [earlier],
-        [(proxy, reason)],
-    )
+    partition = partition_proxies(WIDER_ROLL, {"a", *present}, [earlier, proxy], ONE)
+    assert partition == ProxyPartition(counted=[earlier], uncounted={proxy: reason})
 
 
 @pytest.mark.parametrize(

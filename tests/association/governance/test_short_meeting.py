@@ -76,7 +76,7 @@ def test_opening_needs_attendees_and_a_chair_among_them(meeting, load):
     assert "qui préside" in read(load()("open", **{get_tick(meeting, "Petit"): "on"}))
     assert not Presence.objects.exists()
     load()("open", **{get_tick(meeting, name): "on" for name in ("Martin", "Petit")})
-    assert "Martin" in reload_meeting(meeting).get_signers()[0]
+    assert "Martin" in reload_meeting(meeting).get_signers().chair
 
 
 def test_stale_page_keeps_an_arrival_recorded_meanwhile(meeting, load):

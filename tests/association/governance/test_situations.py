@@ -105,7 +105,7 @@ def test_resolution_outcome_matches_worked_example(case):
     votes = Tally(for_ + against + blank, blank, 0, {FOR: for_, AGAINST: against})
     rule = MAJORITIES[case["Majorité"]]
     present = int(case["Voix dans la salle"].removesuffix(" en tout"))
-    assert get_majority_threshold(rule, votes, present=present)[0] == int(case["Il fallait"])
+    assert get_majority_threshold(rule, votes, present=present).needed == int(case["Il fallait"])
     result = decide_outcome(rule, votes, present=present, casting=case["Présidence"] == "présente")
     assert result == OUTCOMES[case["Décision"]]
 
@@ -133,7 +133,7 @@ def test_published_weighted_secret_vote_matches_worked_example(case):
     published = get_publishable_tallies(
         boxes, [Tally(box.elector_count, 0, 0, votes) for box, votes in zip(boxes, cast, strict=True)]
     )
-    votes = sum_tallies(*zip(*published, strict=True))[1] if published else None
+    votes = sum_tallies(*zip(*published, strict=True)).weighted if published else None
     assert (f"{votes.get_votes(FOR)} pour, {votes.get_votes(AGAINST)} contre" if votes else "rien") == case[
         "Publié"
     ]

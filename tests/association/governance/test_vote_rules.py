@@ -43,7 +43,8 @@ def counted(cast):
         tally_choices(choice for voices, choice in cast if voices == weight and choice is not None)
         for weight in weights
     ]
-    return sum_tallies(boxes, tallies)
+    totals = sum_tallies(boxes, tallies)
+    return totals.unweighted, totals.weighted
 
 
 @given(vote_oracle.majorities, vote_oracle.ballots)
@@ -230,7 +231,9 @@ def test_totals_with_rare_weights_are_published_only_if_they_hide_each_vote(peop
 def test_an_urn_holds_votes_of_one_weight_and_hides_small_colleges(room, rule, secret):
     votes = get_electorate(*room, proxies=rule)
     names = {"Hôpitaux": "Hôpitaux", "Libéraux": "Libéraux", None: "De droit"}
-    boxes, box_indexes = group_into_ballot_boxes(votes, names, secret=secret)
+    assignment = group_into_ballot_boxes(votes, names, secret=secret)
+    boxes = assignment.boxes
+    box_indexes = assignment.box_indexes
     assert sum(box.elector_count for box in boxes) == len(box_indexes) == len(votes)
     assert len({box.name for box in boxes}) == len(boxes), "whoever counts cannot tell them apart"
     for index, vote in zip(box_indexes, votes, strict=True):
@@ -311,7 +314,7 @@ def test_colleges_vote_apart_if_their_weights_differ_and_secrecy_allows(groups, 
         for college, weight, size in groups
         for _ in range(size)
     ]
-    boxes, _ = group_into_ballot_boxes(votes, {"H": "Hôpitaux", "L": "Libéraux"}, secret=secret)
+    boxes = group_into_ballot_boxes(votes, {"H": "Hôpitaux", "L": "Libéraux"}, secret=secret).boxes
     assert [box.name for box in boxes] == names
 
 

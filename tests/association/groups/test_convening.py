@@ -246,7 +246,7 @@ def test_stopping_group_cancels_later_meetings(breast, stop_group):
         meetings.convene(meeting=meeting)
     member(breast, "Sans-Adresse", email=False)
     meetings.invite(meeting=second, person=Person.objects.get(last_name="Sans-Adresse"))
-    _, cancellations = stop_group(group=breast, on=timezone.localdate() + timedelta(days=10))
+    cancellations = stop_group(group=breast, on=timezone.localdate() + timedelta(days=10)).cancellations
     states = [GroupMeeting.objects.get(pk=meeting.pk).state for meeting in (first, second, draft)]
     assert states == ["convened", "cancelled", "draft"]
     assert "Le groupe est" in written("groups.meeting_cancelled")["durand@chu.invalid"].text

@@ -68,4 +68,6 @@ def test_group_shows_only_its_own_public_deliverables():
     pending = thorax.deliverables.create(title="Arbre", is_public=True)
     thorax.deliverables.create(title="Note interne")
     group("Sein").deliverables.create(title="Guide", is_public=True)
-    assert public_directory.get_public_deliverables(thorax) == ([pending], [delivered])
+    deliverables = public_directory.get_public_deliverables(thorax)
+    assert deliverables.pending == [pending]
+    assert deliverables.delivered == [delivered]

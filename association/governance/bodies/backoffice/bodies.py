@@ -208,7 +208,8 @@ class AppointView(TransitionView):
     def get_detail_url(self, record):
         """Return to the seat chart, at the seat if there was only one."""
         seat_id = parse_pk(self.request.GET.get("siege"))
-        return super().get_detail_url(record) + (f"#siege-{seat_id}" if seat_id else "")
+        url = super().get_detail_url(record)
+        return f"{url}#siege-{seat_id}" if seat_id else url
 
 
 class BodyDatePollView(DatePollMixin, TransitionView):

@@ -51,18 +51,14 @@ class ReplaceMandateView(term_actions.UnfinishedTermActionView):
             f"La fonction « {self.object.seat.get_office_display()} » est attachée au siège : la personne "
             "nommée l’exercera. Pour la confier à quelqu’un d’autre, retirez-la d’abord à ce siège."
         )
-        return [
+        sentences = [
             f"{self.object.person} cesse de siéger à la date choisie, qui est le premier jour du nouveau "
             "mandat.",
             "Par défaut, le nouveau mandat se termine à la date prévue pour le mandat en cours.",
-            *(
-                [office_warning]
-                if self.object.seat.office and self.object.kind == Mandate.Kind.HOLDER
-                else []
-            ),
-            HOLDERS_NOTIFIED_NOTE,
-            NEWCOMER_NOTIFIED_NOTE,
         ]
+        if self.object.seat.office and self.object.kind == Mandate.Kind.HOLDER:
+            sentences.append(office_warning)
+        return [*sentences, HOLDERS_NOTIFIED_NOTE, NEWCOMER_NOTIFIED_NOTE]
 
     def perform(self, data):
         row = self.object

@@ -57,14 +57,11 @@ class RuleSetInspectView(RecordInspectView):
                 )
             )
         elif rule_set.adopted_by == PROPOSED_RULES_NOTE and rule_set.status == VersionStatus.IN_FORCE:
+            advice = "préparez la version suivante avec les vôtres." if rule_set.is_used else "modifiez-les."
             notices.append(
                 Notice(
                     "Ces règles ont été proposées à la création du site. Comparez-les à vos statuts, puis "
-                    + (
-                        "préparez la version suivante avec les vôtres."
-                        if rule_set.is_used
-                        else "modifiez-les."
-                    )
+                    f"{advice}"
                 )
             )
         return notices

@@ -32,6 +32,13 @@ class SeatTile:
     label: str = ""
 
 
+@dataclass(frozen=True)
+class StatusTotal:
+    status: SeatStatus
+    number: int
+    label: str
+
+
 @dataclass
 class SeatChart:
     """The page section that shows seats by college. If `acting` is true, the tiles link to their actions."""
@@ -50,10 +57,14 @@ class SeatChart:
         ]
 
     @property
-    def totals(self) -> list[tuple[SeatStatus, int, str]]:
-        """The (status, number of seats, French label) of the whole body, without the zero counts."""
-        counts = [(status, sum(place.status == status for place in self.places)) for status in STATUS_LABELS]
-        return [(status, number, STATUS_LABELS[status][number > 1]) for status, number in counts if number]
+    def totals(self) -> list[StatusTotal]:
+        """The number of seats of the whole body in each status, without the zero counts."""
+        totals = []
+        for status, (singular, plural) in STATUS_LABELS.items():
+            number = sum(place.status == status for place in self.places)
+            if number:
+                totals.append(StatusTotal(status, number, plural if number > 1 else singular))
+        return totals
 
     def _build_tile(self, state: seat_status.SeatState) -> SeatTile:
         if not self.acting:

@@ -165,20 +165,15 @@ class SeatForm(WagtailAdminModelForm):
         if self.instance.pk:
             self.first = self.instance.mandates.order_by("start_on").first()
         if self.first:
-            self.fields[
-                "has_vote"
-            ].help_text = (
-                "En cas de modification, les personnes ayant un mandat sur ce siège reçoivent un e-mail."
-            )
+            note = "En cas de modification, les personnes ayant un mandat sur ce siège reçoivent un e-mail."
+            self.fields["has_vote"].help_text = note
             for name in LOCKED_FIELDS:
                 self.fields[name].disabled = True
                 self.fields[name].help_text = "Non modifiable : ce siège a déjà été occupé."
             if self.instance.is_officer_seat and self.instance.college_id:
                 college = self.fields["college"]
-                college.disabled, college.queryset = (
-                    False,
-                    college.queryset.filter(pk=self.instance.college_id),
-                )
+                college.disabled = False
+                college.queryset = college.queryset.filter(pk=self.instance.college_id)
                 college.help_text = "Videz ce champ pour ouvrir le siège aux candidats de tous les collèges."
 
     def clean_start_on(self):
@@ -204,11 +199,11 @@ class SeatForm(WagtailAdminModelForm):
                         "for_general_practitioner",
                         f"{mandate.person} occupe ce siège et n’a pas cette spécialité.",
                     )
-        is_changed = data.get("body") and data.get("office") and {"office", "body"} & set(self.changed_data)
-        if is_changed and (
-            refusal := get_refusal(check_office_is_free, self.instance, data["body"], data["office"])
-        ):
-            self.add_error("office", refusal)
+        is_changed = "office" in self.changed_data or "body" in self.changed_data
+        if data.get("body") and data.get("office") and is_changed:
+            refusal = get_refusal(check_office_is_free, self.instance, data["body"], data["office"])
+            if refusal:
+                self.add_error("office", refusal)
         return data
 
 
@@ -259,8 +254,9 @@ class SeatInspectView(RecordInspectView):
     def get_summary(self):
         seat = self.object
         voice = "voix délibérative" if seat.has_vote else "voix consultative"
-        parts = [str(seat.body), seat.college and str(seat.college), seat.get_office_display(), voice]
-        parts.append(seat.for_general_practitioner and "réservé à un médecin généraliste")
+        parts = [str(seat.body), str(seat.college or ""), seat.get_office_display(), voice]
+        if seat.for_general_practitioner:
+            parts.append("réservé à un médecin généraliste")
         return " · ".join(filter(None, parts))
 
     def get_notices(self):

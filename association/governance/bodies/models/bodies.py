@@ -67,7 +67,7 @@ class Body(DatePollOwner):
         verbose_name_plural = "instances"
         ordering = ["order", "name"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
     @property
@@ -133,7 +133,7 @@ class Seat(Dated):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.label} – {self.body.short_name}"
 
     @property
@@ -218,7 +218,7 @@ class Mandate(Dated):
         ]
         indexes = [models.Index(fields=["person", "end_on"]), models.Index(fields=["seat", "kind", "end_on"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.person}, {self.get_kind_display().lower()}, {self.seat}"
 
     @property

@@ -149,7 +149,7 @@ class RuleSet(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Règles de l’instance « {self.body.short_name} », version {self.version}"
 
     @property
@@ -240,7 +240,7 @@ class DecisionRule(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_regime_display()}, {self.rule_set}"
 
     def quorum_rule(self, *, second_call: bool = False) -> QuorumRule:
@@ -285,14 +285,14 @@ class CollegeVoteWeight(models.Model):
             models.UniqueConstraint(fields=["rule_set", "college"], name="college_weight_once_per_rule_set")
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.college} : {self.vote_weight}"
 
 
-class TypeVoteWeightManager(models.Manager):
+class TypeVoteWeightManager(models.Manager["TypeVoteWeight"]):
     """A manager that also selects the organisation type, whose name appears in the text of the rules."""
 
-    def get_queryset(self):
+    def get_queryset(self) -> models.QuerySet["TypeVoteWeight"]:
         return super().get_queryset().select_related("type")
 
 
@@ -317,5 +317,5 @@ class TypeVoteWeight(models.Model):
             models.UniqueConstraint(fields=["rule_set", "type"], name="type_weight_once_per_rule_set")
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.type} : {self.vote_weight}"

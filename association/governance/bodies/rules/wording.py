@@ -161,9 +161,11 @@ def _describe_notice(rules: RuleSet) -> Clause:
 
 
 def _describe_callers(rules: RuleSet) -> Clause:
-    callers = ["la présidence"] * rules.president_can_convene + [
-        "le conseil d’administration"
-    ] * rules.board_can_convene
+    callers = []
+    if rules.president_can_convene:
+        callers.append("la présidence")
+    if rules.board_can_convene:
+        callers.append("le conseil d’administration")
     if rules.callers:
         callers.append(f"{rules.callers} des membres")
     text = (

@@ -102,23 +102,31 @@ def create_default_bodies(*, on: date) -> dict[Body.Kind, Body]:
     }
 
 
-def get_proposed_rules(kind: str) -> tuple[dict, dict[str, dict]]:
-    """Return the default rules of a kind of body, as (RuleSet values, {regime: DecisionRule values})."""
+@dataclass(frozen=True)
+class ProposedRules:
+    #: The field values of the RuleSet.
+    values: dict
+    #: The field values of each DecisionRule, by regime.
+    decisions: dict[str, dict]
+
+
+def get_proposed_rules(kind: str) -> ProposedRules:
+    """Return the default rules of a kind of body."""
+    defaults = {"speaking_slot": kind == Kind.ASSEMBLY}
     proposal = PROPOSED_BODIES.get(Kind(kind))
-    values, decisions = (
-        (proposal.rules, proposal.decisions) if proposal else (OTHER_RULES, {Regime.ORDINARY: HALF_QUORUM})
-    )
-    return {"speaking_slot": kind == Kind.ASSEMBLY} | values, decisions
+    if proposal is None:
+        return ProposedRules(defaults | OTHER_RULES, {Regime.ORDINARY: HALF_QUORUM})
+    return ProposedRules(defaults | proposal.rules, proposal.decisions)
 
 
 def _create_body(kind: Body.Kind, proposal: ProposedBody, order: int, on: date) -> Body:
     body = Body.objects.create(kind=kind, order=order, **proposal.body)
-    values, decisions = get_proposed_rules(kind)
+    proposed = get_proposed_rules(kind)
     rules = RuleSet.objects.create(
-        body=body, version=1, effective_on=on, adopted_by=PROPOSED_RULES_NOTE, **values
+        body=body, version=1, effective_on=on, adopted_by=PROPOSED_RULES_NOTE, **proposed.values
     )
     DecisionRule.objects.bulk_create(
-        DecisionRule(rule_set=rules, regime=regime, **values) for regime, values in decisions.items()
+        DecisionRule(rule_set=rules, regime=regime, **values) for regime, values in proposed.decisions.items()
     )
     UsualItem.objects.bulk_create(
         UsualItem(

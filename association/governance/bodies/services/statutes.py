@@ -71,15 +71,18 @@ def build_statutes(
     """
     regimes = DecisionRule.Regime.values
     body = rule_set.body
+    ordered_decisions = sorted(decisions, key=lambda rule: regimes.index(rule.regime))
+    by_college = [
+        VoteWeight(college.pk, college.short_name, college_weights[college.pk])
+        for college in colleges
+        if college.in_use
+    ]
+    by_type = [VoteWeight(group.pk, str(group), number) for group, number in types.items()]
     return Statutes(
         rules=rule_set,
-        decisions=sorted(decisions, key=lambda rule: regimes.index(rule.regime)),
-        college_weights=[
-            VoteWeight(group.pk, group.short_name, college_weights[group.pk])
-            for group in colleges
-            if group.in_use
-        ],
-        type_weights=[VoteWeight(group.pk, str(group), number) for group, number in types.items()],
+        decisions=ordered_decisions,
+        college_weights=by_college,
+        type_weights=by_type,
         is_assembly=body.is_assembly,
     )
 
@@ -126,7 +129,9 @@ def draft_rules(*, body: Body, user: User | None = None) -> RuleSet:
     last = body.rule_sets.order_by("-effective_on").first()
     version = (body.rule_sets.aggregate(last=Max("version"))["last"] or 0) + 1
     if last is None:
-        values, decisions = get_proposed_rules(body.kind)
+        proposed = get_proposed_rules(body.kind)
+        values = proposed.values
+        decisions = proposed.decisions
     else:
         values = _copy_field_values(last, UNCOPIED_FIELDS)
         decisions = {

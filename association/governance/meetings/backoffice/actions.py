@@ -84,7 +84,10 @@ class PlanMeetingView(ActionView):
 
     def get_initial(self):
         chosen = self.request.GET.get("body", "")
-        return super().get_initial() | ({"body": chosen} if chosen.isdecimal() else {})
+        initial = super().get_initial()
+        if chosen.isdecimal():
+            return initial | {"body": chosen}
+        return initial
 
     def perform(self, data):
         meeting = agendas.plan_meeting(user=self.request.user, **data)

@@ -33,11 +33,12 @@ class RecordAnswerForm(ConvocationAnswerForm):
         if Kind.DEPUTY not in choices:
             del self.fields["deputy"]
         if proxy := choices.get(Kind.PROXY):
-            self.fields["holder"].choices = [
-                ("", "Choisir un membre"),
-                *((holder.pk, name) for _, holders in proxy.holders for holder, name, _ in holders),
-                *([(BLANK_PROXY_VALUE, BLANK_PROXY_LABEL)] if proxy.blank else []),
-            ]
+            holder_choices: list[tuple[int | str, str]] = [("", "Choisir un membre")]
+            for group in proxy.holder_groups:
+                holder_choices += [(holder.participant.pk, holder.name) for holder in group.holders]
+            if proxy.blank:
+                holder_choices.append((BLANK_PROXY_VALUE, BLANK_PROXY_LABEL))
+            self.fields["holder"].choices = holder_choices
         else:
             del self.fields["holder"]
 
@@ -69,8 +70,12 @@ class RecordConvocationAnswerView(MeetingActionView):
         if last is None:
             return {}
         proxy = self.participant.given_proxies.filter(ended_at=None).first()
-        initial = {"kind": last.kind, "holder": proxy and (proxy.holder_id or BLANK_PROXY_VALUE)}
-        return initial | ({"deputy": last.deputy_id} if last.deputy_id else {})
+        initial = {"kind": last.kind, "holder": None}
+        if proxy:
+            initial["holder"] = proxy.holder_id or BLANK_PROXY_VALUE
+        if last.deputy_id:
+            initial["deputy"] = last.deputy_id
+        return initial
 
     def get_page_subtitle(self):
         return ", ".join(dict.fromkeys(map(str, filter(None, [self.participant, self.participant.person]))))

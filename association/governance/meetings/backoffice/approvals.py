@@ -46,7 +46,8 @@ def get_vote_notices(meeting: Meeting) -> list[Notice]:
     """Return what is left to do after a vote on the minutes of this meeting or of an earlier one."""
     if meeting.state not in (State.CLOSED, State.DRAFTED):
         return []
-    return [Notice(VOTED_MESSAGE, "info")] * bool(meeting.minutes_approved_on) + [
+    notices = [Notice(VOTED_MESSAGE, "info")] if meeting.minutes_approved_on else []
+    return notices + [
         Notice(
             f"Le procès-verbal du {french_date(held.day)} n’est pas enregistré comme approuvé : il a changé "
             "depuis le vote, ou la résolution adoptée n’est pas la phrase proposée. S’il est bien approuvé "

@@ -183,22 +183,25 @@ class UpdateParticipantsView(ParticipantListView):
     def get_consequences(self):
         if not self.changes:
             return ["La liste des convoqués est déjà à jour."]
-        sentences = [
-            *(f"{capfirst(change)}." for change in map(str, self.changes)),
-            roll_updates.describe_votes_set_aside(self.object, self.changes),
-            f"{self.email_count_display} pour convoquer les nouveaux membres." if self.recipients else "",
-            "Les votes déjà ouverts ne changent pas. Qui ne siège plus cesse d’être compté parmi les "
-            "présents, et de présider."
-            if self.object.opened_at
-            else "",
+        sentences = [f"{capfirst(str(change))}." for change in self.changes]
+        sentences.append(roll_updates.describe_votes_set_aside(self.object, self.changes))
+        if self.recipients:
+            sentences.append(f"{self.email_count_display} pour convoquer les nouveaux membres.")
+        if self.object.opened_at:
+            sentences.append(
+                "Les votes déjà ouverts ne changent pas. Qui ne siège plus cesse d’être compté parmi les "
+                "présents, et de présider."
+            )
+        sentences.append(
             "Le procès-verbal mentionnera ces changements. Les membres dont le droit de vote change sont "
-            "prévenus.",
-        ]
+            "prévenus."
+        )
         return list(filter(None, sentences))
 
     def get_detail_url(self, record):
-        is_held = record.opened_at and self.user_has_permission("run")
-        return record.get_run_url() if is_held else record.get_backoffice_url()
+        if record.opened_at and self.user_has_permission("run"):
+            return record.get_run_url()
+        return record.get_backoffice_url()
 
 
 class RemindParticipantsView(BaseRemindView, ParticipantListView):

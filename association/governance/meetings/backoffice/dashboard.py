@@ -22,6 +22,14 @@ dashboard.register_quick_link("Séances", "meeting:index", icon="date", permissi
 dashboard.register_quick_link("Instances", "body:index", icon="group", permission="governance.change_body")
 
 
+def _describe_pending_step(meeting: Meeting) -> str:
+    if meeting.minutes_approved_on:
+        return "approuvé, à signer"
+    if meeting.signed_hash:
+        return "signé, à approuver"
+    return PENDING_STEP_LABELS[Meeting.State(meeting.state)]
+
+
 @dashboard.register(permission="governance.change_meeting")
 def get_pending_minutes_panel(user: User) -> dashboard.DashboardPanel:
     waiting = (
@@ -33,14 +41,7 @@ def get_pending_minutes_panel(user: User) -> dashboard.DashboardPanel:
         reverse("meeting:index", query={"state": list(PENDING_STEP_LABELS)}),
         [
             (
-                f"{meeting.body.short_name}, {meeting.day:%d/%m/%Y} : "
-                + (
-                    "approuvé, à signer"
-                    if meeting.minutes_approved_on
-                    else "signé, à approuver"
-                    if meeting.signed_hash
-                    else PENDING_STEP_LABELS[meeting.state]
-                ),
+                f"{meeting.body.short_name}, {meeting.day:%d/%m/%Y} : {_describe_pending_step(meeting)}",
                 meeting.get_backoffice_url(),
             )
             for meeting in waiting[:MAX_LISTED_MEETINGS]

@@ -1,6 +1,6 @@
 """The detail page of a meeting in the back office: state, what is missing, agenda and participants."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 from django.urls import reverse
 from django.utils import timezone
@@ -59,10 +59,12 @@ class MeetingInspectView(RecordInspectView):
 
     def get_summary(self):
         meeting = self.object
-        is_signed = meeting.state == State.DRAFTED and meeting.signed_hash
-        state = "Procès-verbal signé" if is_signed else meeting.get_state_display()
         if meeting.state == State.DRAFTED and meeting.minutes_approved_on:
             state = "Procès-verbal approuvé, à signer"
+        elif meeting.state == State.DRAFTED and meeting.signed_hash:
+            state = "Procès-verbal signé"
+        else:
+            state = meeting.get_state_display()
         return f"{state} · {meeting.body} · {format_meeting_time(meeting)}"
 
     @property
@@ -161,9 +163,10 @@ class MeetingInspectView(RecordInspectView):
         if self.object.is_recorded_afterwards:
             fields = ["body", ("Date", format_meeting_time), "place", "convened_at", "minutes_approved_on"]
             agenda = self.agenda()
-            return [self.build_fields_section("Séance", fields), *([agenda] if agenda.rows else [])]
+            summary = self.build_fields_section("Séance", fields)
+            return [summary, agenda] if agenda.rows else [summary]
         roll = self.roll
-        return [
+        sections = [
             self.build_fields_section(
                 "Séance",
                 [
@@ -182,14 +185,7 @@ class MeetingInspectView(RecordInspectView):
             self.build_fields_section(
                 "Déroulement",
                 [
-                    (
-                        "Convoquée le",
-                        lambda row: (
-                            timezone.localdate(row.convened_at)
-                            if row.outside_convocation
-                            else row.convened_at
-                        ),
-                    ),
+                    ("Convoquée le", _get_convocation_date),
                     "outside_convocation",
                     "short_notice_reason",
                     "later_changes",
@@ -198,7 +194,7 @@ class MeetingInspectView(RecordInspectView):
                     ("Ouverte le", "opened_at"),
                     ("Levée le", "closed_at"),
                     ("Présidence de séance", describe_chairs),
-                    ("Secrétariat de séance", lambda row: row.get_signers()[1]),
+                    ("Secrétariat de séance", lambda meeting: meeting.get_signers().secretary),
                     ("Assesseurs", lambda meeting: ", ".join(describe_assessors(meeting))),
                     "minutes_drafted_at",
                     ("Versions remplacées", _render_replaced_minutes),
@@ -208,28 +204,34 @@ class MeetingInspectView(RecordInspectView):
             ),
             self.agenda(),
             *self.decisions(),
-            *([self.quorum_records()] if self.object.opened_at else []),
-            roll.listing(),
-            *([roll.proxies_listing()] if roll.proxies else []),
-            *roll.evidence(),
         ]
+        if self.object.opened_at:
+            sections.append(self.quorum_records())
+        sections.append(roll.listing())
+        if roll.proxies:
+            sections.append(roll.proxies_listing())
+        return [*sections, *roll.evidence()]
 
     def agenda(self) -> TableSection:
         parts = get_agenda_parts(self.object, with_documents=True)
         total = timedelta(minutes=sum(item.minutes for _, items in parts for item in items))
         has_notes = any(item.notes for _, items in parts for item in items)
-        headings = ["Point", "Nature", "Durée", "Documents", *(["Résumé des débats"] if has_notes else [])]
-        rows = [
-            [
-                f"{number}. {item}{f' ({heading.lower()})' if heading else ''}",
-                format_item_kind(item),
-                f"{item.minutes} min",
-                _render_document_links(item),
-                *([display_value(item.notes)] if has_notes else []),
-            ]
-            for heading, items in parts
-            for number, item in enumerate(items, start=1)
-        ]
+        headings = ["Point", "Nature", "Durée", "Documents"]
+        if has_notes:
+            headings.append("Résumé des débats")
+        rows = []
+        for part_heading, items in parts:
+            suffix = f" ({part_heading.lower()})" if part_heading else ""
+            for number, item in enumerate(items, start=1):
+                row = [
+                    f"{number}. {item}{suffix}",
+                    format_item_kind(item),
+                    f"{item.minutes} min",
+                    _render_document_links(item),
+                ]
+                if has_notes:
+                    row.append(display_value(item.notes))
+                rows.append(row)
         heading = f"Ordre du jour, {format_agenda_duration(total)}" if rows else "Ordre du jour"
         return TableSection(heading, headings, rows, "L’ordre du jour est vide.", tab="Ordre du jour")
 
@@ -286,6 +288,13 @@ def _describe_quorum(meeting: Meeting) -> str:
     return display_value("\n".join(describe_quorum_record(count, when) for count in latest))
 
 
+def _get_convocation_date(meeting: Meeting) -> date | None:
+    """Return when a meeting was convened, without the time if that was done outside the site."""
+    if meeting.outside_convocation:
+        return timezone.localdate(meeting.convened_at)
+    return meeting.convened_at
+
+
 def describe_quorum_record(count: QuorumRecord, when: str) -> str:
     """Return whether a quorum is reached and which colleges fall short, then the count that shows it."""
     short = [
@@ -293,9 +302,8 @@ def describe_quorum_record(count: QuorumRecord, when: str) -> str:
         for name, present, represented, required, _ in count.colleges
         if present + represented < required
     ]
-    where = (
-        f" dans {'les collèges' if len(short) > 1 else 'le collège'} {format_list(short)}" if short else ""
-    )
+    noun = "les collèges" if len(short) > 1 else "le collège"
+    where = f" dans {noun} {format_list(short)}" if short else ""
     clauses = capfirst(count.explanation).replace("; ", ";\n")
     return (
         f"{count.get_regime_display()}, {when} : quorum {'' if count.reached else 'non '}atteint{where}.\n"

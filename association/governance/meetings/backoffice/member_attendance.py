@@ -44,13 +44,14 @@ def build_meetings_section(organisation: Organisation, user: User) -> TableSecti
     if not user.has_perm(VIEW_PERMISSION):
         return None
     participations = get_participations(organisation.pk).select_related("meeting__body").order_by("-day")
-    rows = [
-        [
-            link_to_record(row.meeting, str(row.meeting.body)),
-            french_date(row.day),
-            "Présence" if row.was_present else "Pouvoir donné" if row.was_represented else "Absence",
-        ]
-        for row in participations[:MAX_MEETINGS_SHOWN]
-    ]
+    rows = []
+    for row in participations[:MAX_MEETINGS_SHOWN]:
+        if row.was_present:
+            attendance = "Présence"
+        elif row.was_represented:
+            attendance = "Pouvoir donné"
+        else:
+            attendance = "Absence"
+        rows.append([link_to_record(row.meeting, str(row.meeting.body)), french_date(row.day), attendance])
     headings = ["Instance", "Date", "Participation"]
     return TableSection("Dernières séances", headings, rows, "Aucune séance.", tab=activities.ATTENDANCE_TAB)

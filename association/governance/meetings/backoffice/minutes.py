@@ -87,8 +87,8 @@ class EditAgendaNotesView(MeetingActionView):
         }
 
     def get_initial(self):
-        chair, secretary = self.object.get_signers()
-        return {"chair": chair, "secretary": secretary}
+        signers = self.object.get_signers()
+        return {"chair": signers.chair, "secretary": signers.secretary}
 
     def get_consequences(self):
         sentences = ["Ces textes sont repris dans le procès-verbal. N’indiquez aucune donnée de patient."]
@@ -96,7 +96,9 @@ class EditAgendaNotesView(MeetingActionView):
             sentences.append("Le procès-verbal est déjà établi : il sera mis à jour avec vos modifications.")
         if self.object.signed_hash:
             sentences.append(f"Il est signé. {CORRECTION_WARNING}")
-        return sentences + ([VOTED_WARNING] if self.object.minutes_approved_on else [])
+        if self.object.minutes_approved_on:
+            sentences.append(VOTED_WARNING)
+        return sentences
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
@@ -141,13 +143,14 @@ class GenerateMinutesView(MeetingActionView):
         return meeting.state == State.CLOSED
 
     def get_consequences(self):
-        sentences = [
-            *self.consequences,
-            *([DRAFT_VISIBLE_WARNING] if self.object.state == State.CLOSED else []),
-            *([OUTDATED_SIGNATURE_WARNING] if minutes.has_outdated_signature(self.object) else []),
-            *([VOTED_WARNING] if self.object.minutes_approved_on else []),
-        ]
-        if not (self.object.without_quorum or self.object.get_signers()[0]):
+        sentences = list(self.consequences)
+        if self.object.state == State.CLOSED:
+            sentences.append(DRAFT_VISIBLE_WARNING)
+        if minutes.has_outdated_signature(self.object):
+            sentences.append(OUTDATED_SIGNATURE_WARNING)
+        if self.object.minutes_approved_on:
+            sentences.append(VOTED_WARNING)
+        if not (self.object.without_quorum or self.object.get_signers().chair):
             sentences.append(
                 "La présidence de séance n’est pas renseignée : indiquez-la dans « Résumé des débats »."
             )
@@ -226,5 +229,5 @@ class SecondCallView(MeetingActionView):
         ]
 
     def perform(self, data):
-        starts_at, _ = make_datetime_range(data["on"], data["begins"], data["begins"])
+        starts_at = make_datetime_range(data["on"], data["begins"], data["begins"]).starts_at
         return second_call.plan_second_call(meeting=self.object, starts_at=starts_at, user=self.request.user)

@@ -76,14 +76,9 @@ def _get_console_links(meeting: Meeting) -> list[tuple[str, str]]:
 def _get_task_links(meeting: Meeting) -> list[tuple[str, str]]:
     if meeting.is_consultation:
         return [("Suivre la consultation écrite", meeting.get_backoffice_url())]
-    return [
-        *_get_agenda_links(meeting),
-        *(
-            _get_convocation_links(meeting)
-            if meeting.state == State.DRAFT
-            else _get_attendance_links(meeting)
-        ),
-    ]
+    if meeting.state == State.DRAFT:
+        return [*_get_agenda_links(meeting), *_get_convocation_links(meeting)]
+    return [*_get_agenda_links(meeting), *_get_attendance_links(meeting)]
 
 
 def _get_deadline(meeting: Meeting) -> date:

@@ -38,6 +38,14 @@ ANSWER_TOTAL_LABELS = {
 }
 
 
+def _format_college_or_seat(participant: Participant) -> str:
+    if participant.college:
+        return str(participant.college)
+    if participant.is_guest:
+        return "Invité"
+    return str(participant.seat or "")
+
+
 class ParticipantSections:
     """The builder of the sections about participants. It runs a constant number of queries."""
 
@@ -82,30 +90,24 @@ class ParticipantSections:
         )
         proxies_by_giver = {proxy.giver_id: proxy for proxy in self.proxies if proxy.ended_at is None}
         latest_answers = {answer.participant_id: answer for answer in reversed(self.answers)}
-        headings = [
-            "Membre",
-            "Collège",
-            "Représentant",
-            "Vote",
-            "Réponse",
-            *(["Actions"] if can_record else []),
-        ]
-        rows = [
-            [
-                add_undelivered_tag(
-                    link_to_record(participant.organisation) if participant.organisation else participant,
-                    participant,
-                ),
-                str(participant.college or ("Invité" if participant.is_guest else participant.seat or "")),
+        headings = ["Membre", "Collège", "Représentant", "Vote", "Réponse"]
+        if can_record:
+            headings.append("Actions")
+        rows = []
+        for participant in self.lines:
+            member = link_to_record(participant.organisation) if participant.organisation else participant
+            answer = latest_answers.get(participant.pk)
+            proxy = proxies_by_giver.get(participant.pk)
+            row = [
+                add_undelivered_tag(member, participant),
+                _format_college_or_seat(participant),
                 link_to_record(participant.person) if participant.person else "",
                 _format_voting_right(participant),
-                self.describe_answer(
-                    participant, latest_answers.get(participant.pk), proxies_by_giver.get(participant.pk)
-                ),
-                *([self.get_record_answer_link(participant)] if can_record else []),
+                self.describe_answer(participant, answer, proxy),
             ]
-            for participant in self.lines
-        ]
+            if can_record:
+                row.append(self.get_record_answer_link(participant))
+            rows.append(row)
         return TableSection(
             "Convoqués",
             headings,
@@ -174,17 +176,13 @@ class ParticipantSections:
 
     def messages_table(self, messages: Iterable[Message]) -> tuple[list[str], list[list[str]]]:
         can_view_messages = self.user.has_perm("outbox.view_message")
-        return ["Date", "Adresse e-mail", "Objet", "Statut"], [
-            [
-                _format_datetime(message.created_at),
-                message.address,
-                link_to_record(message, kinds.get_kind_label(message.kind))
-                if can_view_messages
-                else kinds.get_kind_label(message.kind),
-                message.get_state_display(),
-            ]
-            for message in messages
-        ]
+        rows = []
+        for message in messages:
+            label = kinds.get_kind_label(message.kind)
+            subject = link_to_record(message, label) if can_view_messages else label
+            sent_at = _format_datetime(message.created_at)
+            rows.append([sent_at, message.address, subject, message.get_state_display()])
+        return ["Date", "Adresse e-mail", "Objet", "Statut"], rows
 
     def proxies_listing(self) -> TableSection:
         rows = [

@@ -165,7 +165,9 @@ class RecordPresenceView(ConsoleActionView):
         is_remote = self.is_remote
         attendance.record_arrival(participant=line.participant, person=person, remote=is_remote, user=user)
         self.undoable = line.pk
-        message = f"{line.title} : arrivée enregistrée" + (", à distance" if is_remote else "")
+        message = f"{line.title} : arrivée enregistrée"
+        if is_remote:
+            message += ", à distance"
         message += f", {person} siège." if person and str(person) != line.title else "."
         if line.proxy:
             holder = f" {elide('à', line.proxy.holder.title)}" if line.proxy.holder else ""
@@ -178,9 +180,10 @@ class RecordPresenceView(ConsoleActionView):
         if not attendance.record_departure(participant=line.participant, user=self.request.user):
             return f"{line.title} n’est pas dans la salle."
         message = f"{line.title} : départ enregistré."
-        if giver_names := [
+        giver_names = [
             proxy.giver.title for proxy in self.roll.proxies if proxy.counted and proxy.holder is line
-        ]:
+        ]
+        if giver_names:
             number = format_count(len(giver_names), "pouvoir")
             verb_suffix = "nt" if len(giver_names) > 1 else ""
             message += f" {number} ne compte{verb_suffix} plus : {format_list(giver_names)}."

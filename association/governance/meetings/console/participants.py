@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from association.governance.meetings.rules.proxies import UncountedReason, partition_proxies
+from association.governance.meetings.rules.proxies import GivenProxy, UncountedReason, partition_proxies
 from association.governance.meetings.rules.quorum import ATTENDING_ANSWERS
 from association.governance.meetings.services.participants import (
     HolderAndDeputies,
@@ -178,11 +178,13 @@ def _attach_proxies(
     meeting: Meeting, lines: dict[int, ParticipantLine], snapshot: AttendanceSnapshot
 ) -> list[ProxyStatus]:
     """Return the status of each active proxy, and set `proxy` and `held_proxy_count` on their lines."""
-    counting, uncounted = partition_proxies(
+    partition = partition_proxies(
         snapshot.roll, snapshot.present, snapshot.given, meeting.rule_set.proxy_rule
     )
+    obstacles: dict[GivenProxy, UncountedReason | None] = dict(partition.uncounted)
+    obstacles |= dict.fromkeys(partition.counted)
     statuses = []
-    for proxy, obstacle in [*uncounted, *((proxy, None) for proxy in counting)]:
+    for proxy, obstacle in obstacles.items():
         giver = lines.get(proxy.giver)
         holder = lines.get(proxy.holder)
         if giver is None:

@@ -36,6 +36,8 @@ class BaseProjectorView(ConsoleMixin, TemplateView):
         question = live_meeting.votes.displayed_resolution if live_meeting.votes else None
         by_phone = bool(question and question.running and question.running.state == Ballot.State.OPEN)
         url = settings.SITE_URL + reverse("governance_vote")
+        paper_ballots = describe_paper_ballots(question.last) if question and not question.running else ""
+        voters_by_code = question.last.voters_by_code if question and not by_phone else []
         return super().get_context_data(**kwargs) | {
             "live_meeting": live_meeting,
             "meeting": self.meeting,
@@ -43,10 +45,8 @@ class BaseProjectorView(ConsoleMixin, TemplateView):
             "quorums": [(quorum, format_quorum_sentence(quorum)) for quorum in quorums],
             "question": question,
             "by_phone": by_phone,
-            "paper_ballots": describe_paper_ballots(question.last)
-            if question and not question.running
-            else "",
-            "by_code": question.last.voters_by_code if question and not by_phone else [],
+            "paper_ballots": paper_ballots,
+            "by_code": voters_by_code,
             "code": f"{code[:3]} {code[3:]}",
             "address": url.partition("//")[2].rstrip("/"),
             "qr": qr_code_data_url(url),

@@ -116,7 +116,9 @@ class ShortMeetingView(BaseConsolePageView):
             return
         is_present = is_forced or form.get_value(row.present)
         people = {str(person.pk): person for person, _ in line.possible_attendees}
-        person = people.get(row.attendee and form.get_value(row.attendee), line.expected_attendee)
+        person = line.expected_attendee
+        if row.attendee:
+            person = people.get(form.get_value(row.attendee), person)
         is_remote = form.get_value(row.remote) if row.remote else self.meeting.mode == Meeting.Mode.REMOTE
         if presence := line.presence:
             is_same = (presence.person, presence.remote) == (person, is_remote)
@@ -137,7 +139,8 @@ class ShortMeetingView(BaseConsolePageView):
         data = self.form.cleaned_data
         user = self.request.user
         opens = opens and not live_meeting.is_running
-        if not (opens or live_meeting.is_running and {"chair", "secretary"} & set(self.form.changed_data)):
+        has_new_officers = "chair" in self.form.changed_data or "secretary" in self.form.changed_data
+        if not (opens or (live_meeting.is_running and has_new_officers)):
             return
         chair = self.get_officer(live_meeting, data.get("chair"), live_meeting.proposed_chair)
         secretary = self.get_officer(live_meeting, data.get("secretary"), live_meeting.proposed_secretary)
@@ -171,9 +174,13 @@ class ShortMeetingView(BaseConsolePageView):
         form = self.form
         notes = {row.item.pk: form.get_value(row.notes) for row in form.items if form.is_changed(row.notes)}
         if notes:
-            chair, secretary = self.meeting.get_signers()
+            signers = self.meeting.get_signers()
             minutes.save_minutes_notes(
-                meeting=self.meeting, notes=notes, chair=chair, secretary=secretary, user=self.request.user
+                meeting=self.meeting,
+                notes=notes,
+                chair=signers.chair,
+                secretary=signers.secretary,
+                user=self.request.user,
             )
 
     def save_text(self, row: TextRow, *, is_voted: bool) -> Resolution | None:

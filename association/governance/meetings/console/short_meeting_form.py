@@ -102,28 +102,33 @@ class ShortMeetingForm(forms.Form):
 
     def _add_officers(self, live_meeting: LiveMeeting, lines: list[ParticipantLine]) -> None:
         """Add the chair and the secretary. They are chosen by participant, who may not be checked in yet."""
-        names = {line.pk: str(line.presence and line.presence.person or line.title) for line in lines}
+        names = {}
+        for line in lines:
+            attendee = line.presence.person if line.presence else None
+            names[line.pk] = str(attendee or line.title)
         participant_ids = {line.presence.pk: line.pk for line in lines if line.presence}
         is_running = live_meeting.is_running
+        no_chair_label = "Choisir…" if is_running else "Selon les fonctions des présents"
+        members = [(line.pk, names[line.pk]) for line in lines if not line.participant.is_guest]
+        initial_chair = None
+        if live_meeting.chair or not is_running:
+            initial_chair = participant_ids.get(live_meeting.proposed_chair)
         self._add(
             "chair",
             forms.ChoiceField,
             label="Présidence de séance",
-            choices=[
-                ("", "Choisir…" if is_running else "Selon les fonctions des présents"),
-                *((line.pk, names[line.pk]) for line in lines if not line.participant.is_guest),
-            ],
-            initial=participant_ids.get(live_meeting.proposed_chair)
-            if live_meeting.chair or not is_running
-            else None,
+            choices=[("", no_chair_label), *members],
+            initial=initial_chair,
         )
-        is_staff = live_meeting.secretary and live_meeting.secretary.presence_id is None
+        no_secretary_label = "Selon les fonctions des présents"
+        if live_meeting.secretary and live_meeting.secretary.presence_id is None:  # A member of staff.
+            no_secretary_label = live_meeting.secretary.name
         self._add(
             "secretary",
             forms.ChoiceField,
             label="Secrétariat de séance",
             choices=[
-                ("", live_meeting.secretary.name if is_staff else "Selon les fonctions des présents"),
+                ("", no_secretary_label),
                 (CURRENT_USER_VALUE, "Vous-même"),
                 *names.items(),
             ],

@@ -26,21 +26,25 @@ class MyBodiesView(PersonalAreaMixin, TemplateView):
     template_name = "association/governance/meetings/espace/my_bodies.html"
     needs_person = True
 
+    def get_participation_context(self, participant):
+        needs_answer = is_answer_due(participant)
+        return {
+            "line": participant,
+            "meeting": participant.meeting,
+            "when": capfirst(format_meeting_time(participant.meeting)),
+            "where": format_meeting_place(participant.meeting),
+            "owed": needs_answer,
+            "now": can_check_in(participant),
+            "answer_label": "" if needs_answer else describe_answer(participant, self.person),
+        }
+
     def get_context_data(self, **kwargs):
         user = self.request.user
         mandates = Mandate.objects.visible_to(user).select_related("seat__body", "organisation")
         represented = Representative.objects.filter(person=self.person).select_related("organisation")
         return super().get_context_data(**kwargs) | {
             "coming": [
-                {
-                    "line": participant,
-                    "meeting": participant.meeting,
-                    "when": capfirst(format_meeting_time(participant.meeting)),
-                    "where": format_meeting_place(participant.meeting),
-                    "owed": (needs_answer := is_answer_due(participant)),
-                    "now": can_check_in(participant),
-                    "answer_label": "" if needs_answer else describe_answer(participant, self.person),
-                }
+                self.get_participation_context(participant)
                 for participant in get_upcoming_participations(user)
             ],
             "past": paginate(

@@ -47,7 +47,7 @@ class Approval(models.Model):
         ordering = ["requested_at", "id"]
         constraints = [models.UniqueConstraint(fields=["meeting", "subject"], name="approval_once_a_subject")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_subject_display()} à {'signer' if self.is_signature else 'valider'}"
 
     @property
@@ -80,7 +80,7 @@ class ReplacedMinutes(models.Model):
         verbose_name_plural = "procès-verbaux remplacés"
         ordering = ["meeting", "id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Version {self.version}"
 
     @property

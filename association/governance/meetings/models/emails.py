@@ -28,5 +28,5 @@ class EmailBatch(models.Model):
         verbose_name_plural = "envois d’e-mails"
         ordering = ["-created_at", "-id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.meeting}, {self.total}"

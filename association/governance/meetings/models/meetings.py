@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import date, datetime
 from typing import TYPE_CHECKING
 
@@ -21,6 +22,14 @@ from cms.storage.private_storage import private_storage
 
 if TYPE_CHECKING:
     from association.membership.models import College
+
+
+@dataclass(frozen=True)
+class Signers:
+    """The names of those who sign the minutes. A name is empty if nobody had the role."""
+
+    chair: str
+    secretary: str
 
 
 class Meeting(BaseMeeting):
@@ -157,7 +166,7 @@ class Meeting(BaseMeeting):
         ]
         indexes = [models.Index(fields=["body", "state", "starts_at"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
     @property
@@ -210,10 +219,13 @@ class Meeting(BaseMeeting):
         """Return the meeting called because this one had no quorum, or None. Cancelled ones are ignored."""
         return self.second_calls.exclude(state=MeetingState.CANCELLED).first()
 
-    def get_signers(self) -> tuple[str, str]:
+    def get_signers(self) -> Signers:
         """Return the names of the chair and the secretary: as corrected, or else the last in each role."""
         last = {officer.role: officer.name for officer in self.officers.all()}
-        return self.chair or last.get("chair", ""), self.secretary or last.get("secretary", "")
+        return Signers(
+            chair=self.chair or last.get("chair", ""),
+            secretary=self.secretary or last.get("secretary", ""),
+        )
 
     def get_online_signatures(self) -> list:
         """Return the Approvals that hold the electronic signatures of the minutes, the chair's first."""
@@ -254,7 +266,7 @@ class AgendaLine(models.Model):
     class Meta:
         abstract = True
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
 
@@ -320,7 +332,7 @@ class AgendaDocument(SoftDeletable):
         verbose_name_plural = "documents de séance"
         ordering = ["item", "id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
     @property

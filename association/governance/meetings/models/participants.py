@@ -82,7 +82,7 @@ class Participant(models.Model):
         ]
         indexes = [models.Index(fields=["person", "meeting"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.organisation or self.person or self.seat)
 
     @property
@@ -133,7 +133,7 @@ class Answer(models.Model):
         verbose_name_plural = "réponses à une convocation"
         ordering = ["participant", "id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.participant} : {self.get_kind_display()}"
 
 
@@ -191,7 +191,7 @@ class Proxy(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.giver} → {self.holder or 'en blanc'}"
 
 
@@ -234,7 +234,7 @@ class Presence(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.participant)
 
 
@@ -267,5 +267,5 @@ class QuorumRecord(models.Model):
         verbose_name_plural = "constats de quorum"
         ordering = ["recorded_at", "id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.explanation

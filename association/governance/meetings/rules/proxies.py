@@ -78,10 +78,18 @@ class UncountedReason(TextChoices):
     CAP = "cap", "le mandataire a déjà le maximum de pouvoirs"
 
 
+@dataclass(frozen=True)
+class ProxyPartition:
+    """The proxies that count now, and the others with their reason. Both are in the order given."""
+
+    counted: list[GivenProxy]
+    uncounted: dict[GivenProxy, UncountedReason]
+
+
 def partition_proxies(
     roll: Mapping[int, RollMember], present: Iterable[int], given: Iterable[GivenProxy], rule: ProxyRule
-) -> tuple[list[GivenProxy], list[tuple[GivenProxy, UncountedReason]]]:
-    """Split proxies into those that count now and those that do not, each of the latter with its reason.
+) -> ProxyPartition:
+    """Split proxies into those that count now and those that do not.
 
     Only the latest proxy of each giver is considered (Code civil, art. 2006). The holder must be present, so
     a chain of proxies never counts. No holder exceeds the cap, whatever was given and even after two members
@@ -96,19 +104,19 @@ def partition_proxies(
     for proxy in given:
         latest_by_giver.pop(proxy.giver, None)  # The new proxy goes to the end of the order.
         latest_by_giver[proxy.giver] = proxy
-    counting = []
-    uncounted = []
+    counted = []
+    uncounted = {}
     held: Counter[int | None] = Counter()
     for proxy in latest_by_giver.values():
         reason = _get_uncounted_reason(roll, present, proxy, rule)
         if reason is None and held[proxy.holder] >= rule.cap:
             reason = UncountedReason.CAP
         if reason:
-            uncounted.append((proxy, reason))
+            uncounted[proxy] = reason
             continue
         held[proxy.holder] += 1
-        counting.append(proxy)
-    return counting, uncounted
+        counted.append(proxy)
+    return ProxyPartition(counted, uncounted)
 
 
 def _get_uncounted_reason(
@@ -159,7 +167,8 @@ def get_proxy_denial_reason(
     Args:
         active: The proxies already given. The giver's own is ignored, since it would be replaced.
     """
-    return _get_denial_reason(roll, *_count_proxies(active, but=wanted.giver), wanted, rule)
+    held, gave = _count_proxies(active, but=wanted.giver)
+    return _get_denial_reason(roll, held, gave, wanted, rule)
 
 
 def choose_blank_proxy_holders(
@@ -185,7 +194,8 @@ def choose_blank_proxy_holders(
             if _get_denial_reason(roll, held, gave, GivenProxy(proxy.giver, key), rule) is None
         ]
         if allowed:
-            holder = holders[proxy.giver] = min(allowed, key=held.__getitem__)
+            holder = min(allowed, key=lambda key: held[key])
+            holders[proxy.giver] = holder
             held[holder] += 1
     return holders
 

@@ -34,6 +34,19 @@ class TimedValue(Generic[Value]):
         return self.since <= moment and (self.until is None or moment < self.until)
 
 
+@dataclass(frozen=True)
+class ProxyHistory:
+    """What became of the proxies of a meeting, by the key of their giver.
+
+    Attributes:
+        holders: The successive holders of each proxy that counted.
+        uncounted: Each proxy that never counted, and the last reason why.
+    """
+
+    holders: dict[int, list[TimedValue[int | None]]]
+    uncounted: dict[int, tuple[GivenProxy, UncountedReason]]
+
+
 def get_proxy_history(
     roll: Mapping[int, RollMember],
     presences: Collection[TimedValue[int]],
@@ -42,14 +55,10 @@ def get_proxy_history(
     *,
     opened: datetime,
     closed: datetime,
-) -> tuple[dict[int, list[TimedValue[int | None]]], dict[int, tuple[GivenProxy, UncountedReason]]]:
+) -> ProxyHistory:
     """Work out who held each proxy between the opening and the closing of a meeting.
 
     Proxies are evaluated again at each arrival, departure or change of proxy.
-
-    Returns:
-        Two dicts keyed by giver: the successive holders of its proxy; and, for a proxy that never counted,
-        the proxy and the last reason why.
     """
     periods: list[TimedValue] = [*presences, *given]
     change_times = {
@@ -63,12 +72,14 @@ def get_proxy_history(
     for since, until in pairwise([opened, *sorted(change_times), closed]):
         present = [period.value for period in presences if period.applies_at(since)]
         active = [period.value for period in given if period.applies_at(since)]
-        counting, rejected = partition_proxies(roll, present, active, rule)
-        uncounted |= {proxy.giver: (proxy, obstacle) for proxy, obstacle in rejected}
-        for proxy in counting:
+        partition = partition_proxies(roll, present, active, rule)
+        for proxy, reason in partition.uncounted.items():
+            uncounted[proxy.giver] = (proxy, reason)
+        for proxy in partition.counted:
             holders = carried.setdefault(proxy.giver, [])
-            if holders and (holders[-1].value, holders[-1].until) == (proxy.holder, since):
+            if holders and holders[-1].value == proxy.holder and holders[-1].until == since:
                 holders[-1] = replace(holders[-1], until=until)
             else:
                 holders.append(TimedValue(proxy.holder, since, until))
-    return carried, {giver: rejection for giver, rejection in uncounted.items() if giver not in carried}
+    never_counted = {giver: rejection for giver, rejection in uncounted.items() if giver not in carried}
+    return ProxyHistory(holders=carried, uncounted=never_counted)

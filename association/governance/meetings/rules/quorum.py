@@ -73,7 +73,8 @@ class QuorumCount:
     @property
     def missing(self) -> int:
         """Return how many more members or votes are needed, or 0 if the quorum is reached."""
-        return max(max(self.required, 1) - self.counted, 0)
+        required = max(self.required, 1)
+        return max(required - self.counted, 0)
 
 
 @dataclass(frozen=True)
@@ -121,36 +122,43 @@ def compute_quorum(
     roll = {member.key: member for member in members}
     present = set(present)
     voters_present = [member for member in roll.values() if member.has_vote and member.key in present]
-    counting, uncounted = partition_proxies(roll, present, () if rule.in_person else given, proxies)
+    if rule.in_person:
+        given = ()
+        written = ()
+    partition = partition_proxies(roll, present, given, proxies)
+    voted_ahead = {key for key in written if roll[key].has_vote} - present
+    represented = voted_ahead | {proxy.giver for proxy in partition.counted}
 
-    def weighed(group: Iterable[RollMember]) -> Counter[Hashable]:
+    def count_by_college(group: Iterable[RollMember]) -> Counter[Hashable]:
         total: Counter[Hashable] = Counter()
         for member in group:
             total[member.college] += member.vote_weight if rule.by_weight else 1
         return total
 
-    entitled = weighed(member for member in roll.values() if member.has_vote)
-    present_by_college = weighed(voters_present)
-    written = set() if rule.in_person else {key for key in written if roll[key].has_vote} - present
-    represented_by_college = weighed(roll[key] for key in written | {proxy.giver for proxy in counting})
+    entitled_by_college = count_by_college(member for member in roll.values() if member.has_vote)
+    present_by_college = count_by_college(voters_present)
+    represented_by_college = count_by_college(roll[key] for key in represented)
     colleges = {
         college: QuorumCount(
-            present_by_college[college],
-            represented_by_college[college],
-            _get_required_in_college(college, number, rule),
-            number,
+            present=present_by_college[college],
+            represented=represented_by_college[college],
+            required=_get_required_in_college(college, entitled, rule),
+            entitled=entitled,
         )
-        for college, number in entitled.items()
+        for college, entitled in entitled_by_college.items()
     }
-    whole = entitled.total()
+    whole = QuorumCount(
+        present=present_by_college.total(),
+        represented=represented_by_college.total(),
+        required=rule.share.get_minimum(entitled_by_college.total()),
+        entitled=entitled_by_college.total(),
+    )
     return Quorum(
-        QuorumCount(
-            present_by_college.total(), represented_by_college.total(), rule.share.get_minimum(whole), whole
-        ),
-        colleges,
-        rule.by_weight,
-        Counter(obstacle for _, obstacle in uncounted),
-        weighed(roll[key] for key in written).total(),
+        whole=whole,
+        colleges=colleges,
+        by_weight=rule.by_weight,
+        uncounted_proxies=Counter(partition.uncounted.values()),
+        written=count_by_college(roll[key] for key in voted_ahead).total(),
     )
 
 
@@ -181,27 +189,38 @@ def explain_quorum(result: Quorum, *, rule: QuorumRule, names: Mapping[Hashable,
     return " ; ".join(clauses)
 
 
+def _describe_share(number: int, participle: str, ending: str) -> str:
+    """Return « 2 sont présents » or « aucune n’est présente ». `ending` is "e" in the feminine."""
+    if number > 1:
+        return f"{number} sont {participle}{ending}s"
+    if number == 1:
+        return f"1 est {participle}{ending}"
+    return f"aucun{ending} n’est {participle}{ending}"
+
+
 def _describe_attendance(result: Quorum, rule: QuorumRule) -> str:
     count = result.whole
-    e = "e" if result.by_weight else ""
-
-    def state(number: int, participle: str) -> str:
-        if number > 1:
-            return f"{number} sont {participle}{e}s"
-        return f"1 est {participle}{e}" if number else f"aucun{e} n’est {participle}{e}"
-
-    whole = f"{format_count(count.entitled, 'membre')} ayant voix délibérative"
-    base = f"sur {f'{count.entitled} voix' if result.by_weight else whole}"
+    if result.by_weight:
+        ending = "e"
+        base = f"sur {count.entitled} voix"
+    else:
+        ending = ""
+        base = f"sur {format_count(count.entitled, 'membre')} ayant voix délibérative"
     if rule.is_consultation:
-        subject = {0: f"aucun{e} n’a", 1: "1 a"}.get(count.present, f"{count.present} ont")
+        verb = "ont" if count.present > 1 else "a"
+        subject = f"{count.present} {verb}" if count.present else f"aucun{ending} n’a"
         return f"{base}, {subject} pris part au vote"
-    parts = [state(count.present, "présent")]
+    parts = [_describe_share(count.present, "présent", ending)]
     if by_proxy := count.represented - result.written:
-        parts.append(state(by_proxy, "représenté"))
-    if result.written:
-        voted = f"{result.written} {'ont' if result.written > 1 else 'a'} voté"
-        parts.append(f"{state(result.written, 'exprimé') if result.by_weight else voted} par correspondance")
-    text = f"{base}, {format_list(parts)}{f', soit {count.counted}' if count.represented else ''}"
+        parts.append(_describe_share(by_proxy, "représenté", ending))
+    if result.written and result.by_weight:
+        parts.append(f"{_describe_share(result.written, 'exprimé', ending)} par correspondance")
+    elif result.written:
+        verb = "ont" if result.written > 1 else "a"
+        parts.append(f"{result.written} {verb} voté par correspondance")
+    text = f"{base}, {format_list(parts)}"
+    if count.represented:
+        text += f", soit {count.counted}"
     return f"{text} (les pouvoirs ne comptent pas)" if rule.in_person else text
 
 

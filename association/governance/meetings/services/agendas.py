@@ -134,6 +134,9 @@ def remove_item(*, item: AgendaItem, user: User | None = None) -> None:
     """Soft-delete an item of a draft meeting with its documents, and withdraw its resolutions.
 
     `restore_item()` undoes all of it.
+
+    Raises:
+        BusinessRuleError: The agenda can no longer be changed, or the item is already removed.
     """
     meeting = lock_meeting(item.meeting, MeetingAction.PREPARE)
     row = meeting.items.filter(pk=item.pk).first()
@@ -169,7 +172,10 @@ def move_item(*, item: AgendaItem, up: bool, user: User | None = None) -> None:
     meeting = lock_meeting(item.meeting, MeetingAction.PREPARE)
     items = list(meeting.items.filter(regime=item.regime))
     index = next((index for index, row in enumerate(items) if row.pk == item.pk), None)
-    if index is None or not 0 <= (other_index := index + (-1 if up else 1)) < len(items):
+    if index is None:
+        return
+    other_index = index - 1 if up else index + 1
+    if not 0 <= other_index < len(items):
         return
     items[index], items[other_index] = items[other_index], items[index]
     _renumber_items(items)

@@ -60,7 +60,7 @@ def record_answer(
     participant = meeting.participants.with_names().get(pk=participant.pk)
     _check_answer(meeting, participant, kind, deputy)
     active_proxy = participant.given_proxies.filter(ended_at=None).first()
-    revokes_proxy = active_proxy and kind != Kind.PROXY
+    revokes_proxy = active_proxy is not None and kind != Kind.PROXY
     # Each channel has its own count, so that abuse of a forwarded link does not block « Mon espace ».
     earlier_answers = participant.answers.filter(via=via, answered_at__gte=get_rate_limit_start(participant))
     if via != Answer.Via.STAFF and not revokes_proxy and earlier_answers.count() >= MAX_ANSWERS:
@@ -73,11 +73,8 @@ def record_answer(
         proxy = proxies.give_proxy_locked(meeting, participant, holder, instruction, via, user, by)
     elif active_proxy:
         proxies.end_proxy_locked(meeting, participant, Proxy.EndReason.REVOKED, user, by)
-    if (
-        last
-        and (last.kind, last.deputy_id) == (kind, deputy.pk if deputy else None)
-        and proxy == active_proxy
-    ):
+    deputy_id = deputy.pk if deputy else None
+    if last and last.kind == kind and last.deputy_id == deputy_id and proxy == active_proxy:
         return last
     if kind == Kind.ABSENT:
         proxies.decline_proxies_locked(meeting, participant.held_proxies.all(), user)
@@ -126,10 +123,14 @@ def withdraw_deputy(
 
 def get_allowed_answers(meeting: Meeting) -> list[Answer.Kind]:
     """Return the kinds of answer that the mode (on site, remote) and the rules of a meeting allow."""
-    remote = meeting.mode != Meeting.Mode.ON_SITE and meeting.rule_set.remote_attendance
-    on_site = meeting.mode != Meeting.Mode.REMOTE
-    allowed = {Kind.REMOTE: remote, Kind.PRESENT: on_site, Kind.PROXY: meeting.rule_set.proxy_cap > 0}
-    return [kind for kind in Kind if allowed.get(kind, kind != Kind.VOTED)]
+    excluded = {Kind.VOTED}
+    if meeting.mode == Meeting.Mode.ON_SITE or not meeting.rule_set.remote_attendance:
+        excluded.add(Kind.REMOTE)
+    if meeting.mode == Meeting.Mode.REMOTE:
+        excluded.add(Kind.PRESENT)
+    if meeting.rule_set.proxy_cap == 0:
+        excluded.add(Kind.PROXY)
+    return [kind for kind in Kind if kind not in excluded]
 
 
 def _check_answer(meeting: Meeting, participant: Participant, kind: str, deputy: Person | None) -> None:

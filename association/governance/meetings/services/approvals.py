@@ -81,10 +81,11 @@ def get_approver(meeting: Meeting, subject: str) -> Person | None:
 
     A secretary who is not on the roll is an employee, for whom this returns None.
     """
-    chair, secretary = meeting.get_signers()
+    signers = meeting.get_signers()
+    chair = signers.chair
     if subject == Subject.SECRETARY:
         attendees = Person.objects.filter(meeting_presences__participant__meeting=meeting).distinct()
-        namesakes = [person for person in attendees if secretary in (person.formal_name, str(person))]
+        namesakes = [person for person in attendees if signers.secretary in (person.formal_name, str(person))]
         return namesakes[0] if len(namesakes) == 1 else None
     if subject == Subject.AGENDA or not chair:
         return get_president(meeting.body)

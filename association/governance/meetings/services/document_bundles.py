@@ -32,8 +32,10 @@ def get_bundle_path(meeting: Meeting, audiences: Collection[str]) -> str | None:
     Return None if it is not built yet, or if there are fewer than two documents.
     """
     documents = get_readable_documents(meeting, audiences)
-    path = len(documents) > 1 and _make_bundle_path(meeting, documents)
-    return path if path and storages["private"].exists(path) else None
+    if len(documents) < 2:
+        return None
+    path = _make_bundle_path(meeting, documents)
+    return path if storages["private"].exists(path) else None
 
 
 @resumable

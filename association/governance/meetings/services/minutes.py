@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping
+from dataclasses import asdict
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -101,17 +102,16 @@ def save_minutes_notes(
     for item, text in changed.items():
         save_item_notes(item=item, notes=text, user=user)
     signers = {"chair": check_length(chair, 150), "secretary": check_length(secretary, 150)}
-    signer_changes = {
-        name: [before, value]
-        for (name, value), before in zip(signers.items(), meeting.get_signers(), strict=True)
-        if value != before
-    }
+    former = asdict(meeting.get_signers())
+    signer_changes = {role: [former[role], name] for role, name in signers.items() if name != former[role]}
     _check_signers(meeting, {role: name for role, (_, name) in signer_changes.items() if name})
     if signer_changes:
         Meeting.objects.filter(pk=meeting.pk).update(**{name: signers[name] for name in signer_changes})
         log_meeting_action(meeting, "governance.change_meeting", user, changes=signer_changes)
     if meeting.state == Meeting.State.DRAFTED and (changed or signer_changes):
-        parts = [f"du point « {item} »" for item in changed] + ["des signataires"] * bool(signer_changes)
+        parts = [f"du point « {item} »" for item in changed]
+        if signer_changes:
+            parts.append("des signataires")
         return draft_minutes(meeting=meeting, reason=f"modification {format_list(parts)}", user=user)
     return lock_meeting(meeting)
 
@@ -131,7 +131,9 @@ def draft_minutes(*, meeting: Meeting, reason: str = "", user: User | None = Non
         BusinessRuleError: The meeting is not closed, or its minutes are approved.
     """
     meeting = lock_meeting(meeting, MeetingAction.DRAFT_MINUTES)
-    meeting.chair, meeting.secretary = meeting.get_signers()
+    signers = meeting.get_signers()
+    meeting.chair = signers.chair
+    meeting.secretary = signers.secretary
     if has_outdated_signature(meeting) or (reason and meeting.signed_hash and not meeting.minutes_hash):
         _start_new_version(meeting, reason or "mise à jour des noms ou de la présentation", user)
     elif meeting.signed_hash:

@@ -37,7 +37,7 @@ def get_unsigned_subjects(meeting: Meeting) -> list[str]:
     Minutes signed on paper lack none, nor do those signed under version 1.0, where only the chair signed.
     """
     signed = [signature.subject for signature in meeting.get_online_signatures()]
-    expected = SIGNATURE_SUBJECTS if meeting.get_signers()[1] else [Approval.Subject.MINUTES]
+    expected = SIGNATURE_SUBJECTS if meeting.get_signers().secretary else [Approval.Subject.MINUTES]
     is_final = meeting.signed_hash and not (signed and meeting.minutes_hash)
     return [subject for subject in expected if subject not in signed and not is_final]
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
+from itertools import pairwise
 from typing import cast
 
 from django.db import transaction
@@ -219,22 +220,20 @@ def describe_chairs(meeting: Meeting) -> str:
 
     Example: « Dr Anne Martin, puis Paul Petit (vice-présidence) à partir de 19 h 40 ».
     """
-    chair, _ = meeting.get_signers()
+    chair = meeting.get_signers().chair
     rows = list(meeting.officers.filter(role=Role.CHAIR).select_related("presence"))
     if not rows or rows[-1].name != chair:
         return chair
     offices = get_offices_at_opening(meeting)
-    changes = [row for before, row in zip(rows, rows[1:], strict=False) if row.name != before.name]
-    return ", puis ".join(
-        [
-            _format_name_with_office(rows[0], offices) + _describe_absent_president(meeting, offices),
-            *(
-                add_article(_format_name_with_office(row, offices))
-                + ("" if meeting.is_opened_afterwards else f" à partir de {french_time(row.since)}")
-                for row in changes
-            ),
-        ]
-    )
+    clauses = [_format_name_with_office(rows[0], offices) + _describe_absent_president(meeting, offices)]
+    for previous, officer in pairwise(rows):
+        if officer.name == previous.name:
+            continue
+        clause = add_article(_format_name_with_office(officer, offices))
+        if not meeting.is_opened_afterwards:
+            clause += f" à partir de {french_time(officer.since)}"
+        clauses.append(clause)
+    return ", puis ".join(clauses)
 
 
 def _format_name_with_office(officer: Officer, offices: dict[int, Seat.Office]) -> str:

@@ -184,7 +184,7 @@ def _resolve_end_time(meeting: Meeting, end_time: time) -> datetime:
     latest_times = presences.aggregate(arrived=Max("arrived_at"), left=Max("left_at"))
     latest_times |= meeting.quorum_records.aggregate(stamped=Max("recorded_at"))
     last = timezone.localtime(max(filter(None, [meeting.opened_at, *latest_times.values()])))
-    _, at = make_datetime_range(last.date(), last.time(), end_time)
+    at = make_datetime_range(last.date(), last.time(), end_time).ends_at
     if at > timezone.now():
         noted = french_date(last, "j F à H:i")
         raise BusinessRuleError(
@@ -261,10 +261,10 @@ def _get_missing_notes_message(item: AgendaItem) -> str:
 
 
 def _close(meeting: Meeting, action: str, user: User | None, at: datetime, **values: object) -> Meeting:
-    chair, secretary = meeting.get_signers()
-    if not chair and officers.needs_chair(meeting):
+    signers = meeting.get_signers()
+    if not signers.chair and officers.needs_chair(meeting):
         raise BusinessRuleError(officers.NO_CHAIR_MESSAGE)
-    if user and not secretary:  # Nobody came, so the user signs the record.
+    if user and not signers.secretary:  # Nobody came, so the user signs the record.
         meeting.officers.create(
             role=officers.Role.SECRETARY, name=str(user)[:150], since=cast(datetime, meeting.opened_at)
         )

@@ -35,7 +35,7 @@ class HolderAndDeputies:
 
     @property
     def everybody(self) -> list[Person]:
-        return [*([self.holder] if self.holder else []), *self.deputies]
+        return [self.holder, *self.deputies] if self.holder else list(self.deputies)
 
 
 def get_present_participant_ids() -> QuerySet:
@@ -175,22 +175,21 @@ def _build_seat_participants(meeting: Meeting) -> list[Participant]:
     on = meeting.roll_day
     seats = Seat.objects.active(on).filter(body=meeting.body_id).with_people(on).select_related("college")
     college_weights = get_weights_by_college(meeting.rule_set)
-    participants = [
-        Participant(
+    participants = []
+    for seat in seats:
+        if not seat.active_mandates:
+            continue
+        mandate = seat.active_mandates[0]
+        college_weight = college_weights.get(seat.college_id, 1) if seat.college_id else 1
+        participant = Participant(
             meeting=meeting,
             seat=seat,
-            organisation=seat.active_mandates[0].organisation,
+            organisation=mandate.organisation,
             college_id=seat.college_id,
-            person=seat.active_mandates[0].person
-            if seat.active_mandates[0].kind == Mandate.Kind.HOLDER
-            else None,
-            vote_weight=(college_weights.get(seat.college_id, 1) if seat.college_id else 1)
-            if seat.has_vote
-            else 0,
+            person=mandate.person if mandate.kind == Mandate.Kind.HOLDER else None,
+            vote_weight=college_weight if seat.has_vote else 0,
         )
-        for seat in seats
-        if seat.active_mandates
-    ]
+        participants.append(participant)
     return _keep_one_seat_per_person(meeting, participants)
 
 

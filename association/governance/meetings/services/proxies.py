@@ -96,7 +96,11 @@ def give_proxy_locked(
     user: User | None,
     by: Person | None = None,
 ) -> Proxy:
-    """Give a proxy like `give_proxy()`, in an already locked meeting and without recording an answer."""
+    """Give a proxy like `give_proxy()`, in an already locked meeting and without recording an answer.
+
+    Raises:
+        BusinessRuleError: The holder is not convened to this meeting, or as for `give_proxy()`.
+    """
     if holder is not None and holder.meeting_id != meeting.pk:
         raise BusinessRuleError("Le membre choisi n’est pas convoqué à cette séance.")
     snapshot = get_attendance_snapshot(meeting)
@@ -105,27 +109,18 @@ def give_proxy_locked(
     _check_proxy_rules(meeting, snapshot, giver, holder)
     if giver.seat_id:
         check_seat_unchanged(giver)
-        check_single_seat(giver, next(iter(get_holders_and_deputies(meeting, [giver])[0].everybody), None))
+        people = get_holders_and_deputies(meeting, [giver])[0].everybody
+        check_single_seat(giver, people[0] if people else None)
     if holder and via != Answer.Via.STAFF:
         _check_holder_is_willing(meeting, snapshot, giver, holder)
     active = giver.given_proxies.filter(ended_at=None).first()
     if active is not None:
+        if instruction is None:
+            instruction = active.instruction
+        holder_id = holder.pk if holder else None
         # An assigned blank proxy differs from one given by name, because it may be assigned again.
-        if active.holder_id == (holder.pk if holder else None) and not active.assigned_at:
-            if instruction is not None and instruction != active.instruction:
-                if (
-                    via != Answer.Via.STAFF
-                    and _count_instruction_changes(meeting, active, via) >= MAX_PROXY_CHANGES
-                ):
-                    raise BusinessRuleError(TOO_MANY_CHANGES_MESSAGE)
-                active.instruction = instruction
-                active.save(update_fields=["instruction"])
-                entry = log_meeting_action(
-                    meeting, "governance.give_proxy", user, data={"proxy": active.pk, "via": via}
-                )
-                # Every change by staff is notified. Changes by members are notified at most once an hour.
-                when = entry.pk if via == Answer.Via.STAFF else f"{timezone.now():%Y%m%d%H}"
-                notify_vote_activity(giver, by, f"reworded{active.pk}:{when}:{via}", reworded=active)
+        if active.holder_id == holder_id and not active.assigned_at:
+            _change_instruction(meeting, active, instruction, via, user, by)
             return active
         _end_proxies([active], Proxy.EndReason.REPLACED)
         _notify_holder(meeting, active, "proxy_taken_back")
@@ -136,7 +131,7 @@ def give_proxy_locked(
         giver=giver,
         holder=holder,
         holder_name_hash=hash_participant_name(holder) if holder else "",
-        instruction=active.instruction if active and instruction is None else instruction or "",
+        instruction=instruction or "",
         via=via,
         recorded_by=user,
     )
@@ -144,6 +139,22 @@ def give_proxy_locked(
     notify_vote_activity(giver, by, f"given{proxy.pk}", given=proxy)
     _notify_holder(meeting, proxy, "proxy_received")
     return proxy
+
+
+def _change_instruction(
+    meeting: Meeting, proxy: Proxy, instruction: str, via: str, user: User | None, by: Person | None
+) -> None:
+    if instruction == proxy.instruction:
+        return
+    by_staff = via == Answer.Via.STAFF
+    if not by_staff and _count_instruction_changes(meeting, proxy, via) >= MAX_PROXY_CHANGES:
+        raise BusinessRuleError(TOO_MANY_CHANGES_MESSAGE)
+    proxy.instruction = instruction
+    proxy.save(update_fields=["instruction"])
+    entry = log_meeting_action(meeting, "governance.give_proxy", user, data={"proxy": proxy.pk, "via": via})
+    # Every change by staff is notified. Changes by members are notified at most once an hour.
+    when = entry.pk if by_staff else f"{timezone.now():%Y%m%d%H}"
+    notify_vote_activity(proxy.giver, by, f"reworded{proxy.pk}:{when}:{via}", reworded=proxy)
 
 
 @transaction.atomic
@@ -185,9 +196,8 @@ def reinstate_proxy(meeting: Meeting, giver: Participant, *, ended_since: dateti
     if not proxy or giver.given_proxies.filter(ended_at=None).exists():
         return
     snapshot = get_attendance_snapshot(meeting)
-    if not get_proxy_denial_reason(
-        snapshot.roll, snapshot.given, GivenProxy(giver.pk, proxy.holder_id), meeting.rule_set.proxy_rule
-    ):
+    wanted = GivenProxy(giver.pk, proxy.holder_id)
+    if not get_proxy_denial_reason(snapshot.roll, snapshot.given, wanted, meeting.rule_set.proxy_rule):
         proxy.ended_at = None
         proxy.end_reason = ""
         proxy.save(update_fields=["ended_at", "end_reason"])
@@ -243,9 +253,8 @@ def assign_blank_proxies(*, meeting: Meeting, user: User | None = None) -> int:
         raise BusinessRuleError("Aucun membre présent ne peut recevoir de pouvoir en blanc.")
     proxies = list(Proxy.objects.filter(giver__in=holders, ended_at=None))
     for proxy in proxies:
-        if (
-            proxy.holder_id
-        ):  # A new row is created, so that the minutes can say until when the previous holder had the proxy.
+        if proxy.holder_id:
+            # A new row is created, so that the minutes can say until when the previous holder had the proxy.
             _end_proxies([proxy], Proxy.EndReason.REPLACED)
             proxy.pk = None
             proxy.ended_at = None
@@ -313,7 +322,7 @@ def _check_proxy_rules(
     if reason == ProxyDenialReason.CAP:
         number = format_count(rules.proxy_cap, "pouvoir")
         raise BusinessRuleError(f"{holder} a déjà reçu {number}, le maximum permis{article}.")
-    raise BusinessRuleError(f"{reason.label[:-1]}{article}.")
+    raise BusinessRuleError(f"{reason.label.removesuffix('.')}{article}.")
 
 
 def _check_holder_is_willing(

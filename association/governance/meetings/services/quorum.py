@@ -233,12 +233,12 @@ def record_quorum_locked(
 
 def describe_quorum(records: Iterable[QuorumRecord]) -> str:
     """Say whether the quorum is reached, for each kind of decision, as a clause that starts in lower case."""
-    return " ; ".join(
-        f"le quorum {'est' if record.reached else 'n’est pas'} atteint pour "
-        f"{'la' if record.regime == DecisionRule.Regime.DISSOLUTION else 'les'} "
-        f"{record.get_regime_display().lower()}"
-        for record in records
-    )
+    clauses = []
+    for record in records:
+        verb = "est" if record.reached else "n’est pas"
+        article = "la" if record.regime == DecisionRule.Regime.DISSOLUTION else "les"
+        clauses.append(f"le quorum {verb} atteint pour {article} {record.get_regime_display().lower()}")
+    return " ; ".join(clauses)
 
 
 def build_quorum_records(
@@ -275,13 +275,13 @@ def _build_quorum_status(
     meeting: Meeting, rule: DecisionRule, quorum_rule: QuorumRule, result: Quorum
 ) -> QuorumStatus:
     names = get_college_names(_get_colleges(meeting))
-    order = {pk: rank for rank, pk in enumerate(names)}
+    college_ids = sorted(result.colleges, key=list(names).index)
     return QuorumStatus(
-        rule.regime,
-        rule.get_regime_display(),
-        result,
-        explain_quorum(result, rule=quorum_rule, names=names),
-        [(names[pk], result.colleges[pk]) for pk in sorted(result.colleges, key=order.__getitem__)],
+        regime=rule.regime,
+        label=rule.get_regime_display(),
+        quorum=result,
+        explanation=explain_quorum(result, rule=quorum_rule, names=names),
+        colleges=[(names[pk], result.colleges[pk]) for pk in college_ids],
     )
 
 

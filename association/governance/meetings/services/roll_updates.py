@@ -89,9 +89,8 @@ class RollChange:
         if self.is_addition:
             return f"{name} siège désormais, {votes}"
         if self.changes_vote:
-            return f"{name} siège désormais {votes}" + (
-                f" (collège « {new.college} »)" if new.college else ""
-            )
+            college = f" (collège « {new.college} »)" if new.college else ""
+            return f"{name} siège désormais {votes}{college}"
         if self.changes_seat and new.seat:
             return f"{name} occupe désormais le siège « {new.seat.label} »"
         return f"{name} change de représentant"

@@ -144,23 +144,19 @@ def _get_current_email(person: Person) -> str | None:
 def _get_convocation_emails(participant: Participant) -> defaultdict[int | None, set[str]]:
     """Map person IDs to the addresses they were convened at, for a participant and those merged into it."""
     prefix = get_message_key_prefix(participant.meeting)
-    is_merged = participant.organisation and merged_records.get_merged_pks(participant.organisation)
+    is_merged = bool(participant.organisation and merged_records.get_merged_pks(participant.organisation))
     participant_part = "" if is_merged else f"{participant.pk}:"
-    sent = get_meeting_messages(participant.meeting).filter(
-        reduce(
-            or_, (Q(key__startswith=f"{prefix}{kind}:{participant_part}") for kind in KINDS_WITH_ANSWER_LINK)
-        )
-    )
+    key_filters = [Q(key__startswith=f"{prefix}{kind}:{participant_part}") for kind in KINDS_WITH_ANSWER_LINK]
+    sent = get_meeting_messages(participant.meeting).filter(reduce(or_, key_filters))
     existing_ids = (
         set(participant.meeting.participants.values_list("pk", flat=True)) if is_merged else {participant.pk}
     )
     emails = defaultdict(set)
     for key, person, address in sent.values_list("key", "recipient_id", "address"):
         original_id = int(cast(str, key).removeprefix(prefix).split(":")[1])
-        if participant.pk == (
-            original_id
-            if original_id in existing_ids
-            else merged_records.get_successor_pk(Participant, original_id)
-        ):
+        current_id: int | None = original_id
+        if original_id not in existing_ids:
+            current_id = merged_records.get_successor_pk(Participant, original_id)
+        if current_id == participant.pk:
             emails[person].add(address)
     return emails

@@ -235,8 +235,10 @@ class MeetingOrConsultationView(MeetingInspectView):
     def get_sections(self):
         meeting = self.object
         if not meeting.is_consultation:
-            has_voters = meeting.convened_at and meeting.takes_written_votes
-            return [*super().get_sections(), *([self.get_voters_section()] if has_voters else [])]
+            sections = super().get_sections()
+            if meeting.convened_at and meeting.takes_written_votes:
+                return [*sections, self.get_voters_section()]
+            return sections
         fields = ["body", ("Envoyée le", "convened_at"), "reminded_on", ("Close le", "closed_at")]
         return [
             self.build_fields_section(

@@ -10,7 +10,7 @@ from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 
-from association.governance.models import Ballot, Body, Resolution
+from association.governance.models import Ballot, Body, Candidate, Resolution
 from association.governance.status_tones import (
     get_resolution_tone,
 )
@@ -80,6 +80,20 @@ def describe_status(resolution: Resolution) -> str:
     return "En retard" if is_overdue(resolution) else resolution.get_state_display()
 
 
+def _get_published_votes(result_sheet: dict) -> dict[str, int]:
+    """Map the key of each option to its weighted votes, unless the figures are withheld."""
+    if are_figures_withheld(result_sheet):
+        return {}
+    totals = get_weighted_totals(result_sheet)
+    return {key: totals.get_votes(key) for key in result_sheet["options"]}
+
+
+def _describe_candidate_result(candidate: Candidate) -> str:
+    if candidate.elected:
+        return "Siège obtenu"
+    return "Retrait" if candidate.withdrawn else ""
+
+
 class ResolutionInspectView(RecordInspectView):
     def get_header_title(self):
         return "Élection" if self.object.is_election else "Résolution"
@@ -121,12 +135,12 @@ class ResolutionInspectView(RecordInspectView):
     def get_sections(self):
         resolution = self.object
         ballots = list(resolution.ballots.order_by("pk"))
+        fields = [("Texte", self.whole_text), ("Sièges", self.seats), ("Votants", self.voters)]
+        sections = [self.build_fields_section("Objet du vote", fields)]
+        if resolution.is_election:
+            sections.append(self.candidates(ballots))
         return [
-            self.build_fields_section(
-                "Objet du vote",
-                [("Texte", self.whole_text), ("Sièges", self.seats), ("Votants", self.voters)],
-            ),
-            *([self.candidates(ballots)] if resolution.is_election else []),
+            *sections,
             *(self.ballot(ballot) for ballot in ballots),
             FieldsSection(
                 "Origine",
@@ -151,31 +165,24 @@ class ResolutionInspectView(RecordInspectView):
     def candidates(self, ballots: list[Ballot]) -> TableSection:
         """Return the table of the candidates, with their votes in each round."""
         rounds = [ballot for ballot in ballots if ballot.result_sheet]
-        round_results = [
-            (
-                {} if are_figures_withheld(ballot.result_sheet) else ballot.result_sheet["options"],
-                get_weighted_totals(ballot.result_sheet),
-            )
-            for ballot in rounds
-        ]
+        votes_by_round = [_get_published_votes(ballot.result_sheet) for ballot in rounds]
         candidates = list(self.object.candidates.select_related("person", "organisation", "deputy"))
         lists = ["Liste"] if any(candidate.list_name for candidate in candidates) else []
         posts = ["Poste visé"] if any(candidate.post_name for candidate in candidates) else []
-        cells = [
-            [
+        cells = []
+        for candidate in candidates:
+            row: list[str | int] = [
                 link_to_record(candidate.person),
                 link_to_record(candidate.organisation) if candidate.organisation else "",
                 link_to_record(candidate.deputy) if candidate.deputy else "",
-                *(candidate.post_name for _ in posts),
-                *(candidate.list_name for _ in lists),
-                *(
-                    votes.get_votes(str(candidate.pk)) if str(candidate.pk) in options else ""
-                    for options, votes in round_results
-                ),
-                "Siège obtenu" if candidate.elected else "Retrait" if candidate.withdrawn else "",
             ]
-            for candidate in candidates
-        ]
+            if posts:
+                row.append(candidate.post_name)
+            if lists:
+                row.append(candidate.list_name)
+            row += [votes.get(str(candidate.pk), "") for votes in votes_by_round]
+            row.append(_describe_candidate_result(candidate))
+            cells.append(row)
         round_headings = [f"Tour {ballot.round}" for ballot in rounds]
         headings = ["Candidat", "Organisation", "Suppléant", *posts, *lists, *round_headings, "Résultat"]
         return TableSection("Candidatures", headings, cells, "Aucune candidature.")

@@ -37,13 +37,12 @@ class RollCallView(BallotConsoleView):
         colleges = {}
         for line in lines:
             colleges.setdefault(line["college"], []).append(line)
+        answers = [line["answer"] for line in lines]
+        totals = [(label, answers.count(answer)) for answer, (label, _) in ANSWER_BUTTONS.items()]
         return super().get_context_data(**kwargs) | {
             "colleges": colleges,
             "buttons": [(answer, label, key) for answer, (label, key) in ANSWER_BUTTONS.items()],
-            "totals": [
-                (label, sum(line["answer"] == answer for line in lines))
-                for answer, (label, _) in ANSWER_BUTTONS.items()
-            ],
+            "totals": totals,
             "waiting": len(waiting),
             "next": waiting[0] if waiting else None,
             "calling": self.subject.by_name and self.subject.running and not self.ended,

@@ -16,12 +16,13 @@ CHANGE_FORMATS = {
 
 def describe_changes(before: str, after: str) -> list[str]:
     """Return a French clause for each passage that differs, or none if there are too many to list."""
-    old, new = (WORD_PATTERN.findall(text.removesuffix(".")) for text in (before, after))
-    changes = [
-        CHANGE_FORMATS[kind].format(" ".join(old[old_start:old_end]), " ".join(new[new_start:new_end]))
-        for kind, old_start, old_end, new_start, new_end in SequenceMatcher(
-            None, old, new, False
-        ).get_opcodes()
-        if kind != "equal"
-    ]
+    old_words = WORD_PATTERN.findall(before.removesuffix("."))
+    new_words = WORD_PATTERN.findall(after.removesuffix("."))
+    matcher = SequenceMatcher(a=old_words, b=new_words, autojunk=False)
+    changes = []
+    for kind, old_start, old_end, new_start, new_end in matcher.get_opcodes():
+        if kind != "equal":
+            old_passage = " ".join(old_words[old_start:old_end])
+            new_passage = " ".join(new_words[new_start:new_end])
+            changes.append(CHANGE_FORMATS[kind].format(old_passage, new_passage))
     return changes if len(changes) <= MAX_LISTED_CHANGES else []

@@ -1,5 +1,7 @@
 """The outcome of a vote on a text, and its calculation explained for a lay reader."""
 
+from dataclasses import dataclass
+
 from django.db.models import TextChoices
 
 from association.governance.votes.rules.majorities import (
@@ -34,18 +36,27 @@ def decide_outcome(rule: MajorityRule, votes: Tally, *, present: int, casting: b
     against = votes.get_votes(AGAINST)
     if is_majority_reached(rule, for_=for_, against=against, blank=votes.blank + votes.void, present=present):
         return BallotOutcome.ADOPTED
-    return (
-        BallotOutcome.TIED if casting and rule.is_simple and for_ == against > 0 else BallotOutcome.REJECTED
-    )
+    is_tie = for_ == against and for_ > 0
+    if is_tie and casting and rule.is_simple:
+        return BallotOutcome.TIED
+    return BallotOutcome.REJECTED
 
 
-def get_majority_threshold(rule: MajorityRule, votes: Tally, *, present: int) -> tuple[int, int]:
-    """Return (votes in favour required, votes on which the majority is calculated)."""
+@dataclass(frozen=True)
+class MajorityThreshold:
+    #: The votes in favour that are required.
+    needed: int
+    #: The votes on which the majority is calculated.
+    base_votes: int
+
+
+def get_majority_threshold(rule: MajorityRule, votes: Tally, *, present: int) -> MajorityThreshold:
+    """Return the majority to reach, in weighted votes. The arguments are those of `decide_outcome()`."""
     for_ = votes.get_votes(FOR)
     against = votes.get_votes(AGAINST)
     blank = votes.blank + votes.void
     base_votes = count_base_votes(rule, for_=for_, against=against, blank=blank, present=present)
-    return rule.needed(base_votes), base_votes
+    return MajorityThreshold(rule.needed(base_votes), base_votes)
 
 
 def explain_majority(rule: MajorityRule, votes: Tally, *, present: int) -> list[str]:
@@ -53,7 +64,9 @@ def explain_majority(rule: MajorityRule, votes: Tally, *, present: int) -> list[
     for_ = votes.get_votes(FOR)
     against = votes.get_votes(AGAINST)
     blank = votes.blank + votes.void
-    needed, base_votes = get_majority_threshold(rule, votes, present=present)
+    threshold = get_majority_threshold(rule, votes, present=present)
+    needed = threshold.needed
+    base_votes = threshold.base_votes
     sums: dict[str, str] = {
         MajorityBase.CAST: f"{for_} pour + {against} contre = {base_votes}",
         MajorityBase.BALLOTS: f"{for_} pour + {against} contre + {blank} sans choix = {base_votes}",

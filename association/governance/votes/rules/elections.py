@@ -39,16 +39,13 @@ def elect(votes: Mapping[Key, int], *, seats: int, needed: int = 1) -> ElectionR
         seats: At least 1.
         needed: The minimum number of votes to be elected.
     """
-    eligible = sorted(
-        (candidate for candidate in votes if votes[candidate] >= max(needed, 1)),
-        key=votes.__getitem__,
-        reverse=True,
-    )
+    eligible = [candidate for candidate in votes if votes[candidate] >= max(needed, 1)]
+    eligible.sort(key=lambda candidate: votes[candidate], reverse=True)
     if len(eligible) <= seats:
-        return ElectionResult(tuple(eligible), (), seats - len(eligible))
+        return ElectionResult(elected=tuple(eligible), tied=(), left=seats - len(eligible))
     last_seat_votes = votes[eligible[seats - 1]]
     winners = tuple(candidate for candidate in eligible if votes[candidate] > last_seat_votes)
     tied = tuple(candidate for candidate in eligible if votes[candidate] == last_seat_votes)
     if len(winners) + len(tied) == seats:
-        return ElectionResult(winners + tied, (), 0)
-    return ElectionResult(winners, tied, seats - len(winners))
+        return ElectionResult(elected=winners + tied, tied=(), left=0)
+    return ElectionResult(elected=winners, tied=tied, left=seats - len(winners))

@@ -44,10 +44,10 @@ def get_electorate(
     """
     members_by_key = {member.key: member for member in remove_voting_rights(members, withdrawn)}
     present = set(present)
-    valid_proxies, _ = partition_proxies(members_by_key, present, given, proxies)
-    casters = {proxy.giver: cast(int, proxy.holder) for proxy in valid_proxies} | {
-        key: key for key in (*present, *written)
-    }
+    valid_proxies = partition_proxies(members_by_key, present, given, proxies).counted
+    casters = {proxy.giver: cast(int, proxy.holder) for proxy in valid_proxies}
+    for key in (*present, *written):
+        casters[key] = key
     return [
         VotingRight(member, casters[member.key])
         for member in members_by_key.values()

@@ -73,6 +73,5 @@ def is_majority_reached(
     rule: MajorityRule, *, for_: int, against: int, blank: int = 0, present: int = 0
 ) -> bool:
     """Return whether a decision is adopted. The arguments are weighted votes, as for count_base_votes()."""
-    return for_ >= rule.needed(
-        count_base_votes(rule, for_=for_, against=against, blank=blank, present=present)
-    )
+    base_votes = count_base_votes(rule, for_=for_, against=against, blank=blank, present=present)
+    return for_ >= rule.needed(base_votes)

@@ -54,7 +54,7 @@ def get_model_resolutions(
     values = {
         "body": body,
         "closed_year": day.year - 1,
-        "budget_year": day.year + (day.month >= NEXT_YEAR_FROM_MONTH),
+        "budget_year": day.year + 1 if day.month >= NEXT_YEAR_FROM_MONTH else day.year,
         "next_year": day.year + 1,
         "minutes": minutes or write_minutes_approval([]),
         "dues": dues or "[montant par collège]",
@@ -66,11 +66,9 @@ def get_model_resolutions(
 def write_minutes_approval(days: Sequence[date]) -> str:
     """Return the text that approves the minutes of these days or, without any, those of the last meeting."""
     dates = format_list([f"du {french_date(day)}" for day in days] or ["de la séance précédente"])
-    return (
-        f"Les procès-verbaux {dates} sont approuvés."
-        if days[1:]
-        else f"Le procès-verbal {dates} est approuvé."
-    )
+    if len(days) > 1:
+        return f"Les procès-verbaux {dates} sont approuvés."
+    return f"Le procès-verbal {dates} est approuvé."
 
 
 def read_minutes_approval(text: str, days: Sequence[date]) -> list[date] | None:

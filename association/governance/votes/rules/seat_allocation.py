@@ -51,11 +51,9 @@ def allocate_seats(votes: Mapping[str, int], *, seats: int, method: str, needed:
         seats_per_winner = seats if method == ElectionMethod.WINNER else 1
         result = elect(votes, seats=seats // seats_per_winner, needed=needed)
         return SeatAllocation(dict.fromkeys(result.elected, seats_per_winner), result.tied)
-    return (
-        _allocate_by_highest_average(votes, seats)
-        if method == ElectionMethod.AVERAGE
-        else _allocate_by_largest_remainder(votes, seats)
-    )
+    if method == ElectionMethod.AVERAGE:
+        return _allocate_by_highest_average(votes, seats)
+    return _allocate_by_largest_remainder(votes, seats)
 
 
 def _allocate_by_highest_average(votes: Mapping[str, int], seats: int) -> SeatAllocation:
@@ -65,7 +63,9 @@ def _allocate_by_highest_average(votes: Mapping[str, int], seats: int) -> SeatAl
         (key, divisor): votes[key] * scale // divisor for key in votes for divisor in range(1, seats + 1)
     }
     result = elect(averages, seats=seats)
-    return SeatAllocation(Counter(key for key, _ in result.elected), tuple(key for key, _ in result.tied))
+    won = Counter(key for key, _ in result.elected)
+    tied = tuple(key for key, _ in result.tied)
+    return SeatAllocation(won, tied)
 
 
 def _allocate_by_largest_remainder(votes: Mapping[str, int], seats: int) -> SeatAllocation:
@@ -77,4 +77,5 @@ def _allocate_by_largest_remainder(votes: Mapping[str, int], seats: int) -> Seat
     remainders = {key: number * seats % total for key, number in votes.items()}
     remaining_seats = seats - quota_seats.total()
     result = elect(remainders, seats=remaining_seats) if remaining_seats else ElectionResult((), (), 0)
-    return SeatAllocation(+(quota_seats + Counter(result.elected)), result.tied)
+    won = quota_seats + Counter(result.elected)  # Adding counters drops the lists that have no seat.
+    return SeatAllocation(won, result.tied)

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Hashable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
 
 from association.governance.votes.rules.electorate import VotingRight
 from association.governance.votes.rules.tallies import BallotBox, Tally, sum_tallies
@@ -12,10 +13,17 @@ MIN_VOTERS_FOR_SECRECY = 5
 ALL_VOTERS_LABEL = "Ensemble des votants"
 
 
+@dataclass(frozen=True)
+class BallotBoxAssignment:
+    boxes: list[BallotBox]
+    #: For each vote, the index of its box in `boxes`.
+    box_indexes: list[int]
+
+
 def group_into_ballot_boxes(
     votes: Sequence[VotingRight], college_names: Mapping[Hashable, str], *, secret: bool
-) -> tuple[list[BallotBox], list[int]]:
-    """Group the votes into ballot boxes and return (boxes, index of the box of each vote).
+) -> BallotBoxAssignment:
+    """Group the votes into ballot boxes.
 
     There is a single box if all electors have the same weight. Otherwise there is one box per college and
     weight, because a show of hands is counted college by college to apply the weights. A secret ballot
@@ -24,25 +32,24 @@ def group_into_ballot_boxes(
     """
     group_sizes = Counter((vote.member.vote_weight, vote.member.college) for vote in votes)
     has_equal_weights = len({weight for weight, _ in group_sizes}) == 1
+    has_small_group = min(group_sizes.values(), default=0) < MIN_VOTERS_FOR_SECRECY
     keys: list[tuple[int, Hashable]]
-    if has_equal_weights or (secret and min(group_sizes.values(), default=0) < MIN_VOTERS_FOR_SECRECY):
+    if has_equal_weights or (secret and has_small_group):
         keys = [(vote.member.vote_weight, None) for vote in votes]
         labels = dict.fromkeys(keys, ALL_VOTERS_LABEL)
     else:
         keys = [(vote.member.vote_weight, vote.member.college) for vote in votes]
-        labels = {key: college_names[key[1]] for key in keys}
+        labels = {(weight, college): college_names[college] for weight, college in keys}
     elector_counts = Counter(keys)
     indexes = {key: index for index, key in enumerate(elector_counts)}
     label_counts = Counter(labels[key] for key in elector_counts)
-    boxes = [
-        BallotBox(
-            labels[key] if label_counts[labels[key]] == 1 else f"{labels[key]}, {key[0]} voix chacun",
-            key[0],
-            number,
-        )
-        for key, number in elector_counts.items()
-    ]
-    return boxes, [indexes[key] for key in keys]
+    boxes = []
+    for (weight, college), elector_count in elector_counts.items():
+        label = labels[weight, college]
+        if label_counts[label] > 1:
+            label = f"{label}, {weight} voix chacun"
+        boxes.append(BallotBox(label, weight, elector_count))
+    return BallotBoxAssignment(boxes, [indexes[key] for key in keys])
 
 
 def get_secrecy_warning(boxes: Sequence[BallotBox]) -> str:
@@ -77,7 +84,8 @@ def get_publishable_tallies(
     than MIN_VOTERS_FOR_SECRECY voters: the total could be odd, or too small to include them. It is published
     all the same if the two leading choices are large enough to hide anybody (see _get_safe_minority()).
     """
-    ballots, votes = sum_tallies(boxes, tallies)
+    totals = sum_tallies(boxes, tallies)
+    votes = totals.weighted
     people = _count_by_weight(
         (box.vote_weight, box_tally.ballots) for box, box_tally in zip(boxes, tallies, strict=True)
     )
@@ -91,18 +99,11 @@ def get_publishable_tallies(
         return list(zip(boxes, tallies, strict=True))
     weights = {box.vote_weight for box in boxes}
     if len(weights) == 1:
-        return [
-            (BallotBox(ALL_VOTERS_LABEL, weights.pop(), sum(box.elector_count for box in boxes)), ballots)
-        ]
+        elector_count = sum(box.elector_count for box in boxes)
+        return [(BallotBox(ALL_VOTERS_LABEL, weights.pop(), elector_count), totals.unweighted)]
     # The total is given in weighted votes, because ballots of different weights cannot be told apart.
-    return [
-        (
-            BallotBox(
-                f"{ALL_VOTERS_LABEL}, en voix", 1, sum(box.vote_weight * box.elector_count for box in boxes)
-            ),
-            votes,
-        )
-    ]
+    total_weight = sum(box.vote_weight * box.elector_count for box in boxes)
+    return [(BallotBox(f"{ALL_VOTERS_LABEL}, en voix", 1, total_weight), votes)]
 
 
 def _count_by_weight(pairs: Iterable[tuple[int, int]]) -> Counter[int]:
@@ -116,11 +117,9 @@ def _count_by_weight(pairs: Iterable[tuple[int, int]]) -> Counter[int]:
 def _get_rare_weights(people: Mapping[int, int]) -> list[int]:
     """Return the weights that too few people have, or an empty list if everybody has the same weight."""
     people = {weight: number for weight, number in people.items() if number}
-    return (
-        sorted(weight for weight, number in people.items() if number < MIN_VOTERS_FOR_SECRECY)
-        if len(people) > 1
-        else []
-    )
+    if len(people) < 2:
+        return []
+    return sorted(weight for weight, number in people.items() if number < MIN_VOTERS_FOR_SECRECY)
 
 
 def _get_safe_minority(people: Counter[int]) -> int | None:
@@ -133,9 +132,12 @@ def _get_safe_minority(people: Counter[int]) -> int | None:
     weights = sorted(people.elements())
     lightest = weights[0]
     heaviest = weights[-1]
-    if any(weight % lightest for weight in weights) or people[lightest] * lightest < 3 * heaviest:
+    are_multiples_of_lightest = all(weight % lightest == 0 for weight in weights)
+    are_lightest_numerous = people[lightest] * lightest >= 3 * heaviest
+    if not (are_multiples_of_lightest and are_lightest_numerous):
         return None
-    return heaviest + weights[-2] + lightest
+    second_heaviest = weights[-2]
+    return heaviest + second_heaviest + lightest
 
 
 def can_publish_per_ballot_box(tallies: Iterable[Tally]) -> bool:

@@ -67,11 +67,20 @@ def tally_choices(choices: Iterable[Collection[str]]) -> Tally:
     """Count individual ballots, each given as the options that it names (none for a blank ballot)."""
     choices = [frozenset(choice) for choice in choices]
     votes = Counter(option for choice in choices for option in choice)
-    return Tally(len(choices), sum(not choice for choice in choices), 0, dict(votes))
+    blank = sum(1 for choice in choices if not choice)
+    return Tally(ballots=len(choices), blank=blank, votes=dict(votes))
 
 
-def sum_tallies(boxes: Iterable[BallotBox], tallies: Iterable[Tally]) -> tuple[Tally, Tally]:
-    """Add up the tallies of all ballot boxes and return (total in ballots, total in weighted votes).
+@dataclass(frozen=True)
+class TallyTotals:
+    """The total of all the ballot boxes, in ballots (`unweighted`) and in votes (`weighted`)."""
+
+    unweighted: Tally
+    weighted: Tally
+
+
+def sum_tallies(boxes: Iterable[BallotBox], tallies: Iterable[Tally]) -> TallyTotals:
+    """Add up the tallies of all ballot boxes.
 
     Args:
         tallies: One per ballot box, in the order of `boxes`.
@@ -81,7 +90,7 @@ def sum_tallies(boxes: Iterable[BallotBox], tallies: Iterable[Tally]) -> tuple[T
     for box, box_tally in zip(boxes, tallies, strict=True):
         ballots += box_tally
         votes += box_tally.apply_weight(box.vote_weight)
-    return ballots, votes
+    return TallyTotals(unweighted=ballots, weighted=votes)
 
 
 def get_tally_error(count: Tally, *, remaining_electors: int, max_choices: int) -> str | None:
@@ -101,9 +110,9 @@ def get_tally_error(count: Tally, *, remaining_electors: int, max_choices: int) 
         return "Un candidat a plus de voix qu’il n’y a de bulletins valables."
     total_votes = sum(count.votes.values())
     if not count.valid <= total_votes <= count.valid * max_choices:
-        return f"Les voix ({total_votes}) ne correspondent pas aux bulletins valables ({count.valid}) : " + (
-            "un bulletin porte un nom."
-            if max_choices == 1
-            else f"un bulletin porte d’un à {max_choices} noms."
+        names = "un nom" if max_choices == 1 else f"d’un à {max_choices} noms"
+        return (
+            f"Les voix ({total_votes}) ne correspondent pas aux bulletins valables ({count.valid}) : "
+            f"un bulletin porte {names}."
         )
     return None

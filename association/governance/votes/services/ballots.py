@@ -91,6 +91,10 @@ def create_ballot_locked(
     """Create a ballot, its electors, and the votes of the absent members who voted in writing.
 
     The caller must have locked the meeting and checked the quorum, of which `quorum` is the explanation.
+
+    Raises:
+        BusinessRuleError: There is no elector, no open seat or no valid candidate, or nobody could vote by
+            this method.
     """
     written = _get_written_choices(current, attendance)
     votes = _get_voting_rights(meeting, current, attendance, written)
@@ -102,7 +106,7 @@ def create_ballot_locked(
         _check_can_be_cast(meeting, current, live_votes, secret=secret, by_phone=by_phone)
     options, max_choices = _get_options(current)
     college_names = get_college_names(College.objects.all())
-    boxes, box_indexes = group_into_ballot_boxes(votes, college_names, secret=secret)
+    assignment = group_into_ballot_boxes(votes, college_names, secret=secret)
     notify_of_renamed_holders(meeting)
     ballot = Ballot.objects.create(
         resolution=current,
@@ -110,7 +114,7 @@ def create_ballot_locked(
         secret=secret,
         by_phone=by_phone,
         state=State.OPEN if by_phone else State.COUNTING,
-        box_data=[[box.name, box.vote_weight, box.elector_count] for box in boxes],
+        box_data=[[box.name, box.vote_weight, box.elector_count] for box in assignment.boxes],
         options=options,
         max_choices=max_choices,
         written_vote_count=len(votes) - len(live_votes),
@@ -128,7 +132,7 @@ def create_ballot_locked(
             voted=vote.member.key in written,
             choice=None if secret else written.get(vote.member.key),
         )
-        for vote, box_index in zip(votes, box_indexes, strict=True)
+        for vote, box_index in zip(votes, assignment.box_indexes, strict=True)
     )
     SecretVote.objects.bulk_create(
         SecretVote(ballot=ballot, box_index=elector.box_index, choice=written[elector.participant_id])
@@ -164,7 +168,7 @@ def preview_ballot(meeting: Meeting, resolution: Resolution) -> BallotPreview:
     written = _get_written_choices(resolution, attendance)
     votes = _get_voting_rights(meeting, resolution, attendance, written)
     live_votes = [vote for vote in votes if vote.member.key not in written]
-    boxes, _ = group_into_ballot_boxes(votes, defaultdict(str), secret=True)
+    boxes = group_into_ballot_boxes(votes, defaultdict(str), secret=True).boxes
     remote_votes = _count_remote_votes(meeting, live_votes)
     warnings = [get_secrecy_warning(boxes)]
     if len(votes) - len(live_votes) == 1:
@@ -172,10 +176,10 @@ def preview_ballot(meeting: Meeting, resolution: Resolution) -> BallotPreview:
     if len(votes) > len(live_votes) and len({vote.caster for vote in live_votes}) == 1:
         warnings.append("Un seul membre vote en séance : le résultat peut révéler son vote.")
     return BallotPreview(
-        _get_quorum(meeting, resolution, attendance),
-        remote_votes,
-        0 < len(live_votes) == remote_votes,
-        " ".join(warnings).strip(),
+        quorum=_get_quorum(meeting, resolution, attendance),
+        remote_votes=remote_votes,
+        is_all_remote=remote_votes > 0 and remote_votes == len(live_votes),
+        secrecy_warning=" ".join(warnings).strip(),
     )
 
 
@@ -277,7 +281,8 @@ def get_live_electors(ballot: Ballot) -> QuerySet[Elector]:
 def _may_be_one_voter(ballot: Ballot, casters: Collection[int]) -> bool:
     """Return whether one person may have cast all these participants' votes, since one can hold two seats."""
     seats = set(get_attendees_since_opening(ballot, casters))
-    return len(casters) == 1 or len(casters) in Counter(person for _, person in seats).values()
+    seats_by_person = Counter(person for _, person in seats)
+    return len(casters) == 1 or len(casters) in seats_by_person.values()
 
 
 def get_attendees_since_opening(
@@ -333,11 +338,8 @@ def cancel_ballot(*, ballot: Ballot, because: str, user: User | None = None) -> 
     locked_ballot.void_reason = check_length(because, 300)
     locked_ballot.closed_at = timezone.now()
     locked_ballot.save(update_fields=["state", "void_reason", "closed_at"])
-    if (
-        former := locked_ballot.resolution.ballots.filter(state=State.REDONE, round=locked_ballot.round)
-        .order_by("pk")
-        .last()
-    ):
+    repeated = locked_ballot.resolution.ballots.filter(state=State.REDONE, round=locked_ballot.round)
+    if former := repeated.order_by("pk").last():
         former.state = State.CLOSED
         former.void_reason = ""
         former.save(update_fields=["state", "void_reason"])
@@ -414,7 +416,9 @@ def _get_options(resolution: Resolution) -> tuple[list[str], int]:
                 f"Une fiche a été effacée ({option}) : retirez d’abord cette candidature."
             )
         first = option.candidates[0]
-        if bool(first.list_name) == (method == ElectionMethod.PEOPLE):
+        is_on_list = bool(first.list_name)
+        elects_lists = method != ElectionMethod.PEOPLE
+        if is_on_list != elects_lists:
             list_status = "est sur une liste" if first.list_name else "n’est sur aucune liste"
             raise BusinessRuleError(f"Les statuts prévoient d’élire {method.label}. {first} {list_status}.")
     candidates = [choice.candidates[0] for choice in choices]

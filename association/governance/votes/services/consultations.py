@@ -236,4 +236,6 @@ def close_consultation(*, meeting: Meeting, user: User | None = None) -> Notific
 
 
 def _set_last_day(meeting: Meeting, day: date) -> None:
-    meeting.starts_at, meeting.ends_at = make_datetime_range(day, time.min, time(23, 59, 59))
+    whole_day = make_datetime_range(day, time.min, time(23, 59, 59))
+    meeting.starts_at = whole_day.starts_at
+    meeting.ends_at = whole_day.ends_at

@@ -125,9 +125,8 @@ def correct_show_of_hands(
             meeting is closed. See also reopen_count(), enter_count() and withdraw_voted_approval().
     """
     former_figures = ballot.result_sheet.get("urns")
-    recounted = enter_count(
-        ballot=reopen_count(ballot=ballot, because=because, user=user), tallies=tallies, user=user
-    )
+    reopened = reopen_count(ballot=ballot, because=because, user=user)
+    recounted = enter_count(ballot=reopened, tallies=tallies, user=user)
     if recounted.result_sheet["urns"] == former_figures:
         raise BusinessRuleError("Ces chiffres sont identiques à ceux déjà enregistrés.")
     meeting = recounted.resolution.item.meeting

@@ -6,6 +6,7 @@ A paper count requires two tellers who enter the same figures.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -72,9 +73,10 @@ def enter_count(*, ballot: Ballot, tallies: Sequence[Tally], user: User | None) 
         raise BusinessRuleError("Ce vote est nominatif : appelez les membres qui n’ont pas voté, un par un.")
     remaining = count_remaining_electors(locked_ballot)
     for box, box_tally, number in zip(locked_ballot.boxes, tallies, remaining, strict=True):
-        if error := get_tally_error(
-            box_tally, remaining_electors=number, max_choices=locked_ballot.max_choices
-        ) or _describe_excess_votes(locked_ballot, box_tally):
+        error = get_tally_error(box_tally, remaining_electors=number, max_choices=locked_ballot.max_choices)
+        if not error:
+            error = _describe_excess_votes(locked_ballot, box_tally)
+        if error:
             raise BusinessRuleError(f"{box.name} : {error}" if len(remaining) > 1 else error)
     if not locked_ballot.secret:
         return _close_ballot(locked_ballot, tallies, user)
@@ -85,15 +87,15 @@ def enter_count(*, ballot: Ballot, tallies: Sequence[Tally], user: User | None) 
     agree: list[str] = []
     differ: list[str] = []
     for count in locked_ballot.counts.select_related("entered_by"):
-        (agree if count.figures == figures else differ).append(
-            get_vote_counter_name(meeting, count.entered_by)
-        )
+        teller = get_vote_counter_name(meeting, count.entered_by)
+        if count.figures == figures:
+            agree.append(teller)
+        else:
+            differ.append(teller)
     log_meeting_action(meeting, "governance.enter_count", user, data={"ballot": locked_ballot.pk})
-    return (
-        _close_ballot(locked_ballot, tallies, user, assessors=agree, dissenters=differ)
-        if len(agree) > 1
-        else locked_ballot
-    )
+    if len(agree) < 2:
+        return locked_ballot
+    return _close_ballot(locked_ballot, tallies, user, assessors=agree, dissenters=differ)
 
 
 def _describe_excess_votes(ballot: Ballot, count: Tally) -> str | None:
@@ -104,7 +106,8 @@ def _describe_excess_votes(ballot: Ballot, count: Tally) -> str | None:
     for seats, keys in _get_contests(ballot.resolution, candidates_by_key):
         votes = sum(count.votes.get(key, 0) for key in keys)
         if votes > count.valid * seats:
-            post = candidates_by_key[keys[0]][0].post_name
+            first_candidate = candidates_by_key[keys[0]][0]
+            post = first_candidate.post_name
             return (
                 f"Les candidats au poste « {post} » totalisent {votes} voix, "
                 f"alors que les bulletins valables en permettent {count.valid * seats}. Recomptez."
@@ -145,7 +148,7 @@ def adopt_unanimously(*, ballot: Ballot, user: User | None = None) -> Ballot:
     """
     if ballot.secret or ballot.resolution.is_election:
         raise BusinessRuleError("Seul un texte voté à main levée peut être adopté ainsi.")
-    tallies = [Tally(number, 0, 0, {FOR: number}) for number in count_remaining_electors(ballot)]
+    tallies = [Tally(ballots=number, votes={FOR: number}) for number in count_remaining_electors(ballot)]
     return enter_count(ballot=ballot, tallies=tallies, user=user)
 
 
@@ -187,13 +190,27 @@ def _is_cut_short(ballot: Ballot) -> bool:
     return people < MIN_VOTERS_FOR_SECRECY and casters.count() - voted >= MIN_NON_VOTERS_IF_CUT_SHORT
 
 
-def get_count_discrepancies(ballot: Ballot) -> list[tuple[BallotBox, Tally, Tally]]:
-    """Return (ballot box, first tally, second tally) for each box on which the last two tellers disagree."""
+@dataclass(frozen=True)
+class CountDiscrepancy:
+    """The different tallies that two tellers entered for one ballot box."""
+
+    box: BallotBox
+    first: Tally
+    second: Tally
+
+
+def get_count_discrepancies(ballot: Ballot) -> list[CountDiscrepancy]:
+    """Return the ballot boxes on which the last two tellers disagree."""
     counts = list(ballot.counts.order_by("pk"))[-2:]
     if len(counts) < 2:
         return []
-    first, second = ([Tally(*figures) for figures in count.figures] for count in counts)
-    return [(box, a, b) for box, a, b in zip(ballot.boxes, first, second, strict=True) if a != b]
+    first_tallies = [Tally(*figures) for figures in counts[0].figures]
+    second_tallies = [Tally(*figures) for figures in counts[1].figures]
+    return [
+        CountDiscrepancy(box, first, second)
+        for box, first, second in zip(ballot.boxes, first_tallies, second_tallies, strict=True)
+        if first != second
+    ]
 
 
 @transaction.atomic
@@ -206,7 +223,7 @@ def cast_deciding_vote(*, ballot: Ballot, in_favour: bool, user: User | None = N
         BusinessRuleError: There is no tie, or the vote is in favour while nobody has a casting vote.
     """
     locked_ballot = lock_ballot(ballot)
-    if (locked_ballot.state, locked_ballot.outcome) != (Ballot.State.CLOSED, BallotOutcome.TIED):
+    if locked_ballot.state != Ballot.State.CLOSED or locked_ballot.outcome != BallotOutcome.TIED:
         raise BusinessRuleError("Les voix ne sont pas à égalité.")
     chair = get_chair_with_casting_vote(locked_ballot)
     if in_favour and chair is None:
@@ -259,11 +276,9 @@ def get_chair_with_casting_vote(ballot: Ballot) -> Officer | None:
     """Return the chair if they are an elector who casts their own vote in this ballot, otherwise None."""
     chair = get_current_chair(ballot.resolution.item.meeting)
     participant = chair.presence.participant if chair and chair.presence else None
-    return (
-        chair
-        if participant and ballot.electors.filter(participant=participant, caster=participant).exists()
-        else None
-    )
+    if participant and ballot.electors.filter(participant=participant, caster=participant).exists():
+        return chair
+    return None
 
 
 def _lock_for_counting(ballot: Ballot) -> Ballot:
@@ -298,12 +313,11 @@ def _close_ballot(
     tallies = [
         by_phone + manual for by_phone, manual in zip(_tally_phone_votes(ballot), manual_tallies, strict=True)
     ]
-    ballots, votes = sum_tallies(ballot.boxes, tallies)
+    totals = sum_tallies(ballot.boxes, tallies)
     ballot.state = Ballot.State.CLOSED
     ballot.closed_at = timezone.now()
-    ballot.result_sheet = build_result_sheet(
-        ballot, tallies, manual_tallies, list(assessors)
-    ) | compute_ballot_result(ballot, votes)
+    result_sheet = build_result_sheet(ballot, tallies, manual_tallies, list(assessors))
+    ballot.result_sheet = result_sheet | compute_ballot_result(ballot, totals.weighted)
     if dissenters:
         ballot.result_sheet["dissenters"] = list(dissenters)
     if are_figures_withheld(ballot.result_sheet):
@@ -319,7 +333,7 @@ def _close_ballot(
         notify_proxy_givers.enqueue(ballot.pk)
     apply_result(ballot)
     # The audit log records only the turnout and the outcome, which is safe for a secret ballot too.
-    data = {"ballot": ballot.pk, "ballots": ballots.ballots, "outcome": ballot.outcome}
+    data = {"ballot": ballot.pk, "ballots": totals.unweighted.ballots, "outcome": ballot.outcome}
     log_meeting_action(ballot.resolution.item.meeting, "governance.close_ballot", user, data=data)
     return ballot
 
@@ -334,11 +348,9 @@ def _tally_phone_votes(ballot: Ballot) -> list[Tally]:
 
 def compute_ballot_result(ballot: Ballot, votes: Tally) -> dict[str, object]:
     """Apply the statutes to the weighted votes, and return the entries for `Ballot.result_sheet`."""
-    return (
-        _compute_election_result(ballot, votes)
-        if ballot.resolution.is_election
-        else _compute_text_result(ballot, votes)
-    )
+    if ballot.resolution.is_election:
+        return _compute_election_result(ballot, votes)
+    return _compute_text_result(ballot, votes)
 
 
 def _compute_text_result(ballot: Ballot, votes: Tally) -> dict[str, object]:
@@ -362,11 +374,11 @@ def _compute_election_result(ballot: Ballot, votes: Tally) -> dict[str, object]:
     candidates_by_key = {
         candidate.key: candidate.candidates for candidate in get_remaining_options(ballot.resolution)
     }
-    contests = (
-        _get_contests(ballot.resolution, candidates_by_key)
-        if method == ElectionMethod.PEOPLE
-        else [(seats, list(cast))]
-    )
+    single_contest = [(seats, list(cast))]
+    if method == ElectionMethod.PEOPLE:
+        contests = _get_contests(ballot.resolution, candidates_by_key)
+    else:
+        contests = single_contest
     won: dict[str, int] = {}
     tied: list[str] = []
     for number, options in contests:
@@ -391,7 +403,9 @@ def _compute_election_result(ballot: Ballot, votes: Tally) -> dict[str, object]:
     }
     if method == ElectionMethod.PEOPLE:
         # The result lists the separate contests whenever the seats are not all open to every candidate.
-        return result if contests == [(seats, list(cast))] else result | {"contests": contests}
+        if contests != single_contest:
+            result["contests"] = contests
+        return result
     # A list may have won more seats than it has candidates.
     winner_names = {
         option: [str(candidate) for candidate in winners] for option, winners in winners_by_key.items()
@@ -442,12 +456,11 @@ def choose_among_tied(
         remaining_keys = {choice.key for choice in get_remaining_options(locked_ballot.resolution)}
         tied = [key for key in tied if key in remaining_keys]
     settled = all_seats_filled or locked_ballot.result_sheet.get("method") == ElectionMethod.WINNER
+    still_tied = [] if settled else [key for key in tied if key != str(candidate.pk)]
+    tie_break = [str(candidate.pk), check_length(because, 200)]
     locked_ballot.result_sheet |= {
-        "tied": [] if settled else [key for key in tied if key != str(candidate.pk)],
-        "chosen": [
-            *locked_ballot.result_sheet.get("chosen", []),
-            [str(candidate.pk), check_length(because, 200)],
-        ],
+        "tied": still_tied,
+        "chosen": [*locked_ballot.result_sheet.get("chosen", []), tie_break],
         "seated": [*locked_ballot.result_sheet["seated"], *(winner.pk for winner in seated)],
         "outcome": BallotOutcome.FILLED if all_seats_filled else BallotOutcome.LEFT,
     }

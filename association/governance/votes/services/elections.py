@@ -1,6 +1,7 @@
 """Proclamation of an election, which gives the winners their mandates."""
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 from datetime import date
 
 from django.db import transaction
@@ -91,7 +92,8 @@ def _create_mandates(
             mandates.end(row=mandate, on=day, reason=Mandate.EndReason.ELECTION, user=user)
         # What remains began earlier in the same day, and leaves no term to keep.
         mandates.end_all(on=day, pk__in=leaving.values("pk"), user=user)
-        candidate.elected_to, candidate.term_end_on = seat.full_name, ends[candidate.pk]
+        candidate.elected_to = seat.full_name
+        candidate.term_end_on = ends[candidate.pk]
         candidate.save(update_fields=["elected_to", "term_end_on"])
         appointees = [(Kind.HOLDER, candidate.person), (Kind.DEPUTY, candidate.deputy)]
         new_mandates += [
@@ -123,15 +125,25 @@ def _get_former_mandates(
     return held.filter(Q(seat__in=resolution.seats.all()) | other_office)
 
 
-def preview_proclamation(
-    resolution: Resolution,
-) -> list[tuple[Candidate, Seat, Person | None, list[Mandate], list[Mandate]]]:
-    """Return what proclaim() would do today.
+@dataclass(frozen=True)
+class AppointmentPreview:
+    """What a proclamation would change for one winner.
 
-    Returns:
-        For each winner: the candidate, the seat they take, its outgoing holder, the mandates that they leave,
-        and those that they keep in the same body.
+    Attributes:
+        outgoing: The current holder of the seat, if that is somebody else.
+        ended_mandates: The mandates that the winner leaves.
+        kept_mandates: Those that the winner keeps in the same body.
     """
+
+    candidate: Candidate
+    seat: Seat
+    outgoing: Person | None
+    ended_mandates: list[Mandate]
+    kept_mandates: list[Mandate]
+
+
+def preview_proclamation(resolution: Resolution) -> list[AppointmentPreview]:
+    """Return what proclaim() would do today."""
     day = resolution.item.meeting.day
     holders = Mandate.objects.active(day).filter(kind=Kind.HOLDER).select_related("person", "seat")
     preview = []
@@ -140,7 +152,8 @@ def preview_proclamation(
         outgoing = holder.person if holder and holder.person_id != candidate.person_id else None
         left = _get_former_mandates(resolution, candidate, seat, day)
         kept = holders.filter(person=candidate.person_id, seat__body=seat.body_id).exclude(seat=seat)
-        preview.append((candidate, seat, outgoing, list(left), list(kept.exclude(pk__in=left))))
+        kept = kept.exclude(pk__in=left)
+        preview.append(AppointmentPreview(candidate, seat, outgoing, list(left), list(kept)))
     return preview
 
 

@@ -84,9 +84,10 @@ def cast_phone_vote(
         raise BusinessRuleError(BALLOT_CLOSED_MESSAGE)
     if current_ballot.secret and any(elector.voted for elector in locked_electors):
         raise BusinessRuleError("Ce vote est déjà enregistré. Un vote secret ne peut pas être modifié.")
-    if by_code and any(
+    is_cast_by_member = any(
         elector.voted and not (elector.by_code or elector.by_roll_call) for elector in locked_electors
-    ):
+    )
+    if by_code and is_cast_by_member:
         raise BusinessRuleError(
             "Ce vote a été exprimé par le membre lui-même : il ne peut pas être modifié avec un code."
         )
@@ -94,9 +95,11 @@ def cast_phone_vote(
     _check_presence(current_ballot, locked_electors)
     # Django would work out the default ordering, through four tables, and then not use it.
     open_electors = Elector.objects.filter(pk__in=elector_ids, ballot__state=Ballot.State.OPEN).order_by()
-    if not open_electors.update(
-        voted=True, by_code=by_code, by_roll_call=False, choice=None if current_ballot.secret else options
-    ):
+    recorded_choice = None if current_ballot.secret else options
+    updated_count = open_electors.update(
+        voted=True, by_code=by_code, by_roll_call=False, choice=recorded_choice
+    )
+    if not updated_count:
         raise BusinessRuleError(BALLOT_CLOSED_MESSAGE)
     if current_ballot.secret:
         SecretVote.objects.bulk_create(
@@ -125,9 +128,9 @@ def _is_resubmission(
     """Return whether the votes already recorded are the ones that this form submits."""
     if ballot.secret:
         return set(receipts) <= set(get_ballot_receipts(ballot))
-    return ballot.state != Ballot.State.VOID and all(
-        set(elector.choice or []) == set(choice) for elector in electors
-    )
+    if ballot.state == Ballot.State.VOID:
+        return False
+    return all(set(elector.choice or []) == set(choice) for elector in electors)
 
 
 def _clean_choice(ballot: Ballot, choice: Collection[str]) -> list[str]:
@@ -145,7 +148,10 @@ def _clean_choice(ballot: Ballot, choice: Collection[str]) -> list[str]:
 def _check_posts(ballot: Ballot, choice: Collection[str]) -> None:
     """Refuse a vote that names more candidates for a post than it has open seats."""
     named = list(Candidate.objects.filter(pk__in=choice, seat__isnull=False))
-    if named and (extra := set(named) - set(fit_open_seats(ballot.resolution, named))):
+    if not named:
+        return
+    extra = set(named) - set(fit_open_seats(ballot.resolution, named))
+    if extra:
         raise BusinessRuleError(
             f"Vous avez choisi trop de noms pour le poste « {extra.pop().post_name} ». Votre vote "
             "n’est pas enregistré."

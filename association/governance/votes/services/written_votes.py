@@ -99,7 +99,7 @@ def cast_written_votes(
         )
     if meeting.is_consultation:
         participant.answers.create(kind=Answer.Kind.VOTED, via=via, answered_by=user)
-    data = {"participant": participant.pk, "person": by and by.pk, "via": via}
+    data = {"participant": participant.pk, "person": by.pk if by else None, "via": via}
     entry = log_meeting_action(
         meeting, "governance.vote_in_writing", user, data=data, changes={"voter": [None, str(participant)]}
     )
