@@ -44,11 +44,10 @@ def get_meeting_panels(request: HttpRequest) -> list[EspacePanel] | None:
     if not has_governance_role(request):
         return None
     person = get_linked_person(request.user)
-    panels = [
-        panel
-        for participant in get_upcoming_participations(request.user)
-        if (panel := _build_meeting_panel(participant, person))
-    ]
+    panels = []
+    for participant in get_upcoming_participations(request.user):
+        if panel := _build_meeting_panel(participant, person):
+            panels.append(panel)
     panels += [
         EspacePanel(str(approval), f"{approval.meeting}.", ApprovalLink(approval).path, action="Lire")
         for approval in get_pending_approvals().filter(person=person, comment="")

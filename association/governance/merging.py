@@ -45,11 +45,10 @@ def merge_mandates(sides: MergeSides) -> list[AddStep | ChangeStep | ConflictNot
         holders = tuple(
             other for other in rows if other.seat_id == row.seat_id and other.kind == HOLDER_MANDATE_KIND
         )
-        pieces = (
-            [row.term]
-            if row.kind == HOLDER_MANDATE_KIND
-            else row.term.subtract([other.term for other in holders])
-        )
+        if row.kind == HOLDER_MANDATE_KIND:
+            pieces = [row.term]
+        else:
+            pieces = row.term.subtract([other.term for other in holders])
         if pieces == [row.term]:
             if row.pk not in survivor_ids:
                 moved.append(row)

@@ -236,9 +236,9 @@ class ParticipantQuerySet(models.QuerySet):
 
     def with_right_to_answer(self, user: User) -> Self:
         """Annotate `can_answer`: whether the user is the guest, the holder, or a deputy with no holder."""
-        representatives, mandates = (
-            rows.filter(kind="holder") for rows in self._get_representation_subqueries()
-        )
+        representatives, mandates = self._get_representation_subqueries()
+        representatives = representatives.filter(kind="holder")
+        mandates = mandates.filter(kind="holder")
         others = ~Q(person__user=user)
         return self.alias(day=self._day()).annotate(
             can_answer=Q(is_guest=True)

@@ -121,7 +121,8 @@ class RoleReader(TermReader):
         group_start = self.first_days.get(values.get("group"))
         role_start = values.get("start_on")
         if group_start and role_start and role_start < group_start:
-            group, day = (self.columns[name].display(values[name]) for name in ("group", "start_on"))
+            group = self.columns["group"].display(values["group"])
+            day = self.columns["start_on"].display(role_start)
             question = AmbiguousCellError(
                 f"Ce groupe n’existe que depuis le {group_start:%d/%m/%Y} : utiliser cette date ? Sinon, "
                 "corrigez d’abord la date de création du groupe.",

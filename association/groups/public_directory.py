@@ -73,11 +73,10 @@ def get_public_groups_by_kind() -> list[tuple[str, list[WorkingGroup]]]:
 
 def get_public_members(group: WorkingGroup) -> PublicGroupMembers:
     """Return today's members of a group, each listed once under their highest-ranking role."""
-    order = list(GroupRole.Role)
-    roles = {}
-    for person, role in get_member_roles(WorkingGroup.objects.filter(pk=group.pk)).values_list(
-        "person", "role"
-    ):
+    order = GroupRole.Role.values
+    roles: dict[int, str] = {}
+    member_roles = get_member_roles(WorkingGroup.objects.filter(pk=group.pk))
+    for person, role in member_roles.values_list("person", "role"):
         roles[person] = min(roles.get(person, role), role, key=order.index)
     profiles = (
         get_published_profiles()

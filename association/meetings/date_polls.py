@@ -114,7 +114,8 @@ def open_poll(
     _check_upcoming(slots)
     if not people:
         raise BusinessRuleError("Il n’y a aucun membre à interroger.")
-    poll = owner.date_poll = DatePoll(title=title, owner_name=str(owner))
+    poll = DatePoll(title=title, owner_name=str(owner))
+    owner.date_poll = poll
     poll.slots = slots
     poll.save()
     owner.save(update_fields=["date_poll"])

@@ -81,11 +81,9 @@ def format_date_and_hours(meeting: BaseMeeting | Slot) -> str:
     start = meeting.starts_at
     end = meeting.ends_at
     if getattr(meeting, "is_consultation", False):  # Training sessions and events are formatted here too.
-        return (
-            f"vote clos le {format_long_date(end)}"  # It may have closed before its deadline.
-            if getattr(meeting, "closed_at", None)
-            else f"jusqu’au {format_long_date(end)} inclus"
-        )
+        if getattr(meeting, "closed_at", None):  # It may have closed before its deadline.
+            return f"vote clos le {format_long_date(end)}"
+        return f"jusqu’au {format_long_date(end)} inclus"
     if timezone.localdate(start) == timezone.localdate(end):
         return f"{format_long_date(start)}, de {french_time(start)} à {french_time(end)}"
     return (

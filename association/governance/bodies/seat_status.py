@@ -73,16 +73,16 @@ def get_seat_state(seat: Seat, on: date | None = None) -> SeatState:
     """Return the state of a seat on a day. The seat must be loaded with `with_history()` for that day."""
     on = on or today()
     active_mandates = {row.kind: row for row in seat.history if row.is_active(on)}
-    holder, deputy = (active_mandates.get(kind) for kind in (Mandate.Kind.HOLDER, Mandate.Kind.DEPUTY))
+    holder = active_mandates.get(Mandate.Kind.HOLDER)
+    deputy = active_mandates.get(Mandate.Kind.DEPUTY)
     invalid_mandate = next(
         (row for row in (holder, deputy) if row and not (row.is_affiliated and row.is_still_member)), None
     )
     status = get_seat_status([row.term for row in seat.history], on, is_affiliated=invalid_mandate is None)
-    explanation = (
-        _explain_invalid_mandate(invalid_mandate)
-        if status == SeatStatus.ORPHANED
-        else _explain_status(seat, holder, on)
-    )
+    if status == SeatStatus.ORPHANED:
+        explanation = _explain_invalid_mandate(invalid_mandate)
+    else:
+        explanation = _explain_status(seat, holder, on)
     return SeatState(seat, status, holder, deputy, invalid_mandate, explanation)
 
 

@@ -286,11 +286,10 @@ class Convocation:
             return Headline(
                 "success", "Votre présence est attendue à cette séance", f"{holder} compte sur vous."
             )
-        status = (
-            "a répondu : votre présence n’est pas nécessaire"
-            if self.latest_answer
-            else "n’a pas encore répondu"
-        )
+        if self.latest_answer:
+            status = "a répondu : votre présence n’est pas nécessaire"
+        else:
+            status = "n’a pas encore répondu"
         return Headline("info", "", f"{holder} {status}. Vous assurez sa suppléance.")
 
     @property

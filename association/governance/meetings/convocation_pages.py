@@ -61,22 +61,19 @@ class BaseConvocationView(TemplateView):
     def get_context_data(self, **kwargs):
         convocation = Convocation(self.participant, self.person)
         meeting = self.participant.meeting
-        return (
-            super().get_context_data(**kwargs)
-            | convocation.context()
-            | {
-                "refused": self.refused,
-                "tried": self.request.POST.get("kind", ""),
-                "agenda": get_agenda_materials(
-                    meeting, convocation.audiences, lambda pk: self.get_page_url("document", pk)
-                ),
-                "bundle_url": self.get_page_url("documents")
-                if get_bundle_path(meeting, convocation.audiences)
-                else "",
-                "written_vote": self.get_written_vote_form(convocation),
-                "calendar": self.get_page_url("calendar"),
-            }
+        context = super().get_context_data(**kwargs) | convocation.context()
+        agenda = get_agenda_materials(
+            meeting, convocation.audiences, lambda pk: self.get_page_url("document", pk)
         )
+        bundle_path = get_bundle_path(meeting, convocation.audiences)
+        return context | {
+            "refused": self.refused,
+            "tried": self.request.POST.get("kind", ""),
+            "agenda": agenda,
+            "bundle_url": self.get_page_url("documents") if bundle_path else "",
+            "written_vote": self.get_written_vote_form(convocation),
+            "calendar": self.get_page_url("calendar"),
+        }
 
     @property
     def user(self) -> User | None:

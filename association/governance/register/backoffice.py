@@ -49,11 +49,11 @@ class EntryInspectView(RecordInspectView):
     def get_notices(self) -> list[Notice]:
         """Verify the body's whole register, because each seal depends on the previous entries."""
         failure = services.verify_register(self.object.body)
-        return [
-            Notice(f"Le registre a été modifié depuis son scellement : {failure.name}, {failure.reason}.")
-            if failure
-            else Notice("Le registre est intact, de la première inscription à la dernière.", "info")
-        ]
+        if failure:
+            return [
+                Notice(f"Le registre a été modifié depuis son scellement : {failure.name}, {failure.reason}.")
+            ]
+        return [Notice("Le registre est intact, de la première inscription à la dernière.", "info")]
 
     def get_sections(self):
         row = self.object

@@ -114,11 +114,10 @@ class CountEntry:
         votes = {option: self.number(f"{box_index}-{option}") for option in ballot.options}
         blank = self.number(f"{box_index}-blancs")
         void = self.number(f"{box_index}-nuls")
-        ballots_found = (
-            self.number(f"{box_index}-bulletins")
-            if ballot.resolution.is_election
-            else sum(votes.values()) + blank + void
-        )
+        if ballot.resolution.is_election:
+            ballots_found = self.number(f"{box_index}-bulletins")
+        else:
+            ballots_found = sum(votes.values()) + blank + void
         return Tally(ballots_found, blank, void, votes)
 
     def number(self, name: str, default: int = 0) -> int:

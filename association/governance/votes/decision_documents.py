@@ -37,12 +37,13 @@ def extract_pdf(resolution: Resolution, hidden: Collection[str] = ()) -> bytes:
         entry = getattr(meeting, "register_entry", None)
         number = f" et inscrit au registre des délibérations sous le numéro {entry}" if entry else ""
         approval = f"Le procès-verbal a été approuvé le {french_date(meeting.minutes_approved_on)}{number}."
-    status = (
-        f"{approval}\nPour extrait certifié conforme à sa version {meeting.minutes_version}."
-        if meeting.signed_hash or meeting.minutes_approved_on
-        else f"Le procès-verbal n’est qu’un projet (version {meeting.minutes_version}) : cet extrait ne sera "
-        "certifié conforme qu’après sa signature."
-    )
+    if meeting.signed_hash or meeting.minutes_approved_on:
+        status = f"{approval}\nPour extrait certifié conforme à sa version {meeting.minutes_version}."
+    else:
+        status = (
+            f"Le procès-verbal n’est qu’un projet (version {meeting.minutes_version}) : cet extrait ne sera "
+            "certifié conforme qu’après sa signature."
+        )
     decision = get_resolution_blocks(
         resolution,
         resolution.get_kind_display(),

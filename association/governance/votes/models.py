@@ -94,12 +94,12 @@ class Resolution(models.Model):
         """Return what changing the text would do to the votes by correspondence, or "" if it has none."""
         number = sum(vote.text == self.text for vote in self.written_votes.all())
         subject = "Un membre a" if number == 1 else f"{number} membres ont"
-        return (
-            f"{subject} voté ce texte par correspondance. Si vous le modifiez ou le retirez, ces votes ne "
-            "seront pas comptés, même pour le quorum, et le procès-verbal le mentionnera."
-            if number
-            else ""
-        )
+        if number:
+            return (
+                f"{subject} voté ce texte par correspondance. Si vous le modifiez ou le retirez, ces votes "
+                "ne seront pas comptés, même pour le quorum, et le procès-verbal le mentionnera."
+            )
+        return ""
 
     def count_unfilled_seats(self) -> int:
         """Return the number of seats of an election for which nobody is elected yet."""

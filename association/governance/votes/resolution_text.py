@@ -175,19 +175,21 @@ def describe_ballot_incidents(ballot: Ballot, *, public: bool = False) -> str:
         sentences.append(f"Dépouillement : {paper_count}")
     if not public and (chair := result_sheet.get("chair")):
         side = "pour" if ballot.outcome == BallotOutcome.ADOPTED else "contre"
-        sentences.append(
-            f"Le scrutin est présidé par {add_article(chair)}."
-            if ballot.resolution.is_election
-            else f"La voix prépondérante est celle {elide('de', chair)}. Elle est {side} le texte."
-        )
+        if ballot.resolution.is_election:
+            sentences.append(f"Le scrutin est présidé par {add_article(chair)}.")
+        else:
+            sentences.append(
+                f"La voix prépondérante est celle {elide('de', chair)}. Elle est {side} le texte."
+            )
     if dissenters := result_sheet.get("dissenters"):
-        sentences.append(
-            "Un autre comptage différait de celui qui a été retenu."
-            if public
-            else f"Le comptage retenu a été fait par "
-            f"{format_list(map(add_article, result_sheet['assessors']))} ; "
-            f"celui fait par {format_list(map(add_article, dissenters))} en différait."
-        )
+        if public:
+            sentences.append("Un autre comptage différait de celui qui a été retenu.")
+        else:
+            sentences.append(
+                f"Le comptage retenu a été fait par "
+                f"{format_list(map(add_article, result_sheet['assessors']))} ; "
+                f"celui fait par {format_list(map(add_article, dissenters))} en différait."
+            )
     sentences += [
         f"Les résultats ont été corrigés ({reason.rstrip('.')}) ; résultat initial : {former}."
         for former, reason in ballot.corrections

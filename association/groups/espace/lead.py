@@ -147,11 +147,9 @@ class LeadActionView(GroupManagementView, BaseLeadFormView):
 
     def post(self, request, *args, **kwargs):
         self.get_target()
-        return (
-            self.redirect_with_error(GROUP_SUSPENDED_MESSAGE)
-            if self.suspended
-            else super().post(request, *args, **kwargs)
-        )
+        if self.suspended:
+            return self.redirect_with_error(GROUP_SUSPENDED_MESSAGE)
+        return super().post(request, *args, **kwargs)
 
     def form_valid(self, form):
         if self.rate_limit and is_rate_limited(self.request, self.rate_limit):

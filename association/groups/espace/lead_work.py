@@ -10,7 +10,8 @@ from association.groups.services import actions, deliverables, documents
 
 class AddDocumentView(LeadActionView):
     form_class = forms.UploadDocumentForm
-    name = anchor = "document"
+    name = "document"
+    anchor = "document"
     rate_limit = "group_document"
     success_message = (
         "Le document est ajouté. Il est visible uniquement par les membres du groupe, qui en seront "
@@ -51,7 +52,8 @@ class RestoreDocumentView(LeadActionView):
 
 class AddActionView(LeadActionView):
     form_class = forms.ActionItemForm
-    name = anchor = "action"
+    name = "action"
+    anchor = "action"
     success_message = "L’action est enregistrée : son responsable la voit dans son espace."
 
     def get_form_kwargs(self):

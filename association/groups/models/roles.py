@@ -1,6 +1,6 @@
 """The dated roles of people in working groups."""
 
-from typing import Self
+from typing import ClassVar, Self
 
 from django.db import models
 from django.db.models import Q
@@ -50,7 +50,7 @@ class GroupRole(Dated):
     source = models.CharField("source", max_length=200, blank=True, editable=False)
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 
-    objects = GroupRoleQuerySet.as_manager()
+    objects: ClassVar = GroupRoleQuerySet.as_manager()
 
     class Meta:
         verbose_name = "rôle dans un groupe"

@@ -90,7 +90,8 @@ def exists_throughout(periods: Iterable[Period], start_on: date, end_on: date | 
         end_on: Exclusive. None means indefinitely.
     """
     ordered = sorted(periods, key=lambda period: period.start_on)
-    covered_from = covered_until = None
+    covered_from = None
+    covered_until = None
     for period in ordered:
         if covered_from is None or covered_until is None or period.start_on > covered_until:
             covered_from = period.start_on

@@ -93,7 +93,8 @@ def _add_attendees(
             continue
         row = recipients.build_invitee(meeting, person)
         row.presence = presence
-        rows[f"added {person.pk}"] = listed[person.pk] = row
+        rows[f"added {person.pk}"] = row
+        listed[person.pk] = row
 
 
 def _get_default_presence(row: Invitee) -> str:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
-from itertools import chain, count
 from typing import TYPE_CHECKING
 
 from django.db import IntegrityError, transaction
@@ -233,7 +232,12 @@ def make_unique_slug(name: str) -> str:
     """Return a slug that no group uses yet: « Thorax » gives thorax, then thorax-2, and so on."""
     first = slugify(name)[:50] or "groupe"
     taken = set(WorkingGroup.objects.filter(slug__startswith=first).values_list("slug", flat=True))
-    return next(slug for slug in chain([first], (f"{first}-{n}" for n in count(2))) if slug not in taken)
+    slug = first
+    number = 1
+    while slug in taken:
+        number += 1
+        slug = f"{first}-{number}"
+    return slug
 
 
 def get_meetings_convened_from(group: WorkingGroup, on: date) -> QuerySet[GroupMeeting]:

@@ -181,11 +181,10 @@ def invite(*, meeting: GroupMeeting, person: Person, user: User | None = None) -
         raise BusinessRuleError(f"{person} fait partie du groupe : la convocation lui sera envoyée.")
     invitee.invited_at = timezone.now() if convened else None
     invitee.save()
-    result = (
-        send_emails(meeting, [invitee], "convocation", occasion="first")
-        if convened
-        else NotificationResult(meeting)
-    )
+    if convened:
+        result = send_emails(meeting, [invitee], "convocation", occasion="first")
+    else:
+        result = NotificationResult(meeting)
     _log(
         meeting,
         "groups.invite",

@@ -363,11 +363,9 @@ class BodyInspectView(RecordInspectView):
         if rule_set is None:
             return ""
         label = f"Version {rule_set.version}, du {french_date(rule_set.effective_on)}"
-        return (
-            link_to_record(rule_set, label)
-            if self.request.user.has_perm("governance.view_ruleset")
-            else label
-        )
+        if self.request.user.has_perm("governance.view_ruleset"):
+            return link_to_record(rule_set, label)
+        return label
 
 
 def format_term_length(body: Body) -> str:

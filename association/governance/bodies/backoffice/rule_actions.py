@@ -72,12 +72,12 @@ class EditDraftView(RuleSetActionView):
         return not rule_set.adopted or rule_set.adopted_by == PROPOSED_RULES_NOTE
 
     def get_consequences(self):
-        return [
-            "Ces règles s’appliquent dès leur enregistrement. Elles restent modifiables tant qu’aucune "
-            "séance n’est convoquée."
-            if self.object.adopted
-            else "Cette version ne s’appliquera qu’une fois sa date d’effet fixée."
-        ]
+        if self.object.adopted:
+            return [
+                "Ces règles s’appliquent dès leur enregistrement. Elles restent modifiables tant qu’aucune "
+                "séance n’est convoquée."
+            ]
+        return ["Cette version ne s’appliquera qu’une fois sa date d’effet fixée."]
 
     @cached_property
     def colleges(self) -> list[College]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from typing import ClassVar
 
 from django.db import models
 from django.db.models import Q
@@ -117,7 +118,7 @@ class Seat(Dated):
     #: Prefetched by `with_people()`.
     active_mandates: list[Mandate]
 
-    objects = SeatQuerySet.as_manager()
+    objects: ClassVar = SeatQuerySet.as_manager()
 
     class Meta:
         verbose_name = "siège"
@@ -201,7 +202,7 @@ class Mandate(Dated):
     end_reason = models.CharField("motif de fin", max_length=12, choices=EndReason, blank=True)
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 
-    objects = MandateQuerySet.as_manager()
+    objects: ClassVar = MandateQuerySet.as_manager()
 
     class Meta:
         verbose_name = "mandat"

@@ -152,11 +152,12 @@ def _index_clauses(statutes: Statutes) -> dict[str, tuple[str, Clause]]:
 
 def _describe_notice(rules: RuleSet) -> Clause:
     days = rules.notice_days
-    text = (
-        f"La convocation est envoyée au moins {_format_days(days)} avant la séance, avec l’ordre du jour."
-        if days
-        else "La convocation peut être envoyée jusqu’au jour de la séance."
-    )
+    if days:
+        text = (
+            f"La convocation est envoyée au moins {_format_days(days)} avant la séance, avec l’ordre du jour."
+        )
+    else:
+        text = "La convocation peut être envoyée jusqu’au jour de la séance."
     return Clause("notice", text, rules.notice_article)
 
 
@@ -168,11 +169,10 @@ def _describe_callers(rules: RuleSet) -> Clause:
         callers.append("le conseil d’administration")
     if rules.callers:
         callers.append(f"{rules.callers} des membres")
-    text = (
-        f"La séance est convoquée par {_join_alternatives(callers)}."
-        if callers
-        else "Indiquez qui peut convoquer la séance."
-    )
+    if callers:
+        text = f"La séance est convoquée par {_join_alternatives(callers)}."
+    else:
+        text = "Indiquez qui peut convoquer la séance."
     return Clause("callers", text, rules.callers_article)
 
 
@@ -213,11 +213,10 @@ def _describe_quorum(rule: QuorumRule) -> str:
 
 def _describe_second_call(rule: DecisionRule) -> str:
     second_rule = rule.quorum_rule(second_call=True)
-    threshold = (
-        f"avec {second_rule} {_describe_quorum_base(second_rule)}"
-        if second_rule.share
-        else "quel que soit le nombre de présents"
-    )
+    if second_rule.share:
+        threshold = f"avec {second_rule} {_describe_quorum_base(second_rule)}"
+    else:
+        threshold = "quel que soit le nombre de présents"
     return (
         f"À défaut, une seconde séance, tenue au moins {_format_days(rule.second_call_days)} après, "
         f"délibère {threshold}."
@@ -239,11 +238,10 @@ def _describe_proxies(rules: RuleSet) -> tuple[Clause, ...]:
         return (Clause("proxies", "Le vote par procuration n’est pas autorisé.", article),)
     holder = "un autre membre de son collège" if rules.proxies_same_college else "un autre membre"
     cap = "un seul pouvoir" if rules.proxy_cap == 1 else f"{rules.proxy_cap} pouvoirs au plus"
-    blank = (
-        "Un pouvoir en blanc est attribué au membre présent qui en détient le moins."
-        if rules.takes_blank_proxies
-        else "Les pouvoirs en blanc ne sont pas autorisés : le mandataire doit être désigné."
-    )
+    if rules.takes_blank_proxies:
+        blank = "Un pouvoir en blanc est attribué au membre présent qui en détient le moins."
+    else:
+        blank = "Les pouvoirs en blanc ne sont pas autorisés : le mandataire doit être désigné."
     return (
         Clause(
             "proxies",
@@ -259,11 +257,10 @@ def _describe_vote_weights(statutes: Statutes) -> Clause:
     """Describe the vote weights. Colleges are named only if their weights differ."""
     voter_noun = "membre" if statutes.is_assembly else "siège"
     numbers = {entry.number for entry in statutes.college_weights} or {1}
-    text = (
-        f"Chaque {voter_noun} {_format_vote_count(*numbers)}."
-        if len(numbers) == 1
-        else _format_weight_groups(statutes.college_weights, voter_noun)
-    )
+    if len(numbers) == 1:
+        text = f"Chaque {voter_noun} {_format_vote_count(*numbers)}."
+    else:
+        text = _format_weight_groups(statutes.college_weights, voter_noun)
     if statutes.type_weights:
         text += (
             f" Exceptions par type d’organisation, {_format_weight_groups(statutes.type_weights, voter_noun)}"
@@ -289,11 +286,10 @@ def _format_vote_count(number: int) -> str:
 
 
 def _describe_casting_vote(rules: RuleSet) -> Clause:
-    text = (
-        "En cas d’égalité des voix, celle de la présidence est prépondérante."
-        if rules.casting_vote
-        else "En cas d’égalité des voix, la décision n’est pas adoptée."
-    )
+    if rules.casting_vote:
+        text = "En cas d’égalité des voix, celle de la présidence est prépondérante."
+    else:
+        text = "En cas d’égalité des voix, la décision n’est pas adoptée."
     return Clause("casting", text, rules.casting_article)
 
 
@@ -315,12 +311,13 @@ def _describe_election(rules: RuleSet) -> Clause:
     if rules.election_method in ElectionMethod.proportional():
         text = f"L’instance élit {ElectionMethod(rules.election_method).label}, dans l’ordre de chaque liste."
     else:
-        text = (
-            "La majorité absolue des suffrages exprimés est requise au premier tour, puis la majorité "
-            "relative suffit."
-            if rules.first_round_absolute
-            else "La majorité relative suffit dès le premier tour."
-        )
+        if rules.first_round_absolute:
+            text = (
+                "La majorité absolue des suffrages exprimés est requise au premier tour, puis la majorité "
+                "relative suffit."
+            )
+        else:
+            text = "La majorité relative suffit dès le premier tour."
         if rules.election_method == ElectionMethod.WINNER:
             text = f"L’instance élit {ElectionMethod.WINNER.label}. {text}"
     voters = "le collège de leur siège" if rules.college_elects_officers else "toute l’instance"
@@ -354,11 +351,10 @@ def _describe_remote_attendance(rules: RuleSet) -> Clause:
 
 
 def _describe_advance_voting(rules: RuleSet) -> Clause:
-    text = (
-        "Le vote par correspondance avant la séance est autorisé, sauf pour les élections."
-        if rules.advance_voting
-        else "Le vote par correspondance avant la séance n’est pas autorisé."
-    )
+    if rules.advance_voting:
+        text = "Le vote par correspondance avant la séance est autorisé, sauf pour les élections."
+    else:
+        text = "Le vote par correspondance avant la séance n’est pas autorisé."
     return Clause("advance", text, rules.advance_article)
 
 

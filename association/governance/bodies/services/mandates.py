@@ -109,11 +109,13 @@ def validate_seat_dates(seat: Seat, start_on: date, end_on: date | None) -> None
     """Raise BusinessRuleError unless the seat exists for the whole period."""
     if start_on < seat.start_on or (seat.end_on and (end_on is None or end_on > seat.end_on)):
         since = f"{seat.start_on:%d/%m/%Y}"
+        if seat.end_on:
+            raise BusinessRuleError(
+                f"Ce siège existe du {since} au {seat.last_day:%d/%m/%Y} : le mandat doit être compris dans "
+                "cette période."
+            )
         raise BusinessRuleError(
-            f"Ce siège existe du {since} au {seat.last_day:%d/%m/%Y} : le mandat doit être compris dans "
-            "cette période."
-            if seat.end_on
-            else f"Ce siège existe depuis le {since} : le mandat ne peut pas commencer avant. Si le siège "
+            f"Ce siège existe depuis le {since} : le mandat ne peut pas commencer avant. Si le siège "
             "est plus ancien, modifiez sa date."
         )
 

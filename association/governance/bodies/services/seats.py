@@ -111,6 +111,5 @@ def _appoint(seat: Seat, user: User | None, office: str | None = None, **values:
 
 def _get_last_seat_number(body: Body) -> int:
     labels = Seat.objects.filter(body=body).values_list("label", flat=True)
-    return max(
-        (int(match[1]) for label in labels if (match := NUMBERED_LABEL_PATTERN.fullmatch(label))), default=0
-    )
+    matches = [NUMBERED_LABEL_PATTERN.fullmatch(label) for label in labels]
+    return max((int(match[1]) for match in matches if match), default=0)

@@ -355,7 +355,8 @@ class EditAgendaView(MeetingActionView):
         change = f"item-{item.pk}"
         follow = f"after-{item.pk}"
         join = f"paper-{item.pk}"
-        edit_form = insert_form = None
+        edit_form = None
+        insert_form = None
         if self.editable:
             edit_form = self.invalid_forms.get(change) or AgendaItemForm(
                 instance=item, prefix=change, parts=self.regimes

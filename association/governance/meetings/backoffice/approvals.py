@@ -64,11 +64,9 @@ def _make_notice(approval: Approval) -> Notice:
         since = french_date(approval.requested_at)
         return Notice(f"{approval} : en attente {elide('de', approval.person)} depuis le {since}.", "info")
     text = f"{approval.get_subject_display()} {approval.statement[0].lower()}{approval.statement[1:]}"
-    return (
-        Notice(f"{text}.", "info")
-        if approvals.is_up_to_date(approval)
-        else Notice(f"{text}, mais modifié depuis.")
-    )
+    if approvals.is_up_to_date(approval):
+        return Notice(f"{text}.", "info")
+    return Notice(f"{text}, mais modifié depuis.")
 
 
 def _describe_recipient(person: Person | None) -> str:

@@ -122,11 +122,9 @@ class OutsideConvocationView(MeetingActionView):
 
     def get_detail_url(self, record):
         is_due = record.convened_at and record.check_in_opens_at <= timezone.now()
-        return (
-            record.get_run_url()
-            if is_due and self.user_has_permission("run")
-            else record.get_backoffice_url()
-        )
+        if is_due and self.user_has_permission("run"):
+            return record.get_run_url()
+        return record.get_backoffice_url()
 
 
 class UpdateParticipantsView(ParticipantListView):

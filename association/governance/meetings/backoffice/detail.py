@@ -248,29 +248,22 @@ class MeetingInspectView(RecordInspectView):
             ]
             for row in rows
         ]
-        return (
-            [
-                TableSection(
-                    "Décisions et élections", ["Texte", "Point", "Statut", "Résultat"], cells, tab="Décisions"
-                )
-            ]
-            if cells
-            else []
-        )
+        if not cells:
+            return []
+        headings = ["Texte", "Point", "Statut", "Résultat"]
+        return [TableSection("Décisions et élections", headings, cells, tab="Décisions")]
 
     def quorum_records(self) -> TableSection:
         """Return the section that lists the quorum records."""
-        rows = [
-            [
-                french_time(stamp.recorded_at),
-                stamp.get_regime_display(),
-                status_tag("Atteint", Tone.SUCCESS)
-                if stamp.reached
-                else status_tag("Non atteint", Tone.DANGER),
-                stamp.explanation,
-            ]
-            for stamp in self.object.quorum_records.all()
-        ]
+        rows = []
+        for record in self.object.quorum_records.all():
+            if record.reached:
+                tag = status_tag("Atteint", Tone.SUCCESS)
+            else:
+                tag = status_tag("Non atteint", Tone.DANGER)
+            rows.append(
+                [french_time(record.recorded_at), record.get_regime_display(), tag, record.explanation]
+            )
         return TableSection(
             "Vérifications du quorum", ["Heure", "Partie", "Quorum", "Décompte"], rows, tab="Décisions"
         )

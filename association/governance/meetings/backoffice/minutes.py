@@ -103,15 +103,11 @@ class EditAgendaNotesView(MeetingActionView):
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
         form = context["form"]
-        return context | {
-            "parts": [
-                (
-                    heading,
-                    [form[f"said_{item.pk}"] for item in items],
-                )
-                for heading, items in get_agenda_parts(self.object)
-            ]
-        }
+        parts = []
+        for heading, items in get_agenda_parts(self.object):
+            fields = [form[f"said_{item.pk}"] for item in items]
+            parts.append((heading, fields))
+        return context | {"parts": parts}
 
     def perform(self, data):
         return minutes.save_minutes_notes(
@@ -218,13 +214,19 @@ class SecondCallView(MeetingActionView):
         return {"on": self.earliest, "begins": timezone.localtime(self.object.starts_at).time()}
 
     def get_consequences(self):
+        if self.object.without_quorum:
+            scope = (
+                "Elle reprend l’ordre du jour, les documents et le lieu de la première, avec le quorum d’une "
+                "seconde convocation."
+            )
+        else:
+            scope = (
+                "Elle reprend les points qui n’avaient pas le quorum, avec leurs documents et le temps de "
+                "parole des associations de patients."
+            )
         return [
             f"Elle peut se tenir au plus tôt le {format_long_date(self.earliest)}, selon les statuts.",
-            "Elle reprend l’ordre du jour, les documents et le lieu de la première, avec le quorum d’une "
-            "seconde convocation."
-            if self.object.without_quorum
-            else "Elle reprend les points qui n’avaient pas le quorum, avec leurs documents et le temps de "
-            "parole des associations de patients.",
+            scope,
             "Aucun e-mail n’est envoyé à cette étape : vous enverrez la convocation ensuite.",
         ]
 

@@ -38,7 +38,10 @@ def get_next_meetings_panel(user: User) -> dashboard.DashboardPanel:
     upcoming = []
     for meeting in sorted(meetings.select_related("body", "rule_set"), key=_get_deadline):
         is_due = meeting.state != State.DRAFT and meeting.day <= today and not meeting.is_consultation
-        (to_hold if is_due else upcoming).append(meeting)
+        if is_due:
+            to_hold.append(meeting)
+        else:
+            upcoming.append(meeting)
     late = [
         listed_meeting
         for listed_meeting in upcoming

@@ -46,6 +46,12 @@ def _format_college_or_seat(participant: Participant) -> str:
     return str(participant.seat or "")
 
 
+def _describe_proxy_state(proxy: Proxy) -> str:
+    if proxy.ended_at:
+        return f"{proxy.get_end_reason_display()}, {_format_datetime(proxy.ended_at)}"
+    return status_tag("Valable", Tone.SUCCESS)
+
+
 class ParticipantSections:
     """The builder of the sections about participants. It runs a constant number of queries."""
 
@@ -78,10 +84,9 @@ class ParticipantSections:
     def totals(self) -> list[tuple[str, str]]:
         """Return the totals by kind of answer, with how many have no vote and are left out of the quorum."""
         invited = [line for line in self.lines if line.invited_at and not line.removed_at]
-        groups = {"Convoqués": invited} | {
-            label: [line for line in invited if line.answer == value]
-            for value, label in ANSWER_TOTAL_LABELS.items()
-        }
+        groups = {"Convoqués": invited}
+        for answer, label in ANSWER_TOTAL_LABELS.items():
+            groups[label] = [line for line in invited if line.answer == answer]
         return [(label, _format_total(lines)) for label, lines in groups.items() if lines]
 
     def listing(self) -> TableSection:
@@ -124,11 +129,9 @@ class ParticipantSections:
         if answer.deputy:
             return f"{label} : {answer.deputy}"
         if proxy and line.answer == Answer.Kind.PROXY:
-            return (
-                f"{label} {elide('à', self.named[proxy.holder_id])}"
-                if proxy.holder_id
-                else f"{label} en blanc"
-            )
+            if proxy.holder_id:
+                return f"{label} {elide('à', self.named[proxy.holder_id])}"
+            return f"{label} en blanc"
         return label
 
     def get_record_answer_link(self, participant: Participant) -> str:
@@ -191,9 +194,7 @@ class ParticipantSections:
                 self.named.get(proxy.holder_id, "En blanc"),
                 _format_datetime(proxy.given_at),
                 _format_source(proxy, proxy.recorded_by),
-                f"{proxy.get_end_reason_display()}, {_format_datetime(proxy.ended_at)}"
-                if proxy.ended_at
-                else status_tag("Valable", Tone.SUCCESS),
+                _describe_proxy_state(proxy),
             ]
             for proxy in self.proxies
         ]

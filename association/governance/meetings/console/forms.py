@@ -51,11 +51,9 @@ class ConsoleFormView(ConsoleActionView, BaseConsolePageView):
         return super().dispatch(request, *args, **kwargs)
 
     def get_template_names(self):
-        return [
-            self.form_template
-            if self.is_htmx
-            else "association/governance/meetings/backoffice/console/desk_page.html"
-        ]
+        if self.is_htmx:
+            return [self.form_template]
+        return ["association/governance/meetings/backoffice/console/desk_page.html"]
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {

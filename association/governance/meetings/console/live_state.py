@@ -191,7 +191,8 @@ class LiveMeeting:
     def proposed_assessors(self) -> list[int | None]:
         """Return the assessors' presence ids, padded with None to at least two slots, one of them empty."""
         chosen = [officer.presence_id for officer in self.officers["assessor"]]
-        return [*chosen, *[None] * max(2 - len(chosen), 1)]
+        empty_slots = [None] if chosen else [None, None]
+        return [*chosen, *empty_slots]
 
     @cached_property
     def quorums(self) -> list[QuorumStatus]:

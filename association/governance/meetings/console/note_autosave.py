@@ -24,9 +24,8 @@ class AutosaveNoteView(ConsoleMixin, View):
 
     def post(self, request, pk):
         item = get_object_or_404(self.meeting.items.all(), pk=parse_pk(request.POST.get("point")))
-        text, previous_text = (
-            normalize_text(request.POST.get(name, "")).replace("\r\n", "\n") for name in ("dit", "lu")
-        )
+        text = normalize_text(request.POST.get("dit", "")).replace("\r\n", "\n")
+        previous_text = normalize_text(request.POST.get("lu", "")).replace("\r\n", "\n")
         should_append = "ajouter" in request.POST
         if should_append:
             text = f"{item.notes}\n{text}"

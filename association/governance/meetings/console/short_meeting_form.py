@@ -160,10 +160,9 @@ class ShortMeetingForm(forms.Form):
             max_length=4000,
             widget=forms.Textarea(attrs={"rows": 2}),
         )
-        against, abstentions = (
-            self._add(f"{name}_{key}", forms.IntegerField, min_value=0, max_value=MAX_VOTE_COUNT)
-            for name in ("against", "abstentions")
-        )
+        limits = {"min_value": 0, "max_value": MAX_VOTE_COUNT}
+        against = self._add(f"against_{key}", forms.IntegerField, **limits)
+        abstentions = self._add(f"abstentions_{key}", forms.IntegerField, **limits)
         return TextRow(item, resolution, text, against, abstentions)
 
     def get_value(self, field: forms.BoundField) -> object:

@@ -96,8 +96,6 @@ def describe_answer(participant: Participant, person: Person) -> str:
         return ""
     if is_expected_deputy(participant, person):
         return "Suppléance : votre présence est attendue"
-    return (
-        "Suppléance : votre présence n’est pas nécessaire"
-        if participant.answer
-        else "Suppléance : réponse du titulaire attendue"
-    )
+    if participant.answer:
+        return "Suppléance : votre présence n’est pas nécessaire"
+    return "Suppléance : réponse du titulaire attendue"

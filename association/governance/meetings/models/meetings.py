@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date, datetime
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, ClassVar
 
 from django.db import models
 from django.db.models import F, Q
@@ -300,7 +300,7 @@ class AgendaItem(AgendaLine, SoftDeletable):
     #: Annotated by `with_document_count()`.
     document_count: int
 
-    objects = NotRemovedManager.from_queryset(AgendaItemQuerySet)()
+    objects: ClassVar = NotRemovedManager.from_queryset(AgendaItemQuerySet)()
 
     class Meta:
         default_manager_name = "objects"

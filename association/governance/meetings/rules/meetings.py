@@ -248,9 +248,8 @@ def get_agenda_and_notice_problems(
                 blocking=False,
             )
         )
-    if missing_titles := [
-        item.title for item in agenda if item.expects_documents and not item.document_count
-    ]:
+    missing_titles = [item.title for item in agenda if item.expects_documents and not item.document_count]
+    if missing_titles:
         titles = ", ".join(f"« {title} »" for title in missing_titles)
         problems.append(ConvocationProblem(f"Document à joindre : {titles}.", blocking=False))
     return problems

@@ -333,8 +333,7 @@ def _get_convener_problems(meeting: Meeting, roll: list[Participant]) -> list[Co
     error = get_convener_error(
         meeting.called_by, rules, requester_count=meeting.requester_count, members=len(roll)
     )
-    return (
-        [ConvocationProblem(f"{error[:-1]}{format_article_reference(rules.callers_article)}.", blocking=True)]
-        if error
-        else []
-    )
+    if not error:
+        return []
+    article = format_article_reference(rules.callers_article)
+    return [ConvocationProblem(f"{error[:-1]}{article}.", blocking=True)]

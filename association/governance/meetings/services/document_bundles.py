@@ -63,9 +63,9 @@ def build_document_bundles() -> None:
                 ),
             )
     with suppress(FileNotFoundError):  # exists() cannot be used, because an object store has no folders.
-        for path in {
-            f"{BUNDLE_STORAGE_FOLDER}/{name}" for name in storage.listdir(BUNDLE_STORAGE_FOLDER)[1]
-        } - wanted:
+        _, file_names = storage.listdir(BUNDLE_STORAGE_FOLDER)
+        stored = {f"{BUNDLE_STORAGE_FOLDER}/{name}" for name in file_names}
+        for path in stored - wanted:
             storage.delete(path)
 
 

@@ -132,11 +132,9 @@ def make_email_sender(
 
     The attachments and the shared context are built only once.
     """
-    attachments = (
-        []
-        if meeting.is_consultation or kind in KINDS_WITHOUT_CALENDAR_FILE
-        else [make_calendar_file(meeting)]
-    )
+    attachments = []
+    if not meeting.is_consultation and kind not in KINDS_WITHOUT_CALENDAR_FILE:
+        attachments.append(make_calendar_file(meeting))
     if kind in KINDS_WITH_PDF:
         attachments.append(make_convocation_attachment(meeting))
     if kind == "consultation":
@@ -146,20 +144,15 @@ def make_email_sender(
 
     def write_to(recipient: Recipient) -> None:
         person = cast(Person, recipient.person)
+        link = link_class(recipient.participant, person)
+        is_tracked = kind in (*KINDS_WITH_PDF, "new_link", "consultation")
         queue_email(
             kind=f"governance.{kind}",
             to=cast(str, recipient.email),
             template=f"association/governance/meetings/emails/{kind}.html",
-            context=common
-            | {
-                "person": person,
-                "participant": recipient.participant,
-                "link": link_class(recipient.participant, person).url,
-            },
+            context=common | {"person": person, "participant": recipient.participant, "link": link.url},
             recipient=person,
-            related_record=recipient.participant
-            if kind in (*KINDS_WITH_PDF, "new_link", "consultation")
-            else None,
+            related_record=recipient.participant if is_tracked else None,
             attachments=attachments,
             key=f"{get_message_key_prefix(meeting)}{kind}:{recipient.participant.pk}:{person.pk}:{occasion}",
         )

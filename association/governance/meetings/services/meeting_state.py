@@ -38,9 +38,10 @@ def lock_meeting(meeting: Meeting, action: MeetingAction | None = None) -> Meeti
 
 def check_action_allowed(meeting: Meeting, action: MeetingAction) -> None:
     """Raise BusinessRuleError if the state of the meeting does not allow an action."""
-    if error := get_action_error(
+    error = get_action_error(
         action, meeting.state, is_day_past=is_over(meeting), is_consultation=meeting.is_consultation
-    ):
+    )
+    if error:
         raise BusinessRuleError(error)
 
 

@@ -77,12 +77,13 @@ def approve_voted_minutes(meeting: Meeting, user: User | None) -> None:
 
     This waits for the end of the meeting, because a vote can be held again. The caller must have locked it.
     """
-    for ballot in Ballot.objects.filter(
+    ballots = Ballot.objects.filter(
         state=Ballot.State.CLOSED,
         resolution__item__meeting=meeting,
         resolution__state=Resolution.State.ADOPTED,
         resolution__text__icontains="verba",
-    ):
+    )
+    for ballot in ballots:
         # The ballots of a consultation, or of a meeting entered afterwards, are created after the real vote.
         voted_at = meeting.ends_at if meeting.is_opened_afterwards else ballot.opened_at
         unchanged = _lock_named_meetings(meeting, ballot.resolution.text).filter(

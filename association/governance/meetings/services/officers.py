@@ -156,7 +156,8 @@ def appoint_officers(
     """
     meeting = lock_meeting(meeting, MeetingAction.RUN)
     requested = [(Role.CHAIR, chair), *((Role.ASSESSOR, attendee) for attendee in assessors)]
-    requested += [(Role.SECRETARY, secretary)] if secretary else []
+    if secretary:
+        requested.append((Role.SECRETARY, secretary))
     presences = Presence.objects.filter(participant__meeting=meeting, left_at=None).select_related("person")
     present = {row.pk: row for row in presences}
     if departed := [attendee for _, attendee in requested if attendee.pk not in present]:
@@ -239,11 +240,9 @@ def describe_chairs(meeting: Meeting) -> str:
 def _format_name_with_office(officer: Officer, offices: dict[int, Seat.Office]) -> str:
     """Return « Paul Petit (vice-présidence) », or the name alone for the president or without an office."""
     office = offices.get(cast(int, cast(Presence, officer.presence).person_id))
-    return (
-        f"{officer.name} ({office.label.lower()})"
-        if office and office != Seat.Office.PRESIDENT
-        else officer.name
-    )
+    if office and office != Seat.Office.PRESIDENT:
+        return f"{officer.name} ({office.label.lower()})"
+    return officer.name
 
 
 def _describe_absent_president(meeting: Meeting, offices: dict[int, Seat.Office]) -> str:

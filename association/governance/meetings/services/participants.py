@@ -48,11 +48,9 @@ def build_participants(meeting: Meeting) -> list[Participant]:
 
     A general assembly has one participant per member; other bodies have one per person who holds a seat.
     """
-    return (
-        _build_assembly_participants(meeting)
-        if meeting.body.is_assembly
-        else _build_seat_participants(meeting)
-    )
+    if meeting.body.is_assembly:
+        return _build_assembly_participants(meeting)
+    return _build_seat_participants(meeting)
 
 
 def get_roll_to_convene(meeting: Meeting) -> list[Participant]:
@@ -131,11 +129,10 @@ def get_holders_and_deputies(
         for pk, index in changed.items():
             person = people.get(remaining.get(pk))
             is_holder = remaining.get(pk) == participants[index].person_id
-            result[index] = (
-                HolderAndDeputies(deputies=[person])
-                if person and not is_holder
-                else HolderAndDeputies(person)
-            )
+            if person and not is_holder:
+                result[index] = HolderAndDeputies(deputies=[person])
+            else:
+                result[index] = HolderAndDeputies(person)
     return result
 
 

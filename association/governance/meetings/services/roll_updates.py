@@ -276,18 +276,15 @@ def note_unapplied_changes(meeting: Meeting) -> None:
     winners = Candidate.objects.filter(
         elected=True, resolution__item__meeting=meeting, resolution__state=Resolution.State.PROCLAIMED
     )
-    changes = [
-        str(change)
-        for change in get_roll_changes(meeting)
-        if change.changes_vote
-        and not any(str(change) in line for line in noted)
-        and not (
-            change.new.seat_id
-            and winners.filter(
-                Q(person=change.new.person_id) | Q(resolution__seats=change.new.seat_id)
-            ).exists()
-        )
-    ]
+    changes = []
+    for change in get_roll_changes(meeting):
+        if not change.changes_vote or any(str(change) in line for line in noted):
+            continue
+        if change.new.seat_id:
+            same_person_or_seat = Q(person=change.new.person_id) | Q(resolution__seats=change.new.seat_id)
+            if winners.filter(same_person_or_seat).exists():
+                continue
+        changes.append(str(change))
     if changes:
         has_voted = meeting.current_item and Ballot.objects.filter(resolution__item__meeting=meeting).exists()
         start = f"À partir du point « {meeting.current_item} », le" if has_voted else "Le"

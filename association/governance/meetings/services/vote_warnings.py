@@ -89,18 +89,19 @@ def notify_vote_activity(participant: Participant, by: Person | None, occasion: 
         is_former = email != _get_current_email(person)
         is_doubtful = person.links_revoked_at and is_former
         is_outside = insider_ids is not None and (is_former or person.pk not in insider_ids)
+        if is_doubtful or is_outside:
+            template = "association/governance/meetings/emails/vote_used.html"
+        else:
+            template = "association/governance/meetings/emails/acted_for_you.html"
+        context = get_meeting_email_context(participant.meeting) | EMPTY_EVENT_CONTEXT | what
+        key_prefix = get_message_key_prefix(participant.meeting)
         queue_email(
             kind="governance.acted_for_you",
             to=email,
-            template="association/governance/meetings/emails/vote_used.html"
-            if is_doubtful or is_outside
-            else "association/governance/meetings/emails/acted_for_you.html",
-            context=get_meeting_email_context(participant.meeting)
-            | EMPTY_EVENT_CONTEXT
-            | what
-            | {"participant": participant, "by": by},
+            template=template,
+            context=context | {"participant": participant, "by": by},
             recipient=person,
-            key=f"{get_message_key_prefix(participant.meeting)}acted_for_you:{participant.pk}:{email_hash}:{occasion}",
+            key=f"{key_prefix}acted_for_you:{participant.pk}:{email_hash}:{occasion}",
         )
 
 

@@ -50,12 +50,15 @@ class ElectionForm(forms.Form):
             for heading, group in groups
         ]
         field.help_text = "Pour se présenter à un siège réservé à un collège, il faut en faire partie."
-        self.fields["voters"].help_text = (
-            "Selon les statuts, chaque collège élit ses sièges, y compris ceux du bureau."
-            if meeting.rule_set.college_elects_officers
-            else "Selon les statuts, toute l’instance élit les membres du bureau (présidence, trésorerie…), "
-            "et chaque collège élit ses autres sièges."
-        )
+        if meeting.rule_set.college_elects_officers:
+            self.fields[
+                "voters"
+            ].help_text = "Selon les statuts, chaque collège élit ses sièges, y compris ceux du bureau."
+        else:
+            self.fields["voters"].help_text = (
+                "Selon les statuts, toute l’instance élit les membres du bureau (présidence, trésorerie…), "
+                "et chaque collège élit ses autres sièges."
+            )
         if not everything:
             more = "Afficher tous les sièges"
             field.help_text = format_html('{} <a href="?tous">{}</a>', field.help_text, more)

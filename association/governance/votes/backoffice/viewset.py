@@ -126,11 +126,9 @@ class ResolutionInspectView(RecordInspectView):
                 for candidate in candidates
                 if candidate.changed_names
             ]
-        return (
-            [Notice(f"À exécuter pour le {french_date(resolution.due_on)}.")]
-            if is_overdue(resolution)
-            else []
-        )
+        if is_overdue(resolution):
+            return [Notice(f"À exécuter pour le {french_date(resolution.due_on)}.")]
+        return []
 
     def get_sections(self):
         resolution = self.object
@@ -201,16 +199,15 @@ class ResolutionInspectView(RecordInspectView):
             reverse("resolution:result_sheet", args=[ballot.pk]),
             reverse("resolution:data", args=[ballot.pk]),
         )
+        if self.object.is_election:
+            result = BallotOutcome(ballot.outcome).label
+        else:
+            result = describe_ballot_result(ballot)
         return FieldsSection(
             heading,
             [
                 *rows,
-                (
-                    "Résultat",
-                    BallotOutcome(ballot.outcome).label
-                    if self.object.is_election
-                    else describe_ballot_result(ballot),
-                ),
+                ("Résultat", result),
                 ("Motif du nouveau vote", ballot.void_reason),
                 ("Résultats corrigés", self.corrections(ballot)),
                 ("Calcul", display_value("\n".join(describe_count_steps(ballot.result_sheet)))),

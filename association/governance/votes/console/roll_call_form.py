@@ -58,20 +58,20 @@ class RollCallView(BallotConsoleView):
         rows = self.subject.electors.select_related("participant__college", *related)
         by_phone = set(roll_call.get_phone_voters(self.subject).values_list("pk", flat=True))
         departed = set(roll_call.get_departed_electors(self.subject).values_list("pk", flat=True))
-        return [
-            {
+        lines = []
+        for elector in rows:
+            is_by_proxy = elector.caster_id != elector.participant_id
+            line = {
                 "pk": elector.pk,
                 "name": format_participant(elector.participant),
                 "college": str(elector.participant.college or ""),
-                "cast_by": format_participant(elector.caster)
-                if elector.caster_id != elector.participant_id
-                else "",
+                "cast_by": format_participant(elector.caster) if is_by_proxy else "",
                 "answer": get_elector_answer(elector),
                 "by_phone": elector.pk in by_phone,
                 "has_left": elector.pk in departed,
             }
-            for elector in rows
-        ]
+            lines.append(line)
+        return lines
 
     def perform(self):
         data = self.request.POST

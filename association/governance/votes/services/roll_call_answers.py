@@ -41,8 +41,7 @@ def notify_proxy_givers(key: int) -> None:
         key: The primary key of the ballot.
     """
     electors = Elector.objects.filter(ballot=key).exclude(voted=True, by_roll_call=False)
-    for elector in electors.exclude(caster=F("participant")).select_related(
-        "participant", "ballot__resolution__item"
-    ):
+    represented = electors.exclude(caster=F("participant"))
+    for elector in represented.select_related("participant", "ballot__resolution__item"):
         answer = get_elector_answer(elector) or "absent"
         notify_recorded_answer(elector.ballot, elector, answer, f"noted:{answer}")
