@@ -16,11 +16,11 @@ from django.utils.text import slugify
 from django.views.generic import TemplateView
 
 from association.governance.meetings.agenda_materials import get_agenda_materials, get_readable_documents
-from association.governance.meetings.answer_form import ConvocationAnswerForm
+from association.governance.meetings.answer_form import BLANK_PROXY_VALUE, ConvocationAnswerForm
 from association.governance.meetings.convocation import MEETING_DAY_PASSED_MESSAGE, Convocation
 from association.governance.meetings.services import answers, arrival_code, attendance, proxies
 from association.governance.meetings.services.document_bundles import get_bundle_path
-from association.governance.models import Meeting
+from association.governance.models import Answer, Meeting
 from association.governance.votes.services.written_votes import cast_written_votes, is_written_voting_open
 from association.governance.votes.written_vote_form import WrittenVoteForm
 from association.meetings.emails import make_calendar_file
@@ -69,11 +69,23 @@ class BaseConvocationView(TemplateView):
         return context | {
             "refused": self.refused,
             "tried": self.request.POST.get("kind", ""),
+            "checked_holders": lambda: self.get_checked_holders(convocation),
             "agenda": agenda,
             "bundle_url": self.get_page_url("documents") if bundle_path else "",
             "written_vote": self.get_written_vote_form(convocation),
             "calendar": self.get_page_url("calendar"),
         }
+
+    def get_checked_holders(self, convocation: Convocation) -> set[str]:
+        """Return the values of the holder field to check: as submitted, or else from the current proxy."""
+        values = {self.request.POST.get("holder", "")}
+        if self.request.POST.get("kind"):
+            return values
+        if convocation.proxy and convocation.proxy.holder_id:
+            values.add(str(convocation.proxy.holder_id))
+        elif convocation.valid_answer and convocation.valid_answer.kind == Answer.Kind.PROXY:
+            values.add(BLANK_PROXY_VALUE)
+        return values
 
     @property
     def user(self) -> User | None:

@@ -80,7 +80,8 @@ class GroupManagementView(LeadPageMixin, TemplateView):
             "forms": self.blank_forms() | meeting_forms | (bound or {}),
             "desk": desk,
             "settled": settled.order_by("-updated_at")[:MAX_CLOSED_ACTIONS_SHOWN],
-            "given": forms.ASSIGNABLE_ROLES,
+            "removable_roles": () if self.suspended else forms.ASSIGNABLE_ROLES,
+            "can_deliver": not self.suspended,
             "network_email": NetworkSettings.load().email,
             "participation": self.get_participation() if tab == "participation" else None,
         }

@@ -62,6 +62,11 @@ class LeadMeetingPanel:
             return False
         return self.next is None or self.at - self.last.starts_at < self.next.starts_at - self.at
 
+    @property
+    def is_empty(self) -> bool:
+        """Whether there is neither a meeting to show nor a date poll."""
+        return not (self.next or self.last or self.group.date_poll_id)
+
     def _find_selected(self, meetings: Iterable[GroupMeeting]) -> GroupMeeting | None:
         return next((meeting for meeting in meetings if meeting.pk == self.wanted), None)
 

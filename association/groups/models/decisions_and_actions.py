@@ -7,6 +7,7 @@ from association.groups.models.groups import WorkingGroup
 from association.groups.models.meetings import GroupMeeting
 from association.people.models import Person
 from cms.core.cleaners import MAX_URL_LENGTH
+from cms.core.dated import today
 
 
 class Decision(models.Model):
@@ -105,3 +106,9 @@ class Deliverable(models.Model):
 
     def __str__(self) -> str:
         return self.title
+
+    @property
+    def is_overdue(self) -> bool:
+        if self.delivered_on or self.due_on is None:
+            return False
+        return self.due_on < today()

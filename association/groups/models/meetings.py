@@ -85,6 +85,10 @@ class GroupMeeting(BaseMeeting):
         """Whether the meeting was convened or held. Otherwise, other members than the leads cannot see it."""
         return self.convened_at is not None or self.state == self.State.HELD
 
+    @property
+    def is_awaiting_minutes(self) -> bool:
+        return self.state == self.State.HELD and not self.minutes
+
 
 class Invitee(models.Model):
     """A person on the list of a meeting, with their answer and their attendance.

@@ -55,6 +55,7 @@ class GroupsPage(RoutablePageMixin, BasePage):
                 "people": public_directory.get_public_members(group),
                 "pending": deliverables.pending,
                 "delivered": deliverables.delivered,
+                "has_presentation": bool(group.mission or deliverables.pending or deliverables.delivered),
                 "breadcrumbs": [*self.breadcrumbs(request), (group.name, "")],
             },
         )

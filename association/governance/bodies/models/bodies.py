@@ -233,5 +233,11 @@ class Mandate(Dated):
         ended_early = self.end_reason not in ("", self.EndReason.TERM)
         return Term(self.person_id, self.kind, self.start_on, self.end_on, self.pk, ended_early)
 
+    @property
+    def has_specific_end_reason(self) -> bool:
+        """Whether the mandate ended early, for a named reason other than an election."""
+        unspecific = (self.EndReason.OTHER, self.EndReason.ELECTION)
+        return self.term.ended_early and self.end_reason not in unspecific
+
     def get_backoffice_url(self) -> str:
         return reverse("mandate:inspect", args=[self.pk])

@@ -107,6 +107,7 @@ class RecordProxyView(ConsoleFormView):
             "here": [line for line in holders if line.presence],
             "away": [line for line in holders if not line.presence],
             "blank": rules.takes_blank_proxies,
+            "can_give_proxy": bool(holders) or rules.takes_blank_proxies,
             "article": rules.proxies_article,
         }
 

@@ -222,6 +222,13 @@ class LiveMeeting:
         return self.items[position] if position < len(self.items) else None
 
     @cached_property
+    def items_out_of_turn(self) -> list[AgendaItem]:
+        """Return the items that a running meeting can jump to: neither the current one nor the next."""
+        if not self.is_running:
+            return []
+        return [item for item in self.items if item not in (self.current, self.next_item)]
+
+    @cached_property
     def votes(self) -> ItemVotes | None:
         """Return the votes of the current item, or None if there is none or it is the patients' slot."""
         can_have_votes = self.is_running and self.current and self.current.kind != ItemKind.PATIENTS

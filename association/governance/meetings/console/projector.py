@@ -37,6 +37,7 @@ class BaseProjectorView(ConsoleMixin, TemplateView):
         by_phone = bool(question and question.running and question.running.state == Ballot.State.OPEN)
         url = settings.SITE_URL + reverse("governance_vote")
         paper_ballots = describe_paper_ballots(question.last) if question and not question.running else ""
+        shows_election_result = bool(question and question.resolution.is_election and not question.running)
         voters_by_code = question.last.voters_by_code if question and not by_phone else []
         return super().get_context_data(**kwargs) | {
             "live_meeting": live_meeting,
@@ -47,6 +48,7 @@ class BaseProjectorView(ConsoleMixin, TemplateView):
             "by_phone": by_phone,
             "paper_ballots": paper_ballots,
             "by_code": voters_by_code,
+            "needs_full_screen": bool(voters_by_code or paper_ballots or shows_election_result),
             "code": f"{code[:3]} {code[3:]}",
             "address": url.partition("//")[2].rstrip("/"),
             "qr": qr_code_data_url(url),

@@ -32,6 +32,12 @@ class AttendanceRow:
     present: forms.BoundField
     attendee: forms.BoundField | None
     remote: forms.BoundField | None
+    meeting: Meeting
+
+    @property
+    def can_give_proxy(self) -> bool:
+        is_absent_voter = not self.line.presence and self.line.participant.has_vote
+        return is_absent_voter and self.meeting.rule_set.proxy_cap > 0
 
 
 @dataclass(frozen=True)
@@ -53,6 +59,17 @@ class ItemRow:
     notes: forms.BoundField | None
     statuses: list[ResolutionStatus]
     texts: list[TextRow]
+
+    @property
+    def has_resolutions(self) -> bool:
+        return bool(self.statuses) or any(text.resolution for text in self.texts)
+
+    @property
+    def has_election_to_prepare(self) -> bool:
+        if self.item.kind != ItemKind.ELECTION or self.statuses:
+            return False
+        meeting = self.item.meeting
+        return not meeting.closed_at and meeting.state != Meeting.State.CANCELLED
 
 
 class ShortMeetingForm(forms.Form):
@@ -98,7 +115,7 @@ class ShortMeetingForm(forms.Form):
         if self.meeting.mode == Meeting.Mode.MIXED:
             is_remote = presence.remote if presence else line.participant.answer == Answer.Kind.REMOTE
             remote = self._add(f"remote_{line.pk}", forms.BooleanField, initial=is_remote)
-        return AttendanceRow(line, present, attendee, remote)
+        return AttendanceRow(line, present, attendee, remote, self.meeting)
 
     def _add_officers(self, live_meeting: LiveMeeting, lines: list[ParticipantLine]) -> None:
         """Add the chair and the secretary. They are chosen by participant, who may not be checked in yet."""

@@ -90,6 +90,11 @@ class Participant(models.Model):
         """Return whether the participant has the right to vote and counts in the quorum."""
         return self.vote_weight > 0 and not self.no_vote_reason
 
+    @property
+    def has_discarded_written_votes(self) -> bool:
+        """Whether the member voted in writing, then lost its right to vote before the ballot."""
+        return not self.has_vote and self.written_votes.awaiting_ballot().exists()
+
 
 class Answer(models.Model):
     """A reply to a convocation.

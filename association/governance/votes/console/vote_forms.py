@@ -171,6 +171,7 @@ class OpenBallotView(ConsoleFormView):
         rules = self.meeting.rule_set
         must_be_secret = self.subject.is_election and rules.has_secret_elections
         preview = ballots.preview_ballot(self.meeting, self.subject)
+        is_remote_election = preview.is_all_remote and self.subject.is_election
         secret_way = "papier" if self.meeting.outside_convocation and not preview.is_all_remote else "secret"
         return super().get_context_data(**kwargs) | {
             "preview": preview,
@@ -180,6 +181,7 @@ class OpenBallotView(ConsoleFormView):
             "assessors": get_other_eligible_assessors(self.meeting, besides=self.request.user),
             "article": rules.secret_article,
             "remote_voting": rules.remote_voting,
+            "can_vote_by_name": rules.remote_voting or not is_remote_election,
             "chosen": self.request.POST.get("comment") or (secret_way if must_be_secret else "mains"),
             "former": describe_ballot_result(self.contested) if self.contested else "",
             "because": self.request.POST.get("motif", ""),
