@@ -87,14 +87,13 @@ class RolesFormat(TermFormat):
 
     def get_field_values(self, cells, line_result, known):
         person = known.person(cells, line_result)
-        values = {name: cells.get(name) for name in ("group", "role", "start_on")} | {
-            "person": person and person.pk
-        }
+        values = {name: cells.get(name) for name in ("group", "role", "start_on")}
+        values["person"] = person.pk if person else None
         values |= {name: cells[name] for name in ("end_on", "decision") if name in cells}
         if any(name in cells for name in IDENTIFIER_FIELDS):
             has_organisation = any(cells.get(name) for name in IDENTIFIER_FIELDS)
             organisation = known.organisation(cells, line_result) if has_organisation else None
-            values["organisation"] = organisation and organisation.pk
+            values["organisation"] = organisation.pk if organisation else None
         return values
 
     def get_new_values(self, row):
@@ -122,7 +121,8 @@ class RoleReader(TermReader):
         group_start = self.first_days.get(values.get("group"))
         role_start = values.get("start_on")
         if group_start and role_start and role_start < group_start:
-            group, day = (self.columns[name].display(values[name]) for name in ("group", "start_on"))
+            group = self.columns["group"].display(values["group"])
+            day = self.columns["start_on"].display(role_start)
             question = AmbiguousCellError(
                 f"Ce groupe n’existe que depuis le {group_start:%d/%m/%Y} : utiliser cette date ? Sinon, "
                 "corrigez d’abord la date de création du groupe.",

@@ -73,11 +73,10 @@ def get_public_groups_by_kind() -> list[tuple[str, list[WorkingGroup]]]:
 
 def get_public_members(group: WorkingGroup) -> PublicGroupMembers:
     """Return today's members of a group, each listed once under their highest-ranking role."""
-    order = list(GroupRole.Role)
-    roles = {}
-    for person, role in get_member_roles(WorkingGroup.objects.filter(pk=group.pk)).values_list(
-        "person", "role"
-    ):
+    order = GroupRole.Role.values
+    roles: dict[int, str] = {}
+    member_roles = get_member_roles(WorkingGroup.objects.filter(pk=group.pk))
+    for person, role in member_roles.values_list("person", "role"):
         roles[person] = min(roles.get(person, role), role, key=order.index)
     profiles = (
         get_published_profiles()
@@ -96,7 +95,13 @@ def get_public_members(group: WorkingGroup) -> PublicGroupMembers:
     )
 
 
-def get_public_deliverables(group: WorkingGroup) -> tuple[list[Deliverable], list[Deliverable]]:
+@dataclass(frozen=True)
+class PublicDeliverables:
+    pending: list[Deliverable]
+    delivered: list[Deliverable]
+
+
+def get_public_deliverables(group: WorkingGroup) -> PublicDeliverables:
     """Return a group's public deliverables: those pending (soonest first) and delivered (latest first)."""
     rows = list(
         Deliverable.objects.filter(group=group, is_public=True).order_by(
@@ -104,4 +109,5 @@ def get_public_deliverables(group: WorkingGroup) -> tuple[list[Deliverable], lis
         )
     )
     pending = [row for row in rows if row.delivered_on is None]
-    return pending, rows[len(pending) :]
+    delivered = [row for row in rows if row.delivered_on is not None]
+    return PublicDeliverables(pending, delivered)

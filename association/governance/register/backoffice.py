@@ -36,6 +36,10 @@ class RegisterFilterSet(WagtailFilterSet):
         fields = ["year"]
 
 
+def _describe_signatures(entry: RegisterEntry) -> str:
+    return ". ".join(signature.statement for signature in entry.meeting.get_online_signatures())
+
+
 class EntryInspectView(RecordInspectView):
     @property
     def header_buttons(self):
@@ -45,11 +49,11 @@ class EntryInspectView(RecordInspectView):
     def get_notices(self) -> list[Notice]:
         """Verify the body's whole register, because each seal depends on the previous entries."""
         failure = services.verify_register(self.object.body)
-        return [
-            Notice(f"Le registre a été modifié depuis son scellement : {failure.name}, {failure.reason}.")
-            if failure
-            else Notice("Le registre est intact, de la première inscription à la dernière.", "info")
-        ]
+        if failure:
+            return [
+                Notice(f"Le registre a été modifié depuis son scellement : {failure.name}, {failure.reason}.")
+            ]
+        return [Notice("Le registre est intact, de la première inscription à la dernière.", "info")]
 
     def get_sections(self):
         row = self.object
@@ -65,12 +69,7 @@ class EntryInspectView(RecordInspectView):
                     "body",
                     ("Séance", lambda row: link_to_record(row.meeting)),
                     ("Approuvé le", lambda row: row.meeting.minutes_approved_on),
-                    (
-                        "Signatures",
-                        lambda row: ". ".join(
-                            signature.statement for signature in row.meeting.get_online_signatures()
-                        ),
-                    ),
+                    ("Signatures", _describe_signatures),
                     "entered_at",
                     "seal",
                 ],

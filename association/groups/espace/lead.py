@@ -65,6 +65,8 @@ class GroupManagementView(LeadPageMixin, TemplateView):
         desk = LeadMeetingPanel(group, self.get_selected_meeting_id())
         tabs = {name: label for name, label in TABS.items() if name != "derniere" or desk.last}
         tab = TAB_BY_ANCHOR.get(problem, problem) or self.request.GET.get("onglet")
+        if tab not in tabs:
+            tab = "derniere" if desk.has_minutes_to_write else "prochaine"
         meeting_forms = desk.blank_forms()
         for form in meeting_forms.values():
             track_edits(form)
@@ -74,11 +76,12 @@ class GroupManagementView(LeadPageMixin, TemplateView):
             "page_title": f"Animer : {group}",
             "problem": problem,
             "tabs": tabs,
-            "tab": tab if tab in tabs else "derniere" if desk.has_minutes_to_write else "prochaine",
+            "tab": tab,
             "forms": self.blank_forms() | meeting_forms | (bound or {}),
             "desk": desk,
             "settled": settled.order_by("-updated_at")[:MAX_CLOSED_ACTIONS_SHOWN],
-            "given": forms.ASSIGNABLE_ROLES,
+            "removable_roles": () if self.suspended else forms.ASSIGNABLE_ROLES,
+            "can_deliver": not self.suspended,
             "network_email": NetworkSettings.load().email,
             "participation": self.get_participation() if tab == "participation" else None,
         }
@@ -145,11 +148,9 @@ class LeadActionView(GroupManagementView, BaseLeadFormView):
 
     def post(self, request, *args, **kwargs):
         self.get_target()
-        return (
-            self.redirect_with_error(GROUP_SUSPENDED_MESSAGE)
-            if self.suspended
-            else super().post(request, *args, **kwargs)
-        )
+        if self.suspended:
+            return self.redirect_with_error(GROUP_SUSPENDED_MESSAGE)
+        return super().post(request, *args, **kwargs)
 
     def form_valid(self, form):
         if self.rate_limit and is_rate_limited(self.request, self.rate_limit):

@@ -62,6 +62,11 @@ class LeadMeetingPanel:
             return False
         return self.next is None or self.at - self.last.starts_at < self.next.starts_at - self.at
 
+    @property
+    def is_empty(self) -> bool:
+        """Whether there is neither a meeting to show nor a date poll."""
+        return not (self.next or self.last or self.group.date_poll_id)
+
     def _find_selected(self, meetings: Iterable[GroupMeeting]) -> GroupMeeting | None:
         return next((meeting for meeting in meetings if meeting.pk == self.wanted), None)
 
@@ -102,7 +107,7 @@ class LeadMeetingPanel:
         return [action for action in GroupMeetingAction if is_action_allowed(self.last, action)]
 
     def blank_forms(self) -> dict[str, Form]:
-        forms_by_name = {"plan": forms.MeetingForm(auto_id="preparer-%s")}
+        forms_by_name: dict[str, Form] = {"plan": forms.MeetingForm(auto_id="preparer-%s")}
         if self.next:
             initial = forms.MeetingForm.get_initial_for(self.next)
             forms_by_name["change"] = forms.MeetingForm(initial=initial, auto_id="modifier-%s")

@@ -7,6 +7,7 @@ from association.groups.models.groups import WorkingGroup
 from association.groups.models.meetings import GroupMeeting
 from association.people.models import Person
 from cms.core.cleaners import MAX_URL_LENGTH
+from cms.core.dated import today
 
 
 class Decision(models.Model):
@@ -29,7 +30,7 @@ class Decision(models.Model):
         verbose_name_plural = "décisions"
         ordering = ["order", "id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.text[:80]
 
 
@@ -67,7 +68,7 @@ class Action(models.Model):
         ]
         indexes = [models.Index(fields=["group", "due_on"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.text
 
 
@@ -103,5 +104,11 @@ class Deliverable(models.Model):
         verbose_name_plural = "livrables"
         ordering = ["delivered_on", "due_on", "id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
+
+    @property
+    def is_overdue(self) -> bool:
+        if self.delivered_on or self.due_on is None:
+            return False
+        return self.due_on < today()

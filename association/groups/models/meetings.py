@@ -63,7 +63,7 @@ class GroupMeeting(BaseMeeting):
         ]
         indexes = [models.Index(fields=["group", "state", "starts_at"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.title} – {self.group}"
 
     @property
@@ -84,6 +84,10 @@ class GroupMeeting(BaseMeeting):
     def is_announced(self) -> bool:
         """Whether the meeting was convened or held. Otherwise, other members than the leads cannot see it."""
         return self.convened_at is not None or self.state == self.State.HELD
+
+    @property
+    def is_awaiting_minutes(self) -> bool:
+        return self.state == self.State.HELD and not self.minutes
 
 
 class Invitee(models.Model):
@@ -136,5 +140,5 @@ class Invitee(models.Model):
         ]
         indexes = [models.Index(fields=["person", "presence"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.person} – {self.meeting}"

@@ -208,7 +208,8 @@ class AppointView(TransitionView):
     def get_detail_url(self, record):
         """Return to the seat chart, at the seat if there was only one."""
         seat_id = parse_pk(self.request.GET.get("siege"))
-        return super().get_detail_url(record) + (f"#siege-{seat_id}" if seat_id else "")
+        url = super().get_detail_url(record)
+        return f"{url}#siege-{seat_id}" if seat_id else url
 
 
 class BodyDatePollView(DatePollMixin, TransitionView):
@@ -362,11 +363,9 @@ class BodyInspectView(RecordInspectView):
         if rule_set is None:
             return ""
         label = f"Version {rule_set.version}, du {french_date(rule_set.effective_on)}"
-        return (
-            link_to_record(rule_set, label)
-            if self.request.user.has_perm("governance.view_ruleset")
-            else label
-        )
+        if self.request.user.has_perm("governance.view_ruleset"):
+            return link_to_record(rule_set, label)
+        return label
 
 
 def format_term_length(body: Body) -> str:

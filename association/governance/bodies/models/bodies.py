@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from typing import ClassVar
 
 from django.db import models
 from django.db.models import Q
@@ -67,7 +68,7 @@ class Body(DatePollOwner):
         verbose_name_plural = "instances"
         ordering = ["order", "name"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
     @property
@@ -117,7 +118,7 @@ class Seat(Dated):
     #: Prefetched by `with_people()`.
     active_mandates: list[Mandate]
 
-    objects = SeatQuerySet.as_manager()
+    objects: ClassVar = SeatQuerySet.as_manager()
 
     class Meta:
         verbose_name = "siège"
@@ -133,7 +134,7 @@ class Seat(Dated):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.label} – {self.body.short_name}"
 
     @property
@@ -201,7 +202,7 @@ class Mandate(Dated):
     end_reason = models.CharField("motif de fin", max_length=12, choices=EndReason, blank=True)
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 
-    objects = MandateQuerySet.as_manager()
+    objects: ClassVar = MandateQuerySet.as_manager()
 
     class Meta:
         verbose_name = "mandat"
@@ -218,7 +219,7 @@ class Mandate(Dated):
         ]
         indexes = [models.Index(fields=["person", "end_on"]), models.Index(fields=["seat", "kind", "end_on"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.person}, {self.get_kind_display().lower()}, {self.seat}"
 
     @property
@@ -231,6 +232,12 @@ class Mandate(Dated):
         """Return this mandate as a Term, the value object that the rules work on."""
         ended_early = self.end_reason not in ("", self.EndReason.TERM)
         return Term(self.person_id, self.kind, self.start_on, self.end_on, self.pk, ended_early)
+
+    @property
+    def has_specific_end_reason(self) -> bool:
+        """Whether the mandate ended early, for a named reason other than an election."""
+        unspecific = (self.EndReason.OTHER, self.EndReason.ELECTION)
+        return self.term.ended_early and self.end_reason not in unspecific
 
     def get_backoffice_url(self) -> str:
         return reverse("mandate:inspect", args=[self.pk])

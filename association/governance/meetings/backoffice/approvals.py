@@ -46,7 +46,8 @@ def get_vote_notices(meeting: Meeting) -> list[Notice]:
     """Return what is left to do after a vote on the minutes of this meeting or of an earlier one."""
     if meeting.state not in (State.CLOSED, State.DRAFTED):
         return []
-    return [Notice(VOTED_MESSAGE, "info")] * bool(meeting.minutes_approved_on) + [
+    notices = [Notice(VOTED_MESSAGE, "info")] if meeting.minutes_approved_on else []
+    return notices + [
         Notice(
             f"Le procès-verbal du {french_date(held.day)} n’est pas enregistré comme approuvé : il a changé "
             "depuis le vote, ou la résolution adoptée n’est pas la phrase proposée. S’il est bien approuvé "
@@ -63,11 +64,9 @@ def _make_notice(approval: Approval) -> Notice:
         since = french_date(approval.requested_at)
         return Notice(f"{approval} : en attente {elide('de', approval.person)} depuis le {since}.", "info")
     text = f"{approval.get_subject_display()} {approval.statement[0].lower()}{approval.statement[1:]}"
-    return (
-        Notice(f"{text}.", "info")
-        if approvals.is_up_to_date(approval)
-        else Notice(f"{text}, mais modifié depuis.")
-    )
+    if approvals.is_up_to_date(approval):
+        return Notice(f"{text}.", "info")
+    return Notice(f"{text}, mais modifié depuis.")
 
 
 def _describe_recipient(person: Person | None) -> str:

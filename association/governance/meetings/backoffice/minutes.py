@@ -87,8 +87,8 @@ class EditAgendaNotesView(MeetingActionView):
         }
 
     def get_initial(self):
-        chair, secretary = self.object.get_signers()
-        return {"chair": chair, "secretary": secretary}
+        signers = self.object.get_signers()
+        return {"chair": signers.chair, "secretary": signers.secretary}
 
     def get_consequences(self):
         sentences = ["Ces textes sont repris dans le procès-verbal. N’indiquez aucune donnée de patient."]
@@ -96,20 +96,18 @@ class EditAgendaNotesView(MeetingActionView):
             sentences.append("Le procès-verbal est déjà établi : il sera mis à jour avec vos modifications.")
         if self.object.signed_hash:
             sentences.append(f"Il est signé. {CORRECTION_WARNING}")
-        return sentences + ([VOTED_WARNING] if self.object.minutes_approved_on else [])
+        if self.object.minutes_approved_on:
+            sentences.append(VOTED_WARNING)
+        return sentences
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
         form = context["form"]
-        return context | {
-            "parts": [
-                (
-                    heading,
-                    [form[f"said_{item.pk}"] for item in items],
-                )
-                for heading, items in get_agenda_parts(self.object)
-            ]
-        }
+        parts = []
+        for heading, items in get_agenda_parts(self.object):
+            fields = [form[f"said_{item.pk}"] for item in items]
+            parts.append((heading, fields))
+        return context | {"parts": parts}
 
     def perform(self, data):
         return minutes.save_minutes_notes(
@@ -141,13 +139,14 @@ class GenerateMinutesView(MeetingActionView):
         return meeting.state == State.CLOSED
 
     def get_consequences(self):
-        sentences = [
-            *self.consequences,
-            *([DRAFT_VISIBLE_WARNING] if self.object.state == State.CLOSED else []),
-            *([OUTDATED_SIGNATURE_WARNING] if minutes.has_outdated_signature(self.object) else []),
-            *([VOTED_WARNING] if self.object.minutes_approved_on else []),
-        ]
-        if not (self.object.without_quorum or self.object.get_signers()[0]):
+        sentences = list(self.consequences)
+        if self.object.state == State.CLOSED:
+            sentences.append(DRAFT_VISIBLE_WARNING)
+        if minutes.has_outdated_signature(self.object):
+            sentences.append(OUTDATED_SIGNATURE_WARNING)
+        if self.object.minutes_approved_on:
+            sentences.append(VOTED_WARNING)
+        if not (self.object.without_quorum or self.object.get_signers().chair):
             sentences.append(
                 "La présidence de séance n’est pas renseignée : indiquez-la dans « Résumé des débats »."
             )
@@ -215,16 +214,22 @@ class SecondCallView(MeetingActionView):
         return {"on": self.earliest, "begins": timezone.localtime(self.object.starts_at).time()}
 
     def get_consequences(self):
+        if self.object.without_quorum:
+            scope = (
+                "Elle reprend l’ordre du jour, les documents et le lieu de la première, avec le quorum d’une "
+                "seconde convocation."
+            )
+        else:
+            scope = (
+                "Elle reprend les points qui n’avaient pas le quorum, avec leurs documents et le temps de "
+                "parole des associations de patients."
+            )
         return [
             f"Elle peut se tenir au plus tôt le {format_long_date(self.earliest)}, selon les statuts.",
-            "Elle reprend l’ordre du jour, les documents et le lieu de la première, avec le quorum d’une "
-            "seconde convocation."
-            if self.object.without_quorum
-            else "Elle reprend les points qui n’avaient pas le quorum, avec leurs documents et le temps de "
-            "parole des associations de patients.",
+            scope,
             "Aucun e-mail n’est envoyé à cette étape : vous enverrez la convocation ensuite.",
         ]
 
     def perform(self, data):
-        starts_at, _ = make_datetime_range(data["on"], data["begins"], data["begins"])
+        starts_at = make_datetime_range(data["on"], data["begins"], data["begins"]).starts_at
         return second_call.plan_second_call(meeting=self.object, starts_at=starts_at, user=self.request.user)

@@ -38,7 +38,10 @@ def get_next_meetings_panel(user: User) -> dashboard.DashboardPanel:
     upcoming = []
     for meeting in sorted(meetings.select_related("body", "rule_set"), key=_get_deadline):
         is_due = meeting.state != State.DRAFT and meeting.day <= today and not meeting.is_consultation
-        (to_hold if is_due else upcoming).append(meeting)
+        if is_due:
+            to_hold.append(meeting)
+        else:
+            upcoming.append(meeting)
     late = [
         listed_meeting
         for listed_meeting in upcoming
@@ -76,14 +79,9 @@ def _get_console_links(meeting: Meeting) -> list[tuple[str, str]]:
 def _get_task_links(meeting: Meeting) -> list[tuple[str, str]]:
     if meeting.is_consultation:
         return [("Suivre la consultation écrite", meeting.get_backoffice_url())]
-    return [
-        *_get_agenda_links(meeting),
-        *(
-            _get_convocation_links(meeting)
-            if meeting.state == State.DRAFT
-            else _get_attendance_links(meeting)
-        ),
-    ]
+    if meeting.state == State.DRAFT:
+        return [*_get_agenda_links(meeting), *_get_convocation_links(meeting)]
+    return [*_get_agenda_links(meeting), *_get_attendance_links(meeting)]
 
 
 def _get_deadline(meeting: Meeting) -> date:

@@ -38,6 +38,20 @@ ANSWER_TOTAL_LABELS = {
 }
 
 
+def _format_college_or_seat(participant: Participant) -> str:
+    if participant.college:
+        return str(participant.college)
+    if participant.is_guest:
+        return "Invité"
+    return str(participant.seat or "")
+
+
+def _describe_proxy_state(proxy: Proxy) -> str:
+    if proxy.ended_at:
+        return f"{proxy.get_end_reason_display()}, {_format_datetime(proxy.ended_at)}"
+    return status_tag("Valable", Tone.SUCCESS)
+
+
 class ParticipantSections:
     """The builder of the sections about participants. It runs a constant number of queries."""
 
@@ -70,10 +84,9 @@ class ParticipantSections:
     def totals(self) -> list[tuple[str, str]]:
         """Return the totals by kind of answer, with how many have no vote and are left out of the quorum."""
         invited = [line for line in self.lines if line.invited_at and not line.removed_at]
-        groups = {"Convoqués": invited} | {
-            label: [line for line in invited if line.answer == value]
-            for value, label in ANSWER_TOTAL_LABELS.items()
-        }
+        groups = {"Convoqués": invited}
+        for answer, label in ANSWER_TOTAL_LABELS.items():
+            groups[label] = [line for line in invited if line.answer == answer]
         return [(label, _format_total(lines)) for label, lines in groups.items() if lines]
 
     def listing(self) -> TableSection:
@@ -82,30 +95,24 @@ class ParticipantSections:
         )
         proxies_by_giver = {proxy.giver_id: proxy for proxy in self.proxies if proxy.ended_at is None}
         latest_answers = {answer.participant_id: answer for answer in reversed(self.answers)}
-        headings = [
-            "Membre",
-            "Collège",
-            "Représentant",
-            "Vote",
-            "Réponse",
-            *(["Actions"] if can_record else []),
-        ]
-        rows = [
-            [
-                add_undelivered_tag(
-                    link_to_record(participant.organisation) if participant.organisation else participant,
-                    participant,
-                ),
-                str(participant.college or ("Invité" if participant.is_guest else participant.seat or "")),
+        headings = ["Membre", "Collège", "Représentant", "Vote", "Réponse"]
+        if can_record:
+            headings.append("Actions")
+        rows = []
+        for participant in self.lines:
+            member = link_to_record(participant.organisation) if participant.organisation else participant
+            answer = latest_answers.get(participant.pk)
+            proxy = proxies_by_giver.get(participant.pk)
+            row = [
+                add_undelivered_tag(member, participant),
+                _format_college_or_seat(participant),
                 link_to_record(participant.person) if participant.person else "",
                 _format_voting_right(participant),
-                self.describe_answer(
-                    participant, latest_answers.get(participant.pk), proxies_by_giver.get(participant.pk)
-                ),
-                *([self.get_record_answer_link(participant)] if can_record else []),
+                self.describe_answer(participant, answer, proxy),
             ]
-            for participant in self.lines
-        ]
+            if can_record:
+                row.append(self.get_record_answer_link(participant))
+            rows.append(row)
         return TableSection(
             "Convoqués",
             headings,
@@ -122,11 +129,9 @@ class ParticipantSections:
         if answer.deputy:
             return f"{label} : {answer.deputy}"
         if proxy and line.answer == Answer.Kind.PROXY:
-            return (
-                f"{label} {elide('à', self.named[proxy.holder_id])}"
-                if proxy.holder_id
-                else f"{label} en blanc"
-            )
+            if proxy.holder_id:
+                return f"{label} {elide('à', self.named[proxy.holder_id])}"
+            return f"{label} en blanc"
         return label
 
     def get_record_answer_link(self, participant: Participant) -> str:
@@ -174,17 +179,13 @@ class ParticipantSections:
 
     def messages_table(self, messages: Iterable[Message]) -> tuple[list[str], list[list[str]]]:
         can_view_messages = self.user.has_perm("outbox.view_message")
-        return ["Date", "Adresse e-mail", "Objet", "Statut"], [
-            [
-                _format_datetime(message.created_at),
-                message.address,
-                link_to_record(message, kinds.get_kind_label(message.kind))
-                if can_view_messages
-                else kinds.get_kind_label(message.kind),
-                message.get_state_display(),
-            ]
-            for message in messages
-        ]
+        rows = []
+        for message in messages:
+            label = kinds.get_kind_label(message.kind)
+            subject = link_to_record(message, label) if can_view_messages else label
+            sent_at = _format_datetime(message.created_at)
+            rows.append([sent_at, message.address, subject, message.get_state_display()])
+        return ["Date", "Adresse e-mail", "Objet", "Statut"], rows
 
     def proxies_listing(self) -> TableSection:
         rows = [
@@ -193,9 +194,7 @@ class ParticipantSections:
                 self.named.get(proxy.holder_id, "En blanc"),
                 _format_datetime(proxy.given_at),
                 _format_source(proxy, proxy.recorded_by),
-                f"{proxy.get_end_reason_display()}, {_format_datetime(proxy.ended_at)}"
-                if proxy.ended_at
-                else status_tag("Valable", Tone.SUCCESS),
+                _describe_proxy_state(proxy),
             ]
             for proxy in self.proxies
         ]

@@ -191,7 +191,8 @@ class LiveMeeting:
     def proposed_assessors(self) -> list[int | None]:
         """Return the assessors' presence ids, padded with None to at least two slots, one of them empty."""
         chosen = [officer.presence_id for officer in self.officers["assessor"]]
-        return [*chosen, *[None] * max(2 - len(chosen), 1)]
+        empty_slots = [None] if chosen else [None, None]
+        return [*chosen, *empty_slots]
 
     @cached_property
     def quorums(self) -> list[QuorumStatus]:
@@ -219,6 +220,13 @@ class LiveMeeting:
         """Return the item after the current one, or the first item if there is no current one."""
         position = self.items.index(self.current) + 1 if self.current else 0
         return self.items[position] if position < len(self.items) else None
+
+    @cached_property
+    def items_out_of_turn(self) -> list[AgendaItem]:
+        """Return the items that a running meeting can jump to: neither the current one nor the next."""
+        if not self.is_running:
+            return []
+        return [item for item in self.items if item not in (self.current, self.next_item)]
 
     @cached_property
     def votes(self) -> ItemVotes | None:

@@ -32,6 +32,12 @@ class AttendanceRow:
     present: forms.BoundField
     attendee: forms.BoundField | None
     remote: forms.BoundField | None
+    meeting: Meeting
+
+    @property
+    def can_give_proxy(self) -> bool:
+        is_absent_voter = not self.line.presence and self.line.participant.has_vote
+        return is_absent_voter and self.meeting.rule_set.proxy_cap > 0
 
 
 @dataclass(frozen=True)
@@ -53,6 +59,17 @@ class ItemRow:
     notes: forms.BoundField | None
     statuses: list[ResolutionStatus]
     texts: list[TextRow]
+
+    @property
+    def has_resolutions(self) -> bool:
+        return bool(self.statuses) or any(text.resolution for text in self.texts)
+
+    @property
+    def has_election_to_prepare(self) -> bool:
+        if self.item.kind != ItemKind.ELECTION or self.statuses:
+            return False
+        meeting = self.item.meeting
+        return not meeting.closed_at and meeting.state != Meeting.State.CANCELLED
 
 
 class ShortMeetingForm(forms.Form):
@@ -98,32 +115,37 @@ class ShortMeetingForm(forms.Form):
         if self.meeting.mode == Meeting.Mode.MIXED:
             is_remote = presence.remote if presence else line.participant.answer == Answer.Kind.REMOTE
             remote = self._add(f"remote_{line.pk}", forms.BooleanField, initial=is_remote)
-        return AttendanceRow(line, present, attendee, remote)
+        return AttendanceRow(line, present, attendee, remote, self.meeting)
 
     def _add_officers(self, live_meeting: LiveMeeting, lines: list[ParticipantLine]) -> None:
         """Add the chair and the secretary. They are chosen by participant, who may not be checked in yet."""
-        names = {line.pk: str(line.presence and line.presence.person or line.title) for line in lines}
+        names = {}
+        for line in lines:
+            attendee = line.presence.person if line.presence else None
+            names[line.pk] = str(attendee or line.title)
         participant_ids = {line.presence.pk: line.pk for line in lines if line.presence}
         is_running = live_meeting.is_running
+        no_chair_label = "Choisir…" if is_running else "Selon les fonctions des présents"
+        members = [(line.pk, names[line.pk]) for line in lines if not line.participant.is_guest]
+        initial_chair = None
+        if live_meeting.chair or not is_running:
+            initial_chair = participant_ids.get(live_meeting.proposed_chair)
         self._add(
             "chair",
             forms.ChoiceField,
             label="Présidence de séance",
-            choices=[
-                ("", "Choisir…" if is_running else "Selon les fonctions des présents"),
-                *((line.pk, names[line.pk]) for line in lines if not line.participant.is_guest),
-            ],
-            initial=participant_ids.get(live_meeting.proposed_chair)
-            if live_meeting.chair or not is_running
-            else None,
+            choices=[("", no_chair_label), *members],
+            initial=initial_chair,
         )
-        is_staff = live_meeting.secretary and live_meeting.secretary.presence_id is None
+        no_secretary_label = "Selon les fonctions des présents"
+        if live_meeting.secretary and live_meeting.secretary.presence_id is None:  # A member of staff.
+            no_secretary_label = live_meeting.secretary.name
         self._add(
             "secretary",
             forms.ChoiceField,
             label="Secrétariat de séance",
             choices=[
-                ("", live_meeting.secretary.name if is_staff else "Selon les fonctions des présents"),
+                ("", no_secretary_label),
                 (CURRENT_USER_VALUE, "Vous-même"),
                 *names.items(),
             ],
@@ -155,10 +177,9 @@ class ShortMeetingForm(forms.Form):
             max_length=4000,
             widget=forms.Textarea(attrs={"rows": 2}),
         )
-        against, abstentions = (
-            self._add(f"{name}_{key}", forms.IntegerField, min_value=0, max_value=MAX_VOTE_COUNT)
-            for name in ("against", "abstentions")
-        )
+        limits = {"min_value": 0, "max_value": MAX_VOTE_COUNT}
+        against = self._add(f"against_{key}", forms.IntegerField, **limits)
+        abstentions = self._add(f"abstentions_{key}", forms.IntegerField, **limits)
         return TextRow(item, resolution, text, against, abstentions)
 
     def get_value(self, field: forms.BoundField) -> object:

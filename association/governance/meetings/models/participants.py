@@ -82,13 +82,18 @@ class Participant(models.Model):
         ]
         indexes = [models.Index(fields=["person", "meeting"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.organisation or self.person or self.seat)
 
     @property
     def has_vote(self) -> bool:
         """Return whether the participant has the right to vote and counts in the quorum."""
         return self.vote_weight > 0 and not self.no_vote_reason
+
+    @property
+    def has_discarded_written_votes(self) -> bool:
+        """Whether the member voted in writing, then lost its right to vote before the ballot."""
+        return not self.has_vote and self.written_votes.awaiting_ballot().exists()
 
 
 class Answer(models.Model):
@@ -133,7 +138,7 @@ class Answer(models.Model):
         verbose_name_plural = "réponses à une convocation"
         ordering = ["participant", "id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.participant} : {self.get_kind_display()}"
 
 
@@ -191,7 +196,7 @@ class Proxy(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.giver} → {self.holder or 'en blanc'}"
 
 
@@ -234,7 +239,7 @@ class Presence(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.participant)
 
 
@@ -267,5 +272,5 @@ class QuorumRecord(models.Model):
         verbose_name_plural = "constats de quorum"
         ordering = ["recorded_at", "id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.explanation

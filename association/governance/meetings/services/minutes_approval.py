@@ -37,7 +37,7 @@ def get_unsigned_subjects(meeting: Meeting) -> list[str]:
     Minutes signed on paper lack none, nor do those signed under version 1.0, where only the chair signed.
     """
     signed = [signature.subject for signature in meeting.get_online_signatures()]
-    expected = SIGNATURE_SUBJECTS if meeting.get_signers()[1] else [Approval.Subject.MINUTES]
+    expected = SIGNATURE_SUBJECTS if meeting.get_signers().secretary else [Approval.Subject.MINUTES]
     is_final = meeting.signed_hash and not (signed and meeting.minutes_hash)
     return [subject for subject in expected if subject not in signed and not is_final]
 
@@ -77,12 +77,13 @@ def approve_voted_minutes(meeting: Meeting, user: User | None) -> None:
 
     This waits for the end of the meeting, because a vote can be held again. The caller must have locked it.
     """
-    for ballot in Ballot.objects.filter(
+    ballots = Ballot.objects.filter(
         state=Ballot.State.CLOSED,
         resolution__item__meeting=meeting,
         resolution__state=Resolution.State.ADOPTED,
         resolution__text__icontains="verba",
-    ):
+    )
+    for ballot in ballots:
         # The ballots of a consultation, or of a meeting entered afterwards, are created after the real vote.
         voted_at = meeting.ends_at if meeting.is_opened_afterwards else ballot.opened_at
         unchanged = _lock_named_meetings(meeting, ballot.resolution.text).filter(

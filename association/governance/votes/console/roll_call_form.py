@@ -37,13 +37,12 @@ class RollCallView(BallotConsoleView):
         colleges = {}
         for line in lines:
             colleges.setdefault(line["college"], []).append(line)
+        answers = [line["answer"] for line in lines]
+        totals = [(label, answers.count(answer)) for answer, (label, _) in ANSWER_BUTTONS.items()]
         return super().get_context_data(**kwargs) | {
             "colleges": colleges,
             "buttons": [(answer, label, key) for answer, (label, key) in ANSWER_BUTTONS.items()],
-            "totals": [
-                (label, sum(line["answer"] == answer for line in lines))
-                for answer, (label, _) in ANSWER_BUTTONS.items()
-            ],
+            "totals": totals,
             "waiting": len(waiting),
             "next": waiting[0] if waiting else None,
             "calling": self.subject.by_name and self.subject.running and not self.ended,
@@ -59,20 +58,20 @@ class RollCallView(BallotConsoleView):
         rows = self.subject.electors.select_related("participant__college", *related)
         by_phone = set(roll_call.get_phone_voters(self.subject).values_list("pk", flat=True))
         departed = set(roll_call.get_departed_electors(self.subject).values_list("pk", flat=True))
-        return [
-            {
+        lines = []
+        for elector in rows:
+            is_by_proxy = elector.caster_id != elector.participant_id
+            line = {
                 "pk": elector.pk,
                 "name": format_participant(elector.participant),
                 "college": str(elector.participant.college or ""),
-                "cast_by": format_participant(elector.caster)
-                if elector.caster_id != elector.participant_id
-                else "",
+                "cast_by": format_participant(elector.caster) if is_by_proxy else "",
                 "answer": get_elector_answer(elector),
                 "by_phone": elector.pk in by_phone,
                 "has_left": elector.pk in departed,
             }
-            for elector in rows
-        ]
+            lines.append(line)
+        return lines
 
     def perform(self):
         data = self.request.POST
