@@ -106,7 +106,7 @@ def sell_the_other_seats(session, helloasso):
         order = place(session, *names, email=f"achats{rank}@chu.invalid", choices=choices, fee=FEE)
         fee = order.registrations.earliest("pk").fee
         offer = get_card_offer(fee)
-        start_checkout(target=fee, amount=offer["amount_due"], label="Places", page_url=offer["link"].url)
+        start_checkout(target=fee, amount=offer.amount_due, label="Places", page_url=offer.link.url)
         helloasso.pay()
     read_open_checkouts()
 

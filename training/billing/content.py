@@ -23,12 +23,12 @@ def build_document_content(session: CourseSession, payer: Payer, settings: Finan
     """Return the seller, payer, VAT, course and session details to print on a quote or an agreement."""
     course = session.course
     remote_slots = [slot for slot in session.slots.all() if slot.venue.modality == slot.Modality.REMOTE]
+    seller = describe_seller(settings) | {
+        "declaration": describe_activity_declaration(course),
+        "signatory": course.provider.signatory,
+    }
     return {
-        "seller": describe_seller(settings)
-        | {
-            "declaration": describe_activity_declaration(course),
-            "signatory": course.provider.signatory,
-        },
+        "seller": seller,
         "payer_kind": payer.kind,
         "employer": payer.employer,
         "order_number": payer.order_number,
@@ -108,11 +108,10 @@ def describe_sale(session: CourseSession, payer: Payer, is_prorated: bool = Fals
     """
     nature = "Action de formation" if session.course.is_training else "Participation à l’événement"
     duration = f"{figure(session.hours)} {agree(session.hours, 'heure', 'heures')}"
-    sentences = [
-        f"{nature}. Seules les heures suivies sont facturées."
-        if is_prorated
-        else f"{nature}, {duration} par personne, {_format_session(session)}."
-    ]
+    if is_prorated:
+        sentences = [f"{nature}. Seules les heures suivies sont facturées."]
+    else:
+        sentences = [f"{nature}, {duration} par personne, {_format_session(session)}."]
     if payer.kind == Fee.Payer.FUND:
         siret = f", SIRET {payer.siret}" if payer.siret else ""
         sentences.append(f"Pour les salariés de {', '.join(payer.employer)}{siret}.")
@@ -138,7 +137,8 @@ def describe_attended_days(fee: Fee) -> str:
 
 def describe_options(fee: Fee) -> str:
     """Split the agreed price between the seat and its paid options, or return "" if it has none."""
-    if not (price := min(fee.options_price, fee.price)):
+    price = min(fee.options_price, fee.price)
+    if not price:
         return ""
     names = format_list([option.label for option in fee.registration.options.all() if option.price])
     return f"Prix convenu : inscription {euros(fee.price - price)}, {names or 'options'} {euros(price)}."
@@ -158,16 +158,15 @@ def _format_dates_and_place(timetable):
 
 def _get_course_details(course: Course) -> dict:
     """Return the course details that an agreement must state (Code du travail, L6353-1 and L6353-4)."""
-    team = course.team.teaching()
+    trainers = [member.trainer for member in course.team.teaching()]
+    objectives = [line.strip() for line in course.objectives.splitlines() if line.strip()]
     return {
         "title": course.public_title(),
-        "objectives": [line.strip() for line in course.objectives.splitlines() if line.strip()],
+        "objectives": objectives,
         "programme": as_text(course.programme),
         "prerequisites": course.prerequisites,
         "professions": [str(profession) for profession in course.professions.all()],
         "evaluation": course.evaluation,
-        "trainers": [
-            f"{member.trainer.person.formal_name}, {member.trainer.qualifications}" for member in team
-        ],
+        "trainers": [f"{trainer.person.formal_name}, {trainer.qualifications}" for trainer in trainers],
         "accessibility": course.accessibility_contact,
     }

@@ -24,19 +24,20 @@ def render_billing_pdf(document: BillingDocument) -> bytes:
     is_self_funded = document.content["payer_kind"] == "person"
     is_quote = document.kind == BillingDocumentKind.QUOTE
     title = document.label if is_quote else f"{document.label} de formation"
-    return pdf.compile(
-        "training/billing/documents/quote.typ" if is_quote else "training/billing/documents/agreement.typ",
-        document.content
-        | get_amounts_data(document.lines.all(), document.content["vat_regime"])
-        | {
-            "title": f"{title} n° {document.number}",
-            "alone": is_self_funded,
-            "issued_on": document.issued_on,
-            "due_on": document.due_on,
-            "payer": document.payer.splitlines(),
-            "siret": document.siret,
-            "agreed": f"Accord de {document.agreed_by}, le {french_date(document.agreed_on)}."
-            if document.agreed_on
-            else "",
-        },
+    template = (
+        "training/billing/documents/quote.typ" if is_quote else "training/billing/documents/agreement.typ"
     )
+    amounts = get_amounts_data(list(document.lines.all()), document.content["vat_regime"])
+    acceptance = ""
+    if document.agreed_on:
+        acceptance = f"Accord de {document.agreed_by}, le {french_date(document.agreed_on)}."
+    details = {
+        "title": f"{title} n° {document.number}",
+        "alone": is_self_funded,
+        "issued_on": document.issued_on,
+        "due_on": document.due_on,
+        "payer": document.payer.splitlines(),
+        "siret": document.siret,
+        "agreed": acceptance,
+    }
+    return pdf.compile(template, document.content | amounts | details)

@@ -48,9 +48,8 @@ def certificates_for(user: User) -> QuerySet[Certificate]:
     employers = Organisation.objects.visible_to(user).order_by().values("pk")
     invoiced = InvoiceLine.objects.uncredited().filter(seat__employer__in=employers)
     rows = Certificate.objects.filter(revoked_at=None, registration__in=invoiced.values("seat__registration"))
-    rows = rows.exclude(
-        registration__person=None
-    )  # A registration has no person once their data has been erased.
+    # A registration has no person once their data has been erased.
+    rows = rows.exclude(registration__person=None)
     return rows.select_related("registration__session__course").order_by("-issued_at", "-pk")
 
 

@@ -97,7 +97,7 @@ class Fee(models.Model):
         default_permissions = ()
         constraints = [models.CheckConstraint(condition=Q(price__gte=0), name="fee_not_negative")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.registration)
 
     def can_be_listed_on(self, kind: str) -> bool:
@@ -150,7 +150,7 @@ class InvoicedSeat(models.Model):
         verbose_name_plural = "places facturées"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.line)
 
 
@@ -212,7 +212,7 @@ class BillingDocument(models.Model):
         default_permissions = ("view",)
         permissions = [("manage_billingdocument", "Gérer devis et conventions")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.label} {self.number}"
 
     @property
@@ -246,7 +246,9 @@ class BillingDocument(models.Model):
 
     @property
     def status_display(self) -> str:
-        return self.closing_reason or ("Accord reçu" if self.agreed_on else "Sans réponse")
+        if self.closing_reason:
+            return self.closing_reason
+        return "Accord reçu" if self.agreed_on else "Sans réponse"
 
     def get_backoffice_url(self) -> str:
         return reverse("billingdocument:inspect", args=[self.pk])
@@ -278,5 +280,5 @@ class BillingDocumentLine(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.label

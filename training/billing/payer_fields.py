@@ -157,4 +157,6 @@ class PayerFields(forms.Form):
             return None
         applicable = ("payer", *FIELDS_BY_PAYER.get(data["payer"], ()))
         details = {name: data[name] if name in applicable else "" for name in PAYER_DETAIL_FIELDS}
-        return details | ({"by_card": True} if data.get("by_card") else {})
+        if data.get("by_card"):
+            details["by_card"] = True
+        return details

@@ -15,18 +15,20 @@ from training.billing.services import card
 
 class SeatPaymentPage(PaymentPage):
     template_name = "training/billing/payment.html"
-    link_class = return_link_class = card.SeatPaymentLink
+    link_class = card.SeatPaymentLink
+    return_link_class = card.SeatPaymentLink
     target: Fee
 
     def get_amount_due(self) -> Decimal:
-        return card.get_card_offer(self.target)["amount_due"]
+        return card.get_card_offer(self.target).amount_due
 
     def get_label(self) -> str:
         """Leave out the title: that of an evening for patients would tell HelloAsso about their health."""
         return f"Inscription n° {self.target.registration_id}"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        return super().get_context_data(**card.get_card_offer(self.target))
+        offer = card.get_card_offer(self.target)
+        return super().get_context_data(amount_due=offer.amount_due, deadline=offer.deadline, link=offer.link)
 
     def post(self, request: HttpRequest, token: str) -> HttpResponse:
         if "later" not in request.POST:

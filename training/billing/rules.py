@@ -15,9 +15,9 @@ def prorate(price: Decimal, attended_hours: Decimal, session_hours: Decimal) -> 
 
     Quotes and agreements promise that only what was attended is invoiced (Code du travail, L6354-1).
     """
-    return (
-        price if attended_hours >= session_hours else round_to_cents(price * attended_hours / session_hours)
-    )
+    if attended_hours >= session_hours:
+        return price
+    return round_to_cents(price * attended_hours / session_hours)
 
 
 class BillingDocumentKind(TextChoices):

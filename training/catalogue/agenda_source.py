@@ -36,6 +36,12 @@ def has_several_parts(session: CourseSession) -> bool:
 def build_session_entry(session: CourseSession, catalogue_url: str) -> agenda.AgendaEntry:
     """Build the agenda entry of a session that has the signed_title and elsewhere annotations."""
     sittings = session.sittings if has_several_parts(session) else []
+    if sittings:
+        is_remote = any(sitting.is_remote for sitting in sittings)
+        place = get_common_place(sittings)
+    else:
+        is_remote = session.is_remote
+        place = session.location_display
     return agenda.AgendaEntry(
         uid=f"{session.uid}@{get_original_host()}",
         title=session.signed_title,
@@ -44,9 +50,9 @@ def build_session_entry(session: CourseSession, catalogue_url: str) -> agenda.Ag
         url=f"{catalogue_url}{session.course.slug}/",
         kind="Formation" if session.course.is_training else "Événement",
         summary=session.course.summary,
-        is_remote=any(part.is_remote for part in sittings or [session]),
+        is_remote=is_remote,
         sittings=tuple(sittings),
-        place=get_common_place(sittings) if sittings else session.location_display,
+        place=place,
         audience=Audience(session.course.audience),
         organiser="" if session.course.provider.is_network else session.course.provider.name,
         cancelled=session.cancelled_on is not None,

@@ -37,14 +37,15 @@ def _get_trainer_warnings(
     teams = _get_teams([session.course_id, *others.values_list("session__course", flat=True)])
     expected = {trainer for slot in slots for trainer in _get_slot_trainers(slot, teams)}
     busy = others.filter(Q(trainers__in=expected) | Q(session__course__team__trainer__in=expected)).distinct()
-    warnings = {
-        f"{trainer} intervient au même moment ailleurs : {other.session.course}, "
-        f"{other.venue.location_display}."
-        for other in busy.select_related("session__course").prefetch_related("trainers__person")
-        for slot in slots
-        if slot.starts_at < other.ends_at and other.starts_at < slot.ends_at
-        for trainer in _get_slot_trainers(slot, teams) & _get_slot_trainers(other, teams)
-    }
+    warnings = set()
+    for other in busy.select_related("session__course").prefetch_related("trainers__person"):
+        overlapping = [
+            slot for slot in slots if slot.starts_at < other.ends_at and other.starts_at < slot.ends_at
+        ]
+        for slot in overlapping:
+            for trainer in _get_slot_trainers(slot, teams) & _get_slot_trainers(other, teams):
+                elsewhere = f"{other.session.course}, {other.venue.location_display}"
+                warnings.add(f"{trainer} intervient au même moment ailleurs : {elsewhere}.")
     return sorted(warnings)
 
 

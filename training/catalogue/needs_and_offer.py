@@ -61,7 +61,9 @@ def get_theme_balances(
     if profession:
         needs = needs.filter(profession__code=profession)
     themes = {theme.slug: theme for theme in Theme.objects.all()}
-    by_slug = {slug: ThemeBalance(theme.name, theme.pk) for slug, theme in themes.items()}
+    by_slug: dict[str | None, ThemeBalance] = {
+        slug: ThemeBalance(theme.name, theme.pk) for slug, theme in themes.items()
+    }
     by_slug[None] = ThemeBalance("Sans thème", None)
     need_totals = needs.order_by().values_list("theme__slug").annotate(Count("pk"), Sum("people"))
     for slug, number, people in need_totals:

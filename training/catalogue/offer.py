@@ -103,7 +103,8 @@ class ListedSession(NamedTuple):
 
 SESSION_COLUMNS = (
     "pk", "course", "starts_at", "ends_at", "modality", "registration_url", "cancellation_reason",
-    "opens_at", "closes_at", "capacity", "external_seats_taken",
+    "opens_at", "closes_at", "capacity", "external_seats_taken", "cancelled_on", "department",
+    "department__name",
 )  # fmt: skip
 
 
@@ -117,13 +118,32 @@ def get_listed_sessions(
     holds = FilteredRelation("sign_up_requests", condition=Q(sign_up_requests__held_until__gt=now))
     rows = sessions.filter(ends_at__gt=since or now).order_by("starts_at", "pk")
     rows = rows.annotate(holds=holds, unavailable=F("registered_seats") + Count("holds", distinct=True))
-    for row in rows.values_list(
-        *SESSION_COLUMNS, "unavailable", "cancelled_on", "department", "department__name"
-    ):
-        *row, unavailable, cancelled_on, code, name = row
-        row[-1] += unavailable
-        facts = SessionStatusInputs(*row[2:4], *row[7:], cancelled_on is not None)
-        yield ListedSession(*row, get_session_status(facts, now), {code: name} if code else {}, [])
+    for row in rows.values(*SESSION_COLUMNS, "unavailable"):
+        facts = SessionStatusInputs(
+            starts_at=row["starts_at"],
+            ends_at=row["ends_at"],
+            opens_at=row["opens_at"],
+            closes_at=row["closes_at"],
+            capacity=row["capacity"],
+            taken=row["external_seats_taken"] + row["unavailable"],
+            cancelled=row["cancelled_on"] is not None,
+        )
+        yield ListedSession(
+            pk=row["pk"],
+            course=row["course"],
+            starts_at=row["starts_at"],
+            ends_at=row["ends_at"],
+            modality=row["modality"],
+            registration_url=row["registration_url"],
+            cancellation_reason=row["cancellation_reason"],
+            opens_at=facts.opens_at,
+            closes_at=facts.closes_at,
+            capacity=facts.capacity,
+            taken=facts.taken,
+            status=get_session_status(facts, now),
+            departments={row["department"]: row["department__name"]} if row["department"] else {},
+            sittings=[],
+        )
 
 
 def add_departments(courses: Iterable[OfferedCourse]) -> None:
@@ -183,6 +203,22 @@ class OfferedCourse:
         """The session whose sign-up form the course page shows: if possible, one that is not full."""
         dates = [date for date in self.dates if date.status.accepts_registrations]
         return min(dates, key=lambda date: date.status == SessionStatus.FULL, default=None)
+
+    @property
+    def session_with_form(self) -> ListedSession | None:
+        """The first open session, if its registrations are taken on this site."""
+        session = self.first_open_session
+        if session and self.course.provider.is_network and not session.registration_url:
+            return session
+        return None
+
+    @property
+    def later_session_with_seats(self) -> ListedSession | None:
+        """The first session that has free seats, unless it is the next one."""
+        session = self.first_open_session
+        if session and session != self.next_session and session.status != SessionStatus.FULL:
+            return session
+        return None
 
     @property
     def public_trainer_names(self) -> set[str]:
@@ -254,12 +290,11 @@ class CourseSearch:
             slug: name for offered in self.all.values() for slug, name in offered.signed.themes.items()
         }
         words = fold_text(self.text).split()
-        rows = [
-            SearchRow(offered, date)
-            for offered in self.all.values()
-            if all(word in self._get_search_text(offered) for word in words)
-            for date in (offered.scheduled_sessions or [None])
-        ]
+        rows: list[SearchRow] = []
+        for offered in self.all.values():
+            if all(word in self._get_search_text(offered) for word in words):
+                dated_rows = [SearchRow(offered, date) for date in offered.scheduled_sessions]
+                rows += dated_rows or [SearchRow(offered, None)]
         self._facets = FacetedFilter(
             rows,
             {

@@ -32,12 +32,16 @@ if TYPE_CHECKING:
 def get_course_defaults() -> dict[str, Any]:
     """Return the provider and the contacts of a new course: the network, and those of its latest course."""
     latest = Course.objects.filter(provider__is_network=True).order_by("-pk").first()
+    if latest:
+        contact_email = latest.contact_email
+        accessibility_contact = latest.accessibility_contact
+    else:
+        contact_email = NetworkSettings.current().email
+        accessibility_contact = "Pour tout besoin d’aménagement, écrivez-nous."
     return {
         "provider": TrainingProvider.objects.filter(is_network=True).first(),
-        "contact_email": latest.contact_email if latest else NetworkSettings.current().email,
-        "accessibility_contact": latest.accessibility_contact
-        if latest
-        else "Pour tout besoin d’aménagement, écrivez-nous.",
+        "contact_email": contact_email,
+        "accessibility_contact": accessibility_contact,
     }
 
 
@@ -61,13 +65,13 @@ def create_course_with_session(
     Raises:
         BusinessRuleError: A course with this title already takes place on that day.
     """
-    # A provider may have the network's name without being marked as the network.
-    course.provider = (
-        TrainingProvider.objects.filter(is_network=True).first()
-        or TrainingProvider.objects.update_or_create(
+    provider = TrainingProvider.objects.filter(is_network=True).first()
+    if provider is None:
+        # A provider may have the network's name without being marked as the network.
+        provider, _ = TrainingProvider.objects.update_or_create(
             name=NetworkSettings.current().name, defaults={"is_network": True}
-        )[0]
-    )
+        )
+    course.provider = provider
     _check_not_created_yet(course, periods[0].day)
     slots = [SessionSlot(**slot._asdict()) for period in periods for slot in rules.split_into_slots(period)]
     course.hours = count_hours(slots)

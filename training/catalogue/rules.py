@@ -163,8 +163,5 @@ def get_session_status(facts: SessionStatusInputs, now: datetime) -> SessionStat
         return SessionStatus.OPEN
     if left == 0:
         return SessionStatus.FULL
-    return (
-        SessionStatus.FEW_PLACES
-        if left <= max(MIN_FEW_SEATS_THRESHOLD, facts.capacity // FEW_SEATS_DIVISOR)
-        else SessionStatus.OPEN
-    )
+    few_seats = max(MIN_FEW_SEATS_THRESHOLD, facts.capacity // FEW_SEATS_DIVISOR)
+    return SessionStatus.FEW_PLACES if left <= few_seats else SessionStatus.OPEN

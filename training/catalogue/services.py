@@ -71,7 +71,9 @@ def record_need(
     workplace.
     """
     affiliation = person.affiliations.active().select_related("organisation").order_by("start_on").first()
-    workplace = organisation or (affiliation.organisation if affiliation else None)
+    workplace = organisation
+    if workplace is None and affiliation:
+        workplace = affiliation.organisation
     return TrainingNeed.objects.create(
         person=person,
         subject=subject,

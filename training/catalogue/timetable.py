@@ -79,7 +79,7 @@ class Timetable(NamedTuple):
 
 def group_into_sittings(slots: Iterable[SessionSlot]) -> list[Sitting]:
     """Group half-days by day and venue, in chronological order."""
-    sittings = []
+    sittings: list[Sitting] = []
     for slot in sorted(slots, key=lambda slot: (slot.day, slot.start)):
         if sittings and sittings[-1].is_continued_by(slot):
             sittings[-1] = Sitting((*sittings[-1].slots, slot))
@@ -149,8 +149,8 @@ def format_sitting_days(sittings: Iterable[Sitting]) -> str:
         *first, last = month
         labels += [str(day.day) for day in first]
         labels.append(french_date(last, "j F Y" if years > 1 else "j F"))
-    labels = format_list(labels)
-    return labels if years > 1 else f"{labels} {days[0].year}"
+    text = format_list(labels)
+    return text if years > 1 else f"{text} {days[0].year}"
 
 
 def format_towns(sittings: Iterable[Sitting]) -> str:

@@ -83,15 +83,16 @@ def read_log(
     rows, warnings = _read_rows(file)
     try:
         report = connection_reports.parse_report(rows)
-        moments, month_assumed_first = connection_reports.parse_timestamps(
+        timestamps = connection_reports.parse_timestamps(
             report.timestamps, slot.day, report.zone or zone or timezone.get_current_timezone()
         )
+        moments = timestamps.moments
         by_line = connection_reports.get_connections(report, moments, slot.starts_at)
     except connection_reports.UnreadableReportError as error:
         raise BusinessRuleError(str(error)) from None
     connections = list(by_line.values())
     period = _describe_period(connections) if moments and connections else ""
-    covered = count_minutes(connections, slot.starts_at, slot.ends_at)[1]
+    covered = count_minutes(connections, slot.starts_at, slot.ends_at).maximum
     length = (slot.ends_at - slot.starts_at) // ONE_MINUTE
     if period and covered < length * MIN_COVERAGE_RATIO:
         raise BusinessRuleError(
@@ -102,7 +103,7 @@ def read_log(
             "La date de ce relevé n’a pas pu être contrôlée : personne n’est coché. Vérifiez que c’est le "
             "bon fichier, puis cochez vous-même les présences."
         )
-    if month_assumed_first:
+    if timestamps.is_month_assumed_first:
         warnings.append(
             f"La date « {report.timestamps[0]} » a été lue au format américain, le mois avant le "
             "jour. Vérifiez que c’est le bon fichier."
@@ -121,7 +122,7 @@ def read_log(
     present = {}
     undecided = []
     for registration, own in grouped.items():
-        minutes[registration] = count_minutes(own, slot.starts_at, slot.ends_at)[0]
+        minutes[registration] = count_minutes(own, slot.starts_at, slot.ends_at).minimum
         present[registration] = _get_presence(own, slot) if is_conclusive else None
         if is_conclusive and present[registration] is None:
             undecided.append(str(registration.person))
@@ -138,7 +139,7 @@ def read_log(
         minutes,
         present,
         possible_matches,
-        {name: count_minutes(own, slot.starts_at, slot.ends_at)[1] for name, own in unmatched.items()},
+        {name: count_minutes(own, slot.starts_at, slot.ends_at).maximum for name, own in unmatched.items()},
         period,
         warnings,
         proves_absence=is_conclusive and bool(minutes) and _get_presence(unidentified, slot) is False,
@@ -147,10 +148,9 @@ def read_log(
 
 def _get_presence(connections: list[Connection], slot: SessionSlot) -> bool | None:
     """Return whether connections last long enough to count as attendance, or None if the log cannot tell."""
-    certainly, possibly = (
-        has_connected_long_enough(minutes, slot.starts_at, slot.ends_at)
-        for minutes in count_minutes(connections, slot.starts_at, slot.ends_at)
-    )
+    minutes = count_minutes(connections, slot.starts_at, slot.ends_at)
+    certainly = has_connected_long_enough(minutes.minimum, slot.starts_at, slot.ends_at)
+    possibly = has_connected_long_enough(minutes.maximum, slot.starts_at, slot.ends_at)
     return certainly if certainly == possibly else None
 
 
@@ -186,8 +186,8 @@ def _group_by_registration(
     """
     by_email, by_name = _index_registrations(registrations)
     trainers = set(map(get_name_words, trainer_names))
-    grouped = {}
-    unknown = {}
+    grouped: dict[Registration, list[Connection]] = {}
+    unknown: dict[str, list[Connection]] = {}
     for line in lines:
         name = (line.name or line.email or "Sans nom")[:MAX_NAME_LENGTH]
         variants = get_name_variants(name)
@@ -210,7 +210,7 @@ def _find_possible_matches(
     grouped: dict, unknown: dict, registrations: list[Registration], slot: SessionSlot
 ) -> tuple[dict[Registration, PossibleMatch], dict[str, list[Connection]]]:
     """Return the names to ask about for each person not known to be present, and the names left over."""
-    people = {registration: registration.person for registration in registrations}
+    people = {registration: registration.participant for registration in registrations}
     names_by_registration = defaultdict(list)
     unmatched = {}
     for name, connections in unknown.items():
@@ -229,7 +229,7 @@ def _find_possible_matches(
             connection for name in names for connection in unknown[name]
         ]
         matches[registration] = PossibleMatch(
-            names, count_minutes(connections, slot.starts_at, slot.ends_at)[0]
+            names, count_minutes(connections, slot.starts_at, slot.ends_at).minimum
         )
     return matches, unmatched
 
@@ -242,13 +242,14 @@ def _index_registrations(
     emails = PersonEmail.objects.trusted().filter(person__in=people).values_list("address", "person")
     by_name = defaultdict(list)
     for registration in registrations:
-        by_name[get_name_words(f"{registration.person.first_name} {registration.person.last_name}")].append(
-            registration
-        )
+        person = registration.participant
+        name_words = get_name_words(f"{person.first_name} {person.last_name}")
+        by_name[name_words].append(registration)
     by_unique_name = {
         words: namesakes[0] for words, namesakes in by_name.items() if words and len(namesakes) == 1
     }
     email_counts = Counter(email.lower() for email, _ in emails)
-    return {
+    by_unique_email = {
         email.lower(): people[person_id] for email, person_id in emails if email_counts[email.lower()] == 1
-    }, by_unique_name
+    }
+    return by_unique_email, by_unique_name

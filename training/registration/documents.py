@@ -29,30 +29,29 @@ def attendance_pdf(session: CourseSession) -> bytes:
     presences = attendance.get_presences(session)
     registrations = list(attendance.get_expected_registrations(session))
     team = [str(member.trainer) for member in session.course.team.teaching()]
+    pages = []
+    for slot in session.slots.prefetch_related("trainers__person"):
+        rows = []
+        for registration in registrations:
+            presence = PRESENCE_LABELS[presences.get((registration.pk, slot.pk))]
+            rows.append([registration.participant.formal_name, registration.workplace_name, presence])
+        day = french_date(slot.day, "l j F Y")
+        pages.append(
+            {
+                "name": f"{day}, de {french_time(slot.starts_at)} à {french_time(slot.ends_at)}",
+                "where": slot.venue.location_display,
+                "trainers": ", ".join(map(str, slot.trainers.all())) or ", ".join(dict.fromkeys(team)),
+                "signature": slot.signature.description if hasattr(slot, "signature") else "",
+                "rows": rows,
+            }
+        )
     return pdf.compile(
         "training/registration/documents/attendance.typ",
         {
             "title": session.course.public_title(),
             "provider": session.course.provider.name,
             "timetable": session.timetable.lines,
-            "slots": [
-                {
-                    "name": f"{french_date(slot.day, 'l j F Y')}, de {french_time(slot.starts_at)} à "
-                    f"{french_time(slot.ends_at)}",
-                    "where": slot.venue.location_display,
-                    "trainers": ", ".join(map(str, slot.trainers.all())) or ", ".join(dict.fromkeys(team)),
-                    "signature": slot.signature.description if hasattr(slot, "signature") else "",
-                    "rows": [
-                        [
-                            registration.person.formal_name,
-                            registration.workplace_name,
-                            PRESENCE_LABELS[presences.get((registration.pk, slot.pk))],
-                        ]
-                        for registration in registrations
-                    ],
-                }
-                for slot in session.slots.prefetch_related("trainers__person")
-            ],
+            "slots": pages,
         },
     )
 
@@ -78,22 +77,23 @@ def render_certificate(certificate: Certificate) -> bytes:
     code = format_certificate_code(certificate.code)
     check_url = f"{settings.SITE_URL}{reverse('certificate_check', args=[code])}"
     hours = Decimal(content["hours"])
-    first, last = (date.fromisoformat(content[name]) for name in ("from", "to"))
+    first = date.fromisoformat(content["from"])
+    last = date.fromisoformat(content["to"])
+    dates = f"le {french_date(first)}" if first == last else f"du {french_date(first)} au {french_date(last)}"
     provider = certificate.registration.session.course.provider
     is_training = content.get("is_training", True)
+    is_duplicate = provider.signatory != content.get("signatory", "")
     data = content | {
         "title": "Certificat de réalisation" if is_training else "Attestation de participation",
         "is_training": is_training,
         "declared": certificate.has_self_declared_name,
-        "dates": f"le {french_date(first)}"
-        if first == last
-        else f"du {french_date(first)} au {french_date(last)}",
+        "dates": dates,
         "hours": f"{figure(hours)} {agree(hours, 'heure', 'heures')}",
         "signatory": provider.signatory,
         "city": provider.signing_city,
         "has_stamp": bool(provider.stamp) and not certificate.revoked_at,
         "issued_on": french_date(certificate.issued_at),
-        "duplicated_on": french_date(today()) if provider.signatory != content.get("signatory", "") else "",
+        "duplicated_on": french_date(today()) if is_duplicate else "",
         "revoked": f"Retiré le {french_date(certificate.revoked_at)}." if certificate.revoked_at else "",
         "code": code,
         "address": check_url,
@@ -109,19 +109,15 @@ def render_certificate(certificate: Certificate) -> bytes:
 def badges_pdf(session: CourseSession) -> bytes:
     """Render a badge per participant, in alphabetical order, with the QR code that is scanned at check-in."""
     badges = []
-    for registration in (
-        attendance.get_expected_registrations(session)
-        .select_related("profession")
-        .prefetch_related("options")
-    ):
+    registrations = attendance.get_expected_registrations(session)
+    for registration in registrations.select_related("profession").prefetch_related("options"):
+        details = [registration.profession, *registration.options.all()]
         path = reverse("training_badge", args=[attendance.make_badge_code(registration)])
         badges.append(
             {
-                "person": registration.person.formal_name,
+                "person": registration.participant.formal_name,
                 "organisation": registration.workplace_name,
-                "detail": " · ".join(
-                    map(str, filter(None, [registration.profession, *registration.options.all()]))
-                ),
+                "detail": " · ".join(str(detail) for detail in details if detail),
                 "qr": qr_code_svg(f"{settings.SITE_URL}{path}"),
                 "code": "",
             }

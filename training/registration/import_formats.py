@@ -155,12 +155,11 @@ class SessionLookup:
             ]
         if len(matches) == 1:
             return matches[0]
-        line_result.add_error(
-            "Deux sessions commencent ce jour-là : indiquez aussi l’heure."
-            if matches
-            else "Cette formation n’a pas de session du réseau ce jour-là, ou n’est pas en ligne.",
-            SESSION_COLUMN_LABEL,
-        )
+        if matches:
+            message = "Deux sessions commencent ce jour-là : indiquez aussi l’heure."
+        else:
+            message = "Cette formation n’a pas de session du réseau ce jour-là, ou n’est pas en ligne."
+        line_result.add_error(message, SESSION_COLUMN_LABEL)
         return None
 
 

@@ -43,7 +43,9 @@ def merge_registrations(sides):
             ConflictNotice(f"Deux inscriptions à « {row.session} » : une seule est conservée."),
         ]
         moved.append(row)
-    return steps + ([MoveStep(moved)] if moved else [])
+    if moved:
+        steps.append(MoveStep(moved))
+    return steps
 
 
 labels = {"singular": "inscription à une formation", "plural": "inscriptions à des formations"}

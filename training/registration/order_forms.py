@@ -20,6 +20,7 @@ from training.registration.forms import CanonicalEmailField, ColleagueForm, Name
 from training.registration.question_fields import QuestionFields, get_questions
 from training.registration.rules.seats import MAX_PEOPLE_PER_ORDER
 from training.registration.services.options import count_places_taken, sum_prices
+from training.registration.services.orders import OrderLine
 from training.registration.services.registering import get_employment_fields
 from training.registration.workplace import WorkplaceField
 
@@ -62,7 +63,9 @@ class OrderLineForm(QuestionFields, OrderedPersonForm):
                 choices=[("", "Choisir"), *professions.items()],
                 coerce=lambda pk: professions[int(pk)],
             )
-        self.key, self.price, self.is_complete = key, ZERO_EUROS, self.is_valid()
+        self.key = key
+        self.price = ZERO_EUROS
+        self.is_complete = self.is_valid()
 
     def clean(self) -> None:
         for option in self.get_chosen_options():
@@ -107,7 +110,8 @@ class OrderForm(PayerFields, HoneypotForm):
             "professions": Profession.objects.filter(in_use=True).in_bulk(),
         }
         for key in data.getlist("line_keys"):
-            self.lines.append(line := OrderLineForm(data, key=key, taken=taken, **shared))
+            line = OrderLineForm(data, key=key, taken=taken, **shared)
+            self.lines.append(line)
             taken.update(option.pk for option in line.get_chosen_options())
         can_cost = bool(self.course.price or sum_prices(line.options))
         super().__init__(data, price=self.course.price, is_variable=can_cost)
@@ -133,7 +137,9 @@ class OrderForm(PayerFields, HoneypotForm):
             represented = Organisation.objects.represented_by(user).first()
             data["organisation"] = get_employment_fields(person, represented)["organisation"]
         name = f"{identity['first_name']} {identity['last_name']}".strip()
-        data.update(identity if "add" in data else {}, ordered_by=name, orderer_email=identity["email"])
+        if "add" in data:
+            data.update(identity)
+        data.update(ordered_by=name, orderer_email=identity["email"])
         return cls(data, session=session)
 
     @property
@@ -141,6 +147,11 @@ class OrderForm(PayerFields, HoneypotForm):
         """The workplace, if it is a known organisation."""
         workplace = self.cleaned_data.get("organisation")
         return workplace if isinstance(workplace, Organisation) else None
+
+    @property
+    def has_unknown_employer(self) -> bool:
+        """Whether a workplace was typed that is not a known organisation."""
+        return bool(self.cleaned_data.get("organisation")) and self.employer is None
 
     def get_total_price(self) -> Decimal:
         return sum((line.price for line in self.lines), ZERO_EUROS)
@@ -151,7 +162,8 @@ class OrderForm(PayerFields, HoneypotForm):
         for rank, line in enumerate(self.lines, 1):
             line.price = price + sum_prices(line.get_chosen_options())
             address = line.cleaned_data.get("email", "")
-            addresses[address] += address not in ("", self.cleaned_data.get("orderer_email"))
+            if address not in ("", self.cleaned_data.get("orderer_email")):
+                addresses[address] += 1
             if addresses[address] > MAX_UNVERIFIED_EMAILS_PER_DAY:  # The next e-mails would not leave.
                 line.add_error("email", "Trop de personnes partagent cette adresse : laissez ce champ vide.")
             if line.errors:
@@ -165,5 +177,5 @@ class OrderForm(PayerFields, HoneypotForm):
             "organisation": self.employer,
             "workplace": "" if self.employer else self.cleaned_data.get("organisation", ""),
             "fee": self.fee(),
-            "lines": [(line.newcomer, line.get_choices()) for line in self.lines],
+            "lines": [OrderLine(line.newcomer, line.get_choices()) for line in self.lines],
         }

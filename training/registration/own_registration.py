@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from django import forms
 from django.conf import settings
 from django.contrib import messages
-from django.http import Http404, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.http import content_disposition_header
 
@@ -61,6 +61,8 @@ class RegistrationActionsMixin:
     action.
     """
 
+    request: HttpRequest
+    registration: Registration
     refused = ""
 
     def get(self, request, *args, **kwargs):
@@ -78,30 +80,36 @@ class RegistrationActionsMixin:
         registration = self.registration
         session = registration.session
         terms = get_sign_up_terms(session.course)
-        is_waiting = registration.state == State.WAITING
-        waiting_ids = (
-            list(waiting_list.get_waiting_registrations(session).values_list("pk", flat=True))
-            if is_waiting
-            else []
-        )
+        is_confirmed = registration.state == State.CONFIRMED
+        can_cancel = registration.state in State.upcoming() and cancelling.can_cancel_online(registration)
+        is_late = cancelling.is_late_for_refund(registration)
+        cancel_before = get_cancellation_deadline(registration)
+        certificate = registration.certificates.filter(revoked_at=None).first()
+        questionnaire = get_open_questionnaire(registration)
+        can_add_to_calendar = is_confirmed and not session.has_ended()
+        # An offered seat has its own button to decline it.
+        shows_cancel_form = can_cancel and not session.has_started() and registration.state != State.OFFERED
+        shows_deadline = is_confirmed and cancel_before is not None and not is_late
         context = {
             "registration": registration,
             "session": session,
             "course_title": session.course.public_title(),
             "timetable": session.timetable,
-            "connections": session.connections if registration.state == State.CONFIRMED else {},
+            "connections": session.connections if is_confirmed else {},
             "replay_url": session.replay_url if registration.state in EXPECTED_STATES else "",
             "course_address": self._get_course_url(session),
             "over": session.has_started(),
             "ended": session.has_ended(),
-            "rank": waiting_ids.index(registration.pk) + 1 if registration.pk in waiting_ids else None,
+            "rank": self._get_waiting_rank(registration),
             "rule": terms.get_priority_display(),
-            "may_cancel": registration.state in State.upcoming()
-            and cancelling.can_cancel_online(registration),
-            "is_late": cancelling.is_late_for_refund(registration),
-            "cancel_before": get_cancellation_deadline(registration),
-            "certificate": registration.certificates.filter(revoked_at=None).first(),
-            "questionnaire": get_open_questionnaire(registration),
+            "can_add_to_calendar": can_add_to_calendar,
+            "has_buttons": bool(certificate or questionnaire or can_add_to_calendar),
+            "shows_cancel_form": shows_cancel_form,
+            "shows_deadline": shows_deadline,
+            "is_late": is_late,
+            "cancel_before": cancel_before,
+            "certificate": certificate,
+            "questionnaire": questionnaire,
             "badge": self._get_badge_qr_code(registration, session),
             "others": self._get_other_participant_names(registration, session),
             "refused": self.refused,
@@ -125,13 +133,24 @@ class RegistrationActionsMixin:
             initial={name: getattr(registration, name) for name in ("needs", "diet", "shares_name")},
         )
         choices = QuestionFields(data.get("choose"), session=session, registration=registration)
+        can_state_needs = is_open and not session.course.is_for_general_public
+        can_choose = is_open and bool(choices.fields) and not session.has_started()
         can_transfer = replacing.can_transfer_own_seat(registration)
         return {
             "cancel": CancelRegistrationForm(data.get("cancel")),
-            "say": needs if is_open and not session.course.is_for_general_public else None,
-            "choose": choices if is_open and choices.fields and not session.has_started() else None,
+            "say": needs if can_state_needs else None,
+            "choose": choices if can_choose else None,
             "replace": ColleagueForm(data.get("replace")) if can_transfer else None,
         }
+
+    @staticmethod
+    def _get_waiting_rank(registration: Registration) -> int | None:
+        """Return the position on the waiting list, starting at 1, or None for somebody who is not on it."""
+        if registration.state != State.WAITING:
+            return None
+        waiting = waiting_list.get_waiting_registrations(registration.session)
+        waiting_ids = list(waiting.values_list("pk", flat=True))
+        return waiting_ids.index(registration.pk) + 1 if registration.pk in waiting_ids else None
 
     @staticmethod
     def _get_other_participant_names(registration: Registration, session: CourseSession) -> list[str]:
@@ -187,6 +206,9 @@ class RegistrationActionsMixin:
             change_choices(registration=registration, user=user, **form.get_choices())
         elif action == "replace":
             replacing.replace_by_colleague(registration=registration, newcomer=form.newcomer, user=user)
-        else:
-            service = registering.claim_seat if action == "take" else getattr(cancelling, action)
-            service(registration=registration, user=user)
+        elif action == "take":
+            registering.claim_seat(registration=registration, user=user)
+        elif action == "accept":
+            cancelling.accept(registration=registration, user=user)
+        elif action == "decline":
+            cancelling.decline(registration=registration, user=user)

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Collection
+from typing import Any
 
 from django import forms
 
@@ -60,7 +61,8 @@ class QuestionFields(forms.Form):
         questions = get_questions(session) if questions is None else questions
         self.questions = {f"question_{question.pk}": question for question in questions}
         self.options = [option for question in questions for option in question.options.all()]
-        taken = count_places_taken(session) if self.options and taken is None else taken
+        if self.options and taken is None:
+            taken = count_places_taken(session)
         chosen = [option.pk for option in registration.options.all()] if registration and self.options else []
         answers = dict(registration.answers) if registration else {}
         for name, question in self.questions.items():
@@ -68,7 +70,8 @@ class QuestionFields(forms.Form):
                 field = build_options_field(question, taken, chosen)
             else:
                 field = build_answer_field(question, answers.get(question.label))
-            field.required &= self.complete
+            if not self.complete:
+                field.required = False
             self.fields[name] = field
 
     @property
@@ -76,7 +79,7 @@ class QuestionFields(forms.Form):
         return any(option.price for option in self.options)
 
     def get_chosen_options(self) -> list[Option]:
-        chosen = set()
+        chosen: set[int] = set()
         for name, question in self.questions.items():
             if question.has_options and (value := self.cleaned_data.get(name)):
                 chosen.update(value if question.kind == Kind.MANY else [value])
@@ -96,7 +99,8 @@ class QuestionAndPayerFields(QuestionFields, PayerFields):
     """A base form with the questions, then who pays, since the price depends on the chosen options."""
 
     def __init__(self, *args, session, **kwargs):
-        self.course = course = session.course
+        course = session.course
+        self.course = course
         self.needs_personal_address = course.is_training
         terms = get_sign_up_terms(course)
         has_paid_options = bool(terms.pk) and terms.questions.filter(options__price__gt=0).exists()
@@ -112,7 +116,7 @@ class QuestionAndPayerFields(QuestionFields, PayerFields):
 
 
 def build_answer_field(question: Question, answer: str | None) -> forms.Field:
-    arguments = {"label": question.label, "required": question.required, "initial": answer}
+    arguments: dict[str, Any] = {"label": question.label, "required": question.required, "initial": answer}
     if question.kind == Kind.YES_NO:
         return forms.ChoiceField(
             choices=[("Oui", "Oui"), ("Non", "Non")], widget=forms.RadioSelect, **arguments
@@ -133,17 +137,21 @@ def build_options_field(question: Question, taken: Counter[int], chosen: Collect
         for option in options
         if option.pk not in chosen
     }
-    choices = [(option.pk, describe_option(option, left.get(option.pk))) for option in options]
+    choices: list[tuple[int | str, str]] = [
+        (option.pk, describe_option(option, left.get(option.pk))) for option in options
+    ]
     initial = [option.pk for option in options if option.pk in chosen]
     full = [pk for pk, number in left.items() if number == 0]
     required = question.required and len(full) < len(options)
-    arguments = {"label": question.label, "required": required, "coerce": int}
+    arguments: dict[str, Any] = {"label": question.label, "required": required, "coerce": int}
+    field: forms.Field
     if question.kind == Kind.MANY:
         field = forms.TypedMultipleChoiceField(
             choices=choices, initial=initial, widget=OptionCheckboxes, **arguments
         )
     else:
-        choices += [] if required else [("", "Aucun")]
+        if not required:
+            choices.append(("", "Aucun"))
         field = forms.TypedChoiceField(
             choices=choices, initial=next(iter(initial), None), widget=OptionRadios, **arguments
         )

@@ -70,7 +70,8 @@ def suggest_workplaces(text: str) -> list[str]:
 
 
 def _count_missing(typed: frozenset[str], words: frozenset[str]) -> int:
-    return sum(not any(word.startswith(start) for word in words) for start in typed)
+    missing = [start for start in typed if not any(word.startswith(start) for word in words)]
+    return len(missing)
 
 
 def _rank(facility: Organisation, typed: frozenset[str]) -> tuple:

@@ -78,7 +78,7 @@ def test_auditor_files_state_the_agreed_price_and_the_hours_of_the_session(sessi
     Course.objects.update(price=450, hours=14)
     session = CourseSession.objects.get()
     convocations, programme = (
-        read(render_session_document(session, name)[1]).words for name in ("convocations", "programme")
+        read(render_session_document(session, name)).words for name in ("convocations", "programme")
     )
     assert "180,00" in convocations and "450,00" not in convocations
     assert "7heures" in "".join(programme.split())

@@ -53,7 +53,7 @@ def sign_up(session, number=1, fee=BY_CARD):
 
 
 def start(fee):
-    amount = card.get_card_offer(fee)["amount_due"]
+    amount = card.get_card_offer(fee).amount_due
     start_checkout(target=fee, amount=amount, label="Inscription", page_url="https://reseau.invalid/p/")
 
 
@@ -76,7 +76,7 @@ def get_refunds():
 def test_card_is_offered_at_the_sign_up_of_an_event_but_not_of_a_training(helloasso, session, settings):
     """Code du travail, L6353-6: no sum may be asked of a trainee during the ten days of L6353-5."""
     assert "by_card" not in build_sign_up_form(session, None).fields
-    assert card.get_card_offer(sign_up(session).fee)["amount_due"] == 0
+    assert card.get_card_offer(sign_up(session).fee).amount_due == 0
     session.course.kind = Course.Kind.EVENT
     assert "by_card" in build_sign_up_form(session, None).fields
     settings.HELLOASSO_CLIENT_SECRET = ""
@@ -94,7 +94,7 @@ def test_paid_seat_is_invoiced_and_kept_and_a_second_tab_is_refunded(helloasso, 
     invoice = Invoice.objects.with_balance().get()
     assert (invoice.person, invoice.total, invoice.outstanding) == (registration.person, 180, 0)
     assert get_refunds() == [(registration.person, 180)]
-    assert card.get_card_offer(registration.fee)["amount_due"] == 0
+    assert card.get_card_offer(registration.fee).amount_due == 0
 
 
 def test_unpaid_seat_goes_to_the_waiting_list_and_late_money_is_a_refund(helloasso, event):
@@ -198,13 +198,13 @@ def test_who_pays_for_herself_in_an_order_is_a_purchase_of_her_own(helloasso, ev
     order = place(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
     own = order.registrations.earliest("pk")
     correct_fee(fee=own.fee, payer="person", billed_to="3 rue Privée\n81000 Albi")
-    assert (how_to_pay(order=order)["amount_due"], how_to_pay(own)["amount_due"]) == (360, 180)
+    assert (how_to_pay(order=order).amount_due, how_to_pay(own)["amount_due"]) == (360, 180)
     assert how_to_pay(own)["deadline"] is None
     start(how_to_pay(own)["link"].target)
     helloasso.pay()
     read_open_checkouts()
     assert [link.target.person for link in how_to_pay(own)["invoices"]] == [own.person]
-    assert (how_to_pay(order=order)["invoices"], how_to_pay(order=order)["amount_due"]) == ([], 360)
+    assert (how_to_pay(order=order)["invoices"], how_to_pay(order=order).amount_due) == ([], 360)
     assert after(61) == ["confirmed", "cancelled", "cancelled"]
 
 
@@ -219,7 +219,7 @@ def test_credited_seat_is_neither_offered_nor_invoiced_again(helloasso, event):
     order = place(event, "Barault", "Costier", fee=FEE)
     invoice = invoice_by_staff(event)
     issue_credit_note(invoice=invoice, reason="Places offertes", send=False)
-    assert how_to_pay(order=order)["amount_due"] == 0
+    assert how_to_pay(order=order).amount_due == 0
     correct_fee(fee=order.registrations.latest("pk").fee, price=50)
     start(how_to_pay(order=order)["link"].target)
     helloasso.pay()
@@ -239,7 +239,7 @@ def test_order_pays_for_its_seats_then_for_the_one_that_was_waiting(helloasso, e
     start(how_to_pay(order=order)["link"].target)
     helloasso.pay()
     assert after(120) == ["confirmed", "confirmed", "waiting"]
-    assert how_to_pay(order=order)["amount_due"] == 0
+    assert how_to_pay(order=order).amount_due == 0
     registering.place(registration=order.registrations.latest("pk"), one_more=True)
     assert after(240) == ["confirmed"] * 3
     start(how_to_pay(order=order)["link"].target)
@@ -274,7 +274,7 @@ def test_transferred_seat_is_not_paid_again_and_hides_the_first_invoice(helloass
     invoice_by_staff(event)
     assert len(how_to_pay(registration)["invoices"]) == 1
     payment = how_to_pay(replace(registration=registration, person=professional(2)))
-    assert (payment["invoices"], payment["amount_due"]) == ([], 0)
+    assert (payment["invoices"], payment.amount_due) == ([], 0)
 
 
 def test_confirmation_leads_to_a_page_that_names_nobody_and_can_switch_to_an_invoice(

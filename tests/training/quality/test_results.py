@@ -34,7 +34,7 @@ def test_average_needs_enough_responses_and_lies_within_their_range(before, afte
         assert len(ratings) >= MIN_ANSWERS_TO_PUBLISH
         assert min(ratings) <= average <= max(ratings)
     assert {
-        objective for objective, _, _ in compute_objective_progress(before, after)
+        progress.objective for progress in compute_objective_progress(before, after)
     } == compute_average_ratings(before).keys() & compute_average_ratings(after).keys()
 
 

@@ -312,4 +312,5 @@ def test_each_minute_of_the_half_day_counts_once_however_many_devices(spans):
         for first, length in spans
     ]
     covered = {minute for first, length in spans for minute in range(first, first + length)} & set(range(210))
-    assert count_minutes(connections, start, start + timedelta(minutes=210)) == (len(covered), len(covered))
+    minutes = count_minutes(connections, start, start + timedelta(minutes=210))
+    assert minutes.minimum == minutes.maximum == len(covered)

@@ -64,7 +64,7 @@ def test_each_email_lists_days_and_venues(session):
 def test_venue_change_of_one_day_is_notified(session):
     signed_up(session, professional())
     session.slots.filter(pk=session.slots.last().pk).update(city="Millau")
-    [(_, [change])] = changes.get_unnotified_changes(session)
+    [[change]] = changes.get_unnotified_changes(session).values()
     assert "de 9 h à 12 h (Hôpital d’essai, Millau), au lieu de" in change.replace("\u00a0", " ")
 
 

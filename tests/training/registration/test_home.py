@@ -81,7 +81,9 @@ def test_past_session_is_listed_until_attendance_is_closed(staff_client, course)
         assert get_panel(manager, title).lines == [(str(session), at("roll"))]
         [row] = attendance.get_expected_registrations(session)
         for slot in session.slots.all():
-            attendance.record_roll_call(slot=slot, entries={row: (True, None)}, user=factories.UserFactory())
+            attendance.record_roll_call(
+                slot=slot, entries={row: attendance.RollCallEntry(present=True)}, user=factories.UserFactory()
+            )
             attendance.sign(slot=slot, signatory="Dr Anne Martin")
         assert get_panel(manager, title).lines == [(str(session), at("close"))]
         attendance.close(session=session)

@@ -228,9 +228,9 @@ def test_workshop_change_reaches_once_only_those_who_chose_it(congress):
     other = choose(congress, 2, congress.pain)
     for registration in (chooser, other):
         notifications.notify(registration.pk)
-    assert move("Salle A") == [(chooser, ["« Nutrition » : Salle A."])]
+    assert move("Salle A") == {chooser: ["« Nutrition » : Salle A."]}
     assert changes.notify_session_changes(session=congress.session) == 1
     assert not Registration.objects.get(pk=chooser.pk).can_cancel_freely
     change_choices(registration=other, options=[congress.food], answers=[])
-    assert move("Salle A") == []
-    assert dict(move("Salle B"))[other] == ["« Nutrition » : Salle B, au lieu de Salle A."]
+    assert move("Salle A") == {}
+    assert move("Salle B")[other] == ["« Nutrition » : Salle B, au lieu de Salle A."]

@@ -62,7 +62,10 @@ def details(name, email=None):
 def place(session, *people, email=OFFICE, choices=None, **values):
     """Confirm an order for some last names or details, and return it."""
     order = SignUpRequest.objects.create(session=session, email=email, ordered_by="Claude Petit")
-    lines = [(details(person) if isinstance(person, str) else person, choices or {}) for person in people]
+    lines = [
+        orders.OrderLine(details(person) if isinstance(person, str) else person, choices or {})
+        for person in people
+    ]
     orders.confirm_order(order=order, lines=lines, **values)
     order.refresh_from_db()
     return order
@@ -207,7 +210,7 @@ def test_twenty_people_get_seats_and_their_emails_even_at_the_address_of_the_ord
     assert [message.state for message in mailed(OFFICE)] == ["queued"] * 10
     assert "Claude Petit a effectué votre inscription" in mailed("barault@chu.invalid")[0].text
     assert not Person.objects.filter(emails__verified_at__isnull=False, emails__address=OFFICE).exists()
-    assert orders.confirm_order(order=order, lines=[(details("Roux"), {})]) == []
+    assert orders.confirm_order(order=order, lines=[orders.OrderLine(details("Roux"), {})]) == []
     assert order.registrations.count() == 20
 
 
@@ -331,7 +334,7 @@ def test_representative_reaches_their_staff_and_sees_their_registrations(client,
 def test_existing_registration_of_whoever_orders_is_left_out_of_the_order(session):
     [own] = signed_up(session, factories.person(first_name="Anne", last_name="Roux", email=OFFICE))
     order = SignUpRequest.objects.create(session=session, email=OFFICE, ordered_by="Anne Roux")
-    lines = [(details("Roux", OFFICE), {}), (details("Aubry", ""), {})]
+    lines = [orders.OrderLine(details("Roux", OFFICE), {}), orders.OrderLine(details("Aubry", ""), {})]
     assert orders.confirm_order(order=order, lines=lines) == [own]
     assert order.registrations.get().person.last_name == "Aubry"
 

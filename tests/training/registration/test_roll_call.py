@@ -204,7 +204,9 @@ def test_interrupted_closing_keeps_what_is_done_and_can_be_finished(session, mon
     rows = list(attendance.get_expected_registrations(session))
     user = factories.UserFactory()
     for slot in session.slots.all():
-        attendance.record_roll_call(slot=slot, entries=dict.fromkeys(rows, (True, None)), user=user)
+        attendance.record_roll_call(
+            slot=slot, entries=dict.fromkeys(rows, attendance.RollCallEntry(present=True)), user=user
+        )
         attendance.sign(slot=slot, signatory="Dr Roux")
     with monkeypatch.context() as patch:
         patch.setattr(feedback, "send_questionnaire", Mock(side_effect=[None, OSError("disk full")]))

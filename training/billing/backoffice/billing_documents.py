@@ -129,15 +129,15 @@ class BillingDocumentInspectView(RecordInspectView):
         return get_undelivered_notices(self.object) if self.object.is_unanswered else []
 
     def get_sections(self):
-        pdf_url, signed_url = (
-            reverse(f"billingdocument:{name}", args=[self.object.pk]) for name in ("pdf", "signed")
-        )
+        pdf_link = link("Télécharger (PDF)", reverse("billingdocument:pdf", args=[self.object.pk]))
+        signed_url = reverse("billingdocument:signed", args=[self.object.pk])
+        signed_link = link("Télécharger", signed_url) if self.object.signed else ""
         lines = [[line.label, euros(line.total)] for line in self.object.lines.all()]
         return [
             self.build_fields_section(
                 "Informations",
                 [
-                    ("Document", lambda document: link("Télécharger (PDF)", pdf_url)),
+                    ("Document", lambda document: pdf_link),
                     "issued_on",
                     ("Au nom de", "payer"),
                     "siret",
@@ -147,10 +147,7 @@ class BillingDocumentInspectView(RecordInspectView):
                     "due_on",
                     "agreed_on",
                     "agreed_by",
-                    (
-                        "Exemplaire signé",
-                        lambda document: link("Télécharger", signed_url) if document.signed else "",
-                    ),
+                    ("Exemplaire signé", lambda document: signed_link),
                     "issued_by",
                 ],
             ),
@@ -163,6 +160,12 @@ class BillingDocumentFilterSet(WagtailFilterSet):
         label="Nature", choices=BillingDocument._meta.get_field("kind").choices, widget=CHECKBOXES
     )
     issued_on = django_filters.DateFromToRangeFilter(label="Date")
+
+
+def get_status_tone(document: BillingDocument) -> Tone:
+    if document.closing_reason:
+        return Tone.NEUTRAL
+    return Tone.SUCCESS if document.agreed_on else Tone.WARNING
 
 
 class BillingDocumentViewSet(RecordViewSet):
@@ -195,13 +198,7 @@ class BillingDocumentViewSet(RecordViewSet):
             "status_display",
             label="Statut",
             accessor="status_display",
-            tone=lambda document: (
-                Tone.NEUTRAL
-                if document.closing_reason
-                else Tone.SUCCESS
-                if document.agreed_on
-                else Tone.WARNING
-            ),
+            tone=get_status_tone,
             is_pending=lambda document: document.is_unanswered,
         ),
     ]
@@ -223,6 +220,10 @@ class BillingDocumentViewSet(RecordViewSet):
 
 
 billing_document_viewset = BillingDocumentViewSet()
-origin_finders[Source.TRAINING] = lambda invoice: CourseSession.objects.filter(
-    registrations__invoiced_seats__line__invoice=invoice
-).first()
+
+
+def find_invoiced_session(invoice):
+    return CourseSession.objects.filter(registrations__invoiced_seats__line__invoice=invoice).first()
+
+
+origin_finders[Source.TRAINING] = find_invoiced_session

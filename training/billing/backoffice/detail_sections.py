@@ -31,12 +31,11 @@ class PricePart(DetailPart):
 
     def notices(self):
         is_sold = self.record.price and self.record.provider.is_network and is_available(Fee)
-        reason = is_sold and get_refusal(check_can_invoice)
-        return (
-            [Notice(f"Les places ne peuvent être ni facturées ni payées par carte. {reason}")]
-            if reason
-            else []
-        )
+        if not is_sold:
+            return []
+        if reason := get_refusal(check_can_invoice):
+            return [Notice(f"Les places ne peuvent être ni facturées ni payées par carte. {reason}")]
+        return []
 
 
 class SalesPart(DetailPart):
@@ -61,25 +60,21 @@ class SalesPart(DetailPart):
         ]
 
     def to_do(self):
-        late = [invoice for invoice in self.invoices if invoice.state == InvoiceState.LATE]
-        is_changed = any(payer.outdated_documents for payer in self.payers) and not self.record.has_ended()
-        url = reverse("billingdocument:session", args=[self.record.pk])
-        return (
-            [("La session ou ses participants ont changé : établir les devis et conventions modifiés", url)]
-            * is_changed
-            + [
-                (f"{document} : {document.customer_name} n’a pas payé à temps", document.get_backoffice_url())
-                for document in late
-            ]
-            + [
-                (
-                    f"{line.invoice} : créer un avoir pour {line.label} ({euros(line.remainder)} facturés, "
-                    f"{euros(line.seat.registration.fee.amount_due)} dus d’après les présences)",
-                    line.invoice.get_backoffice_url(),
-                )
-                for line in self.outdated_lines
-            ]
-        )
+        tasks = []
+        if any(payer.outdated_documents for payer in self.payers) and not self.record.has_ended():
+            label = "La session ou ses participants ont changé : établir les devis et conventions modifiés"
+            tasks.append((label, reverse("billingdocument:session", args=[self.record.pk])))
+        for document in self.invoices:
+            if document.state == InvoiceState.LATE:
+                label = f"{document} : {document.customer_name} n’a pas payé à temps"
+                tasks.append((label, document.get_backoffice_url()))
+        for line in self.outdated_lines:
+            label = (
+                f"{line.invoice} : créer un avoir pour {line.label} ({euros(line.remainder)} facturés, "
+                f"{euros(line.seat.registration.fee.amount_due)} dus d’après les présences)"
+            )
+            tasks.append((label, line.invoice.get_backoffice_url()))
+        return tasks
 
     def get_action_buttons(self):
         if not self.payers:
@@ -97,32 +92,36 @@ class SalesPart(DetailPart):
             for fee in fees
             if fee.registration.state == State.CONFIRMED or fee.can_be_listed_on(BillingDocumentKind.INVOICE)
         ]
-        sums = {
-            "Places vendues": sum((fee.amount_due for fee in sold), ZERO_EUROS),
-            "Facturé": sum((invoice.sign(invoice.total) for invoice in self.invoices), ZERO_EUROS),
-            "Reste dû": sum((invoice.outstanding for invoice in self.invoices), ZERO_EUROS),
-        }
-        return [FieldsSection("Facturation", [(label, euros(amount)) for label, amount in sums.items()])]
+        sales = sum((fee.amount_due for fee in sold), ZERO_EUROS)
+        invoiced = sum((invoice.sign(invoice.total) for invoice in self.invoices), ZERO_EUROS)
+        outstanding = sum((invoice.outstanding for invoice in self.invoices), ZERO_EUROS)
+        rows = [
+            ("Places vendues", euros(sales)),
+            ("Facturé", euros(invoiced)),
+            ("Reste dû", euros(outstanding)),
+        ]
+        return [FieldsSection("Facturation", rows)]
 
 
 def describe_payer(fee: Fee) -> str:
     """Return who pays, as it reads after an amount: « à la charge de son employeur »."""
     label = fee.get_payer_display()
-    return (
-        f"à la charge {elide('de', label[0].lower() + label[1:])}" if label else UNKNOWN_PAYER_LABEL.lower()
-    )
+    if not label:
+        return UNKNOWN_PAYER_LABEL.lower()
+    payer = label[0].lower() + label[1:]
+    return f"à la charge {elide('de', payer)}"
 
 
 def get_billing_statuses(session: CourseSession) -> dict[int, str]:
     """Return a label such as « 180,00 €, facture payée » for each fee of a session, by registration ID."""
     if not is_available(Fee):
         return {}
-    statuses = {
-        fee.registration_id: "Rien à payer"
-        if fee.registration.state in State.withdrawn() and not fee.is_cancelled_late
-        else f"{euros(fee.price)}, {describe_payer(fee)}"
-        for fee in Fee.objects.filter(registration__session=session).select_related("registration")
-    }
+    statuses = {}
+    for fee in Fee.objects.filter(registration__session=session).select_related("registration"):
+        if fee.registration.state in State.withdrawn() and not fee.is_cancelled_late:
+            statuses[fee.registration_id] = "Rien à payer"
+        else:
+            statuses[fee.registration_id] = f"{euros(fee.price)}, {describe_payer(fee)}"
     if invoices := get_session_invoices(session).in_bulk():
         # Those that a credit note has not cancelled get the state of their invoice below.
         invoiced = session.registrations.filter(invoiced_seats__isnull=False)

@@ -39,17 +39,15 @@ class IssueDocumentsForm(forms.Form):
         self.fields["kind"].choices = get_issuable_kind_choices(payers)
 
 
-def get_issuable_kind_choices(payers: Sequence[Payer]) -> list[tuple[BillingDocumentKind, str]]:
+def get_issuable_kind_choices(payers: Sequence[Payer]) -> list[tuple[str, str]]:
     """Return a (kind, label) choice for each kind of document that can be issued to at least one payer."""
     choices = []
     for kind in ELIGIBLE_STATES_BY_KIND:
         if eligible := [payer for payer in payers if payer.can_be_issued(kind)]:
-            suffix = (
-                f" : {format_list([str(payer) for payer in eligible])}"
-                if len(eligible) <= MAX_NAMED_PAYERS
-                else ""
-            )
-            choices.append((kind, count_documents(kind, eligible) + suffix))
+            label = count_documents(kind, eligible)
+            if len(eligible) <= MAX_NAMED_PAYERS:
+                label += f" : {format_list([str(payer) for payer in eligible])}"
+            choices.append((kind, label))
     return choices
 
 
@@ -99,30 +97,26 @@ class SessionSalesView(ActionView):
         Nothing is preselected if documents were issued outside the site.
         """
         owed = set(fees_to_invoice().filter(registration__session=self.session))
-        for kind, _ in reversed(
-            get_issuable_kind_choices(self.payers) if not self.external_documents else []
-        ):
+        if self.external_documents:
+            return {}
+        for kind, _ in reversed(get_issuable_kind_choices(self.payers)):
             eligible = [payer for payer in self.payers if payer.can_be_issued(kind)]
             if kind == BillingDocumentKind.INVOICE:
                 eligible = [payer for payer in eligible if owed.issuperset(payer.get_fees_to_list(kind))]
             if eligible:
-                return {
-                    "kind": kind,
-                    "payers": [
-                        payer.key
-                        for payer in eligible
-                        if self.payer_warnings.keys().isdisjoint(payer.fees)
-                        and not payer.is_named_by_stranger
-                    ],
-                }
+                keys = [payer.key for payer in eligible if not self.needs_checking(payer)]
+                return {"kind": kind, "payers": keys}
         return {}
+
+    def needs_checking(self, payer: Payer) -> bool:
+        has_warning = any(fee in self.payer_warnings for fee in payer.fees)
+        return has_warning or payer.is_named_by_stranger
 
     def documents(self) -> dict[int, set[BillingDocument | Invoice]]:
         """Return the documents that list each registration, credited ones included, by registration ID."""
-        by_registration = defaultdict(set)
-        for line in BillingDocumentLine.objects.filter(document__session=self.session).select_related(
-            "document__session"
-        ):
+        by_registration: dict[int, set[BillingDocument | Invoice]] = defaultdict(set)
+        lines = BillingDocumentLine.objects.filter(document__session=self.session)
+        for line in lines.select_related("document__session"):
             by_registration[line.registration_id].add(line.document)
         invoices = get_session_invoices(self.session).in_bulk()
         seats = InvoicedSeat.objects.filter(line__invoice__in=invoices)
@@ -132,46 +126,60 @@ class SessionSalesView(ActionView):
             by_registration[registration_id].update(invoices[pk] for pk in ids if pk in invoices)
         return by_registration
 
-    def get_context_data(self, **kwargs):
-        context = super().get_context_data(**kwargs)
-        ticked = set(context["form"]["payers"].value() or ())
-        documents = self.documents()
-        return context | {
-            "session": self.session,
-            "rows": [
+    def get_payer_rows(self, ticked_keys: set[str]) -> list[dict]:
+        documents_by_registration = self.documents()
+        rows = []
+        for payer in self.payers:
+            people = []
+            documents: set[BillingDocument | Invoice] = set()
+            for fee in payer.fees:
+                warning = self.payer_warnings.get(fee)
+                people.append((fee, euros(fee.price), warning, describe_partial_attendance(fee)))
+                documents |= documents_by_registration[fee.registration_id]
+            invoices_last = sorted(
+                documents, key=lambda document: (isinstance(document, Invoice), document.pk)
+            )
+            rows.append(
                 {
                     "payer": payer,
-                    "ticked": payer.key in ticked,
+                    "ticked": payer.key in ticked_keys,
                     "total": euros(payer.total),
-                    "people": [
-                        (
-                            fee,
-                            euros(fee.price),
-                            self.payer_warnings.get(fee),
-                            describe_partial_attendance(fee),
-                        )
-                        for fee in payer.fees
-                    ],
-                    "documents": sorted(
-                        set().union(*(documents[fee.registration_id] for fee in payer.fees)),
-                        key=lambda document: (isinstance(document, Invoice), document.pk),
-                    ),
+                    "people": people,
+                    "documents": invoices_last,
                 }
-                for payer in self.payers
-            ],
+            )
+        return rows
+
+    def has_prorated_fee_to_invoice(self) -> bool:
+        for payer in self.payers:
+            fees = payer.get_fees_to_list(BillingDocumentKind.INVOICE)
+            if any(fee.is_partly_attended for fee in fees):
+                return True
+        return False
+
+    def lacks_payment_instructions(self) -> bool:
+        if FinanceSettings.current().payment_instructions:
+            return False
+        return any(payer.can_be_issued(BillingDocumentKind.INVOICE) for payer in self.payers)
+
+    def get_context_data(self, **kwargs):
+        context = super().get_context_data(**kwargs)
+        ticked_keys = set(context["form"]["payers"].value() or ())
+        course = self.session.course
+        can_issue = bool(get_issuable_kind_choices(self.payers))
+        lacks_activity_number = can_issue and course.is_training and not course.provider.nda_number
+        missing_details = list_missing_agreement_details(course) if course.is_training else []
+        return context | {
+            "session": self.session,
+            "rows": self.get_payer_rows(ticked_keys),
             "external_documents": self.external_documents,
-            "prorated": any(
-                fee.is_partly_attended
-                for payer in self.payers
-                for fee in payer.get_fees_to_list(BillingDocumentKind.INVOICE)
-            ),
-            "lacks_payment_instructions": not FinanceSettings.current().payment_instructions
-            and any(payer.can_be_issued(BillingDocumentKind.INVOICE) for payer in self.payers),
+            "prorated": self.has_prorated_fee_to_invoice(),
+            "lacks_payment_instructions": self.lacks_payment_instructions(),
+            "lacks_activity_number": lacks_activity_number,
             "is_changed": any(payer.outdated_documents for payer in self.payers),
-            "missing_details": self.session.course.is_training
-            and list_missing_agreement_details(self.session.course),
+            "missing_details": missing_details,
             "incomplete": any(payer.missing_details_message for payer in self.payers),
-            "makes": bool(get_issuable_kind_choices(self.payers)),
+            "makes": can_issue,
         }
 
     def get_page_subtitle(self):

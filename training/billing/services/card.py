@@ -7,8 +7,10 @@ ledger.
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any, cast
+from decimal import Decimal
+from typing import cast
 
 from allauth.account.models import EmailAddress
 from django.db import transaction
@@ -49,6 +51,17 @@ class SeatPaymentLink(PersonalLink[Fee]):
         return Fee.objects.select_related("registration__session__course")
 
 
+@dataclass(frozen=True)
+class CardOffer:
+    """What a card can pay now for a purchase."""
+
+    #: In euros. It is 0 if a card can pay nothing.
+    amount_due: Decimal
+    #: When the seats are released if they are still unpaid.
+    deadline: datetime | None
+    link: SeatPaymentLink
+
+
 def purchase_q(fee: Fee) -> Q:
     """Return the condition on the fees that are paid together with one."""
     if fee.registration.order_id and fee.payer != Fee.Payer.PERSON:
@@ -71,14 +84,16 @@ def get_card_payer(fee: Fee) -> Payer | None:
     return next((payer for payer in payers if payer.can_be_issued(BillingDocumentKind.INVOICE)), None)
 
 
-def get_card_offer(fee: Fee) -> dict[str, Any]:
-    """Return the `amount_due` of a purchase in euros, maybe 0, the `deadline` of its seats and its `link`."""
-    fees = payer.get_fees_to_list(BillingDocumentKind.INVOICE) if (payer := get_card_payer(fee)) else []
-    return {
-        "amount_due": sum(owed.amount_due for owed in fees),
-        "deadline": min((owed.card_deadline for owed in fees if owed.card_deadline), default=None),
-        "link": SeatPaymentLink(fee),
-    }
+def get_card_offer(fee: Fee) -> CardOffer:
+    """Return what a card can pay for the purchase that a fee is part of."""
+    payer = get_card_payer(fee)
+    fees = payer.get_fees_to_list(BillingDocumentKind.INVOICE) if payer else []
+    deadlines = [owed.card_deadline for owed in fees if owed.card_deadline]
+    return CardOffer(
+        amount_due=sum((owed.amount_due for owed in fees), Decimal(0)),
+        deadline=min(deadlines, default=None),
+        link=SeatPaymentLink(fee),
+    )
 
 
 def get_purchase_invoices(fee: Fee) -> QuerySet[Invoice]:
@@ -102,26 +117,34 @@ def invoice_paid_purchase(pk: int) -> Invoice | None:
     Without such seats, return its existing invoice, or else one that only names whom to refund. Anybody
     can name a hospital, and staff check nothing here: only its representative's order goes on its account.
     """
-    if not (fee := SeatPaymentLink.get_queryset().filter(pk=pk).first()):
+    fee = SeatPaymentLink.get_queryset().filter(pk=pk).first()
+    if fee is None:
         return None
     lift_card_deadline(fee=fee)
-    order = None if fee.payer == Fee.Payer.PERSON else fee.registration.order
+    pays_alone = fee.payer == Fee.Payer.PERSON
+    order = None if pays_alone else fee.registration.order
     person = fee.registration.person
     if payer := get_card_payer(fee):
-        addresses = EmailAddress.objects.filter(email=order.email, verified=True) if order else []
+        on_account = False
+        if order:
+            addresses = EmailAddress.objects.filter(email=order.email, verified=True)
+            on_account = any(
+                is_placed_by_employer(order, payer.organisation, address.user) for address in addresses
+            )
         issue(
             session=fee.registration.session,
             payer=payer.key,
             kind=BillingDocumentKind.INVOICE,
             send=False,
             only=[_payable_q(fee)],
-            on_account=any(
-                order and is_placed_by_employer(order, payer.organisation, row.user) for row in addresses
-            ),
+            on_account=on_account,
         )
         send_invoice_later(get_purchase_invoices(fee)[0])  # It leaves once the payment is recorded.
-    name = order.ordered_by if order else person.formal_name if person else "Personne effacée"
-    buyer = Invoice(source=Source.TRAINING, customer_name=name, person=None if order else person)
+    if order:
+        buyer = Invoice(source=Source.TRAINING, customer_name=order.ordered_by)
+    else:
+        name = person.formal_name if person else "Personne effacée"
+        buyer = Invoice(source=Source.TRAINING, customer_name=name, person=person)
     return get_purchase_invoices(fee).first() or buyer
 
 
@@ -139,17 +162,16 @@ def release_unpaid_seats() -> None:
         card_deadline__lt=now, registration__state=State.CONFIRMED, registration__session__starts_at__gt=now
     )
     for fee in overdue.order_by("pk"):
-        checkouts = Checkout.objects.for_target(
-            Fee.objects.filter(purchase_q(fee)).order_by("pk").first() or fee
-        )
-        if (
-            not checkouts.open()
-            .filter(read_at__lt=cast(datetime, fee.card_deadline) + CHECKOUT_GRACE)
-            .exists()
-        ):
-            with transaction.atomic():
-                lock_session(fee.registration.session_id)
-                if overdue.filter(pk=fee.pk).update(card_deadline=None) and get_card_payer(fee):
-                    reason = Registration.CancellationReason.UNPAID
-                    if not get_refusal(cancel, registration=fee.registration, reason=reason, by_staff=True):
-                        notify_unpaid_order(fee.registration.order)
+        first_fee = Fee.objects.filter(purchase_q(fee)).order_by("pk").first() or fee
+        open_checkouts = Checkout.objects.for_target(first_fee).open()
+        grace_ends_at = cast(datetime, fee.card_deadline) + CHECKOUT_GRACE
+        if open_checkouts.filter(read_at__lt=grace_ends_at).exists():
+            continue
+        with transaction.atomic():
+            lock_session(fee.registration.session_id)
+            was_still_overdue = overdue.filter(pk=fee.pk).update(card_deadline=None) > 0
+            if was_still_overdue and get_card_payer(fee):
+                reason = Registration.CancellationReason.UNPAID
+                refusal = get_refusal(cancel, registration=fee.registration, reason=reason, by_staff=True)
+                if not refusal:
+                    notify_unpaid_order(fee.registration.order)

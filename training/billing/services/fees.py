@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from datetime import timedelta
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any
@@ -86,7 +87,8 @@ def lift_late_cancellation(registration: Registration) -> None:
     own = Fee.objects.filter(
         registration__session=registration.session_id, registration__person=registration.person_id
     )
-    if not (late := own.filter(is_cancelled_late=True).first()):
+    late = own.filter(is_cancelled_late=True).first()
+    if late is None:
         return
     own.update(is_cancelled_late=False, card_deadline=None)  # An unpaid hold would cancel the debt.
     is_same_sale = late.registration.order_id == registration.order_id and all(
@@ -98,8 +100,16 @@ def lift_late_cancellation(registration: Registration) -> None:
         credit_seats([late.registration], "Nouvelle inscription")
 
 
-def get_replacement_fee(registration: Registration) -> tuple[Decimal | None, dict[str, Any] | None]:
-    """Return the (price, payer details) for a colleague who takes over this registration's seat.
+@dataclass(frozen=True)
+class ReplacementFee:
+    """The price, in euros, and the payer details that `create_fee()` takes for a transferred seat."""
+
+    price: Decimal | None
+    payer_details: dict[str, Any] | None = None
+
+
+def get_replacement_fee(registration: Registration) -> ReplacementFee:
+    """Return the price and the payer for a colleague who takes over this registration's seat.
 
     A flat price belongs to the seat, and so does its payer. So do those of an order. For another training,
     the payer and the agreed price carry over only if the payer is the employer that sent the trainee, and was
@@ -109,27 +119,32 @@ def get_replacement_fee(registration: Registration) -> tuple[Decimal | None, dic
     """
     fee = Fee.objects.filter(registration=registration).first()
     if fee is None:
-        return None, None
+        return ReplacementFee(price=None)
     terms = {name: getattr(fee, name) for name in ("options_price", "is_flat", "notice_days")}
     payer_details = terms | {name: getattr(fee, name) for name in (*PAYER_DETAIL_FIELDS, "announced_session")}
     if registration.order_id and fee.payer != Fee.Payer.PERSON:
-        return fee.price, payer_details
+        return ReplacementFee(fee.price, payer_details)
     list_price = registration.list_price
     person = registration.participant
     is_unverified = person.has_self_declared_identity or (person.user_id and person.needs_staff_confirmation)
     if fee.is_flat and fee.payer == Fee.Payer.PERSON:
-        return fee.price or list_price, terms | {"payer": fee.payer}  # The address is the replaced person's.
-    if not fee.is_flat and (
-        fee.payer != Fee.Payer.EMPLOYER
-        or is_unverified
-        or (fee.siret and is_paid_by_another(fee, Organisation.objects.filter(siret=fee.siret).first()))
-    ):
-        return list_price, None
+        # The address is left out, since it is the replaced person's.
+        return ReplacementFee(fee.price or list_price, terms | {"payer": fee.payer})
+    if not fee.is_flat and (is_unverified or not _is_paid_by_own_employer(fee)):
+        return ReplacementFee(list_price)
     if person.emails.filter(address__iexact=fee.billing_email).exists():
-        payer_details["billing_email"] = (
-            ""  # Otherwise the replaced person would receive their colleague's documents.
-        )
-    return fee.price or list_price, payer_details
+        # Otherwise the replaced person would receive their colleague's documents.
+        payer_details["billing_email"] = ""
+    return ReplacementFee(fee.price or list_price, payer_details)
+
+
+def _is_paid_by_own_employer(fee: Fee) -> bool:
+    if fee.payer != Fee.Payer.EMPLOYER:
+        return False
+    if not fee.siret:
+        return True
+    named_employer = Organisation.objects.filter(siret=fee.siret).first()
+    return not is_paid_by_another(fee, named_employer)
 
 
 def credit_seats(registrations: Iterable[Registration], reason: str, user: User | None = None) -> None:
@@ -141,7 +156,8 @@ def credit_seats(registrations: Iterable[Registration], reason: str, user: User 
     lines = InvoiceLine.objects.uncredited().filter(seat__registration__in=registrations, total__gt=0)
     # Like a payment, lock every invoice before the journal, which the first credit note locks.
     for invoice in lock_invoices(Invoice.objects.filter(pk__in=lines.values("invoice"))):
-        if not (amounts := {line.pk: line.remainder for line in lines.filter(invoice=invoice)}):
+        amounts = {line.pk: line.remainder for line in lines.filter(invoice=invoice)}
+        if not amounts:
             continue
         if loss := invoice.write_offs.filter(reversed_on=None).first():
             reverse_write_off(invoice=invoice, user=user)
@@ -162,8 +178,11 @@ def correct_fee(*, fee: Fee, user: User | None = None, **values: object) -> Fee:
     fee = Fee.objects.select_related("registration").get(pk=fee.pk)
     if InvoiceLine.objects.uncredited().filter(seat__registration=fee.registration_id).exists():
         raise BusinessRuleError("Cette place est déjà facturée : créez d’abord un avoir.")
-    changes = {name: [getattr(fee, name), value] for name, value in values.items()}
-    changes = {name: change for name, change in changes.items() if change[0] != change[1]}
+    changes = {}
+    for name, value in values.items():
+        old_value = getattr(fee, name)
+        if old_value != value:
+            changes[name] = [old_value, value]
     if "payer" in changes:
         if Checkout.objects.for_target(fee).open().exists():
             raise BusinessRuleError(
@@ -190,12 +209,11 @@ def fees_to_invoice() -> QuerySet[Fee]:
     credited = InvoicedSeat.objects.filter(registration__fee__in=owed).select_related(
         "line", "registration__fee"
     )
-    settled = [
-        seat.registration_id
-        for seat in credited.prefetch_related(*ATTENDANCE_LOOKUPS)
-        if (seat.line.total, seat.payer_kind)
-        == (seat.registration.fee.amount_due, seat.registration.fee.payer)
-    ]
+    settled = []
+    for seat in credited.prefetch_related(*ATTENDANCE_LOOKUPS):
+        fee = seat.registration.fee
+        if seat.line.total == fee.amount_due and seat.payer_kind == fee.payer:
+            settled.append(seat.registration_id)
     return owed.exclude(registration__in=settled)
 
 

@@ -83,9 +83,8 @@ def issue(
             "Un événement qui n’est pas une formation n’a pas de convention de formation."
         )
     lock_session(session.pk)
-    billed_party = next(
-        (candidate for candidate in get_session_payers(session, *only) if candidate.key == payer), None
-    )
+    payers = get_session_payers(session, *only)
+    billed_party = next((candidate for candidate in payers if candidate.key == payer), None)
     if billed_party is None:
         raise BusinessRuleError("Le payeur a été modifié entre-temps : rechargez la page.")
     if billed_party.missing_details_message:
@@ -116,13 +115,17 @@ def _create_document(
 ) -> BillingDocument:
     settings = FinanceSettings.current()
     is_quote = kind == BillingDocumentKind.QUOTE
-    quotes = (line.document for line in payer.issued_lines if line.document.kind == BillingDocumentKind.QUOTE)
-    replaced = {old for old in payer.outdated_documents if old.kind in (kind, BillingDocumentKind.QUOTE)} | {
-        quote for quote in quotes if not is_quote and quote.is_unanswered
-    }
+    replaced = {old for old in payer.outdated_documents if old.kind in (kind, BillingDocumentKind.QUOTE)}
+    if not is_quote:
+        for line in payer.issued_lines:
+            if line.document.kind == BillingDocumentKind.QUOTE and line.document.is_unanswered:
+                replaced.add(line.document)
+    number = take_number(Series.QUOTE if is_quote else Series.AGREEMENT, on)
+    content = build_document_content(session, payer, settings)
+    content["replaces"] = sorted(f"{old} du {french_date(old.issued_on)}" for old in replaced)
     document = BillingDocument.objects.create(
         kind=kind,
-        number=take_number(Series.QUOTE if is_quote else Series.AGREEMENT, on),
+        number=number,
         session=session,
         issued_on=on,
         due_on=on + timedelta(days=settings.quote_days) if is_quote else None,
@@ -132,8 +135,7 @@ def _create_document(
         person=payer.person,
         email=payer.email,
         total=sum(fee.price for fee in fees),
-        content=build_document_content(session, payer, settings)
-        | {"replaces": sorted(f"{old} du {french_date(old.issued_on)}" for old in replaced)},
+        content=content,
         issued_by=user,
     )
     BillingDocument.objects.filter(pk__in=[old.pk for old in replaced]).update(replaced_by=document)
@@ -155,16 +157,12 @@ def _issue_invoice(
 ) -> Invoice:
     course = session.course
     is_prorated = any(fee.is_partly_attended for fee in fees)
-    lines = [
-        InvoiceLine(
-            label=fee.registration.participant.formal_name,
-            description=describe_attended_days(fee)
-            if is_prorated and fee.attended_hours
-            else describe_options(fee),
-            total=fee.amount_due,
-        )
-        for fee in fees
-    ]
+    lines = []
+    for fee in fees:
+        states_days = is_prorated and bool(fee.attended_hours)
+        description = describe_attended_days(fee) if states_days else describe_options(fee)
+        name = fee.registration.participant.formal_name
+        lines.append(InvoiceLine(label=name, description=description, total=fee.amount_due))
     notes = [*describe_sale(session, payer, is_prorated), describe_activity_declaration(course)]
     invoice = issue_invoice(
         customer=_build_customer(payer),
@@ -192,6 +190,7 @@ def _build_customer(payer: Payer) -> Customer:
     """Return who owes the invoice. A fund is a customer of its own, apart from the employer's account."""
     is_fund = payer.kind == Fee.Payer.FUND
     employer = None if is_fund else payer.organisation
+    default_order_number = employer.order_number if employer else ""
     return Customer(
         customer_name=payer.lines[0],
         customer_address="\n".join(payer.lines[1:]),
@@ -199,7 +198,7 @@ def _build_customer(payer: Payer) -> Customer:
         person=payer.person,
         siret="" if is_fund else payer.siret,
         service_code=employer.service_code if employer else "",
-        order_number=payer.order_number or (employer.order_number if employer else ""),
+        order_number=payer.order_number or default_order_number,
         email=payer.email,
     )
 
@@ -213,13 +212,11 @@ NOBODY_ELIGIBLE_MESSAGES: dict[str, str] = {
 
 
 def _explain_empty_document(payer: Payer, kind: str) -> str:
-    if not any(fee.can_be_listed_on(kind) for fee in payer.fees):
-        return (
-            "aucune place n’est confirmée"
-            if payer.fees[0].is_flat and kind == BillingDocumentKind.INVOICE
-            else NOBODY_ELIGIBLE_MESSAGES[kind]
-        )
-    return "tous les participants concernés figurent déjà sur un document de ce type"
+    if any(fee.can_be_listed_on(kind) for fee in payer.fees):
+        return "tous les participants concernés figurent déjà sur un document de ce type"
+    if payer.fees[0].is_flat and kind == BillingDocumentKind.INVOICE:
+        return "aucune place n’est confirmée"
+    return NOBODY_ELIGIBLE_MESSAGES[kind]
 
 
 def count_documents(kind: str, payers: Iterable[Payer]) -> str:

@@ -73,7 +73,8 @@ class Payer:
         """Return a French sentence about the missing details that prevent issuing documents, or ""."""
         if not self.lines:
             return f"{UNKNOWN_PAYER_LABEL} : complétez-le pour chaque personne."
-        if (seat := self.company_seat) and not seat.is_employer:
+        seat = self.company_seat
+        if seat and not seat.is_employer:
             return (
                 f"{seat.company} est une entreprise de produits de santé : elle ne doit pas recevoir le nom "
                 "d’un participant. Ajoutez son financement au dossier de la formation (« Frais "
@@ -93,9 +94,9 @@ class Payer:
     def lacks_order_number(self) -> bool:
         """Whether the payer is an employer that requires an order number, and none is known."""
         employer = self.organisation if self.kind == Fee.Payer.EMPLOYER else None
-        return bool(
-            employer and employer.requires_order_number and not (self.order_number or employer.order_number)
-        )
+        if employer is None or not employer.requires_order_number:
+            return False
+        return not (self.order_number or employer.order_number)
 
     @property
     def is_named_by_stranger(self) -> bool:
@@ -144,11 +145,9 @@ class Payer:
         the VAT that the payer was told.
         """
         latest = max(self.issued_lines, key=lambda line: line.document_id, default=None)
-        return (
-            latest.document.content["vat_regime"]
-            if latest
-            else FinanceSettings.current().get_vat_regime(self.is_training)
-        )
+        if latest:
+            return latest.document.content["vat_regime"]
+        return FinanceSettings.current().get_vat_regime(self.is_training)
 
     def can_be_issued(self, kind: str) -> bool:
         """Return whether a document of this kind can be issued to the payer now."""
@@ -238,17 +237,20 @@ def get_payer_warnings(payers: Collection[Payer]) -> dict[Fee, str]:
     """
     people = [fee.registration.person_id for payer in payers for fee in payer.fees]
     posts = Affiliation.objects.active().filter(person__in=people, person__to_confirm="")
-    confirmed_posts = {
-        (person, organisation_id)
-        for person, *organisation_ids in posts.values_list("person", "organisation", "organisation__parent")
-        for organisation_id in organisation_ids
-    }
-    return {
-        fee: warning
-        for payer in payers
-        for fee in payer.fees
-        if not payer.has_document_for(fee) and (warning := _get_payer_warning(payer, fee, confirmed_posts))
-    }
+    confirmed_posts: set[tuple[int, int | None]] = set()
+    for person_id, employer_id, parent_id in posts.values_list(
+        "person", "organisation", "organisation__parent"
+    ):
+        confirmed_posts.add((person_id, employer_id))
+        confirmed_posts.add((person_id, parent_id))
+    warnings = {}
+    for payer in payers:
+        for fee in payer.fees:
+            if payer.has_document_for(fee):
+                continue
+            if warning := _get_payer_warning(payer, fee, confirmed_posts):
+                warnings[fee] = warning
+    return warnings
 
 
 def _get_payer_warning(payer: Payer, fee: Fee, confirmed_posts: Collection[tuple[int, int | None]]) -> str:
@@ -261,8 +263,8 @@ def _get_payer_warning(payer: Payer, fee: Fee, confirmed_posts: Collection[tuple
     if not payer.lines:
         return ""
     if payer.person:
-        by_another = fee.registration.asked_by_id not in (None, person.user_id) and fee.billed_to
-        return "inscription et adresse saisies par un tiers" if by_another else ""
+        is_by_another = fee.registration.asked_by_id not in (None, person.user_id)
+        return "inscription et adresse saisies par un tiers" if is_by_another and fee.billed_to else ""
     if is_paid_by_another(fee, payer.organisation):
         return "inscription faite au nom d’une autre organisation"
     if person.has_self_declared_identity:
@@ -286,7 +288,7 @@ def _build_payer(fee: Fee, organisations_by_siret: Mapping[str, Organisation]) -
     person = fee.registration.participant
     entered_lines = split_address_lines(fee.billed_to)
     if not fee.payer:
-        return Payer("", "", [])
+        return Payer(key="", kind="", lines=[])
     if fee.payer == Fee.Payer.PERSON:
         starts_with_name = (
             entered_lines
@@ -298,7 +300,8 @@ def _build_payer(fee: Fee, organisations_by_siret: Mapping[str, Organisation]) -
         )
     organisation = get_employer(fee, organisations_by_siret)
     employer = entered_lines or (organisation.billing_lines if organisation else [])
-    siret = fee.siret or (organisation and organisation.siret) or ""
+    siret_on_file = organisation.siret if organisation else None
+    siret = fee.siret or siret_on_file or ""
     printed = [employer, split_address_lines(fee.fund)]
     key = compute_checksum(
         [
@@ -306,7 +309,7 @@ def _build_payer(fee: Fee, organisations_by_siret: Mapping[str, Organisation]) -
             siret,
             printed,
             fee.order_number,
-            organisation and organisation.pk,
+            organisation.pk if organisation else None,
             fee.billing_email,
             fee.registration.order_id,
         ]
@@ -340,4 +343,6 @@ def get_employer(fee: Fee, organisations_by_siret: Mapping[str, Organisation]) -
     sender = fee.registration.organisation
     if fee.siret in organisations_by_siret or sender is None:
         return organisations_by_siret.get(fee.siret)
-    return sender if not fee.siret or not (sender.siret or fee.billed_to) else None
+    if fee.siret and (sender.siret or fee.billed_to):
+        return None
+    return sender

@@ -83,10 +83,10 @@ def notify_agreement_recorded(*, document: BillingDocument, by: str) -> None:
     Args:
         by: The name of the person who accepted.
     """
-    recipients = filter(
-        None, (recipient_for(document), get_billing_recipient(document.organisation, document.person))
-    )
-    for recipient in {candidate.address: candidate for candidate in recipients}.values():
+    addressee = recipient_for(document)
+    on_file = get_billing_recipient(document.organisation, document.person)
+    recipients_by_address = {recipient.address: recipient for recipient in (addressee, on_file) if recipient}
+    for recipient in recipients_by_address.values():
         queue_email(
             kind="billing.agreement_noted",
             to=recipient.address,
@@ -116,9 +116,12 @@ def notify_payers(*, session: CourseSession) -> set[str]:
     details = {} if session.cancelled_on else get_session_details(session)
     stale = announced.exclude(announced_session=details).in_bulk()
     addresses = set()
-    for payer in get_session_payers(session) if stale else []:
+    payers = get_session_payers(session) if stale else []
+    for payer in payers:
         before = next((fee.announced_session for fee in payer.fees if fee.pk in stale), details)
-        recipient = None if payer.person or before == details else recipient_for(payer)
+        if payer.person or before == details:
+            continue
+        recipient = recipient_for(payer)
         if recipient and recipient.address not in addresses:
             addresses.add(recipient.address)
             queue_email(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from django.db.models import Model
@@ -43,7 +44,7 @@ BUTTON_DEFAULTS = {"is_destructive": False, "is_primary": False}
 class DetailPartsMixin:
     """A RecordInspectView mixin that shows the parts' notices, actions and sections before the view's own."""
 
-    part_classes = ()
+    part_classes: Sequence[type[DetailPart]] = ()
 
     @cached_property
     def parts(self) -> list[DetailPart]:
@@ -53,15 +54,14 @@ class DetailPartsMixin:
         return [notice for part in self.parts for notice in part.notices()] + super().get_notices()
 
     def get_action_buttons(self):
-        return [
-            BUTTON_DEFAULTS | action for part in self.parts for action in part.get_action_buttons()
-        ] + super().get_action_buttons()
+        buttons = []
+        for part in self.parts:
+            buttons += [BUTTON_DEFAULTS | button for button in part.get_action_buttons()]
+        return buttons + super().get_action_buttons()
 
     def get_sections(self):
         task_rows = [[link(*task)] for part in self.parts for task in part.to_do()]
-        task_sections = [TableSection("Tâches restantes", ["À faire"], task_rows)] if task_rows else []
-        return (
-            task_sections
-            + [section for part in self.parts for section in part.sections()]
-            + super().get_sections()
-        )
+        sections = [TableSection("Tâches restantes", ["À faire"], task_rows)] if task_rows else []
+        for part in self.parts:
+            sections += part.sections()
+        return sections + super().get_sections()

@@ -14,12 +14,13 @@ def get_missing_section_warning(user: User) -> str:
     """Return French HTML that says why no course is visible and what to do, or "" if the page is live."""
     if CataloguePage.objects.live().exists():
         return ""
+    advice = "Demandez à la personne qui gère le site de la publier"
+    if can_create_sections(user):
+        advice = link("Créez-la et publiez-la", reverse("site_sections:index"))
     return format_html(
         "Rien n’est visible sur le site, et personne ne peut s’y inscrire, tant que la rubrique "
         "« Formations » n’est pas publiée. {}, ainsi que la rubrique « Agenda » si elle manque.",
-        link("Créez-la et publiez-la", reverse("site_sections:index"))
-        if can_create_sections(user)
-        else "Demandez à la personne qui gère le site de la publier",
+        advice,
     )
 
 

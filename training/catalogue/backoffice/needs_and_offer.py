@@ -52,8 +52,8 @@ class NeedsAndOfferReport(reports.ReportView):
         profession = filters.get("profession")
         return get_theme_balances(
             timezone.now(),
-            department=department and department.pk,
-            profession=profession and profession.code,
+            department=department.pk if department else None,
+            profession=profession.code if profession else None,
         )
 
     def get_export_table(self):

@@ -122,7 +122,9 @@ class PublishForm(forms.Form):
         data = super().clean()
         first = rules.Slot(data.get("day", date.min), data.get("start"), data.get("end"))
         periods = {"end": first}
-        day, start, end = (data.get(f"second_{name}") for name in rules.Slot._fields)
+        day = data.get("second_day")
+        start = data.get("second_start")
+        end = data.get("second_end")
         if day or start or end:
             periods["second_end"] = rules.Slot(day or date.min, start or first.start, end or first.end)
             if periods["second_end"].day <= first.day:

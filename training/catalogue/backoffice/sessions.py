@@ -234,12 +234,10 @@ class SessionFilterSet(WagtailFilterSet):
 
     def filter_department(self, queryset, name, value):
         """Keep the sessions held in the chosen departments, for at least one half-day."""
+        if not value:
+            return queryset
         in_departments = Q(department__in=value) | Q(slots__department__in=value)
-        return (
-            queryset.filter(pk__in=CourseSession.objects.filter(in_departments).values("pk"))
-            if value
-            else queryset
-        )
+        return queryset.filter(pk__in=CourseSession.objects.filter(in_departments).values("pk"))
 
     def filter_when(self, queryset, name, value):
         now = timezone.now()

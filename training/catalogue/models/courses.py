@@ -2,7 +2,7 @@
 
 from decimal import Decimal
 from itertools import count
-from typing import Self
+from typing import Any, Self
 
 from django.core.validators import MinValueValidator
 from django.db import models
@@ -163,10 +163,10 @@ class Course(QuickClusterableModel):
             models.CheckConstraint(condition=Q(hours__gt=0), name="course_lasts"),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         """Set the search text and, for a new course, a slug that is not already taken.
 
         The slug never changes afterwards, even if the title does. Training is always for professionals.
@@ -175,17 +175,16 @@ class Course(QuickClusterableModel):
         if self.is_training or not self.audience:
             self.audience = Audience.PROFESSIONALS
         if not self.slug:
-            base_slug = slug_for(self.title, None)[:170]
-            numbered = (f"{base_slug}-{number}" for number in count(2))
-            taken_slugs = set(
-                Course.objects.filter(slug__startswith=base_slug).values_list("slug", flat=True)
-            )
-            self.slug = (
-                base_slug
-                if base_slug not in taken_slugs
-                else next(slug for slug in numbered if slug not in taken_slugs)
-            )
+            self.slug = self._find_free_slug()
         super().save(*args, **kwargs)
+
+    def _find_free_slug(self) -> str:
+        base_slug = slug_for(self.title, None)[:170]
+        taken_slugs = set(Course.objects.filter(slug__startswith=base_slug).values_list("slug", flat=True))
+        if base_slug not in taken_slugs:
+            return base_slug
+        numbered = (f"{base_slug}-{number}" for number in count(2))
+        return next(slug for slug in numbered if slug not in taken_slugs)
 
     @property
     def has_member_price(self) -> bool:
@@ -193,10 +192,11 @@ class Course(QuickClusterableModel):
 
     def get_price(self, organisation: Organisation | None) -> Decimal:
         """Return the price of a place, in euros: the members' price if the employer or its parent is one."""
-        if self.has_member_price and isinstance(organisation, Organisation):
-            employers = Organisation.objects.filter(pk__in=[organisation.pk, organisation.parent_id])
-            if employers.members().exists():
-                return self.member_price
+        if self.member_price is None or not isinstance(organisation, Organisation):
+            return self.price
+        employers = Organisation.objects.filter(pk__in=[organisation.pk, organisation.parent_id])
+        if self.has_member_price and employers.members().exists():
+            return self.member_price
         return self.price
 
     def public_title(self) -> str:
@@ -252,5 +252,5 @@ class CourseTrainer(Orderable):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.trainer}, {self.get_role_display().lower()}"

@@ -1,5 +1,7 @@
 """Training needs expressed by members and professionals."""
 
+from typing import Any
+
 from django.conf import settings
 from django.db import models
 from django.db.models import Q
@@ -87,9 +89,9 @@ class TrainingNeed(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.subject
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         self.search_text = normalize_for_search(self.subject)[:250]
         super().save(*args, **kwargs)

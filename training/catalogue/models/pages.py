@@ -1,6 +1,6 @@
 """The public catalogue page. offer.py selects its content: only courses with a signed charter appear."""
 
-from django.http import Http404
+from django.http import Http404, HttpRequest, HttpResponse
 from django.template.response import TemplateResponse
 from django.utils import timezone
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
@@ -31,7 +31,7 @@ class CataloguePage(RoutablePageMixin, BasePage):
         verbose_name = "page du catalogue de formations"
 
     @path("", name="list")
-    def list_courses(self, request):
+    def list_courses(self, request: HttpRequest) -> HttpResponse:
         """Render the courses that match the search, ordered by next session."""
         search = offer.CourseSearch(request.GET, timezone.now())
         page_obj = paginate(search.courses, request.GET.get("page"), PER_PAGE)
@@ -39,7 +39,7 @@ class CataloguePage(RoutablePageMixin, BasePage):
         return self.render(request, context_overrides={"search": search, "page_obj": page_obj})
 
     @path("<slug:slug>/", name="course")
-    def course_detail(self, request, slug):
+    def course_detail(self, request: HttpRequest, slug: str) -> HttpResponse:
         """Render a course. Respond with 404 unless its funding charter is in force."""
         offered = offer.get_offered_course(slug, timezone.now())
         if offered is None:
@@ -47,6 +47,9 @@ class CataloguePage(RoutablePageMixin, BasePage):
             if not Course.objects.filter(slug=slug, charters__published_at__isnull=False).exists():
                 raise Http404
             return TemplateResponse(request, "training/catalogue/course_offline.html", status=404)
+        is_certified = offered.course.is_training and offered.course.provider.is_certified(
+            timezone.localdate()
+        )
         return self.render(
             request,
             template="training/catalogue/course.html",
@@ -55,8 +58,7 @@ class CataloguePage(RoutablePageMixin, BasePage):
                 "course": offered.course,
                 "structured_data": describe_course(offered, f"{self.get_full_url(request)}{slug}/"),
                 "guidelines": filter_public_pages(offered.course.guidelines.all()),
-                "certified": offered.course.is_training
-                and offered.course.provider.is_certified(timezone.localdate()),
+                "certified": is_certified,
                 "breadcrumbs": [*self.breadcrumbs(request), (offered.title, "")],
             },
         )

@@ -73,7 +73,7 @@ class TrainingProvider(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
     def is_certified(self, on: date) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import uuid
-from datetime import datetime
+from datetime import date, datetime
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
@@ -108,8 +108,13 @@ class CourseSession(Venue, QuickClusterableModel):
         ]
         indexes = [models.Index(fields=["ends_at"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.course}, {self.when}"
+
+    @property
+    def starts_on(self) -> date | None:
+        """The first day, in the site's time zone, or None while the session has no date."""
+        return timezone.localdate(self.starts_at) if self.starts_at else None
 
     @property
     def when(self) -> str:

@@ -19,7 +19,9 @@ from training.catalogue.models.venues import Venue
 class SessionSlot(Venue, ClusterableModel):
     """A half-day of a session. If its modality is blank, it takes place at the session's venue."""
 
-    session = ParentalKey(CourseSession, on_delete=models.CASCADE, related_name="slots")
+    session: models.ForeignKey[CourseSession, CourseSession] = ParentalKey(
+        CourseSession, on_delete=models.CASCADE, related_name="slots"
+    )
     day = models.DateField("jour", validators=[validate_plausible_date])
     start = models.TimeField("de")
     end = models.TimeField("à")
@@ -51,7 +53,7 @@ class SessionSlot(Venue, ClusterableModel):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.day:%d/%m/%Y}, {self.start:%H:%M}–{self.end:%H:%M}"
 
     @property
@@ -75,9 +77,11 @@ class SessionSlot(Venue, ClusterableModel):
     @property
     def connection(self) -> str:
         """The video-conference URL: its own, or else the session's. Empty if its own modality is on site."""
-        return "" if self.modality == self.Modality.ON_SITE else self.remote_link or self.session.remote_link
+        if self.modality == self.Modality.ON_SITE:
+            return ""
+        return self.remote_link or self.session.remote_link
 
-    def clean(self):
+    def clean(self) -> None:
         """Infer a blank modality from the venue or link that was entered, then validate venue and hours."""
         super().clean()
         if not self.modality and (self.place or self.address or self.city or self.department_id):

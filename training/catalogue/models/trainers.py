@@ -31,5 +31,5 @@ class Trainer(models.Model):
         verbose_name_plural = "intervenants"
         ordering = ["person__search_text", "id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.person.formal_name

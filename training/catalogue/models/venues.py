@@ -1,5 +1,7 @@
 """The venue fields shared by sessions and their half-days."""
 
+from collections.abc import Callable
+
 from django.db import models
 
 from association.organisations.models import Department
@@ -11,6 +13,10 @@ class Venue(models.Model):
         ON_SITE = "on_site", "Sur place"
         REMOTE = "remote", "À distance"
         HYBRID = "hybrid", "Sur place et à distance"
+
+    # Each subclass declares this field, with choices of its own.
+    modality: "models.CharField[str, str]"
+    get_modality_display: Callable[..., str]
 
     place = models.CharField("salle ou établissement", max_length=160, blank=True)
     address = models.TextField("adresse", max_length=300, blank=True)

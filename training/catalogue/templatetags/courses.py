@@ -27,7 +27,7 @@ def next_courses(context) -> dict | None:
         return None
     sessions = CourseSession.objects.online().not_cancelled().filter(starts_at__gt=timezone.now())
     sessions = sessions.exclude(course__kind=Course.Kind.EVENT).select_related("course").only(*CARD_FIELDS)
-    first_sessions = {}
+    first_sessions: dict[int, CourseSession] = {}
     for session in sessions.order_by("starts_at", "pk")[:MAX_SESSIONS_READ]:
         first_sessions.setdefault(session.course_id, session)
     return {"url": url, "sessions": [*first_sessions.values()][:MAX_NEXT_COURSES]} if first_sessions else None
@@ -38,14 +38,16 @@ def course_offer(context, course_id: int | str | None) -> dict | None:
     """Return the catalogue's URL and an OfferedCourse, or None unless both are public."""
     url = get_catalogue_url(context["request"])
     slug = Subquery(Course.objects.filter(pk=course_id or None).values("slug"))
-    offered = url and get_offered_course(slug, timezone.now())
+    offered = get_offered_course(slug, timezone.now()) if url else None
     return {"url": url, "offered": offered} if offered else None
 
 
 @register.simple_tag(takes_context=True)
 def courses_about(context: template.Context, theme: Theme | None) -> list[MenuItem]:
     """Return links to the online courses whose signed programme has a theme, if the catalogue is public."""
-    catalogue_url = theme and get_catalogue_url(context["request"])
+    if not theme:
+        return []
+    catalogue_url = get_catalogue_url(context["request"])
     if not catalogue_url:
         return []
     rows = Course.objects.training().online().order_by("slug").values_list("slug", "charters__content")

@@ -149,13 +149,14 @@ class CancelRegistrationView(RegistrationTransitionView):
         return LateCancellationForm if cancelling.is_late_for_refund(self.object) else forms.Form
 
     def get_consequences(self):
-        freed = (
-            [FREED_SEAT_MESSAGES[waiting_list.get_offer_mode(self.object.session)]]
-            if self.object.holds_seat
-            else []
-        )
-        price = LATE_MESSAGE if cancelling.is_late_for_refund(self.object) else IN_TIME_MESSAGE
-        return [*freed, *[price] * self.object.has_flat_price, *super().get_consequences()]
+        consequences = []
+        if self.object.holds_seat:
+            offer_mode = waiting_list.get_offer_mode(self.object.session)
+            consequences.append(FREED_SEAT_MESSAGES[offer_mode])
+        if self.object.has_flat_price:
+            is_late = cancelling.is_late_for_refund(self.object)
+            consequences.append(LATE_MESSAGE if is_late else IN_TIME_MESSAGE)
+        return consequences + super().get_consequences()
 
     def perform(self, data):
         return cancelling.cancel(
@@ -216,9 +217,12 @@ class WriteToRegistrantsView(ListActionView):
         states = Counter(row.get_state_display().lower() for row in self.recipients)
         detail = ", ".join(f"{state} : {count}" for state, count in sorted(states.items()))
         names = [str(row.person) for row in self.registrations if not row.participant.preferred_email]
+        count = format_count(len(self.recipients), "destinataire")
+        consequences = [f"{count} ({detail})." if states else NO_RECIPIENT]
+        if names:
+            consequences.append(f"Sans adresse e-mail, à prévenir autrement : {', '.join(names)}.")
         return [
-            f"{format_count(len(self.recipients), 'destinataire')} ({detail})." if states else NO_RECIPIENT,
-            *([f"Sans adresse e-mail, à prévenir autrement : {', '.join(names)}."] if names else []),
+            *consequences,
             "Une personne qui a déjà reçu ce message aujourd’hui ne le reçoit pas de nouveau.",
             "Les réponses arrivent au contact de la formation.",
         ]

@@ -7,7 +7,7 @@ from functools import partial
 from cms.backoffice.views.inspection import TableSection
 from training.catalogue.models import CourseSession
 from training.catalogue.rules import format_seats
-from training.registration.models import Question, Registration
+from training.registration.models import Option, Question, Registration
 from training.registration.question_fields import get_questions
 from training.registration.rules.lifecycle import State
 from training.registration.services.options import count_places_taken
@@ -43,19 +43,23 @@ def get_answer_columns(
     A question that was reworded or deleted keeps the column of the answers that it received.
     """
     questions = get_questions(session)
-    columns = [
-        (f"{question} : {option}", lambda row, option=option: "Oui" if option in row.options.all() else "")
-        for question in questions
-        if question.kind == Question.Kind.MANY
-        for option in question.options.all()
-    ]
     labels = [question.label for question in questions if question.kind != Question.Kind.MANY]
     labels += [label for registration in registrations for label, _ in registration.answers]
-    columns = [
-        (label, lambda row, label=label: dict(row.get_answers(with_details=False)).get(label, ""))
-        for label in dict.fromkeys(labels)
-    ] + columns
+    columns = [(label, partial(_get_answer, label)) for label in dict.fromkeys(labels)]
+    for question in questions:
+        if question.kind == Question.Kind.MANY:
+            for option in question.options.all():
+                columns.append((f"{question} : {option}", partial(_get_option_answer, option)))
     return [(heading, partial(_read_answer, read)) for heading, read in columns]
+
+
+def _get_answer(question_label: str, registration: Registration) -> str:
+    answers = dict(registration.get_answers(with_details=False))
+    return answers.get(question_label, "")
+
+
+def _get_option_answer(option: Option, registration: Registration) -> str:
+    return "Oui" if option in registration.options.all() else ""
 
 
 def _read_answer(read: Callable[[Registration], str], registration: Registration) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
@@ -51,9 +52,8 @@ class SendAttendanceSheetView(CourseSessionActionView):
         ]
 
     def perform(self, data):
-        self.success_message = (
-            f"{describe_email_count(send_attendance_sheet_links(session=self.session)).lower()}."
-        )
+        count = send_attendance_sheet_links(session=self.session)
+        self.success_message = f"{describe_email_count(count).lower()}."
         return self.session
 
 
@@ -116,14 +116,22 @@ class CertificateDownloadView(PermissionCheckedMixin, View):
 SHEET_REMINDER_LEAD_TIME = timedelta(days=7)
 
 
+@dataclass(frozen=True)
+class SessionTask:
+    """Something left to do for a session. The URL takes the session's ID as its argument."""
+
+    label: str
+    url_name: str
+
+
 def is_signed_sheet_missing(session: CourseSession, slots: Iterable[SessionSlot]) -> bool:
     """Return whether attendance was transcribed from a paper sheet that has not been uploaded."""
     copied = any(slot.signature.copied_by for slot in slots if hasattr(slot, "signature"))
     return copied and not session.signed_documents.filter(kind=SignedDocumentKind.ATTENDANCE).exists()
 
 
-def get_pending_session_tasks(session: CourseSession) -> list[tuple[str, str]]:
-    """Return the remaining tasks for a session, as (label, URL name)."""
+def get_pending_session_tasks(session: CourseSession) -> list[SessionTask]:
+    """Return the remaining tasks for a session."""
     if session.starts_at is None or session.cancelled_on or session.course.is_for_general_public:
         return []
     now = timezone.now()
@@ -132,15 +140,19 @@ def get_pending_session_tasks(session: CourseSession) -> list[tuple[str, str]]:
         soon = has_participants and session.starts_at - SHEET_REMINDER_LEAD_TIME < now
         if not (soon and session.course.is_training and get_trainers_without_link(session)):
             return []
-        return [("Envoyer la feuille de présence aux intervenants", "registration:send_sheet")]
+        return [SessionTask("Envoyer la feuille de présence aux intervenants", "registration:send_sheet")]
     has_unnamed_seats = session.external_seats_taken > 0 or not has_participants
     needs_names = has_unnamed_seats and session.course.is_training and session.course.provider.is_network
-    tasks = [("Saisir les noms des participants", "registration:walk_in")] * needs_names
-    return tasks + (get_pending_closing_tasks(session) if has_participants else [])
+    tasks = []
+    if needs_names:
+        tasks.append(SessionTask("Saisir les noms des participants", "registration:walk_in"))
+    if has_participants:
+        tasks += get_pending_closing_tasks(session)
+    return tasks
 
 
-def get_pending_closing_tasks(session: CourseSession) -> list[tuple[str, str]]:
-    """Return the remaining tasks, as (label, URL name), for a past session with named participants."""
+def get_pending_closing_tasks(session: CourseSession) -> list[SessionTask]:
+    """Return the remaining tasks for a past session with named participants."""
     tasks = []
     presences = attendance.get_presences(session)
     slots = list(session.slots.select_related("signature"))
@@ -149,15 +161,15 @@ def get_pending_closing_tasks(session: CourseSession) -> list[tuple[str, str]]:
         for registration in attendance.get_expected_registrations(session)
         for slot in slots
     ):
-        tasks.append(("Saisir toutes les présences", "registration:roll"))
+        tasks.append(SessionTask("Saisir toutes les présences", "registration:roll"))
     unsigned = [slot for slot in slots if session.course.is_training and not hasattr(slot, "signature")]
     if unsigned:
         suffix = f" ({unsigned[0]})" if len(unsigned) < len(slots) else ""
-        tasks.append((f"Indiquer le signataire des présences{suffix}", "registration:roll"))
+        tasks.append(SessionTask(f"Indiquer le signataire des présences{suffix}", "registration:roll"))
     if is_signed_sheet_missing(session, slots):
-        tasks.append(("Joindre la feuille de présence signée", "registration:add_document"))
+        tasks.append(SessionTask("Joindre la feuille de présence signée", "registration:add_document"))
     if not unsigned and session.registrations.filter(state="confirmed").exists():
-        tasks.append(("Clôturer les présences et délivrer les certificats", "registration:close"))
+        tasks.append(SessionTask("Clôturer les présences et délivrer les certificats", "registration:close"))
     if is_available(fees_to_invoice) and fees_to_invoice().filter(registration__session=session).exists():
-        tasks.append(("Facturer les places", "billingdocument:session"))
+        tasks.append(SessionTask("Facturer les places", "billingdocument:session"))
     return tasks

@@ -29,7 +29,8 @@ class CheckInForm(forms.Form):
 
     def __init__(self, *args, registrations, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["present"].queryset = self.fields["absent"].queryset = registrations
+        self.fields["present"].queryset = registrations
+        self.fields["absent"].queryset = registrations
 
     def clean(self):
         data = super().clean()
@@ -71,24 +72,29 @@ class CheckInView(CourseSessionActionView):
         matches = search_words(expected, SEARCH_FIELDS, query) if query else expected
         if scanned := parse_pk(self.request.GET.get("inscription")):
             matches = expected.filter(pk=scanned)
+        is_open = attendance.has_begun(self.slot)
+        morning_count = len(attendance.get_morning_attendees(self.slot))
+        is_filtered = bool(query or self.request.GET.get("inscription"))
         return super().get_context_data(**kwargs) | {
             "session": self.session,
             "slot": self.slot,
             "slots": self.session.slots.all(),
-            "is_open": attendance.has_begun(self.slot),
+            "is_open": is_open,
             "query": query,
             "rows": [
                 (registration, is_present.get(registration.pk))
                 for registration in matches.prefetch_related("options")
             ],
-            "present_count": sum(map(bool, is_present.values())),
+            "present_count": list(is_present.values()).count(True),
             "expected_count": len(is_present),
-            "morning_count": len(attendance.get_morning_attendees(self.slot)),
+            "morning_count": morning_count,
+            "can_copy_morning": is_open and morning_count > 0 and not is_filtered,
         }
 
     def perform(self, data):
         if data["like_morning"]:
-            entries = dict.fromkeys(attendance.get_morning_attendees(self.slot), (True, None))
+            attendees = attendance.get_morning_attendees(self.slot)
+            entries = dict.fromkeys(attendees, attendance.RollCallEntry(present=True))
             attendance.record_roll_call(
                 slot=self.slot, entries=entries, method=AttendanceMark.Method.LIST, user=self.request.user
             )

@@ -36,7 +36,7 @@ def pending_registrations_panel(user: User) -> dashboard.DashboardPanel:
 @dashboard.register(permission="registration.change_registration")
 def people_to_call_panel(user: User) -> dashboard.DashboardPanel:
     """List the people without an e-mail address who must be notified by telephone."""
-    registrations = get_registrations_to_call(Registration.objects)
+    registrations = get_registrations_to_call(Registration.objects.all())
     return dashboard.DashboardPanel(
         "Personnes à prévenir par téléphone",
         len(registrations),
@@ -50,7 +50,7 @@ def people_to_call_panel(user: User) -> dashboard.DashboardPanel:
 
 
 def _format_call_entry(registration: Registration) -> str:
-    person = registration.person
+    person = registration.participant
     return ", ".join(filter(None, [str(person), person.phone, str(registration.session)]))
 
 

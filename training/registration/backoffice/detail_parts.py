@@ -14,6 +14,7 @@ from cms.core.french import elide, format_count
 from cms.core.modules import Module, is_enabled
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.catalogue.event_access import MANAGE_EVENTS
+from training.catalogue.models import CourseSession
 from training.registration.backoffice.answers import get_count_sections
 from training.registration.backoffice.attendance_views import get_pending_session_tasks
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
@@ -35,6 +36,8 @@ MAX_NAMES_IN_NOTICE = 10
 class RegistrationsPart(DetailPart):
     """The notices, actions, tasks and sections that registrations add to a session's detail page."""
 
+    record: CourseSession
+
     def __init__(self, record, user):
         super().__init__(record, user)
         manages_event = not record.course.is_training and user.has_perm(MANAGE_EVENTS)
@@ -54,7 +57,8 @@ class RegistrationsPart(DetailPart):
                 link_to("registration:notify_changes", self.record, "Prévenir maintenant"),
             )
             notices.append(Notice(text))
-        if called := self.record.registrations.exclude(offered_to_all_at=None).count() if self.states else 0:
+        called = self.record.registrations.exclude(offered_to_all_at=None).count() if self.states else 0
+        if called:
             notices.append(
                 Notice(
                     "Une place libre est proposée à la liste d’attente "
@@ -145,8 +149,8 @@ class RegistrationsPart(DetailPart):
         if not self.can_change:
             return []
         tasks = [
-            (label, reverse(url_name, args=[self.record.pk]))
-            for label, url_name in get_pending_session_tasks(self.record)
+            (task.label, reverse(task.url_name, args=[self.record.pk]))
+            for task in get_pending_session_tasks(self.record)
         ]
         return tasks + [
             (
@@ -160,9 +164,10 @@ class RegistrationsPart(DetailPart):
     def sections(self):
         rows = [(state.label, str(self.states[state])) for state in State if self.states.get(state)]
         documents = self.get_document_rows(rows) if self.can_change else []
+        count_sections = get_count_sections(self.record) if self.can_view else []
         return [
             FieldsSection("Inscrits", rows),
-            *(get_count_sections(self.record) if self.can_view else []),
+            *count_sections,
             FieldsSection("Documents", documents),
             *self.get_feedback_sections(),
         ]
@@ -183,11 +188,9 @@ class RegistrationsPart(DetailPart):
         if state_counts and is_attendance_sheet_open(self.record):
             sent = link_to("registration:send_sheet", self.record, "Envoyer la feuille aux intervenants")
             rows.append(("Feuille sur téléphone", sent))
-        return (
-            rows + get_session_document_rows(self.record)
-            if state_counts or self.record.has_started()
-            else rows
-        )
+        if state_counts or self.record.has_started():
+            rows += get_session_document_rows(self.record)
+        return rows
 
     @cached_property
     def summaries(self):
@@ -227,9 +230,8 @@ class TermsPart(DetailPart):
         if not can_change or not self.record.provider.is_network:
             return []
         terms = SignUpTerms.objects.filter(course=self.record).first()
-        url = (
-            reverse("signupterms:edit", args=[terms.pk])
-            if terms
-            else reverse("signupterms:add", query={"course": self.record.pk})
-        )
+        if terms:
+            url = reverse("signupterms:edit", args=[terms.pk])
+        else:
+            url = reverse("signupterms:add", query={"course": self.record.pk})
         return [{"url": url, "label": "Conditions d’inscription et ateliers", "icon": "cog"}]

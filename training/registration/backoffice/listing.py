@@ -103,11 +103,9 @@ class RegistrationIndexView(RecordIndexView):
         def format_state(row: Registration) -> str:
             if (replacement := getattr(row, "replaced_by", None)) and replacement.person:
                 return f"Remplacée par {replacement.person}"
-            return (
-                f"{row.get_state_display()} (n° {ranks[row.pk]})"
-                if row.pk in ranks
-                else row.get_state_display()
-            )
+            if row.pk in ranks:
+                return f"{row.get_state_display()} (n° {ranks[row.pk]})"
+            return row.get_state_display()
 
         columns = [
             super().columns[0],
@@ -163,10 +161,10 @@ class RegistrationIndexView(RecordIndexView):
             ("Bon de commande", lambda row: getattr(self.payers.get(row.pk), "order_number", "")),
             ("Facturation", lambda row: self.billing_statuses.get(row.pk, "")),
         ]
-        return [
-            *super().export_columns,
-            ("Prix", "agreed_price"),
-            *(billing if self.billing_statuses else []),
-            *get_answer_columns(self.session, self.session.registrations.all()),
-            *([("À vérifier", self.get_price_warning)] if self.price_warnings else []),
-        ]
+        columns = [*super().export_columns, ("Prix", "agreed_price")]
+        if self.billing_statuses:
+            columns += billing
+        columns += get_answer_columns(self.session, self.session.registrations.all())
+        if self.price_warnings:
+            columns.append(("À vérifier", self.get_price_warning))
+        return columns

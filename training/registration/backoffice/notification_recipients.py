@@ -18,10 +18,8 @@ if TYPE_CHECKING:
 def describe_notified_registrants(registrations: QuerySet[Registration]) -> str:
     """Return a French sentence stating how many registered or waiting people will be e-mailed."""
     upcoming = registrations.filter(state__in=State.upcoming(), person__isnull=False).select_related("person")
-    number = sum(
-        registration.person.preferred_email is not None
-        for registration in upcoming.prefetch_related("person__emails")
-    )
+    people = [registration.participant for registration in upcoming.prefetch_related("person__emails")]
+    number = sum(1 for person in people if person.preferred_email is not None)
     if number == 0:
         return "Aucune personne à prévenir par e-mail."
     return f"{describe_email_count(number)} aux personnes inscrites ou en attente."

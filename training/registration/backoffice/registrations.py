@@ -46,6 +46,11 @@ def replaced_by(registration: Registration) -> Registration | None:
     return getattr(registration, "replaced_by", None)
 
 
+def describe_order(registration: Registration) -> str | None:
+    order = registration.order
+    return f"{order}, {order.ordered_by} ({order.email})" if order else None
+
+
 class RegistrationInspectView(RecordInspectView):
     def get_summary(self):
         return self.object.get_state_display()
@@ -61,7 +66,11 @@ class RegistrationInspectView(RecordInspectView):
         return []
 
     def get_sections(self):
-        replies = self.object.needs_answers.select_related("answered_by")
+        replies = [
+            (reply.answered_display, reply.answer or PURGED_TEXT_PLACEHOLDER)
+            for reply in self.object.needs_answers.select_related("answered_by")
+        ]
+        workplace_fields = ["organisation", "workplace"] if self.object.workplace else ["organisation"]
         return [
             self.build_fields_section(
                 "Inscription",
@@ -69,14 +78,10 @@ class RegistrationInspectView(RecordInspectView):
                     "session",
                     "person",
                     "profession",
-                    "organisation",
-                    *(["workplace"] if self.object.workplace else []),
+                    *workplace_fields,
                     "asked_at",
                     "asked_by",
-                    (
-                        "Commande",
-                        lambda row: row.order and f"{row.order}, {row.order.ordered_by} ({row.order.email})",
-                    ),
+                    ("Commande", describe_order),
                     ("Convocation", "convocation"),
                     "offered_until",
                     "cancellation_reason",
@@ -85,10 +90,7 @@ class RegistrationInspectView(RecordInspectView):
                 ],
             ),
             self.build_fields_section("Besoins particuliers", ["needs", "diet"]),
-            FieldsSection(
-                "Réponses à sa demande",
-                [(reply.answered_display, reply.answer or PURGED_TEXT_PLACEHOLDER) for reply in replies],
-            ),
+            FieldsSection("Réponses à sa demande", replies),
             get_fee_section(self.object),
             FieldsSection("Réponses aux questions", self.object.get_answers()),
             *self.get_attendance_sections(),
@@ -170,11 +172,9 @@ class RegistrationFilterSet(WagtailFilterSet):
             del self.filters["options"]
 
     def filter_to_call(self, queryset, name, value):
-        return (
-            queryset.filter(pk__in=[row.pk for row in get_registrations_to_call(queryset)])
-            if value
-            else queryset
-        )
+        if not value:
+            return queryset
+        return queryset.filter(pk__in=[row.pk for row in get_registrations_to_call(queryset)])
 
     def filter_when(self, queryset, name, value):
         now = timezone.now()

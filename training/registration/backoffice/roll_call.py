@@ -125,7 +125,7 @@ class RollCallForm(forms.Form):
             yield row, [self[name] for name in names if name in self.fields]
 
     def clean(self):
-        """Add the key "presences": {registration: (present, minutes)} for the rows that were filled in."""
+        """Add the key "presences": {registration: RollCallEntry} for the rows that were filled in."""
         data = super().clean()
         presences = {}
         for row in self.rows:
@@ -134,7 +134,7 @@ class RollCallForm(forms.Form):
             if not present and data.get(f"similar_{row.pk}"):
                 minutes = data.get(f"certain_{row.pk}")  # The similar names were somebody else's.
             if present is not None:
-                presences[row] = (present, minutes)
+                presences[row] = attendance.RollCallEntry(present, minutes)
         return data | {"presences": presences}
 
 
@@ -175,15 +175,15 @@ class RollCallView(CourseSessionActionView):
         marks = attendance.get_presences(self.session)
         presences = {row: present for (row, slot), present in marks.items() if slot == self.slot.pk}
         signed = self.slot.pk in self.signed
+        is_training = self.session.course.is_training
+        has_venue = self.slot.venue.modality != CourseSession.Modality.REMOTE
+        has_ended = self.slot.ends_at <= timezone.now()
         return {
             "rows": rows,
             "presences": presences,
             "remote": self.remote,
-            "on_site": self.session.course.is_training
-            and self.slot.venue.modality != CourseSession.Modality.REMOTE,
-            "signable": self.session.course.is_training
-            and not signed
-            and self.slot.ends_at <= timezone.now(),
+            "on_site": is_training and has_venue,
+            "signable": is_training and has_ended and not signed,
             "settled": signed or any(row.state != State.CONFIRMED for row in rows),
         }
 
@@ -226,7 +226,7 @@ class RollCallView(CourseSessionActionView):
         A person whose name resembles one in the report is left for the user to decide.
         """
         hybrid = self.slot.venue.modality == CourseSession.Modality.HYBRID
-        values = {} if hybrid else {"signatory": str(self.request.user)}
+        values: dict[str, str | int | None] = {} if hybrid else {"signatory": str(self.request.user)}
         for registration in form_kwargs["rows"]:
             minutes = self.log.minutes.get(registration)
             present = self.log.present.get(registration, form_kwargs["presences"].get(registration.pk))
@@ -281,10 +281,12 @@ class RollCallView(CourseSessionActionView):
                 session=self.session, kind=SignedDocumentKind.ATTENDANCE, file=sheet, user=self.request.user
             )
         plural = "s" if number > 1 else ""
-        done = {
-            f"{number} présence{plural} enregistrée{plural}": number,
-            "signature enregistrée": signatory,
-            "feuille jointe": sheet,
-        }
-        self.success_message = f"{', '.join(filter(done.get, done)) or 'aucune modification'}."
+        done = []
+        if number:
+            done.append(f"{number} présence{plural} enregistrée{plural}")
+        if signatory:
+            done.append("signature enregistrée")
+        if sheet:
+            done.append("feuille jointe")
+        self.success_message = f"{', '.join(done) or 'aucune modification'}."
         return self.session

@@ -4,7 +4,7 @@ from django.urls import reverse
 
 from cms.backoffice import dashboard
 from training.catalogue.models import CourseSession
-from training.registration.backoffice.attendance_views import get_pending_session_tasks
+from training.registration.backoffice.attendance_views import SessionTask, get_pending_session_tasks
 
 #: The number of sessions shown in the "this week" panel and in the "attendance to close" panel.
 MAX_WEEK_SESSIONS = 4
@@ -44,24 +44,25 @@ def attendance_to_close_panel(user):
 
 def _build_entry(session):
     provider = session.course.provider
-    tasks = (
-        [*get_pending_session_tasks(session), *_get_preparation_tasks(session)] if provider.is_network else []
-    )
-    summary = f"Places : {session.seats_display}" if provider.is_network else str(provider)
+    if provider.is_network:
+        tasks = get_pending_session_tasks(session) + _get_preparation_tasks(session)
+        summary = f"Places : {session.seats_display}"
+    else:
+        tasks = []
+        summary = str(provider)
     return dashboard.PanelEntry(
         str(session.course),
         session.get_backoffice_url(),
         " · ".join([*session.timetable.lines, summary]),
-        [(label, reverse(url_name, args=[session.pk])) for label, url_name in tasks],
+        [(task.label, reverse(task.url_name, args=[session.pk])) for task in tasks],
     )
 
 
-def _get_preparation_tasks(session: CourseSession) -> list[tuple[str, str]]:
-    """Return the tasks that prepare a session, as (label, URL name)."""
+def _get_preparation_tasks(session: CourseSession) -> list[SessionTask]:
     if not session.taken:
-        return [("Annuler la session (aucun inscrit)", "coursesession:annuler")]
+        return [SessionTask("Annuler la session (aucun inscrit)", "coursesession:annuler")]
     if session.has_started():
-        return [("Saisir les présences", "registration:roll")]
-    return [("Imprimer la feuille à signer (PDF)", "registration:attendance_sheet_pdf")] * (
-        session.course.is_training and session.has_on_site_slot
-    )
+        return [SessionTask("Saisir les présences", "registration:roll")]
+    if session.course.is_training and session.has_on_site_slot:
+        return [SessionTask("Imprimer la feuille à signer (PDF)", "registration:attendance_sheet_pdf")]
+    return []

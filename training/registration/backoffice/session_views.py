@@ -91,7 +91,7 @@ class NotifyChangesView(CourseSessionActionView):
 
     def get_consequences(self):
         changed = changes.get_unnotified_changes(self.session)
-        news = dict.fromkeys(sentence for _, sentences in changed for sentence in sentences)
+        news = dict.fromkeys(sentence for sentences in changed.values() for sentence in sentences)
         return [
             f"{describe_email_count(len(changed))}, avec la nouvelle invitation pour l’agenda.",
             *news,

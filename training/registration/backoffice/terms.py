@@ -56,11 +56,12 @@ class TermsForm(WagtailAdminModelForm):
         for question in self.formsets["questions"].forms:
             question.is_valid()  # This cleans the question and its options.
             is_deleted = question.cleaned_data.get("DELETE")
-            choice_count = 0
+            has_choices = False
             for form in question.formsets["options"].forms:
                 option = form.instance
                 if not (is_deleted or form.cleaned_data.get("DELETE")):
-                    choice_count += bool(form.cleaned_data)
+                    if form.cleaned_data:
+                        has_choices = True
                     if (
                         option.pk
                         and "price" in form.changed_data
@@ -75,9 +76,9 @@ class TermsForm(WagtailAdminModelForm):
                         f"Des inscrits ont choisi « {option} ». Pour ne plus le proposer, indiquez 0 place "
                         "au lieu de le supprimer.",
                     )
-            if not is_deleted and question.instance.has_options != bool(choice_count):
+            if not is_deleted and question.instance.has_options != has_choices:
                 message = (
-                    "Choisissez « Un choix » ou « Plusieurs choix »." if choice_count else "Ajoutez un choix."
+                    "Choisissez « Un choix » ou « Plusieurs choix »." if has_choices else "Ajoutez un choix."
                 )
                 question.add_error("kind", message)
         return super().clean()

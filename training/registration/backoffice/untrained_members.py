@@ -25,18 +25,17 @@ def get_untrained_members() -> list[tuple[Organisation, date | None]]:
     Certificates of people at a member's sites count for the member. The date is None if there has never been
     one.
     """
-    last_certified_on = {}
+    last_certified_on: dict[int | None, date] = {}
     certified = Certificate.objects.filter(
         revoked_at=None, registration__session__course__in=Course.objects.training()
     ).order_by()
     by_organisation = certified.values_list(
         "registration__organisation", "registration__organisation__parent"
     )
-    for *keys, issued_at in by_organisation.annotate(Max("issued_at")):
-        for key in keys:
-            last_certified_on[key] = max(
-                timezone.localdate(issued_at), last_certified_on.get(key) or timezone.localdate(issued_at)
-            )
+    for organisation_id, parent_id, issued_at in by_organisation.annotate(Max("issued_at")):
+        issued_on = timezone.localdate(issued_at)
+        for pk in (organisation_id, parent_id):
+            last_certified_on[pk] = max(issued_on, last_certified_on.get(pk, issued_on))
     since = timezone.localdate() - relativedelta(years=LOOKBACK_YEARS)
     members = [
         (member, last_certified_on.get(member.pk))

@@ -1,5 +1,7 @@
 """Attendance by half-day: append-only attendance marks and the trainer's signature."""
 
+from typing import Any
+
 from django.conf import settings
 from django.db import models
 from django.db.models import Q
@@ -15,7 +17,7 @@ class AppendOnlyModel(models.Model):
     class Meta:
         abstract = True
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         if self.pk and not self._state.adding:
             raise ValueError(f"{self._meta.label} is never changed: write another row")
         super().save(*args, **kwargs)
@@ -59,7 +61,7 @@ class AttendanceMark(AppendOnlyModel):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.registration}, {self.slot}"
 
 
@@ -81,7 +83,7 @@ class SlotSignature(AppendOnlyModel):
         verbose_name_plural = "signatures de créneaux"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.slot}, {self.signatory}"
 
     @property

@@ -37,7 +37,7 @@ class Certificate(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Certificat {format_certificate_code(self.code)}"
 
     @property
@@ -48,6 +48,8 @@ class Certificate(models.Model):
     def has_self_declared_name(self) -> bool:
         """Whether the name on the certificate is self-declared and has still not been verified by staff."""
         person = self.registration.person
-        is_verified = person and not person.has_unverified_identity
-        confirmed = is_verified and person.formal_name == self.content["person"]
-        return self.content.get("declared", False) and not confirmed
+        if not self.content.get("declared", False):
+            return False
+        if person is None or person.has_unverified_identity:
+            return True
+        return person.formal_name != self.content["person"]

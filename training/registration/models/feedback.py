@@ -43,7 +43,7 @@ class FeedbackInvitation(models.Model):
             models.UniqueConstraint(fields=["registration", "stage"], name="opinion_asked_once_a_moment")
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.registration}, {self.get_stage_display().lower()}"
 
     @property
@@ -78,5 +78,5 @@ class FeedbackAnswer(models.Model):
         ordering = ["answered_on", "id"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.session}, {self.get_stage_display().lower()}"

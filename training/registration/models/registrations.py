@@ -166,7 +166,7 @@ class Registration(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.person or 'Personne effacée'}, {self.session}"
 
     @property
@@ -208,9 +208,8 @@ class Registration(models.Model):
         prefetch_related_objects([self], "options__question")
         labels: dict[str, list[str]] = {}
         for option in sorted(self.options.all(), key=lambda option: option.question.sort_order or 0):
-            labels.setdefault(option.question.label, []).append(
-                option.full_label if with_details else option.label
-            )
+            label = option.full_label if with_details else option.label
+            labels.setdefault(option.question.label, []).append(label)
         return [(question, ", ".join(options)) for question, options in labels.items()]
 
     def get_answers(self, *, with_details: bool = True) -> list[tuple[str, str]]:

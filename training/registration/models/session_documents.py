@@ -23,5 +23,5 @@ class SessionDocument(models.Model):
         ordering = ["kind", "pk"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_kind_display()}, {self.session}"

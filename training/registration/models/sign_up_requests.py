@@ -48,7 +48,7 @@ class SignUpRequest(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{'Commande' if self.ordered_by else 'Inscription sans compte'} n° {self.pk}"
 
     def holds_seat(self, now: datetime) -> bool:

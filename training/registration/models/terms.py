@@ -18,11 +18,14 @@ MAX_DAYS_BEFORE_SESSION = 60
 
 
 def validate_reminder_days(text: str) -> None:
-    """Validate a comma-separated list of at most four numbers of days, such as "7, 1"."""
+    """Validate a comma-separated list of at most four numbers of days, such as "7, 1".
+
+    Raises:
+        ValidationError: There are more, or one is not between 1 and MAX_DAYS_BEFORE_SESSION.
+    """
     days = [part.strip() for part in text.split(",") if part.strip()]
-    if len(days) > 4 or not all(
-        day.isdecimal() and 0 < int(day[:4]) <= MAX_DAYS_BEFORE_SESSION for day in days
-    ):
+    are_in_range = all(day.isdecimal() and 0 < int(day[:4]) <= MAX_DAYS_BEFORE_SESSION for day in days)
+    if len(days) > 4 or not are_in_range:
         raise ValidationError(
             "Indiquez au plus quatre nombres de jours, de 1 à "
             f"{MAX_DAYS_BEFORE_SESSION}, séparés par des virgules : 7, 1."
@@ -85,7 +88,7 @@ class SignUpTerms(ClusterableModel):
         verbose_name_plural = "conditions d’inscription"
         default_permissions = ("add", "change", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Conditions d’inscription à « {self.course} »"
 
     @property
@@ -117,7 +120,7 @@ class Question(ClusterableModel, Orderable):
         verbose_name_plural = "questions"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.label
 
     @property
@@ -128,7 +131,9 @@ class Question(ClusterableModel, Orderable):
 class Option(Orderable):
     """A possible answer to a question, such as a workshop or a meal. Its places are counted per session."""
 
-    question = ParentalKey(Question, on_delete=models.CASCADE, related_name="options")
+    question: models.ForeignKey[Question, Question] = ParentalKey(
+        Question, on_delete=models.CASCADE, related_name="options"
+    )
     label = models.CharField("intitulé", max_length=160)
     capacity = models.PositiveSmallIntegerField(
         "places", null=True, blank=True, help_text="Vide : sans limite."
@@ -150,7 +155,7 @@ class Option(Orderable):
         default_permissions = ()
         constraints = [models.CheckConstraint(condition=models.Q(price__gte=0), name="option_not_negative")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.label
 
     def clean(self) -> None:

@@ -31,7 +31,7 @@ from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import AttendanceSheetLink
 
 if TYPE_CHECKING:
-    from training.catalogue.models import SessionSlot
+    from training.catalogue.models import CourseSession, SessionSlot
 
 
 #: This cookie holds the token of the attendance sheet opened on the phone, for use by the badge pages.
@@ -59,6 +59,7 @@ class AttendanceSheetView(PersonalLinkMixin, TemplateView):
     template_name = "training/registration/attendance_sheet.html"
     link_class = AttendanceSheetLink
     target_name = "session"
+    session: CourseSession
     invalid_link_template = "training/registration/invalid_link.html"
 
     def dispatch(self, request, *args, **kwargs):
@@ -90,22 +91,19 @@ class AttendanceSheetView(PersonalLinkMixin, TemplateView):
         # The last mark id is read first, so that a mark recorded between the two queries counts as unseen.
         seen = attendance.get_last_mark_id(self.session)
         presences = attendance.get_presences(self.session)
-        rows = (
-            [
-                (row, presences.get((row.pk, slot.pk)))
-                for row in attendance.get_expected_registrations(self.session)
-            ]
-            if slot
-            else []
-        )
+        rows = []
+        if slot:
+            for registration in attendance.get_expected_registrations(self.session):
+                rows.append((registration, presences.get((registration.pk, slot.pk))))
+        marks = [present for _, present in rows]
         return super().get_context_data(**kwargs) | {
             "session": self.session,
             "slot": slot,
             "slots": slots,
             "rows": rows,
             "seen": seen,
-            "present": sum(bool(present) for _, present in rows),
-            "to_note": sum(present is None for _, present in rows),
+            "present": marks.count(True),
+            "to_note": marks.count(None),
             "signed": hasattr(slot, "signature"),
             "open": slot is not None and is_check_in_open(slot.starts_at, slot.ends_at, now),
             "over": slot is not None and slot.ends_at <= now,
@@ -128,7 +126,8 @@ class AttendanceSheetView(PersonalLinkMixin, TemplateView):
             rows = [row for row in expected if (row.pk, self.slot.pk) not in noted]
             return [self.note(row, data, present=True) for row in rows]
         for word in ("present", "absent"):
-            if (key := data.get(word, "")).isdecimal() and len(key) < 18:
+            key = data.get(word, "")
+            if key.isdecimal() and len(key) < 18:
                 registration = expected.filter(pk=int(key)).first()
                 if registration is None:
                     raise BusinessRuleError("Cette personne n’est pas inscrite à cette session.")

@@ -16,7 +16,7 @@ from cms.links.views import PersonalLinkMixin
 from training.billing.documents import get_billing_pdf
 from training.billing.services.fees import get_order_documents
 from training.registration.forms import get_form_data
-from training.registration.models import Registration
+from training.registration.models import Registration, SignUpRequest
 from training.registration.order_forms import OrderedPersonForm, OrderForm
 from training.registration.public.sign_up import SignUpPage
 from training.registration.rules.lifecycle import State
@@ -31,6 +31,7 @@ class OrderView(PersonalLinkMixin, SignUpPage):
 
     link_class = OrderLink
     target_name = "order"
+    order: SignUpRequest
     invalid_link_template = "training/registration/invalid_link.html"
 
     @property
@@ -64,9 +65,9 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         data = self.request.POST
         if self.order.confirmed_at:
             return OrderedPersonForm(data if "last_name" in data else None, course=self.session.course)
-        data = MultiValueDict(dict(data.lists()) if "line_keys" in data else self.order.form_data)
-        data["orderer_email"] = self.order.email
-        form = OrderForm(data, session=self.session)
+        answers = MultiValueDict(dict(data.lists()) if "line_keys" in data else self.order.form_data)
+        answers["orderer_email"] = self.order.email
+        form = OrderForm(answers, session=self.session)
         form.fields["orderer_email"].widget.attrs["readonly"] = True
         return form
 
@@ -86,7 +87,10 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         people = len(form.lines)
         free = self.session.places_left
         is_pending = orders.needs_approval(self.order, people, form.employer, self.account)
-        seated = people if free is None else min(people, max(free - seats.count_holds(self.session), 0))
+        seated = people
+        if free is not None:
+            available = max(free - seats.count_holds(self.session), 0)
+            seated = min(people, available)
         return {
             "is_pending": is_pending,
             "seated": seated,
@@ -136,16 +140,23 @@ class OrderView(PersonalLinkMixin, SignUpPage):
             for row in self.registrations
             if row.agreed_price and (row.holds_seat or row.fee.is_cancelled_late)
         ]
+        chosen = self.chosen
+        can_replace = chosen is not None and replacing.can_be_replaced_without_staff(chosen)
+        can_cancel = chosen is not None and cancelling.can_cancel_online(chosen)
+        is_late = chosen is not None and cancelling.is_late_for_refund(chosen)
+        is_confirmed = chosen is not None and chosen.state == State.CONFIRMED
+        needs_staff = not can_cancel or (is_confirmed and not can_replace)
         return {
             "registrations": self.registrations,
             "charged": charged,
             "open_states": () if self.session.has_started() else State.upcoming(),
             "total": sum(row.agreed_price for row in charged),
             "documents": get_order_documents(self.order),
-            "chosen": self.chosen,
-            "can_replace": self.chosen and replacing.can_be_replaced_without_staff(self.chosen),
-            "is_late": self.chosen and cancelling.is_late_for_refund(self.chosen),
-            "can_cancel": self.chosen and cancelling.can_cancel_online(self.chosen),
+            "chosen": chosen,
+            "can_replace": can_replace,
+            "is_late": is_late,
+            "can_cancel": can_cancel,
+            "needs_staff": needs_staff,
         }
 
     def change_person(self, form: OrderedPersonForm) -> bool:
@@ -169,8 +180,10 @@ class OrderView(PersonalLinkMixin, SignUpPage):
     def download(self, number: str) -> HttpResponse:
         for document in get_order_documents(self.order):
             if document.number == number:
-                render = get_invoice_pdf if isinstance(document, Invoice) else get_billing_pdf
-                return generated_file_response(render(document), f"{number}.pdf")
+                pdf = (
+                    get_invoice_pdf(document) if isinstance(document, Invoice) else get_billing_pdf(document)
+                )
+                return generated_file_response(pdf, f"{number}.pdf")
         raise Http404
 
 

@@ -120,11 +120,9 @@ class SignUpView(SignUpPage):
     def get(self, request):
         if sent := self.get_request_to_correct():
             data = MultiValueDict(sent.form_data)
-            return self.render_form(
-                OrderForm(data, session=self.session)
-                if sent.ordered_by
-                else build_sign_up_form(self.session, None, data)
-            )
+            if sent.ordered_by:
+                return self.render_form(OrderForm(data, session=self.session))
+            return self.render_form(build_sign_up_form(self.session, None, data))
         return self.start_order(request.POST) if "plusieurs" in request.GET else self.render_form(None)
 
     def post(self, request):
@@ -133,11 +131,10 @@ class SignUpView(SignUpPage):
         if "add" in data and not is_order:
             return self.start_order(data)
         person = None if is_order or "email" in data else get_linked_person(request.user)
-        form = (
-            OrderForm(data, session=self.session)
-            if is_order
-            else build_sign_up_form(self.session, person, data)
-        )
+        if is_order:
+            form = OrderForm(data, session=self.session)
+        else:
+            form = build_sign_up_form(self.session, person, data)
         if (is_order and form.is_draft) or not form.is_valid():
             return self.render_form(form)
         try:

@@ -28,11 +28,12 @@ def describe_workshop_changes(before: dict, now: dict, chosen: dict[str, str]) -
         chosen: The labels of the person's options, by ID.
     """
     known = before.get("workshops", {})
-    return [
-        f"« {chosen[pk]} » : {details}" + (f", au lieu de {known[pk]}." if pk in known else ".")
-        for pk, details in now["workshops"].items()
-        if before and pk in chosen and details != known.get(pk)
-    ]
+    sentences = []
+    for pk, details in now["workshops"].items():
+        if before and pk in chosen and details != known.get(pk):
+            ending = f", au lieu de {known[pk]}." if pk in known else "."
+            sentences.append(f"« {chosen[pk]} » : {details}{ending}")
+    return sentences
 
 
 def format_session_days(half_days: Iterable[Sequence[str]]) -> str:
@@ -45,15 +46,14 @@ def format_session_days(half_days: Iterable[Sequence[str]]) -> str:
     for day, start, end, *place in sorted(map(tuple, half_days)):
         first, last = days.get((day, *place), (start, end))
         days[day, *place] = (first, max(last, end))
-    return format_list(
-        [
-            f"{french_date(date.fromisoformat(day), 'l j F Y')}, de "
-            f"{_format_time(day, start)} à {_format_time(day, end)}"
-            + "".join(f" ({place_name})" for place_name in place)
-            for (day, *place), (start, end) in days.items()
-        ]
-        or ["à fixer"]
-    )
+    labels = []
+    for (day, *place), (start, end) in days.items():
+        full_date = french_date(date.fromisoformat(day), "l j F Y")
+        label = f"{full_date}, de {_format_time(day, start)} à {_format_time(day, end)}"
+        for place_name in place:
+            label += f" ({place_name})"
+        labels.append(label)
+    return format_list(labels or ["à fixer"])
 
 
 def _format_time(day: str, hour: str) -> str:
@@ -82,21 +82,29 @@ def _make_describer(label: str, format_value: Callable[..., str] = str) -> Calla
     return describe
 
 
+def _describe_link_change(old_links: list[str], new_links: list[str]) -> str:
+    if not new_links:
+        return "Le lien de la visioconférence n’est plus valable."
+    if old_links:
+        return "Le nouveau lien de la visioconférence est sur votre page d’inscription."
+    return "Le lien de la visioconférence est sur votre page d’inscription."
+
+
+def _describe_publication_change(was_online: bool, is_online: bool) -> str:
+    if is_online:
+        return "La formation est de nouveau sur le site."
+    return (
+        "La formation n’est plus sur le site. Votre inscription n’est pas annulée : nous vous "
+        "écrirons si la session n’a pas lieu."
+    )
+
+
 CHANGE_DESCRIBERS: dict[str, Callable[..., str]] = {
     "half_days": _make_describer("Dates", format_session_days),
     "where": _make_describer("Lieu"),
     "modality": _make_describer("Modalité"),
-    "link": lambda before, now: (
-        f"Le {'nouveau ' * bool(before)}lien de la visioconférence est sur votre page d’inscription."
-        if now
-        else "Le lien de la visioconférence n’est plus valable."
-    ),
+    "link": _describe_link_change,
     "price": _make_describer("Prix", _format_price),
     "session_hours": _make_describer("Durée", _format_hours),
-    "online": lambda before, now: (
-        "La formation est de nouveau sur le site."
-        if now
-        else "La formation n’est plus sur le site. Votre inscription n’est pas annulée : nous vous "
-        "écrirons si la session n’a pas lieu."
-    ),
+    "online": _describe_publication_change,
 }

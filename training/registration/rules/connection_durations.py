@@ -30,7 +30,9 @@ def parse_duration_minutes(text: str) -> int | None:
         return int(text)
     if clock := CLOCK_DURATION_PATTERN.fullmatch(text):
         return int(clock[1]) * 60 + int(clock[2])
-    match = len(text) <= MAX_DURATION_LENGTH and DURATION_WITH_UNITS_PATTERN.fullmatch(text)
+    if len(text) > MAX_DURATION_LENGTH:
+        return None
+    match = DURATION_WITH_UNITS_PATTERN.fullmatch(text)
     if not match or not any(match.groups()):
         return None
     hours, minutes, seconds = (int(part or 0) for part in match.groups())
@@ -49,12 +51,16 @@ class Connection:
     duration: timedelta
 
 
-def count_minutes(connections: Iterable[Connection], start: datetime, end: datetime) -> tuple[int, int]:
-    """Count the minutes that a person was connected between two moments. Two devices at once count once.
+@dataclass(frozen=True)
+class ConnectedMinutes:
+    """The bounds of a connection time. They differ only when the log does not say when the breaks were."""
 
-    Returns:
-        The minimum and the maximum. They differ only when the log does not say when the breaks took place.
-    """
+    minimum: int
+    maximum: int
+
+
+def count_minutes(connections: Iterable[Connection], start: datetime, end: datetime) -> ConnectedMinutes:
+    """Count the minutes that a person was connected between two moments. Two devices at once count once."""
     certain = uncertain = minimum = timedelta()
     counted_until = start
     for connection in sorted(connections, key=lambda connection: connection.start):
@@ -69,4 +75,7 @@ def count_minutes(connections: Iterable[Connection], start: datetime, end: datet
         elif last > counted_until:
             certain += last - max(first, counted_until)
             counted_until = last
-    return max(certain, minimum) // ONE_MINUTE, min(certain + uncertain, end - start) // ONE_MINUTE
+    return ConnectedMinutes(
+        minimum=max(certain, minimum) // ONE_MINUTE,
+        maximum=min(certain + uncertain, end - start) // ONE_MINUTE,
+    )

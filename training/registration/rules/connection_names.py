@@ -51,9 +51,11 @@ def find_similar_people(displayed_name: str, people: Mapping[Key, HasName]) -> l
             for word in long_words or words
         )
 
-    scores = {
-        key: 2 * is_displayed(person.last_name) + is_displayed(person.first_name)
-        for key, person in people.items()
-    }
+    scores = dict.fromkeys(people, 0)
+    for key, person in people.items():
+        if is_displayed(person.last_name):
+            scores[key] += 2
+        if is_displayed(person.first_name):
+            scores[key] += 1
     best_score = max(scores.values(), default=0)
     return [key for key, score in scores.items() if score == best_score > 0]

@@ -164,10 +164,10 @@ def _find_columns(headings: list[str]) -> ColumnPositions | None:
 
     # Zoom's summary also has an e-mail and a duration, those of the host. It may be repeated on each line.
     start = 0 if find(MEETING_HEADING_PATTERN) is None else find(ORIGINAL_NAME_HEADING_PATTERN)
-    if (
-        start is None
-        or (duration := find(DURATION_HEADING_PATTERN, OTHER_DURATION_HEADING_PATTERN, start)) is None
-    ):
+    if start is None:
+        return None
+    duration = find(DURATION_HEADING_PATTERN, OTHER_DURATION_HEADING_PATTERN, start)
+    if duration is None:
         return None
     first_name = find(FIRST_NAME_HEADING_PATTERN, start=start)
     last_name = find(LAST_NAME_HEADING_PATTERN, start=start)
@@ -233,13 +233,22 @@ def _parse_line(number: int, cells: list[str], columns: ColumnPositions) -> Repo
 
 def _match_timestamp(text: str) -> re.Match | None:
     """Match a date followed by a time. A time alone is ignored, since its day cannot be checked."""
-    match = (
-        TIMESTAMP_PATTERN.fullmatch(" ".join(text.split())) if 0 < len(text) <= MAX_TIMESTAMP_LENGTH else None
-    )
+    if not 0 < len(text) <= MAX_TIMESTAMP_LENGTH:
+        return None
+    match = TIMESTAMP_PATTERN.fullmatch(" ".join(text.split()))
     return match if match and len(re.findall(r"\d+", match["day"])) > 1 else None
 
 
-def parse_timestamps(texts: list[str], day: date, zone: tzinfo) -> tuple[dict[str, datetime], bool]:
+@dataclass(frozen=True)
+class ParsedTimestamps:
+    """The moment of each timestamp of a report, by its text."""
+
+    moments: dict[str, datetime]
+    #: Whether the month was assumed to come before the day, although it might not.
+    is_month_assumed_first: bool = False
+
+
+def parse_timestamps(texts: list[str], day: date, zone: tzinfo) -> ParsedTimestamps:
     """Parse the timestamps of one report, which all put the day and the month in the same order.
 
     The day comes first, unless that gives an impossible date or only the other order gives `day`.
@@ -248,19 +257,15 @@ def parse_timestamps(texts: list[str], day: date, zone: tzinfo) -> tuple[dict[st
         day: The day that the report should be about.
         zone: The time zone of a timestamp that states none.
 
-    Returns:
-        The moment of each text, and whether the month was assumed to come first although it might not.
-
     Raises:
         UnreadableReportError: A date is in an unknown format.
     """
     readings = []
     for month_first in (False, True):
-        reading = {
-            text: moment
-            for text in dict.fromkeys(texts)
-            if (moment := _parse_timestamp(text, zone, month_first))
-        }
+        reading = {}
+        for text in dict.fromkeys(texts):
+            if moment := _parse_timestamp(text, zone, month_first):
+                reading[text] = moment
         unreadable = [text for text in texts if text not in reading]
         if not unreadable:
             readings.append(reading)
@@ -268,8 +273,8 @@ def parse_timestamps(texts: list[str], day: date, zone: tzinfo) -> tuple[dict[st
         raise UnreadableReportError(f"La date « {unreadable[0]} » de ce relevé est illisible.")
     for rank, reading in enumerate(readings):
         if any(moment.date() == day for moment in reading.values()):
-            return reading, rank > 0
-    return readings[0], False
+            return ParsedTimestamps(reading, is_month_assumed_first=rank > 0)
+    return ParsedTimestamps(readings[0])
 
 
 def _parse_timestamp(text: str, zone: tzinfo, month_first: bool) -> datetime | None:
@@ -277,7 +282,9 @@ def _parse_timestamp(text: str, zone: tzinfo, month_first: bool) -> datetime | N
         return None
     hour = int(match["hour"])
     if match["half"] and hour <= 12:
-        hour = hour % 12 + (12 if match["half"].lower() == "p" else 0)
+        hour %= 12
+        if match["half"].lower() == "p":
+            hour += 12
     with suppress(ValueError):
         day = _parse_day(match["day"], month_first)
         moment = datetime.combine(day, time(hour, int(match["minute"]), int(match["second"] or 0)))
@@ -294,7 +301,7 @@ def _parse_day(text: str, month_first: bool) -> date:
     # The last name wins, because « mardi » begins like « mars ».
     months = [rank for word in words for rank, name in enumerate(MONTH_PREFIXES, 1) if re.match(name, word)]
     if months:
-        (day, year) = numbers
+        day, year = numbers
         month = months[-1]
     elif numbers[0] > 31:
         year, month, day = numbers
@@ -302,7 +309,8 @@ def _parse_day(text: str, month_first: bool) -> date:
         month, day, year = numbers
     else:
         day, month, year = numbers
-    year += 2000 if year < 100 else 0
+    if year < 100:
+        year += 2000
     if not 2000 <= year < 2100:
         raise ValueError(text)
     return date(year, month, day)
@@ -316,7 +324,7 @@ def get_connections(
     A line without times lies somewhere within the meeting, which lasts at least as long as the longest line.
 
     Args:
-        moments: The result of parse_timestamps() for the timestamps of the report.
+        moments: Those that parse_timestamps() gives for the timestamps of the report.
         default_start: When the meeting is assumed to start if the report gives no time at all.
 
     Raises:

@@ -69,7 +69,7 @@ def summarize_feedback(answers: Sequence[dict], questions: Sequence[str]) -> Fee
     if len(answers) < MIN_ANSWERS_TO_SHOW:
         return FeedbackSummary(len(answers), {}, None)
     ratings = [{question: answer[question] for question in questions} for answer in answers]
-    influenced = sum(bool(answer["influence"]) for answer in answers)
+    influenced = sum(1 for answer in answers if answer["influence"])
     return FeedbackSummary(
         len(answers), compute_average_ratings(ratings, min_answers=MIN_ANSWERS_TO_SHOW), influenced
     )
@@ -91,14 +91,23 @@ def compute_average_ratings(
     }
 
 
+@dataclass(frozen=True)
+class ObjectiveProgress:
+    """The average level, out of 5, that participants give themselves before and after a course."""
+
+    objective: str
+    before: Decimal
+    after: Decimal
+
+
 def compute_objective_progress(
     before: Iterable[Ratings], after: Iterable[Ratings]
-) -> list[tuple[str, Decimal, Decimal]]:
+) -> list[ObjectiveProgress]:
     """Return each objective with its averages before and after a course, if both can be published."""
     averages_before = compute_average_ratings(before)
     averages_after = compute_average_ratings(after)
     return [
-        (objective, averages_before[objective], average)
+        ObjectiveProgress(objective, before=averages_before[objective], after=average)
         for objective, average in averages_after.items()
         if objective in averages_before
     ]

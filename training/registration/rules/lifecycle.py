@@ -61,7 +61,8 @@ REGISTRATION_TRANSITIONS = {
 
 
 def is_transition_allowed(state: str, transition: RegistrationTransition) -> bool:
-    return state in REGISTRATION_TRANSITIONS[transition][0]
+    sources, _ = REGISTRATION_TRANSITIONS[transition]
+    return state in sources
 
 
 def can_lead_to(state: str, transition: RegistrationTransition, target: str) -> bool:

@@ -22,9 +22,9 @@ def is_large_order(people: int, capacity: int | None) -> bool:
         people: The people in all the orders of the mailbox for the session.
         capacity: None means unlimited.
     """
-    return capacity is not None and people > max(
-        MAX_GUESTS_PER_MAILBOX, min(capacity // 2, MAX_PEOPLE_PER_ORDER)
-    )
+    if capacity is None or people <= MAX_GUESTS_PER_MAILBOX:
+        return False
+    return people > min(capacity // 2, MAX_PEOPLE_PER_ORDER)
 
 
 def can_hold_seat(free_seats: int | None, holds: int) -> bool:
@@ -58,7 +58,9 @@ def compute_next_seat(capacity: int | None, external_seats: int, seats: Collecti
         external_seats: The number of seats booked through a partner, by telephone or on paper.
         seats: The seat numbers already held.
     """
-    return None if places_left(capacity, external_seats + len(seats)) == 0 else get_first_free_seat(seats)
+    if places_left(capacity, external_seats + len(seats)) == 0:
+        return None
+    return get_first_free_seat(seats)
 
 
 def get_first_free_seat(seats: Iterable[int]) -> int:

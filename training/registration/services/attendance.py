@@ -5,8 +5,9 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Mapping
+from dataclasses import dataclass
 from datetime import datetime, time
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING
 
 from django.core import signing
 from django.db import transaction
@@ -63,10 +64,12 @@ def get_presences(session: CourseSession) -> dict[tuple[int, int], bool]:
 
 def get_morning_attendees(slot: SessionSlot) -> list[Registration]:
     """Return the people who attended the morning of the same day and have no mark yet for a later slot."""
-    session = cast("CourseSession", slot.session)
+    session = slot.session
     morning = session.slots.filter(day=slot.day, start__lt=min(slot.start, time(12))).last()
-    presences = get_presences(session).items() if morning else ()
-    attendees = [pk for (pk, slot_id), present in presences if present and morning and slot_id == morning.pk]
+    if morning is None:
+        return []
+    presences = get_presences(session).items()
+    attendees = [pk for (pk, slot_id), present in presences if present and slot_id == morning.pk]
     return list(get_expected_registrations(session).filter(pk__in=attendees).exclude(marks__slot=slot))
 
 
@@ -127,7 +130,8 @@ def record_attendance(
         BusinessRuleError: The person is not expected, the half-day has not begun, or one of the conditions
             above is not met.
     """
-    session, registration = lock_and_reload(registration)
+    registration = lock_and_reload(registration)
+    session = registration.session
     slot = session.slots.get(pk=slot.pk)
     if last_seen_mark_id is not None and (
         existing_mark := _find_equivalent_mark(registration, slot, present, last_seen_mark_id)
@@ -159,9 +163,8 @@ def record_attendance(
         reason=check_length(reason, 200),
         marked_by=user,
     )
-    if (
-        is_correction or user is None
-    ):  # A mark made through a link has no user, so the audit log records whose link it was.
+    # A mark made through a link has no user, so the audit log records whose link it was.
+    if is_correction or user is None:
         action = "registration.correct" if is_correction else "registration.note_by_link"
         audit.record(registration, action, user=user, data={"slot": slot.pk})
     if registration.state != State.CONFIRMED:
@@ -186,7 +189,8 @@ def _find_equivalent_mark(
     newer_mark = marks.filter(pk__gt=last_seen_mark_id).first()
     if newer_mark is None or newer_mark.present == present:
         return newer_mark
-    recorded_label, rejected_label = ("présent", "absent") if newer_mark.present else ("absent", "présent")
+    recorded_label = "présent" if newer_mark.present else "absent"
+    rejected_label = "présent" if present else "absent"
     where = "par le réseau" if newer_mark.marked_by_id else "sur la feuille des intervenants"
     raise BusinessRuleError(
         f"{registration.participant.formal_name} : « {recorded_label} » a été enregistré "
@@ -196,11 +200,19 @@ def _find_equivalent_mark(
     )
 
 
+@dataclass(frozen=True)
+class RollCallEntry:
+    """Whether one person attended a half-day, with their minutes of connection if it was remote."""
+
+    present: bool
+    minutes: int | None = None
+
+
 @transaction.atomic
 def record_roll_call(
     *,
     slot: SessionSlot,
-    entries: Mapping[Registration, tuple[bool, int | None]],
+    entries: Mapping[Registration, RollCallEntry],
     method: str = Method.PAPER,
     reason: str = "",
     last_seen_mark_id: int | None = None,
@@ -209,7 +221,6 @@ def record_roll_call(
     """Record the attendance of a half-day, all or nothing, and return the number of new marks.
 
     Args:
-        entries: {registration: (present, minutes of connection or None)}.
         method: The evidence for the entries that have no minutes.
         last_seen_mark_id: See record_attendance().
 
@@ -217,21 +228,21 @@ def record_roll_call(
         BusinessRuleError: Some entries cannot be recorded. The message gives all the reasons.
     """
 
-    def record_entry(entry: tuple[Registration, tuple[bool, int | None]]) -> None:
-        registration, (present, minutes) = entry
+    def record_entry(registration: Registration) -> None:
+        entry = entries[registration]
         record_attendance(
             registration=registration,
             slot=slot,
-            present=present,
-            method=method if minutes is None else Method.CONNECTION,
-            minutes=minutes,
+            present=entry.present,
+            method=method if entry.minutes is None else Method.CONNECTION,
+            minutes=entry.minutes,
             reason=reason,
             user=user,
             last_seen_mark_id=last_seen_mark_id,
         )
 
     before = slot.marks.count()
-    _, failures = apply_to_each(entries.items(), record_entry)
+    _, failures = apply_to_each(entries, record_entry)
     if failures:
         raise BusinessRuleError(" ".join(dict.fromkeys(reason for _, reason in failures)))
     return slot.marks.count() - before
@@ -303,14 +314,20 @@ def close(*, session: CourseSession, user: User | None = None) -> int:
         seats.update_count(seats.lock_session(session.pk))
         audit.record(session, "registration.close_attendance", user=user)
     confirmed = list(get_expected_registrations(session).filter(state=State.CONFIRMED))
-    return sum(_conclude_if_confirmed(registration, user) for registration in pace(confirmed))
+    attendee_count = 0
+    for registration in pace(confirmed):
+        if _conclude_if_confirmed(registration, user):
+            attendee_count += 1
+    return attendee_count
 
 
 @transaction.atomic
 def _conclude_if_confirmed(registration: Registration, user: User | None) -> bool:
     """Conclude a registration unless another request has done so, and return whether it attended."""
-    _, registration = lock_and_reload(registration)
-    return registration.state == State.CONFIRMED and conclude_and_request_feedback(registration, user)
+    registration = lock_and_reload(registration)
+    if registration.state != State.CONFIRMED:
+        return False
+    return conclude_and_request_feedback(registration, user)
 
 
 def conclude_and_request_feedback(registration: Registration, user: User | None) -> bool:
@@ -327,11 +344,12 @@ def conclude_registration(registration: Registration, user: User | None = None) 
     The session must be locked.
     """
     attended_slots = registration.get_attended_slots()
-    transition, state = (
-        (RegistrationTransition.ATTEND, State.ATTENDED)
-        if attended_slots
-        else (RegistrationTransition.MISS, State.ABSENT)
-    )
+    if attended_slots:
+        transition = RegistrationTransition.ATTEND
+        state = State.ATTENDED
+    else:
+        transition = RegistrationTransition.MISS
+        state = State.ABSENT
     if registration.state != state:
         apply_transition(registration, transition, state, user=user, seat=registration.seat, notify=False)
     certificates.sync_certificate(registration=registration, slots=attended_slots, user=user)

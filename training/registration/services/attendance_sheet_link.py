@@ -49,11 +49,9 @@ def get_session_trainers(session: CourseSession) -> set[Person]:
     """Return the trainers assigned to the half-days, plus the course's team if a half-day has none."""
     prefetch_related_objects([session], "slots__trainers__person")
     trainers_by_slot = [{trainer.person for trainer in slot.trainers.all()} for slot in session.slots.all()]
-    team = (
-        set()
-        if trainers_by_slot and all(trainers_by_slot)
-        else {member.trainer.person for member in session.course.team.teaching()}
-    )
+    team: set[Person] = set()
+    if not trainers_by_slot or not all(trainers_by_slot):
+        team = {member.trainer.person for member in session.course.team.teaching()}
     return team.union(*trainers_by_slot)
 
 

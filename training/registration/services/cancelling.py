@@ -57,7 +57,8 @@ def cancel(
         BusinessRuleError: The registration has already ended, it has attendance marks, or the deadline has
             passed.
     """
-    session, registration = lock_and_reload(registration)
+    registration = lock_and_reload(registration)
+    session = registration.session
     check_transition_allowed(registration, RegistrationTransition.CANCEL)
     if registration.marks.exists():
         raise BusinessRuleError(
@@ -89,9 +90,9 @@ def cancel(
 
 def can_cancel_online(registration: Registration) -> bool:
     """Return whether the person can cancel online. At a flat price, they can free the seat until the day."""
-    return not _is_past_deadline(registration) or (
-        registration.has_flat_price and not registration.session.has_started()
-    )
+    if not _is_past_deadline(registration):
+        return True
+    return registration.has_flat_price and not registration.session.has_started()
 
 
 def is_late_for_refund(registration: Registration) -> bool:
@@ -118,7 +119,8 @@ def accept(*, registration: Registration, user: User | None = None) -> Registrat
         BusinessRuleError: The offer has expired (even if no job has processed it yet), or the session has
             started or is cancelled.
     """
-    session, registration = lock_and_reload(registration)
+    registration = lock_and_reload(registration)
+    session = registration.session
     if registration.state == State.CONFIRMED:
         return registration
     check_session_not_started(session)
@@ -136,7 +138,7 @@ def decline(*, registration: Registration, user: User | None = None) -> Registra
     Raises:
         BusinessRuleError: No seat is on offer. A stale tab must not give up a seat accepted in the meantime.
     """
-    _, registration = lock_and_reload(registration)
+    registration = lock_and_reload(registration)
     if registration.state != State.OFFERED:
         raise BusinessRuleError("Aucune place ne vous est proposée en ce moment.")
     return cancel(registration=registration, reason=CancellationReason.DECLINED, user=user)
@@ -150,7 +152,8 @@ def expire_offer(*, registration: Registration, now: datetime | None = None) -> 
     it. If the session has started, the registration is cancelled without an e-mail.
     """
     now = now or timezone.now()
-    session, registration = lock_and_reload(registration)
+    registration = lock_and_reload(registration)
+    session = registration.session
     if not registration.has_expired_offer(now):
         return None
     missed = registration.missed_offer_count + 1
@@ -182,15 +185,14 @@ def expire_overdue_offers(now: datetime | None = None) -> int:
 
     Seats freed by other means, such as an import or a higher capacity, are also offered to the waiting lists.
     """
-    expired = [
-        registration
-        for row in Registration.objects.with_expired_offer(now).order_by("pk")
-        if (registration := expire_offer(registration=row, now=now))
-    ]
+    expired_count = 0
+    for registration in Registration.objects.with_expired_offer(now).order_by("pk"):
+        if expire_offer(registration=registration, now=now):
+            expired_count += 1
     for session in waiting_list.get_sessions_to_update():
         with transaction.atomic():
             waiting_list.update(seats.lock_session(session.pk), now)
-    return len(expired)
+    return expired_count
 
 
 def cancel_all(session: CourseSession, user: User | None = None) -> int:

@@ -54,7 +54,8 @@ def is_outdated(certificate: Certificate) -> bool:
     """Return whether the name of the person or of their organisation differs from the certificate's."""
     if certificate.registration.person is None:  # The person has been erased.
         return False
-    return not get_holder_names(certificate.registration).items() <= certificate.content.items()
+    names = get_holder_names(certificate.registration)
+    return any(certificate.content.get(key) != name for key, name in names.items())
 
 
 def get_session_certificates(session: CourseSession) -> QuerySet[Certificate]:
@@ -86,7 +87,7 @@ def reissue_certificate(*, registration: Registration, user: User | None = None)
     Raises:
         BusinessRuleError: There is no outdated certificate, or no attendance is recorded.
     """
-    _, registration = lock_and_reload(registration)
+    registration = lock_and_reload(registration)
     current = get_certificate_to_reissue(registration)
     if not (slots := registration.get_attended_slots()):
         raise BusinessRuleError(
@@ -189,9 +190,9 @@ def find_certificate(text: str) -> Certificate | None:
     The result is None if the code is unknown, the holder was erased, or the content fails its checksum.
     """
     code = certificate_codes.normalize_code(text)
-    certificate = (
-        Certificate.objects.filter(code=code, registration__person__isnull=False).first() if code else None
-    )
-    return (
-        certificate if certificate and compute_checksum(certificate.content) == certificate.checksum else None
-    )
+    if not code:
+        return None
+    certificate = Certificate.objects.filter(code=code, registration__person__isnull=False).first()
+    if certificate is None or compute_checksum(certificate.content) != certificate.checksum:
+        return None
+    return certificate

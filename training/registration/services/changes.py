@@ -40,23 +40,20 @@ if TYPE_CHECKING:
 CHANGE_NOTIFICATION_DELAY = timedelta(minutes=15)
 
 
-def get_unnotified_changes(session: CourseSession) -> list[tuple[Registration, list[str]]]:
+def get_unnotified_changes(session: CourseSession) -> dict[Registration, list[str]]:
     """Return the registrations with changes still to be notified, each with its French sentences."""
     if session.status() in STARTED_OR_CANCELLED:
-        return []
+        return {}
     snapshot = get_session_snapshot(session)
     upcoming = session.registrations.filter(
         state__in=State.upcoming(), needs_notification=False, person__isnull=False
     )
-    return [
-        (registration, sentences)
-        for registration in upcoming.select_related("fee").prefetch_related("options")
-        if (
-            sentences := _describe_changes(
-                registration, add_agreed_price(snapshot, registration.agreed_price)
-            )
-        )
-    ]
+    changes = {}
+    for registration in upcoming.select_related("fee").prefetch_related("options"):
+        own_snapshot = add_agreed_price(snapshot, registration.agreed_price)
+        if sentences := _describe_changes(registration, own_snapshot):
+            changes[registration] = sentences
+    return changes
 
 
 def _describe_changes(registration: Registration, snapshot: dict) -> list[str]:
@@ -75,7 +72,10 @@ def _without_video_link(snapshot: dict) -> dict:
 
 def notify_session_changes(*, session: CourseSession) -> int:
     """E-mail the changes to the participants, payers and orderers not yet notified, and count the e-mails."""
-    count = sum(_notify_participant(row) for row, _ in pace(get_unnotified_changes(session)))
+    count = 0
+    for registration in pace(get_unnotified_changes(session)):
+        if _notify_participant(registration):
+            count += 1
     return count + notify_payers_and_orderers(session=session)
 
 
@@ -94,20 +94,18 @@ def _notify_participant(registration: Registration) -> bool:
     Unless only the video link or a workshop changed, they may now cancel until the session starts. A person
     without an e-mail address gets `needs_notification`, so that staff call them.
     """
-    session, registration = lock_and_reload(registration)
+    registration = lock_and_reload(registration)
+    session = registration.session
     snapshot = add_agreed_price(get_session_snapshot(session), registration.agreed_price)
     news = _describe_changes(registration, snapshot)
     if not news:
         return False
     registration.change_count += 1
     appointments = registration.notified_snapshot.get("appointments", 1)
-    registration.can_cancel_freely |= bool(
-        describe_session_changes(_without_video_link(registration.notified_snapshot), snapshot)
-    )
-    registration.notified_snapshot, registration.needs_notification = (
-        snapshot,
-        needs_phone_call(registration.person),
-    )
+    if describe_session_changes(_without_video_link(registration.notified_snapshot), snapshot):
+        registration.can_cancel_freely = True
+    registration.notified_snapshot = snapshot
+    registration.needs_notification = needs_phone_call(registration.person)
     registration.save(
         update_fields=["change_count", "notified_snapshot", "needs_notification", "can_cancel_freely"]
     )
@@ -130,7 +128,8 @@ def mark_as_notified(*, registration: Registration, user: User | None = None) ->
     Raises:
         BusinessRuleError: The person has already been notified.
     """
-    session, registration = lock_and_reload(registration)
+    registration = lock_and_reload(registration)
+    session = registration.session
     check_needs_notification(registration)
     registration.needs_notification = False
     registration.notified_snapshot = add_agreed_price(
@@ -151,8 +150,9 @@ def notify_all_session_changes(now: datetime | None = None) -> int:
     now = now or timezone.now()
     upcoming = CourseSession.objects.not_cancelled().filter(Q(starts_at__gt=now) | Q(starts_at=None))
     sessions = upcoming.filter(registrations__state__in=State.upcoming()).distinct().select_related("course")
-    return sum(
-        notify_session_changes(session=session)
-        for session in sessions
-        if max(session.updated_at, session.course.updated_at) + CHANGE_NOTIFICATION_DELAY <= now
-    )
+    count = 0
+    for session in sessions:
+        last_edited_at = max(session.updated_at, session.course.updated_at)
+        if last_edited_at + CHANGE_NOTIFICATION_DELAY <= now:
+            count += notify_session_changes(session=session)
+    return count

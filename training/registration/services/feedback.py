@@ -110,25 +110,27 @@ def send_pre_session_questionnaires() -> int:
     not_yet_asked = upcoming.exclude(feedback_invitations__stage=Stage.BEFORE).select_related(
         "session__course", "person"
     )
-    return len(
-        [send_questionnaire(registration=registration, stage=Stage.BEFORE) for registration in not_yet_asked]
-    )
+    for registration in not_yet_asked:
+        send_questionnaire(registration=registration, stage=Stage.BEFORE)
+    return len(not_yet_asked)
 
 
 def send_follow_up_questionnaires() -> int:
     """Send the follow-up questionnaire three months after a session and return the number of participants."""
     now = timezone.now()
     attendees = Registration.objects.filter(
-        state=State.ATTENDED, person__isnull=False, session__ends_at__lte=now - FOLLOW_UP_DELAY,
+        state=State.ATTENDED,
+        person__isnull=False,
+        session__ends_at__lte=now - FOLLOW_UP_DELAY,
         session__ends_at__gt=now - FOLLOW_UP_DELAY - timedelta(days=30),
         session__course__in=Course.objects.training(),
-    )  # fmt: skip
+    )
     not_yet_asked = attendees.exclude(feedback_invitations__stage=Stage.COLD).select_related(
         "session__course", "person"
     )
-    return len(
-        [send_questionnaire(registration=registration, stage=Stage.COLD) for registration in not_yet_asked]
-    )
+    for registration in not_yet_asked:
+        send_questionnaire(registration=registration, stage=Stage.COLD)
+    return len(not_yet_asked)
 
 
 def get_feedback_summary(session: CourseSession, stage: str) -> FeedbackSummary:

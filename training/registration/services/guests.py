@@ -130,9 +130,8 @@ def request_sign_up(
         request = next((other for other in recent if other.form_data == form_data), None)
         if request is None:
             check_mailbox_limit(purpose=SignUpLink.purpose, address=email)
-            has_hold = not (ordered_by or is_moderated or same_session) and can_hold_seat(
-                session.places_left, seats.count_holds(session)
-            )
+            can_ask_hold = not (ordered_by or is_moderated or same_session)
+            has_hold = can_ask_hold and can_hold_seat(session.places_left, seats.count_holds(session))
             request = SignUpRequest.objects.create(
                 session=session,
                 email=email,
@@ -151,6 +150,7 @@ def send_link(request_id: int) -> None:
     if request is None:
         return
     session = request.session
+    link = OrderLink(request) if request.ordered_by else SignUpLink(request)
     queue_email(
         kind="registration.confirm_address",
         to=request.email,
@@ -160,7 +160,7 @@ def send_link(request_id: int) -> None:
             "timetable": session.timetable,
             "held_until": request.held_until,
             "is_order": bool(request.ordered_by),
-            "url": (OrderLink if request.ordered_by else SignUpLink)(request).url,
+            "url": link.url,
         },
         key=f"registration.confirm_address:{request.pk}:{request.created_at.timestamp()}",
         reply_to=session.course.contact_email,
@@ -267,9 +267,8 @@ def delete_expired_requests(now: datetime | None = None) -> None:
     """Delete the requests that were not confirmed in time, and those of anonymised or old registrations."""
     now = now or timezone.now()
     named = Registration.objects.filter(order=OuterRef("pk"), person__isnull=False)
-    SignUpRequest.objects.filter(
-        UNCONFIRMED & Q(created_at__lt=now - CONFIRMATION_DELAY)
-        | Q(~Exists(named), confirmed_at__isnull=False)
-        | Q(registration__isnull=False, registration__person=None)
-        | Q(created_at__lt=now - LINK_RETENTION) & ~Q(session__ends_at__gte=now - LINK_RETENTION)
-    ).delete()
+    never_confirmed = UNCONFIRMED & Q(created_at__lt=now - CONFIRMATION_DELAY)
+    anonymised_order = Q(~Exists(named), confirmed_at__isnull=False)
+    anonymised_guest = Q(registration__isnull=False, registration__person=None)
+    too_old = Q(created_at__lt=now - LINK_RETENTION) & ~Q(session__ends_at__gte=now - LINK_RETENTION)
+    SignUpRequest.objects.filter(never_confirmed | anonymised_order | anonymised_guest | too_old).delete()

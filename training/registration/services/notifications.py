@@ -6,6 +6,7 @@ Changes to the session itself are notified by changes.py.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 from decimal import Decimal
 from functools import partial
@@ -54,13 +55,18 @@ def get_session_snapshot(session: CourseSession) -> dict:
     """Return the session details sent to participants, as JSON values that rules/changes.py compares."""
     sittings = session.sittings
     place = get_common_place(sittings)
+    half_days = []
+    for sitting in sittings:
+        for slot in sitting.slots:
+            half_day = [f"{slot.day}", f"{slot.start:%H:%M}", f"{slot.end:%H:%M}"]
+            if not place:
+                half_day.append(sitting.place)
+            half_days.append(half_day)
+    if not place:
+        place = "plusieurs lieux" if sittings else session.location_display
     return {
-        "half_days": [
-            [f"{slot.day}", f"{slot.start:%H:%M}", f"{slot.end:%H:%M}", *([] if place else [sitting.place])]
-            for sitting in sittings
-            for slot in sitting.slots
-        ],
-        "where": place or ("plusieurs lieux" if sittings else session.location_display),
+        "half_days": half_days,
+        "where": place,
         "modality": session.get_modality_display().lower(),
         "link": list(session.connections),
         "session_hours": f"{session.hours:.2f}",
@@ -90,11 +96,9 @@ def notify(registration_id: int) -> Message | None:
         pk=registration_id, needs_notification=True
     )
     registration = unnotified.select_related("session__course", "person__user", "asked_by", "fee").first()
-    if (
-        registration is None
-        or registration.state in NOTIFIED_STATES
-        and needs_phone_call(registration.person)
-    ):
+    if registration is None:
+        return None
+    if registration.state in NOTIFIED_STATES and needs_phone_call(registration.person):
         return None
     snapshot = add_agreed_price(get_session_snapshot(registration.session), registration.agreed_price)
     Registration.objects.filter(pk=registration_id).update(
@@ -198,17 +202,24 @@ def get_cancellation_deadline(registration: Registration) -> datetime | None:
     )
 
 
-def get_alternative_sessions(session: CourseSession) -> list[tuple[CourseSession, str]]:
+@dataclass(frozen=True)
+class AlternativeSession:
+    session: CourseSession
+    dates_display: str
+
+
+def get_alternative_sessions(session: CourseSession) -> list[AlternativeSession]:
     """Return the next few open sessions of the same course, each with its formatted dates."""
     others = (
         CourseSession.objects.online().not_cancelled().filter(course=session.course_id).exclude(pk=session.pk)
     )
     upcoming = others.filter(starts_at__gt=timezone.now()).order_by("starts_at")
-    return [
-        (other, format_list(other.timetable.days))
+    alternatives = [
+        AlternativeSession(other, format_list(other.timetable.days))
         for other in upcoming
         if other.status().accepts_registrations
-    ][:MAX_ALTERNATIVE_SESSIONS]
+    ]
+    return alternatives[:MAX_ALTERNATIVE_SESSIONS]
 
 
 def _get_registrar_name(registration: Registration) -> str:
@@ -237,14 +248,15 @@ def build_calendar_files(
     for index, sitting in enumerate([*sittings, *removed_days]):
         cancelled = registration.state == State.CANCELLED or index >= len(sittings)
         video_url = "" if cancelled else sitting.slots[0].connection
+        day_suffix = f"-{index + 1}" if index else ""
         files.append(
             make_calendar_attachment(
-                uid=f"{session.uid}-{registration.pk}" + (f"-{index + 1}" if index else ""),
+                uid=f"{session.uid}-{registration.pk}{day_suffix}",
                 summary=title,
                 start=sitting.starts_at,
                 end=sitting.ends_at,
                 place=sitting.place,
-                description=video_url and f"Lien de connexion : {video_url}",
+                description=f"Lien de connexion : {video_url}" if video_url else "",
                 url=video_url,
                 sequence=registration.change_count,
                 cancelled=cancelled,
@@ -281,7 +293,11 @@ def send_missed_notifications(now: datetime | None = None) -> int:
     unnotified = Registration.objects.needing_notification(now).filter(
         changed_at__lt=now - NOTIFICATION_RETRY_DELAY
     )
-    return sum(notify(pk) is not None for pk in list(unnotified.values_list("pk", flat=True)))
+    sent_count = 0
+    for pk in list(unnotified.values_list("pk", flat=True)):
+        if notify(pk) is not None:
+            sent_count += 1
+    return sent_count
 
 
 def send_session_reminders(now: datetime | None = None) -> int:

@@ -77,7 +77,8 @@ def change_choices(
         BusinessRuleError: The registration has ended, a new option is full, or the price would change
             although it is part of an order or already invoiced, or fall after the cancellation deadline.
     """
-    session, registration = lock_and_reload(registration)
+    registration = lock_and_reload(registration)
+    session = registration.session
     if registration.state not in State.upcoming():
         raise BusinessRuleError("Cette inscription ne peut plus être modifiée.")
     previous = set(registration.options.all())

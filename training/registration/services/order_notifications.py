@@ -32,7 +32,11 @@ def notify_payers_and_orderers(*, session: CourseSession) -> int:
     orders = {order.email: order for order in stale.select_for_update()}
     stale.update(announced_session=details)
     addresses = orders.keys() - {address.lower() for address in notified}
-    return len(notified) + sum(_notify_orderer(orders[address], upcoming) for address in addresses)
+    count = len(notified)
+    for address in addresses:
+        if _notify_orderer(orders[address], upcoming):
+            count += 1
+    return count
 
 
 def notify_unpaid_order(order: SignUpRequest | None) -> None:

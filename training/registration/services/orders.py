@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
@@ -34,31 +35,40 @@ if TYPE_CHECKING:
 MAX_PEOPLE_PER_DAY = 100
 
 
+@dataclass(frozen=True)
+class OrderLine:
+    """One person of an order."""
+
+    #: Their name, e-mail address and profession, as keyword arguments for get_or_create_colleague().
+    details: dict[str, Any]
+    #: Their `options` and `answers`, as keyword arguments for register().
+    choices: dict[str, Any]
+
+
 def get_own_orders(user: User | None) -> QuerySet[SignUpRequest]:
     """Return the orders placed with a verified address of an account."""
-    addresses = EmailAddress.objects.filter(user=user and user.pk, verified=True)
+    addresses = EmailAddress.objects.filter(user=user.pk if user else None, verified=True)
     return OrderLink.get_queryset().filter(email__in=addresses.values("email"))
 
 
 def is_placed_by_employer(order: SignUpRequest, organisation: Organisation | None, user: User | None) -> bool:
     """Return whether the user placed the order and represents the organisation that it names."""
-    return bool(
-        user
-        and organisation
-        and get_own_orders(user).contains(order)
-        and Organisation.objects.represented_by(user).contains(organisation)
-    )
+    if not user or not organisation:
+        return False
+    if not get_own_orders(user).contains(order):
+        return False
+    return Organisation.objects.represented_by(user).contains(organisation)
 
 
 def needs_approval(
     order: SignUpRequest, people: int, organisation: Organisation | None, user: User | None
 ) -> bool:
     """Return whether staff must approve this number of people before they get seats."""
+    if get_sign_up_terms(order.session.course).is_moderated:
+        return True
     earlier = order.session.registrations.not_withdrawn().filter(same_mailbox_q("order__email", order.email))
-    return get_sign_up_terms(order.session.course).is_moderated or (
-        is_large_order(earlier.count() + people, order.session.capacity)
-        and not is_placed_by_employer(order, organisation, user)
-    )
+    is_large = is_large_order(earlier.count() + people, order.session.capacity)
+    return is_large and not is_placed_by_employer(order, organisation, user)
 
 
 def check_daily_limit(named_by_requester: Q) -> None:
@@ -75,7 +85,7 @@ def check_daily_limit(named_by_requester: Q) -> None:
 def confirm_order(
     *,
     order: SignUpRequest,
-    lines: Sequence[tuple[dict[str, Any], dict[str, Any]]],
+    lines: Sequence[OrderLine],
     ordered_by: str = "",
     organisation: Organisation | None = None,
     workplace: str = "",
@@ -87,8 +97,6 @@ def confirm_order(
     Confirming twice does nothing more.
 
     Args:
-        lines: For each person, their details (see get_or_create_colleague()), then their `options` and
-            `answers`.
         ordered_by: The name of whoever orders, if they corrected it.
         fee: The payer's details. Without a billing address, documents go to whoever orders.
 
@@ -112,20 +120,22 @@ def confirm_order(
     is_pending = needs_approval(order, len(lines), organisation, user)
     existing = []
     is_by_employer = is_placed_by_employer(order, organisation, user)
-    for details, choices in lines:
+    if fee and not fee.get("billing_email"):
+        fee = fee | {"billing_email": order.email}
+    for line in lines:
         registration, is_new = register(
             session=order.session,
-            person=get_ordered_person(order, details, organisation, user),
+            person=get_ordered_person(order, line.details, organisation, user),
             order=order,
             # The employer that a stranger names gives no priority on the waiting list.
             sign_up_request=None if is_by_employer else order,
             needs_approval=is_pending,
             organisation=organisation,
             workplace=workplace,
-            profession=details["profession"],
-            fee=fee and fee | {"billing_email": fee.get("billing_email") or order.email},
+            profession=line.details["profession"],
+            fee=fee,
             user=user,
-            **choices,
+            **line.choices,
         )
         if not is_new:
             existing.append(registration)

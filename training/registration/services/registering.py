@@ -93,7 +93,7 @@ def register(
             account with the same mailbox is registered, or an option is full.
     """
     # These checks need no lock, so they run first to keep the lock short.
-    if person.has_departed(session.starts_at and timezone.localdate(session.starts_at)):
+    if person.has_departed(session.starts_on):
         raise BusinessRuleError(person.departure_message)
     if not seats.is_online(session):
         raise BusinessRuleError(
@@ -113,7 +113,7 @@ def register(
         raise BusinessRuleError(SAME_MAILBOX_MESSAGE)
     session.course = course
     active_rows = seats.get_active_registration_rows(session)
-    existing_pk = next((pk for pk, person_id, _, _ in active_rows if person_id == person.pk), None)
+    existing_pk = next((row.pk for row in active_rows if row.person_id == person.pk), None)
     if existing_pk:
         return Registration.objects.get(pk=existing_pk), False
     now = timezone.now()
@@ -121,9 +121,11 @@ def register(
     check_open(session, by_staff=by_staff or has_hold)  # A hold outlasts the closing date.
     check_places_left(session, options)
     is_pending = needs_approval or (terms.is_moderated and not by_staff)
-    state, seat = (
-        (State.PENDING, None) if is_pending else _choose_state_and_seat(session, active_rows, has_hold)
-    )
+    if is_pending:
+        state = State.PENDING
+        seat = None
+    else:
+        state, seat = _choose_state_and_seat(session, active_rows, has_hold)
     registration = Registration.objects.create(
         session=session,
         person=person,
@@ -139,10 +141,9 @@ def register(
     )
     registration.options.add(*options)
     create_fee(registration=registration, price=price, payer_details=fee)
-    states = [state, *(row_state for _, _, row_state, _ in active_rows)]
-    seats.update_count(
-        session, sum(row_state in State.holding() for row_state in states), states.count(State.WAITING)
-    )
+    states = [state] + [row.state for row in active_rows]
+    held = sum(states.count(holding_state) for holding_state in State.holding())
+    seats.update_count(session, held=held, waiting=states.count(State.WAITING))
     if person.source == person.GENERAL_PUBLIC and not course.is_for_general_public:
         # The person turns out to be a professional, so the record is kept like any other.
         person.source = person.SIGNED_UP
@@ -214,18 +215,17 @@ def check_session_not_started(session: CourseSession) -> None:
 
 
 def _choose_state_and_seat(
-    session: CourseSession, active_rows: list[tuple], has_hold: bool = False
+    session: CourseSession, active_rows: list[seats.RegistrationRow], has_hold: bool = False
 ) -> tuple[State, int | None]:
     """Return the state and the seat number of a new registration.
 
     One seat is reserved for each waiting person, so that a new registrant cannot jump the queue.
 
     Args:
-        active_rows: The result of get_active_registration_rows().
         has_hold: A seat is held for this person, who therefore comes before the waiting list.
     """
-    held_seats = [seat for _, _, _, seat in active_rows if seat]
-    waiting = sum(state == State.WAITING for _, _, state, _ in active_rows)
+    held_seats = [row.seat for row in active_rows if row.seat]
+    waiting = sum(1 for row in active_rows if row.state == State.WAITING)
     taken = session.external_seats_taken + len(held_seats)
     if not has_hold:
         taken += seats.count_reserved_seats(session, len(held_seats), waiting) + seats.count_holds(session)
@@ -255,7 +255,8 @@ def approve(*, registration: Registration, user: User | None = None) -> Registra
     Raises:
         BusinessRuleError: The request is part of an order, and one of its options is now full.
     """
-    session, registration = lock_and_reload(registration)
+    registration = lock_and_reload(registration)
+    session = registration.session
     check_can_approve(registration)
     check_pending_options(session, registration)
     state, seat = _choose_state_and_seat(session, seats.get_active_registration_rows(session))
@@ -267,7 +268,8 @@ def approve(*, registration: Registration, user: User | None = None) -> Registra
 @transaction.atomic
 def refuse(*, registration: Registration, user: User | None = None) -> Registration:
     """Refuse a registration that is pending or on the waiting list."""
-    session, registration = lock_and_reload(registration)
+    registration = lock_and_reload(registration)
+    session = registration.session
     registration = apply_transition(registration, RegistrationTransition.REFUSE, State.REFUSED, user=user)
     waiting_list.update(session, user=user)
     return registration
@@ -289,7 +291,8 @@ def place(*, registration: Registration, one_more: bool = False, user: User | No
     Raises:
         BusinessRuleError: No seat is free and `one_more` is false.
     """
-    session, registration = lock_and_reload(registration)
+    registration = lock_and_reload(registration)
+    session = registration.session
     check_can_place(registration)
     seat = registration.seat or seats.get_next_seat(session)
     if seat is None:
@@ -312,7 +315,8 @@ def claim_seat(*, registration: Registration, user: User | None = None) -> Regis
     Raises:
         BusinessRuleError: Somebody else took the seat, or the session has started or is cancelled.
     """
-    session, registration = lock_and_reload(registration)
+    registration = lock_and_reload(registration)
+    session = registration.session
     if registration.state == State.CONFIRMED:
         return registration
     check_session_not_started(session)

@@ -44,10 +44,10 @@ def register_rows(
             "organisation": organisations.get(values["organisation"]),
             "user": audit_builder.user,
         }
-        made = {}
+        undo_data = {}
         if session.status() == SessionStatus.PAST:
             registration = add_past_participant(**arguments)
-            made = {
+            undo_data = {
                 ANONYMOUS_SEATS_KEY: session.external_seats_taken - registration.session.external_seats_taken
             }
             session.external_seats_taken = registration.session.external_seats_taken
@@ -55,7 +55,10 @@ def register_rows(
             registration, _ = register_by_staff(**arguments, needs=values["needs"], diet=values["diet"])
         effects.append(
             ImportEffect(
-                row_id=row.pk, object_id=registration.pk, written_at=registration.changed_at, undo_data=made
+                row_id=row.pk,
+                object_id=registration.pk,
+                written_at=registration.changed_at,
+                undo_data=undo_data,
             )
         )
         entries.append(audit_builder.build_entry(registration, CREATE, line=row.line))

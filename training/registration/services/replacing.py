@@ -71,7 +71,8 @@ def replace(
         BusinessRuleError: The registration is not confirmed, check-in has opened, or the person already has a
             seat, has died or has left.
     """
-    session, registration = lock_and_reload(registration)
+    registration = lock_and_reload(registration)
+    session = registration.session
     check_transition_allowed(registration, RegistrationTransition.REPLACE)
     if not can_be_replaced(registration):
         raise BusinessRuleError(
@@ -79,7 +80,7 @@ def replace(
         )
     if person.pk == registration.person_id:
         raise BusinessRuleError(f"{person} a déjà cette place.")
-    if person.has_departed(session.starts_at and timezone.localdate(session.starts_at)):
+    if person.has_departed(session.starts_on):
         raise BusinessRuleError(person.departure_message)
     seat = cast(int, registration.seat)
     reason = Registration.CancellationReason.REPLACED

@@ -74,8 +74,10 @@ def assign_seat(
     if replaces:
         registration.options.set(replaces.options.all())
         InvoicedSeat.objects.filter(registration=replaces).update(registration=registration)
-    price, payer_details = get_replacement_fee(replaces) if replaces else (registration.list_price, None)
-    create_fee(registration=registration, price=price, payer_details=payer_details)
+        fee = get_replacement_fee(replaces)
+        create_fee(registration=registration, price=fee.price, payer_details=fee.payer_details)
+    else:
+        create_fee(registration=registration, price=registration.list_price)
     audit.record(registration, "registration.ask", user=user, data={"state": State.CONFIRMED})
     if notify:
         notify_after_commit(registration)

@@ -8,6 +8,7 @@ visible. The unique constraint on seat numbers is a second safeguard.
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, cast
 
 from django.utils import timezone
@@ -40,9 +41,20 @@ def is_online(session: CourseSession) -> bool:
     return CourseSession.objects.online().filter(pk=session.pk).exists()
 
 
-def get_active_registration_rows(session: CourseSession) -> list[tuple[int, int | None, str, int | None]]:
-    """Return (pk, person id, state, seat) for each registration that is neither cancelled nor refused."""
-    return list(session.registrations.not_withdrawn().values_list("pk", "person", "state", "seat"))
+@dataclass(frozen=True)
+class RegistrationRow:
+    """The few columns of a registration that are needed to count seats while the session is locked."""
+
+    pk: int
+    person_id: int | None
+    state: str
+    seat: int | None
+
+
+def get_active_registration_rows(session: CourseSession) -> list[RegistrationRow]:
+    """Return a row for each registration that is neither cancelled nor refused."""
+    rows = session.registrations.not_withdrawn().values_list("pk", "person", "state", "seat")
+    return [RegistrationRow(*row) for row in rows]
 
 
 def get_next_seat(session: CourseSession, seats: Collection[int] | None = None) -> int | None:

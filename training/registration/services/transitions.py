@@ -22,7 +22,6 @@ from training.registration.services import notifications, seats
 
 if TYPE_CHECKING:
     from association.people.models import User
-    from training.catalogue.models import CourseSession
 
 
 STATE_DESCRIPTIONS = {
@@ -37,12 +36,12 @@ STATE_DESCRIPTIONS = {
 }
 
 
-def lock_and_reload(registration: Registration) -> tuple[CourseSession, Registration]:
-    """Lock the session until the end of the transaction and return it with the reloaded registration."""
+def lock_and_reload(registration: Registration) -> Registration:
+    """Return a fresh copy of a registration, whose `session` is locked until the end of the transaction."""
     session = seats.lock_session(registration.session_id)
     registration = Registration.objects.get(pk=registration.pk)
     registration.session = session
-    return session, registration
+    return registration
 
 
 def check_transition_allowed(registration: Registration, transition: RegistrationTransition) -> None:

@@ -49,9 +49,11 @@ def compute_priority(terms: SignUpTerms, session: CourseSession, organisation: O
         return 0
     if terms.priority == SignUpTerms.Priority.MEMBERS:
         organisation_ids = [organisation.pk, organisation.parent_id]
-        return int(Organisation.objects.members().filter(pk__in=organisation_ids).exists())
+        is_member = Organisation.objects.members().filter(pk__in=organisation_ids).exists()
+        return 1 if is_member else 0
     if terms.priority == SignUpTerms.Priority.TERRITORY:
-        return int(session.department_id is not None and organisation.department_id == session.department_id)
+        is_local = session.department_id is not None and organisation.department_id == session.department_id
+        return 1 if is_local else 0
     return 0
 
 
@@ -69,10 +71,9 @@ def get_offer_mode(session: CourseSession, now: datetime | None = None) -> Offer
 
     No offer is made once the session has started or is cancelled, or while its course is unpublished.
     """
-    is_upcoming = (
-        session.starts_at and session.starts_at > (now or timezone.now()) and not session.cancelled_on
-    )
-    if not is_upcoming or not get_waiting_registrations(session).exists() or not seats.is_online(session):
+    if session.starts_at is None or session.has_started(now) or session.cancelled_on:
+        return OfferMode.NOBODY
+    if not get_waiting_registrations(session).exists() or not seats.is_online(session):
         return OfferMode.NOBODY
     return OfferMode.FIRST if get_offer_deadline(session, now) else OfferMode.ALL
 

@@ -1,16 +1,16 @@
 """The template tags that put the sign-up form and the workshops on the course page."""
 
+from dataclasses import dataclass
 from datetime import datetime
 
 from django import template
-from django.db.models import Q
 
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
 from association.people.espace.pages import get_linked_person
 from cms.core.modules import is_available
 from training.billing.models import Fee
-from training.billing.services.card import get_card_offer, get_purchase_invoices
+from training.billing.services.card import CardOffer, get_card_offer, get_purchase_invoices
 from training.billing.services.fees import fees_to_invoice
 from training.catalogue.models import CourseSession
 from training.registration.forms import SignUpForm, build_sign_up_form
@@ -35,12 +35,13 @@ def sign_up_form(context, session_id: int, form: SignUpForm | None = None) -> di
     person = get_linked_person(request.user)
     is_moderated = get_sign_up_terms(session.course).is_moderated
     available_seats = count_available_seats(session)
+    registration = session.registrations.not_withdrawn().filter(person=person).first() if person else None
     return {
         "session": session,
         "form": form or build_sign_up_form(session, person),
         "person": person,
         "is_correction": form is not None and "corriger" in request.GET,
-        "registration": person and session.registrations.not_withdrawn().filter(person=person).first(),
+        "registration": registration,
         "is_sent": request.GET.get("envoye") == str(session_id),
         "available_seats": available_seats,
         "is_full": available_seats == 0 and not is_moderated,
@@ -53,31 +54,60 @@ def sign_up_form(context, session_id: int, form: SignUpForm | None = None) -> di
 def free_cancellation_deadline(session: CourseSession) -> datetime | None:
     """Return the time until which a paid seat can be cancelled for free. It may have passed already."""
     terms = get_sign_up_terms(session.course).deadline_settings
-    return session.starts_at and compute_cancellation_deadline(session.starts_at, terms)
+    return compute_cancellation_deadline(session.starts_at, terms) if session.starts_at else None
+
+
+@dataclass(frozen=True)
+class PaymentInstructions:
+    """What a page or an e-mail needs to explain how a purchase is paid."""
+
+    card: CardOffer
+    invoices: list[InvoiceLink]
+    #: The invoice that a credit note cancelled, if that has left nothing to invoice.
+    credited: InvoiceLink | None
+    is_flat: bool
+    is_taken_over: bool
+
+    @property
+    def settings(self) -> FinanceSettings:
+        return FinanceSettings.current()
+
+    @property
+    def was_invoiced(self) -> bool:
+        return bool(self.invoices or self.credited)
+
+    @property
+    def awaits_invoice(self) -> bool:
+        """Whether no invoice is in force and the seats do not depend on a card payment."""
+        return not self.invoices and not self.card.deadline
 
 
 @register.simple_tag
-def how_to_pay(registration: Registration | None = None, order: SignUpRequest | None = None) -> dict | None:
-    """Return what tells how to pay an order, or a registration whose holder pays it. Otherwise return None.
-
-    It is `get_card_offer()`, with the finance `settings` and the `invoices` as personal links. If a credit
-    note has left nothing to invoice, `credited` is the link of the invoice that it cancelled.
-    """
-    personal = Q(payer=Fee.Payer.PERSON)
-    fees = Fee.objects.filter(
-        Q(registration__order=order) & ~personal if order else Q(registration=registration) & personal
-    ).order_by("pk")
-    if not (is_available(Fee) and (fee := fees.select_related("registration__session__course").first())):
+def how_to_pay(
+    registration: Registration | None = None, order: SignUpRequest | None = None
+) -> PaymentInstructions | None:
+    """Return how to pay an order, or a registration whose holder pays it. Otherwise return None."""
+    if not is_available(Fee):
+        return None
+    if order:
+        fees = Fee.objects.filter(registration__order=order).exclude(payer=Fee.Payer.PERSON)
+    else:
+        fees = Fee.objects.filter(registration=registration, payer=Fee.Payer.PERSON)
+    fee = fees.select_related("registration__session__course").order_by("pk").first()
+    if fee is None:
         return None
     # A transferred seat keeps the invoice of the person who first had it.
     person = None if order else fee.registration.person_id
     invoices = get_purchase_invoices(fee).filter(person=person)
     past = Invoice.objects.filter(lines__seat__registration__fee__in=fees, person=person).order_by("pk")
     credited = None if invoices else past.last()
-    return get_card_offer(fee) | {
-        "invoices": [InvoiceLink(invoice) for invoice in invoices],
-        "credited": credited and not fees_to_invoice().filter(pk__in=fees) and InvoiceLink(credited),
-        "is_flat": fee.is_flat,
-        "is_taken_over": not order and fee.registration.replaces_id,
-        "settings": FinanceSettings.current,
-    }
+    credited_link = None
+    if credited and not fees_to_invoice().filter(pk__in=fees):
+        credited_link = InvoiceLink(credited)
+    return PaymentInstructions(
+        card=get_card_offer(fee),
+        invoices=[InvoiceLink(invoice) for invoice in invoices],
+        credited=credited_link,
+        is_flat=fee.is_flat,
+        is_taken_over=not order and fee.registration.replaces_id is not None,
+    )
