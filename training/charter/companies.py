@@ -83,11 +83,11 @@ def get_unreviewed_companies(charters: Iterable[FundingCharter]) -> dict[int, li
     """
     charters = list(charters)
     named = get_named_companies({charter.course_id for charter in charters})
-    return {
-        charter.pk: names
-        for charter in charters
-        if (names := find_unreviewed_companies(named[charter.course_id], charter.signed_content))
-    }
+    unreviewed = {}
+    for charter in charters:
+        if names := find_unreviewed_companies(named[charter.course_id], charter.signed_content):
+            unreviewed[charter.pk] = names
+    return unreviewed
 
 
 def find_unreviewed_companies(names: Iterable[str], content: dict) -> list[str]:
@@ -150,7 +150,7 @@ def get_company_seats(fees: QuerySet[Fee]) -> list[CompanySeat]:
             company = mailed[0]
             is_employer = False
         if company:
-            year = fee.starts_at and localdate(fee.starts_at).year
+            year = localdate(fee.starts_at).year if fee.starts_at else None
             is_declared = (fee.course_id, company, year) in declared
             seats.append(CompanySeat(fee.pk, fee.course_id, company, is_employer, is_declared))
     return seats

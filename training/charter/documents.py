@@ -15,6 +15,9 @@ def charter_pdf(content: dict, checksum: str) -> bytes:
         content: The content built by services/content.py, including the signature.
     """
     signatory, capacity, signed_on = content["signature"]
+    commitments = [sentence for sentence, _ in content["commitments"]]
+    budget_changes = [format_budget_change(change) for change in content["budget_changes"]]
+    reviewed_on = _format_day(content["reviewed_on"]) if content["reviewed_on"] else ""
     return pdf.compile(
         "training/charter/documents/funding_charter.typ",
         {
@@ -23,32 +26,14 @@ def charter_pdf(content: dict, checksum: str) -> bytes:
             "provider": content["provider"],
             "because": content["because"],
             "text": content["text"],
-            "commitments": [sentence for sentence, _ in content["commitments"]],
+            "commitments": commitments,
             "budget": format_amount(content["budget"]),
-            "budget_changes": [format_budget_change(change) for change in content["budget_changes"]],
+            "budget_changes": budget_changes,
             "nothing_received": content["nothing_received"],
             "share": format_percent(content["industry_share"]),
-            "funding": [
-                [
-                    f"{line['payer']} ({line['kind'].lower()})",
-                    f"{line['category']}{' (en nature)' if line['in_kind'] else ''} : {line['purpose']}",
-                    line["agreement"],
-                    format_line_amount(line),
-                ]
-                for line in content["funding"]
-            ],
-            "team": [
-                {
-                    "name": member["name"],
-                    "titles": member["titles"],
-                    "role": member["role"],
-                    "has_declared": bool(member["declared_on"]),
-                    "interests": [format_interest(link) for link in member["interests"]],
-                    "mitigation": member["mitigation"],
-                }
-                for member in content["team"]
-            ],
-            "reviewed_on": content["reviewed_on"] and _format_day(content["reviewed_on"]),
+            "funding": [_build_funding_row(line) for line in content["funding"]],
+            "team": [_describe_member(member) for member in content["team"]],
+            "reviewed_on": reviewed_on,
             "signatory": signatory,
             "capacity": capacity,
             "signed_on": _format_day(signed_on),
@@ -77,11 +62,37 @@ def format_budget_change(change: Sequence[str]) -> str:
     return f"{format_amount(before)} jusqu’au {_format_day(day)} : {reason}"
 
 
+def _build_funding_row(line: dict) -> list[str]:
+    in_kind = " (en nature)" if line["in_kind"] else ""
+    return [
+        f"{line['payer']} ({line['kind'].lower()})",
+        f"{line['category']}{in_kind} : {line['purpose']}",
+        line["agreement"],
+        format_line_amount(line),
+    ]
+
+
+def _describe_member(member: dict) -> dict:
+    return {
+        "name": member["name"],
+        "titles": member["titles"],
+        "role": member["role"],
+        "has_declared": bool(member["declared_on"]),
+        "interests": [format_interest(link) for link in member["interests"]],
+        "mitigation": member["mitigation"],
+    }
+
+
 def format_interest(link: dict) -> str:
     """Format a declared interest, as in « Laboratoire X, conférence, formation, article (depuis 2024) »."""
     since = link["since"]
     until = link["until"]
-    years = f"depuis {since}" if until is None else str(since) if since == until else f"{since}–{until}"
+    if until is None:
+        years = f"depuis {since}"
+    elif since == until:
+        years = str(since)
+    else:
+        years = f"{since}–{until}"
     return f"{link['company']}, {link['nature'][:1].lower()}{link['nature'][1:]} ({years})"
 
 

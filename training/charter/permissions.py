@@ -2,29 +2,37 @@
 
 from cms.backoffice.roles import Role, grant
 
-EDIT_ACTIONS = ("add", "change", "view")
-
 # Preparing and signing a charter belong to separate roles. The governance secretary signs on behalf of the
 # president, and has the board adopt the text and the thresholds.
-prepared = ("funder",)
 grant(
     Role.TRAINING_MANAGER,
-    *(f"charter.{verb}_{model}" for model in prepared for verb in EDIT_ACTIONS),
-    *(f"charter.{verb}_fundingcharter" for verb in ("change", "view", "review")),
+    "charter.add_funder",
+    "charter.change_funder",
+    "charter.view_funder",
+    "charter.change_fundingcharter",
+    "charter.view_fundingcharter",
+    "charter.review_fundingcharter",
     "charter.review_funder",
-    *(f"charter.view_{model}" for model in ("chartertext", "independencethresholds", "legalfigure")),
+    "charter.view_chartertext",
+    "charter.view_independencethresholds",
+    "charter.view_legalfigure",
 )
 grant(
     Role.GOVERNANCE_SECRETARY,
-    *(
-        f"charter.{verb}_{model}"
-        for model in ("chartertext", "independencethresholds")
-        for verb in EDIT_ACTIONS
-    ),
-    *(f"charter.{verb}_fundingcharter" for verb in ("view", "review", "sign")),
+    "charter.add_chartertext",
+    "charter.change_chartertext",
+    "charter.view_chartertext",
+    "charter.add_independencethresholds",
+    "charter.change_independencethresholds",
+    "charter.view_independencethresholds",
+    "charter.view_fundingcharter",
+    "charter.review_fundingcharter",
+    "charter.sign_fundingcharter",
     "charter.adopt_chartertext",
     "charter.view_funder",
     "charter.review_funder",
-    *(f"charter.{verb}_legalfigure" for verb in EDIT_ACTIONS),
+    "charter.add_legalfigure",
+    "charter.change_legalfigure",
+    "charter.view_legalfigure",
     "catalogue.view_course",
 )

@@ -159,7 +159,7 @@ def get_dossiers(**filters: object) -> list[PublishedCharter]:
         FundingCharter.objects.in_public_register().filter(**filters).order_by("-year", "course", "version")
     )
     columns = ("year", "course", "pk", "version", "published_at", "received", "content")
-    results = []
+    results: list[PublishedCharter] = []
     for _, versions in groupby(rows.values_list(*columns), key=lambda row: row[:2]):
         funding = PublishedFunding({}, {})
         of_year = []
@@ -225,7 +225,7 @@ def _parse_day(text: str | None) -> date | None:
 
 def latest_versions(versions: Iterable[PublishedCharter]) -> list[PublishedCharter]:
     """Keep the latest version of each course and year, from dossiers in get_dossiers() order."""
-    latest = {}
+    latest: dict[tuple[int, int], PublishedCharter] = {}
     for dossier in versions:
         latest.setdefault((dossier.course, dossier.year), dossier)
     return list(latest.values())
@@ -243,20 +243,25 @@ def get_online_dossier(course: Course | int) -> PublishedCharter | None:
     return get_dossiers(course=course, year=charter.year)[0] if charter else None
 
 
-def get_line_history(reference: str) -> tuple[PublishedCharter | None, list[RegisterLine]]:
-    """Return the latest dossier for a line reference, and the line's successive versions, latest first.
+@dataclass(frozen=True)
+class LineHistory:
+    """The latest dossier of a funding line, and the line's successive versions, latest first."""
 
-    An unknown reference gives (None, []).
-    """
+    dossier: PublishedCharter | None
+    versions: list[RegisterLine]
+
+
+def get_line_history(reference: str) -> LineHistory:
+    """Return the published history of a line. That of an unknown reference has no dossier and no version."""
     digits = reference.upper().removeprefix("FI")
     if not digits.isdecimal() or len(digits) > 18:
-        return None, []
+        return LineHistory(dossier=None, versions=[])
     number = int(digits)
     normalised = f"FI{int(digits):05d}"
     has_line = Q(lines=number) | Q(lines__origin=number)
     owner = FundingCharter.objects.in_public_register().filter(has_line).values("course", "year").first()
     if owner is None:
-        return None, []
+        return LineHistory(dossier=None, versions=[])
     versions = get_dossiers(**owner)
     lines = [line for dossier in versions for line in dossier.lines if line.reference == normalised]
     # Skip the versions that left the line unchanged, except the latest one.
@@ -266,7 +271,7 @@ def get_line_history(reference: str) -> tuple[PublishedCharter | None, list[Regi
         for line, before in pairs
         if line is lines[0] or before is None or line.compared_values != before.compared_values
     ]
-    return versions[0], distinct_lines
+    return LineHistory(dossier=versions[0], versions=distinct_lines)
 
 
 def get_corrected_references(versions: Iterable[PublishedCharter]) -> set[str]:
@@ -340,7 +345,7 @@ class RegisterSearch:
     @property
     def by_payer(self) -> list[tuple[str, Decimal]]:
         """The (funder name, total in euros) pairs, largest total first."""
-        sums = defaultdict(Decimal)
+        sums: dict[str, Decimal] = defaultdict(Decimal)
         for line in self.lines:
             sums[line.payer] += line.counted
         return sorted(sums.items(), key=lambda item: (-item[1], fold_text(item[0])))

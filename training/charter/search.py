@@ -18,7 +18,7 @@ PAYER_SEARCH_KIND = SearchKind("financeurs", "Financeurs des formations", order=
 def get_funder_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
     """Yield an entry for each given funder that is in the register, if the register page is public."""
     page = filter_public_pages(FundingRegisterPage.objects.all()).first()
-    register_url = page and page.get_url()
+    register_url = page.get_url() if page else None
     if not register_url:
         return
     payers = dict(FundingLine.objects.filter(funder__in=ids).values_list("pk", "funder"))

@@ -38,7 +38,8 @@ DEFAULT_COMMITMENTS = [
 
 def ship(apps, schema_editor):
     """Create the default text and its commitments, unless a text exists. A data migration calls this."""
-    CharterText, Commitment = (apps.get_model("charter", name) for name in ("CharterText", "Commitment"))
+    CharterText = apps.get_model("charter", "CharterText")
+    Commitment = apps.get_model("charter", "Commitment")
     if CharterText.objects.exists():
         return
     body = "".join(

@@ -71,7 +71,8 @@ def _describe_funding_changes(before: list[dict], after: list[dict]) -> Iterator
 
 
 def _describe_team_changes(before: list[dict], after: list[dict]) -> Iterator[str]:
-    old_team, new_team = ({member["name"]: member for member in team} for team in (before, after))
+    old_team = {member["name"]: member for member in before}
+    new_team = {member["name"]: member for member in after}
     yield from (f"{name} rejoint les intervenants." for name in new_team if name not in old_team)
     yield from (f"{name} n’intervient plus." for name in old_team if name not in new_team)
     for name in sorted(new_team.keys() & old_team.keys()):

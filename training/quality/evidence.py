@@ -195,22 +195,18 @@ def get_trainers_evidence() -> Evidence:
     without_presentation = teaching.filter(presentation="", documents=None).select_related("person")
     without_documents = teaching.filter(documents=None).select_related("person")
     documents_link = (f"CV et diplômes ({TrainerDocument.objects.count()})", reverse("trainerdocument:index"))
-    return Evidence(
-        [
-            (f"Titres et qualités des intervenants ({teaching.count()})", reverse("trainer:index")),
-            documents_link,
-        ],
-        list_gaps(
-            without_presentation,
-            lambda trainer: f"{trainer} : expérience et qualités pédagogiques non renseignées",
-            lambda trainer: f"{reverse('trainer:edit', args=[trainer.pk])}#id_presentation",
-        )
-        + list_gaps(
-            without_documents,
-            lambda trainer: f"{trainer} : ni CV ni diplôme",
-            lambda trainer: reverse("trainerdocument:add", query={"intervenant": trainer.pk}),
-        ),
+    trainers_link = (f"Titres et qualités des intervenants ({teaching.count()})", reverse("trainer:index"))
+    presentation_gaps = list_gaps(
+        without_presentation,
+        lambda trainer: f"{trainer} : expérience et qualités pédagogiques non renseignées",
+        lambda trainer: f"{reverse('trainer:edit', args=[trainer.pk])}#id_presentation",
     )
+    document_gaps = list_gaps(
+        without_documents,
+        lambda trainer: f"{trainer} : ni CV ni diplôme",
+        lambda trainer: reverse("trainerdocument:add", query={"intervenant": trainer.pk}),
+    )
+    return Evidence([trainers_link, documents_link], presentation_gaps + document_gaps)
 
 
 # Criterion 7: feedback, complaints and improvements.
@@ -226,9 +222,7 @@ def get_feedback_evidence() -> Evidence:
     )
     participant_count = sum(results.number for results in results_by_course().values())
     participants = (f"Avis des participants ({participant_count})", reverse("training_results"))
-    gaps = (
-        [] if participant_count else [("Aucun avis de participant n’est encore recueilli", participants[1])]
-    )
+    gaps = [] if participant_count else [get_results_link("Aucun avis de participant n’est encore recueilli")]
     return Evidence([participants, partners], gaps)
 
 

@@ -18,7 +18,7 @@ from cms.core.dated import today
 from cms.core.french import french_date
 from cms.storage.private_storage import private_storage
 from training.catalogue.models import Course, CourseSession, Trainer
-from training.quality.national_reference import get_indicators
+from training.quality.national_reference import QualiopiIndicator, get_indicators
 from training.quality.rules import TraineeCategory, get_answer_deadline
 from training.registration.models import Registration
 
@@ -78,7 +78,7 @@ class Complaint(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.subject
 
     def get_backoffice_url(self) -> str:
@@ -150,7 +150,7 @@ class Improvement(FollowUpTask):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.action
 
     def get_backoffice_url(self) -> str:
@@ -178,7 +178,7 @@ class NeedsAnswer(models.Model):
         ordering = ["answered_at", "id"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.registration}"
 
     @property
@@ -215,10 +215,10 @@ class WelcomeDocument(models.Model):
         ordering = ["-kind", "title"]
         default_permissions = ("add", "change", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
-    def get_absolute_url(self):
+    def get_absolute_url(self) -> str:
         return reverse("training_welcome_document", args=[self.pk])
 
 
@@ -253,10 +253,10 @@ class AddedProof(models.Model):
         ordering = ["indicator", "-added_on", "-id"]
         default_permissions = ("add", "change", "delete", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
-    def clean(self):
+    def clean(self) -> None:
         super().clean()
         if not (self.note.strip() or self.link or self.file):
             raise ValidationError("Ajoutez une description, un lien ou un fichier.")
@@ -265,7 +265,7 @@ class AddedProof(models.Model):
         return reverse("addedproof:inspect", args=[self.pk])
 
     @property
-    def indicator_details(self):
+    def indicator_details(self) -> QualiopiIndicator:
         """The Indicator that this evidence supports."""
         return get_indicators()[self.indicator]
 
@@ -305,7 +305,7 @@ class PartnerOpinion(models.Model):
         ordering = ["-asked_at", "-id"]
         default_permissions = ("view",)
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.person or self.organisation or self.get_source_display()}, {self.session}"
 
     @property
@@ -339,7 +339,7 @@ class TrainerDocument(models.Model):
         ordering = ["trainer", "kind", "-dated_on", "pk"]
         default_permissions = ("add", "change", "delete", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.title}, {self.trainer}"
 
     def get_backoffice_url(self) -> str:
@@ -362,7 +362,7 @@ class TraineeStatus(models.Model):
         verbose_name_plural = "statuts des stagiaires"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.registration}, {self.get_status_display()}"
 
 
@@ -377,5 +377,5 @@ class DpcSession(models.Model):
         verbose_name_plural = "sessions de DPC"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.number

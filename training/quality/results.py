@@ -40,8 +40,7 @@ class CourseResults:
         return rules.compute_average_ratings([{name: row[name] for name in questions} for row in self.after])
 
     @property
-    def progress(self) -> list[tuple]:
-        """One (objective, average level before, average level after) tuple per objective."""
+    def progress(self) -> list[rules.ObjectiveProgress]:
         return rules.compute_objective_progress(
             [row["objective_ratings"] for row in self.before],
             [row["objective_ratings"] for row in self.after],
@@ -58,12 +57,15 @@ def results_by_course(**filters) -> defaultdict[int, CourseResults]:
         stage=QuestionnaireStage.COLD
     )
     rows = rows.exclude(session__course__kind=Course.Kind.EVENT)
-    by_course = defaultdict(CourseResults)
+    by_course: defaultdict[int, CourseResults] = defaultdict(CourseResults)
     for row in rows.values(
         "session__course", "stage", "objective_ratings", *QUESTIONS_BY_STAGE[QuestionnaireStage.HOT]
     ):
         results = by_course[row["session__course"]]
-        (results.before if row["stage"] == QuestionnaireStage.BEFORE else results.after).append(row)
+        if row["stage"] == QuestionnaireStage.BEFORE:
+            results.before.append(row)
+        else:
+            results.after.append(row)
     return by_course
 
 

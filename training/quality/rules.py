@@ -98,24 +98,24 @@ def find_missing_proofs(evidence: SessionEvidence) -> dict[ProofKind, str]:
     because it must be fixed first.
     """
     messages = {
-        ProofKind.NAMES: evidence.unnamed_seats
-        and f"{format_count(evidence.unnamed_seats, 'place')} sans nom",
         ProofKind.CONVOCATIONS: _check_convocations(evidence),
         ProofKind.AGREEMENT: _check_agreement(evidence),
         ProofKind.ATTENDANCE: _check_attendance(evidence),
-        ProofKind.INVOICES: evidence.not_invoiced
-        and f"{format_count(evidence.not_invoiced, 'place')} à facturer",
-        ProofKind.LEVELS: not (evidence.assessments_before and evidence.assessments_after)
-        and "Acquis non évalués, avant ou après",
-        ProofKind.OPINIONS: not evidence.feedback_answers and "Aucun avis de participant",
-        ProofKind.TRAINERS: evidence.trainers_without_documents
-        and f"CV ou diplôme à joindre pour {format_list(evidence.trainers_without_documents)}",
-        ProofKind.COMPLAINTS: evidence.unanswered_complaints
-        and f"{format_count(evidence.unanswered_complaints, 'réclamation')} sans réponse",
     }
-    uploaded = evidence.uploaded_kinds - {
-        ProofKind.ATTENDANCE
-    }  # An uploaded attendance sheet is not enough: it records neither who attended nor who signed.
+    if evidence.unnamed_seats:
+        messages[ProofKind.NAMES] = f"{format_count(evidence.unnamed_seats, 'place')} sans nom"
+    if evidence.not_invoiced:
+        messages[ProofKind.INVOICES] = f"{format_count(evidence.not_invoiced, 'place')} à facturer"
+    if not (evidence.assessments_before and evidence.assessments_after):
+        messages[ProofKind.LEVELS] = "Acquis non évalués, avant ou après"
+    if not evidence.feedback_answers:
+        messages[ProofKind.OPINIONS] = "Aucun avis de participant"
+    if trainers := evidence.trainers_without_documents:
+        messages[ProofKind.TRAINERS] = f"CV ou diplôme à joindre pour {format_list(trainers)}"
+    if complaints := evidence.unanswered_complaints:
+        messages[ProofKind.COMPLAINTS] = f"{format_count(complaints, 'réclamation')} sans réponse"
+    # An uploaded attendance sheet is not enough: it records neither who attended nor who signed.
+    uploaded = evidence.uploaded_kinds - {ProofKind.ATTENDANCE}
     missing = {proof: message for proof, message in messages.items() if message and proof not in uploaded}
     if not evidence.named_participants:
         missing |= {proof: "" for proof in ProofKind if proof not in INDEPENDENT_OF_PARTICIPANTS}

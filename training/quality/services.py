@@ -61,7 +61,8 @@ def answer_complaint(*, complaint: Complaint, answer: str, user: User | None = N
     complaint.answered_by = user
     complaint.save()
     audit.record(complaint, "quality.answer_complaint", user=user)
-    if email := complaint.person and complaint.person.preferred_email:
+    email = complaint.person.preferred_email if complaint.person else None
+    if email:
         queue_email(
             kind="quality.complaint_answer",
             to=email,

@@ -33,7 +33,7 @@ from training.quality.models import Complaint, PartnerOpinion, WelcomeDocument
 from training.quality.rules import ProofKind
 from training.quality.session_proofs import get_session_proofs
 from training.registration.documents import attendance_pdf, certificate_pdf
-from training.registration.models import AttendanceMark, Certificate, SlotSignature
+from training.registration.models import AttendanceMark, Certificate, Registration, SlotSignature
 from training.registration.models.feedback import QuestionnaireStage
 from training.registration.rules.certificate_codes import format_certificate_code
 from training.registration.rules.feedback import compute_objective_progress
@@ -52,7 +52,7 @@ NO_ANSWERS_MESSAGE = "Aucune réponse sur le site."
 
 def build_session_zip(session: CourseSession) -> bytes:
     prefetch_related_objects([session], "slots")
-    files = {}
+    files: dict[str, bytes] = {}
     with identity.cache_identity():
         for name, data in _iter_files(session):
             files[make_unique_name(name, files)] = data
@@ -77,8 +77,8 @@ def make_unique_name(name: str, taken: Collection[str]) -> str:
 
 def _iter_files(session: CourseSession) -> Iterator[tuple[str, bytes]]:
     """Yield the path and content of each file of the archive."""
-    for name in GENERATED_DOCUMENTS:
-        yield render_session_document(session, name)
+    for name, (title, _) in GENERATED_DOCUMENTS.items():
+        yield f"{title}.pdf", render_session_document(session, name)
     yield "Feuille de présence.pdf", attendance_pdf(session)
     if charter := _get_charter_in_force(session):
         yield _read_stored_file("Dossier de financement", charter.document)
@@ -121,11 +121,11 @@ def _read_stored_file(name: str, file: FieldFile) -> tuple[str, bytes]:
     return f"{name}.{file.name.rpartition('.')[2]}", read_file(file)
 
 
-def render_session_document(session: CourseSession, name: str) -> tuple[str, bytes]:
-    """Return the file name and PDF content of one of GENERATED_DOCUMENTS."""
+def render_session_document(session: CourseSession, name: str) -> bytes:
+    """Return the PDF of one of GENERATED_DOCUMENTS."""
     title, parts = GENERATED_DOCUMENTS[name]
     content = {"title": title, "about": str(session), "parts": list(parts(session))}
-    return f"{title}.pdf", pdf.compile("cms/documents/tables.typ", content)
+    return pdf.compile("cms/documents/tables.typ", content)
 
 
 def _section(
@@ -144,11 +144,8 @@ def _summary(session: CourseSession) -> Iterator[dict]:
         for proof in ProofKind
     ]
     text = "Ce dossier est incomplet." if proofs.gaps else "Ce dossier est complet."
-    text += (
-        ""
-        if _get_charter_in_force(session)
-        else "\nAucun dossier de financement n’était en vigueur le premier jour de la session."
-    )
+    if not _get_charter_in_force(session):
+        text += "\nAucun dossier de financement n’était en vigueur le premier jour de la session."
     yield _section(f"Au {french_date(today())}", text, ["Pièce", "Éléments manquants"], rows)
 
 
@@ -171,17 +168,20 @@ def _programme(session: CourseSession) -> Iterator[dict]:
             yield _section(heading, text)
 
 
+def _describe_convocation(registration: Registration, session: CourseSession) -> str:
+    if registration.convocation:
+        return registration.convocation
+    if session.starts_at and registration.asked_at < session.starts_at:
+        return "Aucune"
+    return "Hors du site, ou sans inscription"
+
+
 def _convocations(session: CourseSession) -> Iterator[dict]:
     """Yield when and how each participant was sent a convocation, then what the e-mail contains."""
     rows = [
         [
             registration.person or "Personne effacée",
-            registration.convocation
-            or (
-                "Aucune"
-                if registration.asked_at < (session.starts_at or registration.asked_at)
-                else "Hors du site, ou sans inscription"
-            ),
+            _describe_convocation(registration, session),
             french_date(registration.reminded_at) if registration.reminded_at else "",
             euros(registration.agreed_price) if registration.agreed_price else "Gratuit",
         ]
@@ -217,6 +217,11 @@ def _mention_attachment(session: CourseSession, kind: SignedDocumentKind) -> str
     return f"\nVoir aussi le document joint à la session : « {kind.label} »."
 
 
+def _describe_proof(mark: AttendanceMark) -> str:
+    duration = "" if mark.minutes is None else f"{mark.minutes} minutes"
+    return ", ".join(filter(None, [mark.get_method_display(), duration, mark.reason]))
+
+
 def _attendance(session: CourseSession) -> Iterator[dict]:
     """Yield the signature of each half-day, then every attendance mark and correction in order."""
     signatures = (
@@ -237,16 +242,7 @@ def _attendance(session: CourseSession) -> Iterator[dict]:
             mark.registration.person or "Personne effacée",
             mark.slot,
             "présent" if mark.present else "absent",
-            ", ".join(
-                filter(
-                    None,
-                    [
-                        mark.get_method_display(),
-                        mark.minutes is not None and f"{mark.minutes} minutes",
-                        mark.reason,
-                    ],
-                )
-            ),
+            _describe_proof(mark),
             f"{french_date(mark.marked_at, 'j F Y à H:i')}, par {mark.marked_by or 'l’intervenant'}",
         ]
         for mark in marks.select_related("registration__person", "slot", "marked_by")
@@ -291,21 +287,17 @@ def _feedback(session: CourseSession) -> Iterator[dict]:
     for stage in (QuestionnaireStage.HOT, QuestionnaireStage.COLD):
         summary = feedback.get_feedback_summary(session, stage)
         intro = f"Questionnaires remplis : {summary.number}." if summary.number else NO_ANSWERS_MESSAGE
-        intro += (
-            _mention_attachment(session, SignedDocumentKind.OPINIONS)
-            if stage == QuestionnaireStage.HOT
-            else ""
-        )
+        if stage == QuestionnaireStage.HOT:
+            intro += _mention_attachment(session, SignedDocumentKind.OPINIONS)
         yield _section(
             f"Avis des participants, {stage.label.lower()}", intro, ["Question", "Réponse"], summary.rows
         )
-    before, after = (
-        [opinion.objective_ratings for opinion in session.feedback_answers.filter(stage=stage)]
-        for stage in (QuestionnaireStage.BEFORE, QuestionnaireStage.HOT)
-    )
-    rows = [
-        [objective, localize(level_before), localize(level_after)]
-        for objective, level_before, level_after in compute_objective_progress(before, after)
+    answers = session.feedback_answers
+    before = [answer.objective_ratings for answer in answers.filter(stage=QuestionnaireStage.BEFORE)]
+    after = [answer.objective_ratings for answer in answers.filter(stage=QuestionnaireStage.HOT)]
+    rows: list[list[object]] = [
+        [progress.objective, localize(progress.before), localize(progress.after)]
+        for progress in compute_objective_progress(before, after)
     ]
     text = (
         "Notes sur 5."
@@ -337,19 +329,19 @@ def _feedback(session: CourseSession) -> Iterator[dict]:
 
 def _complaints(session: CourseSession) -> Iterator[dict]:
     """Yield the complaints and their follow-up, without the complainants' names."""
-    rows = [
-        [
-            french_date(complaint.received_on),
-            complaint.get_kind_display() if complaint.kind == complaint.Kind.VIOLENCE else complaint.subject,
-            f"Traitée le {french_date(complaint.answered_on)}"
-            if complaint.answered_on
-            else complaint.status_display,
-            "\n".join(map(str, complaint.improvements.all()))
-            if complaint.kind != complaint.Kind.VIOLENCE
-            else "",
-        ]
-        for complaint in Complaint.objects.filter(session=session).prefetch_related("improvements")
-    ]
+    rows = []
+    for complaint in Complaint.objects.filter(session=session).prefetch_related("improvements"):
+        if complaint.kind == complaint.Kind.VIOLENCE:
+            subject = complaint.get_kind_display()
+            follow_up = ""
+        else:
+            subject = complaint.subject
+            follow_up = "\n".join(map(str, complaint.improvements.all()))
+        if complaint.answered_on:
+            status = f"Traitée le {french_date(complaint.answered_on)}"
+        else:
+            status = complaint.status_display
+        rows.append([french_date(complaint.received_on), subject, status, follow_up])
     yield _section(
         "Signalements", "" if rows else "Aucune.", ["Reçue le", "Objet", "Réponse", "Suites"], rows
     )

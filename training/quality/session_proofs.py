@@ -70,7 +70,7 @@ def get_past_year_proofs() -> list[SessionProofs]:
 
 def get_session_proofs(sessions: Sequence[CourseSession]) -> list[SessionProofs]:
     """Return the evidence of each session, in eleven queries however many sessions there are."""
-    evidence = defaultdict(SessionEvidence)
+    evidence: dict[int, SessionEvidence] = defaultdict(SessionEvidence)
     trainers_by_session = _get_trainers_by_session(sessions)
     for session in sessions:
         evidence[session.pk].unnamed_seats = session.external_seats_taken
@@ -98,7 +98,7 @@ def get_session_proofs(sessions: Sequence[CourseSession]) -> list[SessionProofs]
 def _get_trainers_by_session(sessions: Sequence[CourseSession]) -> dict[int, list[Trainer]]:
     """Return each session's trainers: those of its half-days, or the course's team where none is named."""
     team = defaultdict(set)
-    trainer_ids = defaultdict(set)
+    trainer_ids: dict[int, set[int]] = defaultdict(set)
     members = CourseTrainer.objects.teaching().filter(course__sessions__in=sessions)
     for session, trainer in members.values_list("course__sessions", "trainer"):
         team[session].add(trainer)

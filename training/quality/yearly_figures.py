@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from dataclasses import dataclass
 from decimal import Decimal
 from typing import NamedTuple
 
-from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.utils import timezone
 
 from association.organisations.models import Organisation
@@ -62,54 +63,47 @@ def get_trainee_rows(year: int) -> list[TraineeRow]:
     affiliations = Affiliation.objects.filter(
         person=OuterRef("registration__person"), organisation=OuterRef("registration__organisation")
     ).order_by("-start_on")
-    rows = Certificate.objects.filter(
-        revoked_at=None,
-        registration__session__in=sessions,
-    ).annotate(mode=Subquery(affiliations.values("practice_mode")[:1]), remote=_has_attended_remotely())
-    return [
-        TraineeRow(
-            registration_id,
-            person,
-            content["person"] if person else "Personne effacée",
-            employer,
-            content["course"],
-            rules.TraineeCategory(manual_status)
-            if manual_status
-            else rules.get_trainee_status(payer if price else "", mode or "", sector or ""),
-            profession or "Non précisée",
-            remote,
-            split_hours.get(registration_id, Decimal(content["hours"])),
-            employer_name or "",
+    certificates = Certificate.objects.filter(revoked_at=None, registration__session__in=sessions)
+    rows = certificates.order_by("content__person", "pk").values(
+        "registration",
+        "content",
+        person=F("registration__person"),
+        employer=F("registration__organisation"),
+        employer_name=F("registration__organisation__display_name"),
+        sector=F("registration__organisation__sector"),
+        manual_status=F("registration__trainee_status__status"),
+        price=F("registration__fee__price"),
+        payer=F("registration__fee__payer"),
+        profession=F("registration__profession__label"),
+        mode=Subquery(affiliations.values("practice_mode")[:1]),
+        remote=_has_attended_remotely(),
+    )
+    trainees = []
+    for row in rows:
+        if split_hours.get(row["registration"]) == 0:
+            continue
+        status: rules.TraineeCategory | None
+        if row["manual_status"]:
+            status = rules.TraineeCategory(row["manual_status"])
+        else:
+            payer = row["payer"] if row["price"] else ""
+            status = rules.get_trainee_status(payer, row["mode"] or "", row["sector"] or "")
+        content = row["content"]
+        trainees.append(
+            TraineeRow(
+                registration=row["registration"],
+                person=row["person"],
+                name=content["person"] if row["person"] else "Personne effacée",
+                employer=row["employer"],
+                course=content["course"],
+                status=status,
+                profession=row["profession"] or "Non précisée",
+                remote=row["remote"],
+                hours=split_hours.get(row["registration"], Decimal(content["hours"])),
+                employer_name=row["employer_name"] or "",
+            )
         )
-        for (
-            registration_id,
-            person,
-            employer,
-            manual_status,
-            price,
-            payer,
-            mode,
-            sector,
-            profession,
-            remote,
-            content,
-            employer_name,
-        ) in rows.order_by("content__person", "pk").values_list(
-            "registration",
-            "registration__person",
-            "registration__organisation",
-            "registration__trainee_status__status",
-            "registration__fee__price",
-            "registration__fee__payer",
-            "mode",
-            "registration__organisation__sector",
-            "registration__profession__label",
-            "remote",
-            "content",
-            "registration__organisation__display_name",
-        )
-        if split_hours.get(registration_id) != 0
-    ]
+    return trainees
 
 
 def _get_sessions_of_year(year: int) -> CourseSessionQuerySet:
@@ -151,7 +145,7 @@ def get_incomplete_sessions(year: int) -> QuerySet[CourseSession]:
 
 def get_invoiced_fees(year: int) -> dict[rules.RevenueSource, Decimal]:
     """Return the fees invoiced in a year, less credit notes, in euros excluding tax by revenue line."""
-    totals = defaultdict(Decimal)
+    totals: dict[rules.RevenueSource, Decimal] = defaultdict(Decimal)
     seats = InvoicedSeat.objects.exclude(registration__session__course__kind=Course.Kind.EVENT)
     for line, sign in (("line", 1), ("line__credit_lines", -1)):
         for net, payer, sector in seats.filter(**{f"{line}__invoice__issued_on__year": year}).values_list(
@@ -172,23 +166,28 @@ def get_employers_of_unknown_sector(year: int) -> QuerySet[Organisation]:
     )
 
 
-def get_funder_revenue(
-    year: int,
-) -> tuple[dict[rules.RevenueSource, Decimal], list[tuple[register.PublishedCharter, register.RegisterLine]]]:
-    """Return the euros received from funders by revenue line, and the lines not yet confirmed as received."""
-    received = defaultdict(Decimal)
+@dataclass(frozen=True)
+class FunderRevenue:
+    """The euros received from funders by revenue line, and the lines not yet confirmed as received."""
+
+    received: dict[rules.RevenueSource, Decimal]
+    promised: list[tuple[register.PublishedCharter, register.RegisterLine]]
+
+
+def get_funder_revenue(year: int) -> FunderRevenue:
+    """Return what funders gave for the network's own training in a year. Events are left out."""
+    received: dict[rules.RevenueSource, Decimal] = defaultdict(Decimal)
     promised = []
     event_ids = set(Course.objects.filter(kind=Course.Kind.EVENT).values_list("pk", flat=True))
     for dossier in register.latest_versions(register.get_dossiers()):
         if dossier.is_network_course and dossier.year == year and dossier.course not in event_ids:
             for line in dossier.lines:
                 if line.received is not None:
-                    received[REVENUE_SOURCE_BY_FUNDER_KIND.get(line.kind, rules.RevenueSource.OTHERS)] += (
-                        line.received
-                    )
+                    source = REVENUE_SOURCE_BY_FUNDER_KIND.get(line.kind, rules.RevenueSource.OTHERS)
+                    received[source] += line.received
                 elif not line.withdrawn:
                     promised.append((dossier, line))
-    return received, promised
+    return FunderRevenue(received, promised)
 
 
 class TrainerRow(NamedTuple):
@@ -206,7 +205,7 @@ def get_trainer_rows(year: int) -> list[TrainerRow]:
     """
     sessions = _get_sessions_of_year(year).not_cancelled().filter(registrations__state=State.ATTENDED)
     team = "course__team__trainer__person"
-    hours = defaultdict(Decimal)
+    hours: dict[int, Decimal] = defaultdict(Decimal)
     people = {}
     for session in sessions.distinct().prefetch_related("slots__trainers__person", team):
         course_team = {

@@ -19,7 +19,7 @@ from training.catalogue.models import CataloguePage, Course, TrainingProvider
 from training.charter.services import interests
 from training.charter.services.content import latest_charter
 from training.charter.services.self_declaration import publish_on_declaration
-from training.charter.services.verification import verify_signed_charters
+from training.charter.services.verification import VerificationReport, verify_signed_charters
 from training.charter.services.versions import update_charter
 from training.registration.models import Option, Question, SignUpTerms
 
@@ -50,7 +50,7 @@ def test_form_submitted_twice_publishes_one_course_until_its_date(submit):
     assert "figure déjà au catalogue" in submit()
     course = Course.objects.online(today() + timedelta(days=500)).get()
     assert (Course.objects.count(), course.hours, course.provider.is_network) == (1, 7, True)
-    assert verify_signed_charters() == ([], 1)
+    assert verify_signed_charters() == VerificationReport(problems={}, checked_count=1)
 
 
 def test_provider_that_has_the_name_of_the_network_becomes_the_network(submit):

@@ -13,6 +13,7 @@ from training.charter.rules.completeness import (
     CharterChecklist,
     CharterRequirement,
     FundingLineStatus,
+    IndustryShares,
     TeamMemberStatus,
     find_unmet_requirements,
 )
@@ -111,9 +112,12 @@ def test_complete_charter_has_no_missing_item():
             {"team_members": (TeamMemberStatus("Dr Martin", True, True, False),)},
             CharterRequirement.MITIGATION,
         ),
-        (PAID_BY_A_COMPANY | {"shares": (BLOCKED, FINE, FINE)}, CharterRequirement.COURSE_SHARE),
-        (PAID_BY_A_COMPANY | {"shares": (FINE, BLOCKED, FINE)}, CharterRequirement.YEAR_SHARE),
-        (PAID_BY_A_COMPANY | {"shares": (FINE, FINE, BLOCKED)}, CharterRequirement.PAYER_SHARE),
+        (
+            PAID_BY_A_COMPANY | {"shares": IndustryShares(BLOCKED, FINE, FINE)},
+            CharterRequirement.COURSE_SHARE,
+        ),
+        (PAID_BY_A_COMPANY | {"shares": IndustryShares(FINE, BLOCKED, FINE)}, CharterRequirement.YEAR_SHARE),
+        (PAID_BY_A_COMPANY | {"shares": IndustryShares(FINE, FINE, BLOCKED)}, CharterRequirement.PAYER_SHARE),
     ],
 )
 def test_each_missing_item_is_reported(changes, requirement):
@@ -129,7 +133,10 @@ def test_excess_funding_is_reported_in_euros():
 
 def test_course_without_company_funding_is_not_blocked_by_others():
     assert (
-        find_unmet_requirements(CharterChecklist(**vars(WHOLE) | {"shares": (FINE, BLOCKED, BLOCKED)})) == []
+        find_unmet_requirements(
+            CharterChecklist(**vars(WHOLE) | {"shares": IndustryShares(FINE, BLOCKED, BLOCKED)})
+        )
+        == []
     )
 
 

@@ -25,7 +25,7 @@ from training.charter.rules.checksum import compute_checksum
 from training.charter.rules.lifecycle import CharterState
 from training.charter.services import approval, versions
 from training.charter.services.content import latest_charter
-from training.charter.services.verification import verify_signed_charters
+from training.charter.services.verification import VerificationReport, verify_signed_charters
 
 pytestmark = pytest.mark.django_db
 
@@ -175,7 +175,7 @@ def test_no_form_field_publishes_course(staff_client):
 @pytest.mark.parametrize("what", ["content", "end", "document"])
 def test_change_after_signature_is_detected(what, capsys):
     charter = making.online(making.course())
-    assert verify_signed_charters() == ([], 1)
+    assert verify_signed_charters() == VerificationReport(problems={}, checked_count=1)
     if what == "content":
         FundingCharter.objects.filter(pk=charter.pk).update(content=charter.content | {"title": "Promotion"})
     elif what == "end":
@@ -183,6 +183,6 @@ def test_change_after_signature_is_detected(what, capsys):
     else:
         with charter.document.storage.open(charter.document.name, "ab") as document:
             document.write(b" ")
-    [(flagged, reason)], _ = verify_signed_charters()
+    [(flagged, reason)] = verify_signed_charters().problems.items()
     assert flagged == charter
     assert "depuis la signature" in reason

@@ -62,12 +62,12 @@ def test_register_filters_by_funder_and_year_and_refuses_unknown_values(courses)
 
 def test_unknown_or_unpublished_line_has_no_history(courses):
     for reference in (get_line(SECRET).reference, "fi99999", "fi", "xx", "fi-1", "9" * 40):
-        assert register.get_line_history(reference) == (None, [])
+        assert register.get_line_history(reference) == register.LineHistory(dossier=None, versions=[])
 
 
 def test_history_of_a_line_has_its_published_changes_and_its_latest_version(courses):
     def get_history(payer):
-        _, lines = register.get_line_history(get_line(payer).reference.lower())
+        lines = register.get_line_history(get_line(payer).reference.lower()).versions
         return [(line.version, line.amount) for line in lines]
 
     funding.change_line(line=get_line(LAB), amount=1500)

@@ -43,7 +43,7 @@ def with_same_speaker(course, *, days=30):
 
 
 def count_requests(charter):
-    return len(interests.request_missing_declarations(charter=charter)[0])
+    return len(interests.request_missing_declarations(charter=charter).sent)
 
 
 def test_each_person_is_emailed_in_turn_and_signature_publishes():

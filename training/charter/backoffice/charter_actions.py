@@ -117,18 +117,14 @@ class RequestInterestsView(TransitionView):
     ]
 
     def perform(self, data):
-        asked, without_email = interests.request_missing_declarations(
-            charter=self.object, user=self.request.user
-        )
-        names = ", ".join(str(person) for person in without_email)
+        requests = interests.request_missing_declarations(charter=self.object, user=self.request.user)
+        names = ", ".join(str(person) for person in requests.without_email)
         warning = f"Sans adresse e-mail, à prévenir autrement : {names}."
-        if not asked:
-            raise BusinessRuleError(
-                warning
-                if without_email
-                else "Toutes les déclarations sont à jour : aucune demande à envoyer."
-            )
-        if without_email:
+        if not requests.sent:
+            if requests.without_email:
+                raise BusinessRuleError(warning)
+            raise BusinessRuleError("Toutes les déclarations sont à jour : aucune demande à envoyer.")
+        if requests.without_email:
             messages.warning(self.request, warning)
         return self.object
 
@@ -160,10 +156,12 @@ class SubmitCharterView(CharterTransitionView):
         if obstacles := describe_obstacles(self.object):
             return obstacles
         reviewers = [str(user) for user in get_next_approvers(self.object) if user != self.request.user]
+        if reviewers:
+            next_step = f"La relecture sera demandée par e-mail à : {', '.join(reviewers)}."
+        else:
+            next_step = "Aucun autre compte n’a le droit de relire ce dossier : prévenez un administrateur."
         return [
-            f"La relecture sera demandée par e-mail à : {', '.join(reviewers)}."
-            if reviewers
-            else "Aucun autre compte n’a le droit de relire ce dossier : prévenez un administrateur.",
+            next_step,
             "Une troisième personne signera ensuite le dossier, ce qui mettra la formation en ligne.",
             "Toute modification du dossier le ramène en préparation.",
         ]

@@ -80,11 +80,10 @@ class CharterInspectView(RecordInspectView):
             notices.append(Notice("Un avenant est en préparation. Le site affiche cette version.", "info"))
         if step := AWAITED_STEPS.get(charter.state):
             people = ", ".join(map(str, get_next_approvers(charter)))
-            sentence = (
-                f"Personnes habilitées : {people}."
-                if people
-                else "Aucun autre compte n’a les droits nécessaires."
-            )
+            if people:
+                sentence = f"Personnes habilitées : {people}."
+            else:
+                sentence = "Aucun autre compte n’a les droits nécessaires."
             notices.append(Notice(f"Ce dossier doit être {step}. {sentence}", "info"))
         if charter.state == CharterState.SIGNED and is_premature(charter):
             notices.append(
@@ -105,11 +104,10 @@ class CharterInspectView(RecordInspectView):
         sections = []
         if not charter.is_signed:
             rows = [[render_missing_item_link(item, charter)] for item in get_unmet_requirements(charter)]
-            empty = (
-                "Aucun élément manquant."
-                if charter.state in AWAITED_STEPS
-                else "Aucun élément manquant : envoyez le dossier en relecture."
-            )
+            if charter.state in AWAITED_STEPS:
+                empty = "Aucun élément manquant."
+            else:
+                empty = "Aucun élément manquant : envoyez le dossier en relecture."
             sections.append(TableSection("À compléter avant la mise en ligne", ["À faire"], rows, empty))
         funding = get_year_funding(charter)
         return [
@@ -130,7 +128,7 @@ class CharterInspectView(RecordInspectView):
 
     def about(self, funding: list[dict]) -> FieldsSection:
         charter = self.object
-        course_share, *_ = get_industry_shares(charter, get_counted_contributions(funding))
+        course_share = get_industry_shares(charter, get_counted_contributions(funding)).course
         rows = [
             ("Formation", link_to_record(charter.course)),
             ("Année", str(charter.year)),
@@ -170,25 +168,22 @@ class CharterInspectView(RecordInspectView):
     def people(self) -> TableSection:
         headings = ["Personne", "Rôle", "Liens d’intérêts"]
         if not self.object.accepts_declarations:
-            rows = [
-                [
-                    member["name"],
-                    member["role"],
-                    ", ".join(format_interest(link) for link in member["interests"])
-                    or ("Aucun" if member["declared_on"] else "Non déclarés"),
-                ]
-                for member in self.object.content["team"]
-            ]
+            rows = []
+            for signed_member in self.object.content["team"]:
+                interests = ", ".join(format_interest(link) for link in signed_member["interests"])
+                if not interests:
+                    interests = "Aucun" if signed_member["declared_on"] else "Non déclarés"
+                rows.append([signed_member["name"], signed_member["role"], interests])
             return TableSection("Intervenants", headings, rows)
         can_change = self.user_has_permission("change")
         can_read_declarations = self.request.user.has_perm(row_actions.READ_DECLARATIONS_PERMISSION)
         rows = []
         for member, interest in get_team_with_interests(self.object):
-            actions = (
-                _render_action_links(get_interest_actions(interest, can_read_declarations), interest.pk)
-                if can_change and interest
-                else ""
-            )
+            actions = ""
+            if can_change and interest:
+                actions = _render_action_links(
+                    get_interest_actions(interest, can_read_declarations), interest.pk
+                )
             rows.append(
                 [member.trainer.person, member.get_role_display(), declaration_label(interest), actions]
             )
@@ -211,7 +206,7 @@ class CharterInspectView(RecordInspectView):
 def declaration_label(interest: ProgrammeInterest | None) -> str:
     """Describe the state of a person's declaration of interests, in French."""
     if interest is None or interest.declaration is None:
-        asked_at = interest and interest.asked_at
+        asked_at = interest.asked_at if interest else None
         return f"Demandés le {french_date(asked_at)}" if asked_at else "À demander"
     declaration = interest.declaration
     if not has_valid_declaration(interest):

@@ -30,15 +30,12 @@ class CharterPart(DetailPart):
         if self.online is None:
             return [Notice(f"Pas en ligne : {self._get_offline_reason()}")]
         until = french_date(self.online.valid_until)
-        notices = [
-            Notice(warning)
-            if (warning := get_missing_section_warning(self.user))
-            else Notice(
-                f"En ligne. Le dossier de financement (version {self.online.version}) est valable jusqu’au "
-                f"{until}.",
-                "info",
-            )
-        ]
+        if warning := get_missing_section_warning(self.user):
+            notices = [Notice(warning)]
+        else:
+            version = self.online.version
+            text = f"En ligne. Le dossier de financement (version {version}) est valable jusqu’au {until}."
+            notices = [Notice(text, "info")]
         if self.latest.state in CharterState.unpublished_states():
             reason = self.latest.reason.rstrip(".")
             detail = f" ({reason[:1].lower()}{reason[1:]})" if reason else ""
@@ -96,9 +93,8 @@ class CharterPart(DetailPart):
             return []
         rows = [[render_missing_item_link(item, self.latest)] for item in self.unmet_requirements]
         empty = "Aucun élément manquant."
-        title = (
-            "À compléter si une entreprise y contribue"
-            if self.can_self_declare
-            else "À compléter avant la mise en ligne"
-        )
+        if self.can_self_declare:
+            title = "À compléter si une entreprise y contribue"
+        else:
+            title = "À compléter avant la mise en ligne"
         return [TableSection(title, ["À faire"], rows, empty)]

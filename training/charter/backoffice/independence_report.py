@@ -10,6 +10,11 @@ COLUMN_HEADINGS = [
 ]  # fmt: skip
 
 
+def _largest_share_first(row: tuple) -> tuple:
+    dossier, meter, _level = row
+    return -meter.share, dossier.title
+
+
 class IndependenceReport(reports.ReportView):
     """The « Indépendance » report. ?annee=2026 selects the year; ?export=csv or xlsx exports the table."""
 
@@ -43,35 +48,28 @@ class IndependenceReport(reports.ReportView):
 
     def get_context_data(self, **kwargs):
         limits = IndependenceThresholds.objects.in_force()
-        course_limit, year_limit, payer_limit = limits.share_limits
-        meters = [(dossier, register.measure_dossiers([dossier])) for dossier in self.year_dossiers]
+        rows = []
+        for dossier in self.year_dossiers:
+            meter = register.measure_dossiers([dossier])
+            rows.append((dossier, meter, limits.course_limit.level(meter.share)))
         year_meter = register.measure_dossiers(
             [dossier for dossier in self.year_dossiers if dossier.is_network_course]
         )
+        by_year = []
+        for year in self.years:
+            dossiers = [
+                dossier for dossier in self.dossiers if dossier.is_network_course and dossier.year == year
+            ]
+            by_year.append((year, register.measure_dossiers(dossiers)))
         return super().get_context_data(**kwargs) | {
             "year": self.year,
             "years": self.years,
             "limits": limits,
             "whole": year_meter,
-            "whole_level": year_limit.level(year_meter.share),
-            "payer_level": payer_limit.level(year_meter.largest_share),
-            "rows": sorted(
-                ((dossier, meter, course_limit.level(meter.share)) for dossier, meter in meters),
-                key=lambda row: (-row[1].share, row[0].title),
-            ),
-            "by_year": [
-                (
-                    year,
-                    register.measure_dossiers(
-                        [
-                            version
-                            for version in self.dossiers
-                            if version.is_network_course and version.year == year
-                        ]
-                    ),
-                )
-                for year in self.years
-            ],
+            "whole_level": limits.year_limit.level(year_meter.share),
+            "payer_level": limits.payer_limit.level(year_meter.largest_share),
+            "rows": sorted(rows, key=_largest_share_first),
+            "by_year": by_year,
         }
 
 

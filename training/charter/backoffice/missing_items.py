@@ -61,11 +61,9 @@ ROW_URL_NAMES = {
 
 def describe_missing_item(item: UnmetRequirement) -> str:
     sentence, *_ = MISSING_ITEM_MESSAGES[item.requirement]
-    return (
-        _describe_excess(item.subject, sentence)
-        if isinstance(item.subject, IndustryShare)
-        else sentence.format(name=item.subject, of=elide("de", item.subject), to=elide("à", item.subject))
-    )
+    if isinstance(item.subject, IndustryShare):
+        return _describe_excess(item.subject, sentence)
+    return sentence.format(name=item.subject, of=elide("de", item.subject), to=elide("à", item.subject))
 
 
 def _describe_excess(share: IndustryShare, total: str) -> str:

@@ -1,7 +1,7 @@
 """Warnings about a charter: late filings, doubtful funders and budgets, undeclared companies, conflicts."""
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 
 from association.records.names import normalize_for_search
@@ -80,7 +80,7 @@ def _get_seat_warnings(charter: FundingCharter, lines: Iterable[FundingLine]) ->
 def _get_budget_warnings(charter: FundingCharter, lines: Iterable[FundingLine]) -> Iterator[str]:
     """Warn about a budget that was raised while companies pay, or that the hours and seats cannot explain."""
     industry = sum(line.amount for line in lines if line.funder.kind == Funder.Kind.INDUSTRY)
-    lowest = min((Decimal(change[0]) for change in charter.budget_changes), default=None)
+    lowest = min((Decimal(old_budget) for old_budget, *_ in charter.budget_changes), default=None)
     if industry and lowest and lowest < charter.budget:
         yield (
             f"Le budget est passé de {euros(lowest)} à {euros(charter.budget)}. Sans cette hausse, les "
@@ -97,7 +97,7 @@ def _get_budget_warnings(charter: FundingCharter, lines: Iterable[FundingLine]) 
         )
 
 
-def _get_late_filing_warnings(lines: Iterable[FundingLine]) -> Iterator[str]:
+def _get_late_filing_warnings(lines: Sequence[FundingLine]) -> Iterator[str]:
     for line, route in get_required_filings(lines):
         if route.is_late(today(), line.filed_on):
             yield f"{line.funder} : {describe_legal_route(line, route)}."
@@ -108,20 +108,21 @@ def _get_funder_warnings(payers: Mapping[int, Funder]) -> Iterator[str]:
     signed = FundingLine.objects.filter(funder__in=payers, charter__signed_at__isnull=False)
     signed_as = {}
     for line in signed.select_related("charter").order_by("charter__signed_at"):
-        for signed_line in line.charter.content["funding"]:
+        for signed_line in line.charter.signed_content["funding"]:
             if signed_line["reference"] == line.reference:
                 signed_as[line.funder_id] = signed_line["payer"], signed_line["kind"]
     for key, payer in payers.items():
-        now = payer.name, payer.get_kind_display()
-        if signed_as.get(key, now) != now:
+        kind = payer.get_kind_display()
+        signed_name, signed_kind = signed_as.get(key, (payer.name, kind))
+        if signed_name != payer.name or signed_kind != kind:
             yield (
-                f"{payer} ({now[1]}) figure dans une version signée sous le nom "
-                f"{elide('de', signed_as[key][0])} ({signed_as[key][1]})."
+                f"{payer} ({kind}) figure dans une version signée sous le nom "
+                f"{elide('de', signed_name)} ({signed_kind})."
             )
         if payer.kind != Funder.Kind.INDUSTRY and get_usual_name(payer.name) in get_main_companies().values():
-            yield f"{payer} ({now[1]}) porte le nom d’une entreprise de santé : vérifiez sa nature."
+            yield f"{payer} ({kind}) porte le nom d’une entreprise de santé : vérifiez sa nature."
         elif payer.kind != Funder.Kind.INDUSTRY and not payer.siren:
-            yield f"{payer} ({now[1]}) n’a pas de n° SIREN : vérifiez que ce n’est pas une entreprise."
+            yield f"{payer} ({kind}) n’a pas de n° SIREN : vérifiez que ce n’est pas une entreprise."
         elif payer.kind == Funder.Kind.PUBLIC and not payer.siren.startswith(PUBLIC_SIREN_PREFIXES):
             yield (
                 f"Le n° SIREN {elide('de', payer)} ({payer.siren}) ne commence ni par 1 ni par 2, "

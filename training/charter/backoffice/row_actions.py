@@ -141,15 +141,13 @@ class ExamineInterestsView(InterestActionView):
         if declaration.nothing_to_declare:
             return ["Cette personne déclare n’avoir aucun lien : il n’y a rien à examiner."]
         payers = Funder.objects.filter(lines__charter=self.row.charter).distinct()
-        return [
-            f"Lien déclaré : {format_interest(serialize_interest_link(link))}."
-            + (
-                " Cette entreprise finance aussi la formation."
-                if match_funders_by_name(link.company, payers)
-                else ""
-            )
-            for link in declaration.links.all()
-        ]
+        sentences = []
+        for link in declaration.links.all():
+            sentence = f"Lien déclaré : {format_interest(serialize_interest_link(link))}."
+            if match_funders_by_name(link.company, payers):
+                sentence += " Cette entreprise finance aussi la formation."
+            sentences.append(sentence)
+        return sentences
 
     def perform(self, data):
         return interests.examine(interest=self.row, user=self.request.user, **data).charter

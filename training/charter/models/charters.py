@@ -1,7 +1,7 @@
 """The funding charter of a course, one row per version. A course is public only through its charter."""
 
 from datetime import date
-from typing import cast
+from typing import Any, cast
 
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
@@ -163,10 +163,10 @@ class FundingCharter(models.Model):
         ]
         indexes = [models.Index(fields=["state", "valid_until"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Dossier de financement {self.year} de « {self.course.title} », version {self.version}"
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         """Save the charter, or raise ValidationError if its signed content does not match its checksum."""
         if self.is_signed and not self.matches_signature:
             raise ValidationError("Le contenu du dossier a été modifié depuis sa signature.")
@@ -185,8 +185,9 @@ class FundingCharter(models.Model):
     @property
     def matches_signature(self) -> bool:
         """Whether `content` matches the checksum taken at signing, and `valid_until` is the signed date."""
-        checksum_matches = compute_checksum(self.content) == self.checksum
-        return checksum_matches and self.content["valid_until"] == self.valid_until.isoformat()
+        if self.valid_until is None or compute_checksum(self.content) != self.checksum:
+            return False
+        return self.signed_content["valid_until"] == self.valid_until.isoformat()
 
     @property
     def accepts_declarations(self) -> bool:

@@ -1,5 +1,7 @@
 """Funders, and the versions of the charter text that they have signed."""
 
+from typing import Any
+
 from django.db import models
 from django.db.models import Q
 
@@ -60,10 +62,10 @@ class Funder(models.Model):
         ordering = ["search_text", "id"]
         permissions = [("review_funder", "Relire financeurs")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         self.search_text = normalize_for_search(f"{self.name} {self.siren or ''}")[:250]
         super().save(*args, **kwargs)
 
@@ -105,5 +107,5 @@ class FunderSignature(models.Model):
             models.CheckConstraint(condition=~Q(signatory=""), name="funder_signature_by_somebody"),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.funder}, version {self.text.version}"

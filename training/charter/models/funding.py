@@ -1,5 +1,7 @@
 """Funding lines: who gives how much for a course, for what purpose and under which agreement."""
 
+from typing import Any
+
 from django.core.exceptions import ValidationError
 from django.core.validators import MinValueValidator
 from django.db import models
@@ -88,15 +90,15 @@ class FundingLine(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.funder}, {self.get_category_display().lower()}"
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         if self.charter.is_signed:
             raise ValidationError("Un dossier signé ne peut plus être modifié : créez un avenant.")
         super().save(*args, **kwargs)
 
-    def delete(self, *args, **kwargs):
+    def delete(self, *args: Any, **kwargs: Any) -> tuple[int, dict[str, int]]:
         if self.charter.is_signed:
             raise ValidationError("Un dossier signé ne peut plus être modifié : créez un avenant.")
         return super().delete(*args, **kwargs)

@@ -61,5 +61,5 @@ class ProgrammeInterest(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.person}, {self.charter}"

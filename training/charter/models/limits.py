@@ -1,5 +1,7 @@
 """Dated, sourced limits: the independence thresholds set by the board, and the figures set by law."""
 
+from typing import Any
+
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import F, Q
@@ -10,7 +12,8 @@ from training.charter.querysets import LegalFigureQuerySet, ThresholdsQuerySet
 from training.charter.rules.independence import ShareLimit
 
 
-def percentage_field(name: str, **options) -> models.DecimalField:
+def percentage_field(name: str, **options: Any) -> models.DecimalField:
+    """Build an optional model field for a percentage, from 0 to 100, to one decimal place."""
     return models.DecimalField(
         name,
         max_digits=4,
@@ -63,17 +66,23 @@ class IndependenceThresholds(models.Model):
             for name in ("course", "year", "payer")
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Seuils à partir du {self.start_on:%d/%m/%Y}"
 
     @property
-    def share_limits(self) -> list[ShareLimit]:
-        """The limits on the industry share of a course, of the year, and of the year's largest funder."""
-        return [
-            ShareLimit(self.course_warning, self.course_blocking),
-            ShareLimit(self.year_warning, self.year_blocking),
-            ShareLimit(self.payer_warning, self.payer_blocking),
-        ]
+    def course_limit(self) -> ShareLimit:
+        """The limit on the industry share of one course."""
+        return ShareLimit(self.course_warning, self.course_blocking)
+
+    @property
+    def year_limit(self) -> ShareLimit:
+        """The limit on the industry share of the year."""
+        return ShareLimit(self.year_warning, self.year_blocking)
+
+    @property
+    def payer_limit(self) -> ShareLimit:
+        """The limit on the share of the year's largest funder."""
+        return ShareLimit(self.payer_warning, self.payer_blocking)
 
 
 class LegalFigure(ExclusiveEndMixin, ReferenceEntry):

@@ -1,6 +1,6 @@
 """The public page of the training funding register and of the charter text (data: register.py)."""
 
-from django.http import Http404
+from django.http import Http404, HttpRequest, HttpResponse
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from wagtail.fields import RichTextField
 
@@ -27,7 +27,7 @@ class FundingRegisterPage(RoutablePageMixin, BasePage):
         verbose_name = "page du registre des financements"
 
     @path("", name="list")
-    def list_lines(self, request):
+    def list_lines(self, request: HttpRequest) -> HttpResponse:
         """List the funding by year and by funder, with its share of the budgets."""
         search = register.RegisterSearch(request.GET)
         page_obj = paginate(search.lines, request.GET.get("page"), PER_PAGE)
@@ -37,7 +37,7 @@ class FundingRegisterPage(RoutablePageMixin, BasePage):
         )
 
     @path("charte/", name="text")
-    def text(self, request):
+    def text(self, request: HttpRequest) -> HttpResponse:
         """Show the charter text in force and its earlier versions."""
         adopted = list(CharterText.objects.adopted().prefetch_related("commitments").order_by("-adopted_on"))
         if not adopted:
@@ -53,18 +53,19 @@ class FundingRegisterPage(RoutablePageMixin, BasePage):
         )
 
     @path("<slug:reference>/", name="line")
-    def line(self, request, reference):
+    def line(self, request: HttpRequest, reference: str) -> HttpResponse:
         """Show one funding line and its history, at a permanent URL."""
-        dossier, versions = register.get_line_history(reference)
-        if not versions:
+        history = register.get_line_history(reference)
+        if not history.versions:
             raise Http404
+        latest, *earlier = history.versions
         return self.render(
             request,
             template="training/charter/line.html",
             context_overrides={
-                "dossier": dossier,
-                "line": versions[0],
-                "earlier": versions[1:],
-                "breadcrumbs": [*self.breadcrumbs(request), (versions[0].reference, "")],
+                "dossier": history.dossier,
+                "line": latest,
+                "earlier": earlier,
+                "breadcrumbs": [*self.breadcrumbs(request), (latest.reference, "")],
             },
         )

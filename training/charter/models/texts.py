@@ -38,7 +38,7 @@ class CharterText(ClusterableModel):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Charte de financement, version {self.version}"
 
 
@@ -52,5 +52,5 @@ class Commitment(Orderable):
         verbose_name = "engagement"
         verbose_name_plural = "engagements pris pour chaque formation"
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.sentence

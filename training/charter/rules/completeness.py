@@ -93,6 +93,15 @@ class TeamMemberStatus:
 
 
 @dataclass(frozen=True)
+class IndustryShares:
+    """The three shares on which the board sets a limit."""
+
+    course: IndustryShare
+    year: IndustryShare
+    largest_payer: IndustryShare
+
+
+@dataclass(frozen=True)
 class CharterChecklist:
     """The input of the completeness rules.
 
@@ -103,7 +112,6 @@ class CharterChecklist:
         lines: The FundingLineStatus of each funding line.
         companies: The names of all industry funders. None may appear in the title.
         team_members: The TeamMemberStatus of each team member.
-        shares: The IndustryShare of the course, of the year, and of the year's largest funder.
         company_line: Primary key of the largest industry funding line.
     """
 
@@ -120,7 +128,7 @@ class CharterChecklist:
     lines: tuple = field(default=())
     companies: tuple = ()
     team_members: tuple = field(default=())
-    shares: tuple = ()
+    shares: IndustryShares | None = None
     company_line: int | None = None
 
 
@@ -137,10 +145,21 @@ def find_unmet_requirements(checklist: CharterChecklist) -> list[UnmetRequiremen
             unmet.append(UnmetRequirement(CharterRequirement.EXAMINATION, member.name, member.key))
         elif not member.mitigated:
             unmet.append(UnmetRequirement(CharterRequirement.MITIGATION, member.name, member.key))
-    return unmet + [
+    return unmet + _check_shares(checklist)
+
+
+def _check_shares(checklist: CharterChecklist) -> list[UnmetRequirement]:
+    if checklist.shares is None or not checklist.industry:
+        return []
+    shares = {
+        CharterRequirement.COURSE_SHARE: checklist.shares.course,
+        CharterRequirement.YEAR_SHARE: checklist.shares.year,
+        CharterRequirement.PAYER_SHARE: checklist.shares.largest_payer,
+    }
+    return [
         UnmetRequirement(requirement, share, checklist.company_line)
-        for requirement, share in zip(SHARE_REQUIREMENTS, checklist.shares, strict=False)
-        if checklist.industry and share.level == ShareLevel.BLOCKED
+        for requirement, share in shares.items()
+        if share.level == ShareLevel.BLOCKED
     ]
 
 

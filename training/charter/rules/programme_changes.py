@@ -14,7 +14,8 @@ def describe_programme_changes(before: dict, after: dict) -> list[str]:
         sentences.append(f"Le titre devient « {after['title']} ».")
     if before["objectives"] != after["objectives"]:
         sentences.append(f"Les objectifs deviennent : {', '.join(after['objectives'])}.")
-    old_team, new_team = ({member["name"] for member in content["team"]} for content in (before, after))
+    old_team = {member["name"] for member in before["team"]}
+    new_team = {member["name"] for member in after["team"]}
     sentences += [f"{name} n’intervient plus." for name in sorted(old_team - new_team)]
     sentences += [f"{name} rejoint les intervenants." for name in sorted(new_team - old_team)]
     old_totals = _total_by_funder(before)

@@ -28,11 +28,8 @@ def merge_earlier_lines(lines: list[dict], earlier: Mapping[str, dict]) -> list[
     merged = []
     for line in lines:
         before = earlier.get(line["reference"], line)
-        signed_funder = (
-            {}
-            if line["industry"] and not before["industry"]
-            else {name: before[name] for name in FUNDER_KEYS}
-        )
+        became_industry = line["industry"] and not before["industry"]
+        signed_funder = {} if became_industry else {name: before[name] for name in FUNDER_KEYS}
         highest = max(line["amount"], before.get("highest", before["amount"]), key=Decimal)
         merged.append(line | signed_funder | {"withdrawn": line.get("withdrawn", False), "highest": highest})
     current_references = {line["reference"] for line in lines}

@@ -151,7 +151,11 @@ def review(
 
 @transaction.atomic
 def send_back(*, charter: FundingCharter, note: str, user: User) -> FundingCharter:
-    """Reject a charter under review: return it to draft, and e-mail the reason to its preparers."""
+    """Reject a charter under review: return it to draft, and e-mail the reason to its preparers.
+
+    Raises:
+        BusinessRuleError: The charter is not under review, or the note is blank or too long.
+    """
     charter = lock_charter(charter)
     if charter.state not in (CharterState.SUBMITTED, CharterState.REVIEWED):
         raise BusinessRuleError("Ce dossier n’est pas en cours de relecture.")

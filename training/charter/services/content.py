@@ -62,9 +62,9 @@ def has_valid_declaration(interest: ProgrammeInterest | None) -> bool:
     """
     if interest is None or interest.declaration is None:
         return False
-    needed_on = (
-        today() if interest.answered_at else max(today(), interest.charter.last_session_day or today())
-    )
+    needed_on = today()
+    if not interest.answered_at:
+        needed_on = max(needed_on, interest.charter.last_session_day or needed_on)
     return interest.declaration.valid_until > needed_on
 
 
@@ -96,16 +96,15 @@ def get_year_funding(charter: FundingCharter) -> list[dict]:
     They include the lines of the earlier published versions of the same year (rules/year_funding.py).
     """
     earlier = register.get_earlier_funding(charter)
-    own_lines = (
-        charter.signed_content["funding"]
-        if charter.is_signed
-        else [_serialize_line(line) for line in get_charter_lines(charter)]
-    )
-    lines = merge_earlier_lines(own_lines, earlier.lines)
-    return [
-        line | {"counted": _format_amount(get_counted_amount(line, earlier.received.get(line["reference"])))}
-        for line in lines
-    ]
+    if charter.is_signed:
+        own_lines = charter.signed_content["funding"]
+    else:
+        own_lines = [_serialize_line(line) for line in get_charter_lines(charter)]
+    funding = []
+    for line in merge_earlier_lines(own_lines, earlier.lines):
+        counted = get_counted_amount(line, earlier.received.get(line["reference"]))
+        funding.append(line | {"counted": _format_amount(counted)})
+    return funding
 
 
 def get_counted_contributions(funding: Iterable[dict]) -> list[FunderContribution]:
@@ -123,6 +122,12 @@ def build_content_to_sign(charter: FundingCharter) -> dict:
     funding = get_year_funding(charter)
     budget = charter.budget or Decimal(0)
     industry_funding = measure_industry_funding(budget, get_counted_contributions(funding))
+    commitments = []
+    for sentence in _get_commitment_sentences(text):
+        if sentence in charter.commitments:
+            ticked_on = charter.commitments[sentence][0]
+            commitments.append([sentence, ticked_on])
+    team = [_serialize_member(member, interest) for member, interest in get_team_with_interests(charter)]
     return {
         "format": CONTENT_FORMAT_VERSION,
         "reference": course.reference,
@@ -132,11 +137,7 @@ def build_content_to_sign(charter: FundingCharter) -> dict:
         **serialize_programme(course),
         "named_companies": get_named_companies([course.pk])[course.pk],
         "text": text.version if text else None,
-        "commitments": [
-            [sentence, charter.commitments[sentence][0]]
-            for sentence in _get_commitment_sentences(text)
-            if sentence in charter.commitments
-        ],
+        "commitments": commitments,
         "budget": _format_amount(budget),
         "budget_changes": charter.budget_changes,
         "nothing_received": charter.nothing_received,
@@ -145,20 +146,19 @@ def build_content_to_sign(charter: FundingCharter) -> dict:
         "largest_payer": industry_funding.largest or "",
         "largest_share": str(industry_funding.largest_share),
         "funding": funding,
-        "team": [
-            _serialize_member(member, interest) for member, interest in get_team_with_interests(charter)
-        ],
+        "team": team,
     }
 
 
 def serialize_programme(course: Course) -> dict:
     """Return the signed fields of the course itself, without its team."""
+    objectives = [line.strip() for line in course.objectives.splitlines() if line.strip()]
     return {
         "title": course.title,
         "kind": course.get_kind_display(),
         "provider": course.provider.name,
         "own": course.provider.is_network,
-        "objectives": [line.strip() for line in course.objectives.splitlines() if line.strip()],
+        "objectives": objectives,
         "themes": [[theme.slug, theme.name] for theme in course.themes.all()],
         "professions": [[profession.code, profession.label] for profession in course.professions.all()],
     }
@@ -244,6 +244,18 @@ def build_checklist(charter: FundingCharter) -> completeness.CharterChecklist:
         )
         for item, interest in team
     }
+    unticked = [
+        sentence for sentence in _get_commitment_sentences(text) if sentence not in charter.commitments
+    ]
+    line_statuses = []
+    for line in lines:
+        may_fund = not line.funder.must_sign or line.funder_id in signed_funder_ids
+        line_statuses.append(
+            completeness.FundingLineStatus(
+                line.funder.name, line.amount, may_fund, bool(line.agreement), line.pk, line.funder_id
+            )
+        )
+    largest_line = max(industry_lines, key=lambda line: line.amount, default=None)
     return completeness.CharterChecklist(
         text=text is not None,
         title=course.title,
@@ -251,27 +263,15 @@ def build_checklist(charter: FundingCharter) -> completeness.CharterChecklist:
         objectives=bool(course.objectives.strip()),
         team=bool(team),
         lead=any(item.role == item.Role.LEAD for item, _ in team),
-        commitments=tuple(
-            item for item in _get_commitment_sentences(text) if item not in charter.commitments
-        ),
+        commitments=tuple(unticked),
         budget=charter.budget,
         nothing_received=charter.nothing_received,
         industry=any(item.industry and item.amount for item in contributions),
-        lines=tuple(
-            completeness.FundingLineStatus(
-                line.funder.name,
-                line.amount,
-                not line.funder.must_sign or line.funder_id in signed_funder_ids,
-                bool(line.agreement),
-                line.pk,
-                line.funder_id,
-            )
-            for line in lines
-        ),
+        lines=tuple(line_statuses),
         companies=tuple(Funder.objects.filter(kind=Funder.Kind.INDUSTRY).values_list("name", flat=True)),
         team_members=tuple(members.values()),
         shares=get_industry_shares(charter, contributions),
-        company_line=max(industry_lines, key=lambda line: line.amount).pk if industry_lines else None,
+        company_line=largest_line.pk if largest_line else None,
     )
 
 
@@ -281,7 +281,7 @@ def _has_nothing_to_declare(interest: ProgrammeInterest) -> bool:
 
 def get_industry_shares(
     charter: FundingCharter, contributions: list[FunderContribution]
-) -> tuple[IndustryShare, IndustryShare, IndustryShare]:
+) -> completeness.IndustryShares:
     """Return the industry share of the course, of its year, and of the year's largest funder.
 
     The yearly figures count this charter instead of its previous version. They leave out the courses of other
@@ -296,19 +296,21 @@ def get_industry_shares(
     other_dossiers = [dossier for dossier in network_dossiers if dossier.course != charter.course_id]
     counts_in_year = charter.course.provider.is_network or len(other_dossiers) < len(network_dossiers)
     course_funding = measure_industry_funding(budget, contributions)
-    year_funding = measure_industry_funding(
-        (budget if counts_in_year else 0) + sum((dossier.budget for dossier in other_dossiers), Decimal(0)),
-        [
-            *(contributions if counts_in_year else ()),
-            *(contribution for dossier in other_dossiers for contribution in dossier.contributions),
-        ],
-    )
-    course_limit, year_limit, payer_limit = IndependenceThresholds.objects.in_force().share_limits
-    return (
-        IndustryShare(course_funding.industry, budget, course_limit),
-        IndustryShare(year_funding.industry, year_funding.budget, year_limit),
-        IndustryShare(
-            year_funding.largest_amount, year_funding.budget, payer_limit, year_funding.largest or ""
+    year_budget = Decimal(0)
+    year_contributions: list[FunderContribution] = []
+    if counts_in_year:
+        year_budget += budget
+        year_contributions += contributions
+    for dossier in other_dossiers:
+        year_budget += dossier.budget
+        year_contributions += dossier.contributions
+    year_funding = measure_industry_funding(year_budget, year_contributions)
+    limits = IndependenceThresholds.objects.in_force()
+    return completeness.IndustryShares(
+        course=IndustryShare(course_funding.industry, budget, limits.course_limit),
+        year=IndustryShare(year_funding.industry, year_funding.budget, limits.year_limit),
+        largest_payer=IndustryShare(
+            year_funding.largest_amount, year_funding.budget, limits.payer_limit, year_funding.largest or ""
         ),
     )
 

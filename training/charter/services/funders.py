@@ -127,8 +127,11 @@ def decide_kind_change(
         raise BusinessRuleError("La demande a changé depuis que vous avez ouvert cette page : relisez-la.")
     changes = _get_audit_changes(funder)
     if agrees:
-        funder.kind, funder.siren = funder.requested_kind, funder.requested_siren
-    funder.requested_kind = funder.requested_siren = funder.request_reason = ""
+        funder.kind = funder.requested_kind
+        funder.siren = funder.requested_siren
+    funder.requested_kind = ""
+    funder.requested_siren = ""
+    funder.request_reason = ""
     funder.asked_by = None
     funder.save()
     action = "charter.confirm_nature" if agrees else "charter.refuse_nature"

@@ -1,6 +1,7 @@
 """Requesting, receiving and examining the declarations of interests of a course's team."""
 
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
@@ -92,7 +93,8 @@ def request_declaration(*, interest: ProgrammeInterest, user: User | None = None
         raise BusinessRuleError(f"{interest.person} n’a pas d’adresse e-mail : ajoutez-en une sur sa fiche.")
     if interest.emails_sent and interest.email != email.lower():
         InterestsLink.revoke(interest)
-    interest.email, interest.emails_sent = email.lower(), interest.emails_sent + 1
+    interest.email = email.lower()
+    interest.emails_sent += 1
     interest.asked_at = timezone.now()
     interest.save()
     queue_email(
@@ -112,15 +114,17 @@ def request_declaration(*, interest: ProgrammeInterest, user: User | None = None
     return interest
 
 
-@transaction.atomic
-def request_missing_declarations(
-    *, charter: FundingCharter, user: User | None = None
-) -> tuple[list[ProgrammeInterest], list[Person]]:
-    """E-mail every team member whose declaration is missing or has expired.
+@dataclass(frozen=True)
+class DeclarationRequests:
+    """The rows of the team members who were e-mailed, and the people who have no e-mail address."""
 
-    Returns:
-        The rows of the members who were e-mailed, and the people who have no e-mail address.
-    """
+    sent: list[ProgrammeInterest]
+    without_email: list[Person]
+
+
+@transaction.atomic
+def request_missing_declarations(*, charter: FundingCharter, user: User | None = None) -> DeclarationRequests:
+    """E-mail every team member whose declaration is missing or has expired."""
     charter = lock_charter(charter)
     waiting = [
         interest
@@ -133,7 +137,7 @@ def request_missing_declarations(
         for interest in waiting
         if interest.person.preferred_email
     ]
-    return requested, without_email
+    return DeclarationRequests(sent=requested, without_email=without_email)
 
 
 @transaction.atomic
@@ -195,14 +199,14 @@ def _receive_declaration(interest: ProgrammeInterest, declaration: InterestDecla
     )
     row = _attach_declaration(charter, interest, declaration, user=None)
     if charter.is_signed:
-        if has_interests(row) and not charter.course.charters.filter(
-            state__in=CharterState.unpublished_states()
-        ):
+        versions_in_progress = charter.course.charters.filter(state__in=CharterState.unpublished_states())
+        if has_interests(row) and not versions_in_progress:
             amendment = open_version(course=charter.course, reason="Liens d’intérêts déclarés.")
             notify_preparers(amendment, "training/charter/emails/declared.html", interest=row, is_online=True)
         return
     is_last = all(map(has_valid_declaration, get_charter_interests(charter)))
-    if was_submitted or (is_news and (has_interests(row) or (is_last and row.asked_at))):
+    is_preparers_turn = has_interests(row) or (is_last and row.asked_at is not None)
+    if was_submitted or (is_news and is_preparers_turn):
         notify_preparers(charter, "training/charter/emails/declared.html", interest=row)
 
 
@@ -243,8 +247,11 @@ def _attach_declaration(
     row = charter.interests.get(pk=interest.pk)
     row.declaration = declaration
     row.answered_at = timezone.now()
-    row.relevance = row.mitigation = row.note = ""
-    row.examined_by = row.examined_on = None
+    row.relevance = ""
+    row.mitigation = ""
+    row.note = ""
+    row.examined_by = None
+    row.examined_on = None
     row.save()
     if not charter.is_signed:
         reset_checks(charter)

@@ -41,13 +41,13 @@ def get_required_filings(lines: Sequence[FundingLine]) -> list[tuple[FundingLine
     next session. Only companies have to file. If LegalFigure has no notice periods, those of 1 October 2020
     apply: 8 working days and 2 months.
     """
+    if not lines:
+        return []
     sums: dict[tuple[int, str], Decimal] = defaultdict(Decimal)
     figures = {}
     for line in lines:
         sums[line.funder_id, LIMIT_BY_CATEGORY[line.category]] += line.amount
-    sessions = (
-        list(lines[0].charter.course.sessions.not_cancelled().dated().order_by("starts_at")) if lines else []
-    )
+    sessions = list(lines[0].charter.course.sessions.not_cancelled().dated().order_by("starts_at"))
     next_start = next((session.starts_at for session in sessions if not session.has_started()), None)
     next_day = timezone.localdate(next_start) if next_start else None
     filings = []
@@ -60,14 +60,9 @@ def get_required_filings(lines: Sequence[FundingLine]) -> list[tuple[FundingLine
         if day not in figures:
             figures[day] = LegalFigure.objects.get_values_by_use(day)
         department = _get_department(sessions, day)
-        filings.append(
-            (
-                line,
-                get_required_filing(
-                    sums[line.funder_id, use], day, _get_figures(figures[day], use), department
-                ),
-            )
-        )
+        total = sums[line.funder_id, use]
+        filing = get_required_filing(total, day, _get_figures(figures[day], use), department)
+        filings.append((line, filing))
     return filings
 
 

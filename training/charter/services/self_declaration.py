@@ -90,12 +90,12 @@ def publish_on_declaration(*, charter: FundingCharter, user: User) -> FundingCha
     if reason := get_review_reason(charter):
         raise BusinessRuleError(f"Le dossier de financement doit être relu et signé, car {reason}.")
     interests.request_missing_declarations(charter=charter, user=user)
-    charter.is_self_declared = charter.nothing_received = True
+    charter.is_self_declared = True
+    charter.nothing_received = True
     session_ends = charter.course.sessions.dated().values_list("ends_at", flat=True)
-    valid_until = max(
-        [today() + relativedelta(months=IndependenceThresholds.objects.in_force().validity)]
-        + [timezone.localdate(end) + timedelta(days=1) for end in session_ends]
-    )
+    usual_end = today() + relativedelta(months=IndependenceThresholds.objects.in_force().validity)
+    days_after_sessions = [timezone.localdate(end) + timedelta(days=1) for end in session_ends]
+    valid_until = max([usual_end, *days_after_sessions])
     # The name is public, so it never falls back on the account's e-mail address.
     author = user.get_full_name() or "un membre de l’équipe"
     content = build_content_to_sign(charter) | {

@@ -70,7 +70,11 @@ def apply_charter_action(
 
 
 def reset_checks(charter: FundingCharter) -> None:
-    """Clear the review of an unsigned charter and save it as a draft, to be submitted again."""
+    """Clear the review of an unsigned charter and save it as a draft, to be submitted again.
+
+    Raises:
+        ValueError: The charter is signed.
+    """
     if charter.is_signed:
         raise ValueError("A signed charter does not change.")
     charter.state = CharterState.DRAFT

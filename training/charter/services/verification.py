@@ -1,25 +1,28 @@
 """Integrity check of the signed charters and their PDFs."""
 
 import hashlib
+from dataclasses import dataclass
 
 from training.charter.models import FundingCharter
 from training.charter.rules.lifecycle import CharterState
 
 
-def verify_signed_charters() -> tuple[list[tuple[FundingCharter, str]], int]:
-    """Compare every signed charter and its PDF with the checksums taken at signing.
+@dataclass(frozen=True)
+class VerificationReport:
+    #: A French description of what is wrong with each altered charter.
+    problems: dict[FundingCharter, str]
+    checked_count: int
 
-    Returns:
-        The altered charters, each with a French description of the problem, and the number of charters
-        checked.
-    """
-    problems = []
+
+def verify_signed_charters() -> VerificationReport:
+    """Compare every signed charter and its PDF with the checksums taken at signing."""
+    problems = {}
     checked_count = 0
     for charter in FundingCharter.objects.filter(state__in=CharterState.signed_states()).iterator():
         checked_count += 1
         if problem := _find_problem(charter):
-            problems.append((charter, problem))
-    return problems, checked_count
+            problems[charter] = problem
+    return VerificationReport(problems, checked_count)
 
 
 def _find_problem(charter: FundingCharter) -> str:

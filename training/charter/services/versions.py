@@ -71,8 +71,10 @@ def open_version(
                 "abandonnez-la."
             )
         return previous
-    year = year or (previous.year if previous else get_funding_year(course.pk))
-    if year < (previous.year if previous else today().year - 1):
+    if not year:
+        year = previous.year if previous else get_funding_year(course.pk)
+    first_open_year = previous.year if previous else today().year - 1
+    if year < first_open_year:
         raise BusinessRuleError("Impossible de créer un dossier pour une année déjà clôturée.")
     if previous and previous.state == CharterState.SIGNED:
         apply_charter_action(

@@ -29,17 +29,16 @@ class QualiopiOverviewView(reports.ReportView):
     template_name = "training/quality/backoffice/board.html"
 
     def get_export_table(self):
-        rows = [
-            [
-                line.indicator.number,
-                line.indicator.title,
-                line.indicator.wording,
-                line.label,
-                "\n".join([*(label for label, _ in line.evidence.links), *map(str, line.added)]),
-                "\n".join([*(sentence for sentence, _ in line.gaps), line.prompt]).strip(),
-            ]
-            for line in board.get_indicator_rows(get_past_year_proofs())
-        ]
+        rows = []
+        for line in board.get_indicator_rows(get_past_year_proofs()):
+            indicator = line.indicator
+            proofs = [label for label, _ in line.evidence.links]
+            proofs += [str(proof) for proof in line.added]
+            gaps = [sentence for sentence, _ in line.gaps]
+            to_do = "\n".join([*gaps, line.prompt]).strip()
+            rows.append(
+                [indicator.number, indicator.title, indicator.wording, line.label, "\n".join(proofs), to_do]
+            )
         return f"Qualiopi {timezone.localdate():%Y-%m-%d}", COLUMN_HEADINGS, rows
 
     def get_context_data(self, **kwargs):
@@ -47,6 +46,9 @@ class QualiopiOverviewView(reports.ReportView):
         lines = board.get_indicator_rows(sessions)
         applicable = [line for line in lines if line.status != IndicatorStatus.ASIDE]
         unsettled = [line for line in applicable if not line.is_settled]
+        not_applicable = [line for line in lines if line.status == IndicatorStatus.ASIDE]
+        incomplete = [proofs for proofs in sessions if proofs.gaps]
+        complete = [proofs for proofs in sessions if not proofs.gaps]
         only_unsettled = self.request.GET.get("voir") == "manque"
         return super().get_context_data(**kwargs) | {
             "version": REFERENCE_VERSION_LABEL,
@@ -55,12 +57,10 @@ class QualiopiOverviewView(reports.ReportView):
             "left": len(unsettled),
             "only": only_unsettled,
             "sessions": sessions,
-            "incomplete": [session_proofs for session_proofs in sessions if session_proofs.gaps],
-            "complete": [session_proofs for session_proofs in sessions if not session_proofs.gaps],
+            "incomplete": incomplete,
+            "complete": complete,
             "criteria": board.group_by_criterion(unsettled if only_unsettled else applicable),
-            "aside": []
-            if only_unsettled
-            else [line for line in lines if line.status == IndicatorStatus.ASIDE],
+            "aside": [] if only_unsettled else not_applicable,
         }
 
 

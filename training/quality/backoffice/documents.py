@@ -18,11 +18,9 @@ class WelcomeDocumentAddView(RecordCreateView):
 
     def get_initial_form_instance(self):
         kind = self.request.GET.get("nature")
-        return (
-            WelcomeDocument(kind=kind)
-            if kind in WelcomeDocument.Kind
-            else super().get_initial_form_instance()
-        )
+        if kind in WelcomeDocument.Kind:
+            return WelcomeDocument(kind=kind)
+        return super().get_initial_form_instance()
 
 
 class WelcomeDocumentViewSet(RecordViewSet):
@@ -58,11 +56,9 @@ class ProofAddView(RecordCreateView):
 
     def get_initial_form_instance(self):
         number = parse_pk(self.request.GET.get("indicateur"))
-        return (
-            AddedProof(indicator=number)
-            if number in get_indicators()
-            else super().get_initial_form_instance()
-        )
+        if number in get_indicators():
+            return AddedProof(indicator=number)
+        return super().get_initial_form_instance()
 
 
 class ProofViewSet(RecordViewSet):

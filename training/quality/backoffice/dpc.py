@@ -39,15 +39,9 @@ def get_attendees(session: CourseSession) -> QuerySet[Registration]:
 
 
 def get_attendee_row(registration: Registration) -> list[str | Decimal]:
-    person = registration.person
-    hours = next(
-        (
-            certificate.hours
-            for certificate in registration.certificates.all()
-            if certificate.revoked_at is None
-        ),
-        Decimal(0),
-    )
+    person = registration.participant
+    valid = [certificate for certificate in registration.certificates.all() if certificate.revoked_at is None]
+    hours = valid[0].hours if valid else Decimal(0)
     return [person.rpps or "", person.last_name, person.first_name, str(registration.profession or ""), hours]
 
 
@@ -96,20 +90,15 @@ class SessionDpcView(CourseSessionActionView):
 
     def get_context_data(self, **kwargs):
         registrations = list(get_attendees(self.session))
+        people = [registration.participant for registration in registrations]
+        without_number = [link_to_record(person) for person in people if not person.rpps]
+        unverified = [link_to_record(person) for person in people if person.has_unverified_identity]
         return super().get_context_data(**kwargs) | {
             "headings": COLUMN_HEADINGS,
             "rows": [get_attendee_row(registration) for registration in registrations],
             "action": self.session.course.dpc_action,
-            "without_number": [
-                link_to_record(registration.person)
-                for registration in registrations
-                if not registration.person.rpps
-            ],
-            "unrecognised": [
-                link_to_record(registration.person)
-                for registration in registrations
-                if registration.person.has_unverified_identity
-            ],
+            "without_number": without_number,
+            "unrecognised": unverified,
         }
 
     def perform(self, data):

@@ -44,11 +44,9 @@ class ImprovementAddView(RecordCreateView):
 
     def get_initial_form_instance(self):
         complaint_id = parse_pk(self.request.GET.get("reclamation"))
-        complaint = (
-            Complaint.objects.select_related("session").filter(pk=complaint_id).first()
-            if complaint_id
-            else None
-        )
+        complaint = None
+        if complaint_id:
+            complaint = Complaint.objects.select_related("session").filter(pk=complaint_id).first()
         improvement = Improvement(responsible=self.request.user)
         if complaint:
             improvement.complaint = complaint

@@ -52,8 +52,8 @@ class ResultsReport(TableReport):
     def row(course: Course, results: CourseResults) -> list:
         averages = results.averages
         progress = [
-            f"{objective} : {localize(before)} → {localize(after)}"
-            for objective, before, after in results.progress
+            f"{level.objective} : {localize(level.before)} → {localize(level.after)}"
+            for level in results.progress
         ]
         marks = [localize(averages[name]) if name in averages else "–" for name in RATING_FIELDS]
         return [course.title, results.number, *marks, "\n".join(progress) or "Moins de cinq réponses"]

@@ -14,6 +14,7 @@ from cms.core.modules import is_available
 from training.billing.services.fees import get_session_invoices
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.catalogue.backoffice.sessions import SESSION_PARTS
+from training.catalogue.models import CourseSession
 from training.quality.rules import ProofKind
 from training.quality.session_folder import GENERATED_DOCUMENTS, build_session_zip, render_session_document
 from training.quality.session_proofs import SessionProofs, get_session_proofs
@@ -28,6 +29,8 @@ LACKING = status_tag("À compléter", Tone.WARNING)
 
 class ProofsPart(DetailPart):
     """The evidence section, shown for the network's past sessions to users who manage registrations."""
+
+    record: CourseSession
 
     @cached_property
     def proofs(self) -> SessionProofs | None:
@@ -65,11 +68,9 @@ class ProofsPart(DetailPart):
     def state(self, proof: ProofKind) -> str:
         if proof not in self.proofs.gaps:
             return COMPLETE
-        return (
-            LACKING
-            if self.proofs.gaps[proof]
-            else status_tag("En attente des noms des participants", Tone.INFO)
-        )
+        if self.proofs.gaps[proof]:
+            return LACKING
+        return status_tag("En attente des noms des participants", Tone.INFO)
 
     def get_proof_links(self) -> dict[ProofKind, str | list]:
         """Return the links to the pages and PDFs that show each kind of evidence."""
@@ -122,7 +123,7 @@ class SessionFolderView(SessionDownloadView):
             return (
                 f"{piece}-{day}-{self.session.pk}.pdf",
                 "application/pdf",
-                render_session_document(self.session, piece)[1],
+                render_session_document(self.session, piece),
             )
         return (
             f"dossier-session-{day}-{self.session.pk}.zip",

@@ -60,13 +60,17 @@ def build_form_parts(
     statuses = [_line(item.label, by_status.get(item)) for item in TraineeCategory]
     statuses += [_line(UNKNOWN_STATUS_LABEL, by_status[None])] if None in by_status else []
     # The form adds up the rounded figures, and requires the same total in parts F-1, F-3 and F-4.
-    total = (sum(line[1] for line in statuses), sum(line[2] for line in statuses), None)
+    total_people = sum(people for _, people, _, _ in statuses)
+    total_hours = sum(hours for _, _, hours, _ in statuses)
+    total = (total_people, total_hours, None)
     sums = [
         (item.label, None, None, round_to_integer(revenue[item]))
         for item in RevenueSource
         if revenue.get(item)
     ]
-    sums += [("Total", None, None, sum(line[3] for line in sums))] if sums else []
+    if sums:
+        total_amount = sum(amount for _, _, _, amount in sums)
+        sums.append(("Total", None, None, total_amount))
     return [
         ("C. Origine des produits, hors taxes", sums),
         ("E. Personnes qui ont donné des heures de formation", [
@@ -111,12 +115,10 @@ class YearlyReport(reports.ReportView):
     def year(self) -> int:
         requested = self.request.GET.get("annee", "")
         current = timezone.localdate().year
-        month = timezone.localdate().month
-        return (
-            int(requested)
-            if requested.isdecimal() and len(requested) == 4 and current - 10 <= int(requested) <= current
-            else current - (month <= LAST_FILING_MONTH)
-        )
+        if requested.isdecimal() and len(requested) == 4 and current - 10 <= int(requested) <= current:
+            return int(requested)
+        is_filing_period = timezone.localdate().month <= LAST_FILING_MONTH
+        return current - 1 if is_filing_period else current
 
     @cached_property
     def rows(self):
@@ -129,7 +131,7 @@ class YearlyReport(reports.ReportView):
     @cached_property
     def parts(self):
         products = Counter(get_invoiced_fees(self.year))
-        products.update(self.funder_revenue[0])  # Adding two counters would drop the negative lines.
+        products.update(self.funder_revenue.received)  # Adding two counters would drop the negative lines.
         return build_form_parts(self.rows, get_trainer_rows(self.year), products)
 
     def get_export_table(self):
@@ -147,16 +149,17 @@ class YearlyReport(reports.ReportView):
 
     def get_context_data(self, **kwargs):
         current_year = timezone.localdate().year
+        people = {row.person or f"erased {row.registration}" for row in self.rows}
+        without_status = [row for row in self.rows if row.status is None]
+        uncounted = [(session, describe_uncounted(session)) for session in get_incomplete_sessions(self.year)]
         return super().get_context_data(**kwargs) | {
             "year": self.year,
             "years": range(current_year, current_year - 5, -1),
-            "people": len({row.person or f"erased {row.registration}" for row in self.rows}),
-            "unknown": sum(row.status is None for row in self.rows),
+            "people": len(people),
+            "unknown": len(without_status),
             "unknown_employers": [link_to_record(row) for row in get_employers_of_unknown_sector(self.year)],
-            "promised": self.funder_revenue[1],
-            "uncounted": [
-                (session, describe_uncounted(session)) for session in get_incomplete_sessions(self.year)
-            ],
+            "promised": self.funder_revenue.promised,
+            "uncounted": uncounted,
             "parts": self.parts,
         }
 

@@ -9,11 +9,13 @@ class Command(BaseCommand):
     help = "Compares each signed charter of a course, and its PDF, with the prints taken when it was signed."
 
     def handle(self, **options):
-        problems, checked_count = verify_signed_charters()
-        for charter, problem in problems:
+        report = verify_signed_charters()
+        for charter, problem in report.problems.items():
             self.stdout.write(
                 f"{charter.course.reference}, {charter.year}, version {charter.version}: {problem}"
             )
-        if problems:
-            raise CommandError(f"{len(problems)} of {checked_count} signed charters are not what was signed.")
-        self.stdout.write(f"{checked_count} signed charters are what was signed.")
+        if report.problems:
+            raise CommandError(
+                f"{len(report.problems)} of {report.checked_count} signed charters are not what was signed."
+            )
+        self.stdout.write(f"{report.checked_count} signed charters are what was signed.")
