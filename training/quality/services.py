@@ -214,22 +214,19 @@ def get_sessions_due_for_feedback(after: timedelta) -> QuerySet[CourseSession]:
 
 def request_partner_opinions() -> int:
     """Send the feedback requests that are due to trainers and employers. Return the number of e-mails."""
-    sent = [
-        _request_opinion(
-            session, PartnerOpinion.Source.TRAINER, person, person.preferred_email, person=person
-        )
-        for session in get_sessions_due_for_feedback(TRAINERS_AFTER)
-        for person in sorted(get_session_trainers(session), key=lambda person: person.pk)
-    ]
+    sent_count = 0
+    for session in get_sessions_due_for_feedback(TRAINERS_AFTER):
+        source = PartnerOpinion.Source.TRAINER
+        for person in sorted(get_session_trainers(session), key=lambda person: person.pk):
+            if _request_opinion(session, source, person, person.preferred_email, person=person):
+                sent_count += 1
     for session in get_sessions_due_for_feedback(EMPLOYERS_AFTER):
+        source = PartnerOpinion.Source.EMPLOYER
         employer_ids = session.registrations.filter(state=State.ATTENDED).values("organisation")
-        sent += [
-            _request_opinion(
-                session, PartnerOpinion.Source.EMPLOYER, employer, employer.email, organisation=employer
-            )
-            for employer in Organisation.objects.filter(pk__in=employer_ids).order_by("pk")
-        ]
-    return sum(sent)
+        for employer in Organisation.objects.filter(pk__in=employer_ids).order_by("pk"):
+            if _request_opinion(session, source, employer, employer.email, organisation=employer):
+                sent_count += 1
+    return sent_count
 
 
 @transaction.atomic

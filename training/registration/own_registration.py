@@ -88,7 +88,7 @@ class RegistrationActionsMixin:
         questionnaire = get_open_questionnaire(registration)
         can_add_to_calendar = is_confirmed and not session.has_ended()
         # An offered seat has its own button to decline it.
-        shows_cancel_form = can_cancel and not session.has_started() and registration.state != State.OFFERED
+        is_cancel_form_useful = not session.has_started() and registration.state != State.OFFERED
         shows_deadline = is_confirmed and cancel_before is not None and not is_late
         context = {
             "registration": registration,
@@ -104,7 +104,8 @@ class RegistrationActionsMixin:
             "rule": terms.get_priority_display(),
             "can_add_to_calendar": can_add_to_calendar,
             "has_buttons": bool(certificate or questionnaire or can_add_to_calendar),
-            "shows_cancel_form": shows_cancel_form,
+            "may_cancel": can_cancel,
+            "is_cancel_form_useful": is_cancel_form_useful,
             "shows_deadline": shows_deadline,
             "is_late": is_late,
             "cancel_before": cancel_before,

@@ -167,7 +167,7 @@ def test_order_is_one_payment_and_one_invoice_for_the_seats_it_still_has(helloas
     other = place(event, "Hugy", "Vidy", email="autre@chu.invalid", fee=FEE | {"by_card": True})
     first = order.registrations.earliest("pk")
     assert how_to_pay(first) is None
-    start(how_to_pay(order=order)["link"].target)
+    start(how_to_pay(order=order).card.link.target)
     cancel(registration=first, reason="work")
     assert after(61, card.release_unpaid_seats)[1:3] == ["confirmed"] * 2
     helloasso.pay()
@@ -183,7 +183,7 @@ def test_only_its_representative_pays_on_the_account_of_a_hospital(helloasso, ev
     hospital, director = employer(order_number="MARCHE-7", service_code="SVC-9")
     verified(director.user, OFFICE if is_representative else "direction@exemple.invalid")
     order = place(event, "Barault", organisation=hospital, fee={"payer": "employer"})
-    start(how_to_pay(order=order)["link"].target)
+    start(how_to_pay(order=order).card.link.target)
     helloasso.pay()
     read_open_checkouts()
     invoice = Invoice.objects.with_balance().get()
@@ -198,18 +198,18 @@ def test_who_pays_for_herself_in_an_order_is_a_purchase_of_her_own(helloasso, ev
     order = place(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
     own = order.registrations.earliest("pk")
     correct_fee(fee=own.fee, payer="person", billed_to="3 rue Privée\n81000 Albi")
-    assert (how_to_pay(order=order).amount_due, how_to_pay(own)["amount_due"]) == (360, 180)
-    assert how_to_pay(own)["deadline"] is None
-    start(how_to_pay(own)["link"].target)
+    assert (how_to_pay(order=order).card.amount_due, how_to_pay(own).card.amount_due) == (360, 180)
+    assert how_to_pay(own).card.deadline is None
+    start(how_to_pay(own).card.link.target)
     helloasso.pay()
     read_open_checkouts()
-    assert [link.target.person for link in how_to_pay(own)["invoices"]] == [own.person]
-    assert (how_to_pay(order=order)["invoices"], how_to_pay(order=order).amount_due) == ([], 360)
+    assert [link.target.person for link in how_to_pay(own).invoices] == [own.person]
+    assert (how_to_pay(order=order).invoices, how_to_pay(order=order).card.amount_due) == ([], 360)
     assert after(61) == ["confirmed", "cancelled", "cancelled"]
 
 
 def test_payer_does_not_change_during_a_checkout(helloasso, event):
-    fee = how_to_pay(order=place(event, "Barault", "Costier", fee=FEE))["link"].target
+    fee = how_to_pay(order=place(event, "Barault", "Costier", fee=FEE)).card.link.target
     start(fee)
     with pytest.raises(BusinessRuleError, match="paiement par carte est en cours"):
         correct_fee(fee=fee, payer="person")
@@ -219,9 +219,9 @@ def test_credited_seat_is_neither_offered_nor_invoiced_again(helloasso, event):
     order = place(event, "Barault", "Costier", fee=FEE)
     invoice = invoice_by_staff(event)
     issue_credit_note(invoice=invoice, reason="Places offertes", send=False)
-    assert how_to_pay(order=order).amount_due == 0
+    assert how_to_pay(order=order).card.amount_due == 0
     correct_fee(fee=order.registrations.latest("pk").fee, price=50)
-    start(how_to_pay(order=order)["link"].target)
+    start(how_to_pay(order=order).card.link.target)
     helloasso.pay()
     read_open_checkouts()
     assert Invoice.objects.latest("pk").total == Payment.objects.get().amount == 50
@@ -236,13 +236,13 @@ def test_unpaid_person_who_has_checked_in_keeps_her_seat_and_blocks_nobody(hello
 def test_order_pays_for_its_seats_then_for_the_one_that_was_waiting(helloasso, event):
     CourseSession.objects.update(capacity=2)
     order = place(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
-    start(how_to_pay(order=order)["link"].target)
+    start(how_to_pay(order=order).card.link.target)
     helloasso.pay()
     assert after(120) == ["confirmed", "confirmed", "waiting"]
-    assert how_to_pay(order=order).amount_due == 0
+    assert how_to_pay(order=order).card.amount_due == 0
     registering.place(registration=order.registrations.latest("pk"), one_more=True)
     assert after(240) == ["confirmed"] * 3
-    start(how_to_pay(order=order)["link"].target)
+    start(how_to_pay(order=order).card.link.target)
     helloasso.pay()
     read_open_checkouts()
     assert [(row.total, row.paid) for row in Invoice.objects.with_balance()] == [(180, 180), (360, 360)]
@@ -257,7 +257,7 @@ def test_payments_on_both_sides_of_midnight_settle_their_own_invoices(helloasso,
     order = place(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
 
     def pay():
-        start(how_to_pay(order=order)["link"].target)
+        start(how_to_pay(order=order).card.link.target)
         helloasso.pay(date=timezone.now().astimezone(zone).isoformat())
         advance_clock(timedelta(minutes=4))
         read_open_checkouts()
@@ -272,9 +272,9 @@ def test_payments_on_both_sides_of_midnight_settle_their_own_invoices(helloasso,
 def test_transferred_seat_is_not_paid_again_and_hides_the_first_invoice(helloasso, event):
     registration = sign_up(event)
     invoice_by_staff(event)
-    assert len(how_to_pay(registration)["invoices"]) == 1
+    assert len(how_to_pay(registration).invoices) == 1
     payment = how_to_pay(replace(registration=registration, person=professional(2)))
-    assert (payment["invoices"], payment.amount_due) == ([], 0)
+    assert (payment.invoices, payment.card.amount_due) == ([], 0)
 
 
 def test_confirmation_leads_to_a_page_that_names_nobody_and_can_switch_to_an_invoice(
@@ -309,7 +309,7 @@ def test_card_is_neither_offered_nor_awaited_while_the_network_cannot_invoice(he
 
 def test_invoice_issued_for_a_card_payment_is_receipted_and_not_to_deposit(helloasso, event):
     order = place(event, "Barault", fee=FEE | {"by_card": True, "siret": "26810001300013"})
-    start(how_to_pay(order=order)["link"].target)
+    start(how_to_pay(order=order).card.link.target)
     helloasso.pay()
     read_open_checkouts()
     text = " ".join(read(get_invoice_pdf(Invoice.objects.get())).text.split())

@@ -58,7 +58,8 @@ def build_form_parts(
     by_internal = get_totals_by(trainer_rows, lambda item: item.internal)
     remote = get_totals_by((row for row in trainees if row.remote), lambda row: None).get(None)
     statuses = [_line(item.label, by_status.get(item)) for item in TraineeCategory]
-    statuses += [_line(UNKNOWN_STATUS_LABEL, by_status[None])] if None in by_status else []
+    if None in by_status:
+        statuses.append(_line(UNKNOWN_STATUS_LABEL, by_status[None]))
     # The form adds up the rounded figures, and requires the same total in parts F-1, F-3 and F-4.
     total_people = sum(people for _, people, _, _ in statuses)
     total_hours = sum(hours for _, _, hours, _ in statuses)
