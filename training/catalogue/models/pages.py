@@ -5,6 +5,7 @@ from django.template.response import TemplateResponse
 from django.utils import timezone
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from wagtail.fields import RichTextField
+from wagtail.query import PageQuerySet
 
 from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.layout.pagination import paginate
@@ -47,17 +48,17 @@ class CataloguePage(RoutablePageMixin, BasePage):
             if not Course.objects.filter(slug=slug, charters__published_at__isnull=False).exists():
                 raise Http404
             return TemplateResponse(request, "training/catalogue/course_offline.html", status=404)
-        is_certified = offered.course.is_training and offered.course.provider.is_certified(
-            timezone.localdate()
-        )
+        course = offered.course
+        guidelines: PageQuerySet = course.guidelines.all()  # type: ignore[assignment]
+        is_certified = course.is_training and course.provider.is_certified(timezone.localdate())
         return self.render(
             request,
             template="training/catalogue/course.html",
             context_overrides={
                 "offered_course": offered,
-                "course": offered.course,
+                "course": course,
                 "structured_data": describe_course(offered, f"{self.get_full_url(request)}{slug}/"),
-                "guidelines": filter_public_pages(offered.course.guidelines.all()),
+                "guidelines": filter_public_pages(guidelines),
                 "certified": is_certified,
                 "breadcrumbs": [*self.breadcrumbs(request), (offered.title, "")],
             },
