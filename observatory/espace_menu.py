@@ -47,18 +47,21 @@ def counts_to_deposit(request: HttpRequest) -> EspacePanel | None:
 def submissions_to_fill(request: HttpRequest) -> list[EspacePanel] | None:
     if not (is_representative(request) or can_manage_boards(request)):
         return None
-    return [
-        EspacePanel(
-            f"{submission.collection} : {submission.organisation}",
-            f"{submission.get_state_display()}."
-            + " La date limite est passée, mais vous pouvez encore répondre."
-            * (submission.collection.due_on < today()),
-            SubmissionLink(submission, request.user.person).path,
-            "Ouvrir le formulaire",
-            submission.collection.due_on,
+    panels = []
+    for submission in get_user_submissions(request.user).pending():
+        status = f"{submission.get_state_display()}."
+        if submission.collection.due_on < today():
+            status += " La date limite est passée, mais vous pouvez encore répondre."
+        panels.append(
+            EspacePanel(
+                f"{submission.collection} : {submission.organisation}",
+                status,
+                SubmissionLink(submission, request.user.person).path,
+                "Ouvrir le formulaire",
+                submission.collection.due_on,
+            )
         )
-        for submission in get_user_submissions(request.user).pending()
-    ]
+    return panels
 
 
 register_entry(

@@ -60,16 +60,15 @@ def merge_submissions(sides):
         is_final=lambda row: bool(row.submitted_on),
         describe_conflict=lambda row: f"Les deux fiches ont transmis leurs données (« {row.collection} »).",
     )
-    return steps + [
-        ChangeStep.only(
-            step.into,
-            board_ids=step.into.board_ids + step.row.board_ids,
-            cells={key: step.row.cells[key] for key in map(get_board_key, step.row.board_ids)}
-            | step.into.cells,
-        )
-        for step in steps
-        if isinstance(step, DropStep) and step.row.board_ids and not step.into.submitted_on
-    ]
+    takeovers = []
+    for step in steps:
+        if isinstance(step, DropStep) and step.row.board_ids and not step.into.submitted_on:
+            board_ids = step.into.board_ids + step.row.board_ids
+            board_cells = {key: step.row.cells[key] for key in map(get_board_key, step.row.board_ids)}
+            takeovers.append(
+                ChangeStep.only(step.into, board_ids=board_ids, cells=board_cells | step.into.cells)
+            )
+    return steps + takeovers
 
 
 def merge_indicator_values(sides):

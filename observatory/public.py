@@ -173,17 +173,14 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
         published = Edition.objects.published().select_related("resolution__item__meeting__body")
         if not (edition := published.filter(pk=pk).first()):
             return render_withdrawn(request)
+        chapters = []
+        for chapter in edition.content["chapters"]:
+            tables = [table | {"cells": [table["headings"], *table["rows"]]} for table in chapter["tables"]]
+            chapters.append((chapter, tables, get_figure_table(chapter, edition.year)))
         context = {
             "edition": edition,
             "content": edition.content,
-            "chapters": [
-                (
-                    chapter,
-                    [table | {"cells": [table["headings"], *table["rows"]]} for table in chapter["tables"]],
-                    get_figure_table(chapter, edition.year),
-                )
-                for chapter in edition.content["chapters"]
-            ],
+            "chapters": chapters,
             "coverage": get_coverage_table(edition.content),
             "legend": LEGEND,
             "later": edition.get_later_editions().published().defer("content").first(),
@@ -210,13 +207,12 @@ def get_bulletin_context(bulletin: Bulletin) -> dict:
     alerts = Alert.objects.filter(
         fortnight__range=(bulletin.fortnight - rules.FORTNIGHTS_PER_YEAR + 1, bulletin.fortnight)
     )
+    cases_by_fortnight = {row["fortnight"]: row["cases"] for row in bulletin.figures["rows"]}
     return {
         "headline": bulletin.headline,
         "recent": [recent_row | {"cells": get_decimal_cells(recent_row, names)} for recent_row in recent],
         "headings": [COLUMN_HEADINGS[name] for name in names],
-        "curves": charts.build_three_year_chart(
-            {row["fortnight"]: row["cases"] for row in bulletin.figures["rows"]}, bulletin.fortnight
-        ),
+        "curves": charts.build_three_year_chart(cases_by_fortnight, bulletin.fortnight),
         "provisional": count_provisional_fortnights(bulletin),
         "notes": alerts.exclude(public_note=""),
     }

@@ -27,10 +27,12 @@ class ProjectsPage(RoutablePageMixin, IntroducedPage):
     def projects(self, request):
         projects = Project.objects.filter(public=True).with_progress().order_by("-pk")
         linked = Agreement.objects.in_force().filter(public=True, kind__in=Agreement.PUBLIC_KINDS)
+        linked = linked.order_by("title")
         context = {
             "running": [project for project in projects if project.phase not in Phase.FINAL_PHASES],
             "over": [project for project in projects if project.phase in Phase.FINAL_PHASES],
-            "linked": linked.order_by("title"),
+            "linked": linked,
+            "is_empty": not projects and not linked,
         }
         return self.render(request, context_overrides=context)
 
@@ -42,7 +44,7 @@ class ProjectsPage(RoutablePageMixin, IntroducedPage):
         context = {
             "project": project,
             "partners": project.partners.select_related("organisation"),
-            "funding": [(funder, euros(amount)) for _, funder, amount in project.funding()],
+            "funding": [(grant.funder, euros(grant.amount)) for grant in project.funding()],
             "attachments": project.attachments.filter(public=True),
             "breadcrumbs": [*self.breadcrumbs(request), (project.title, request.path)],
         }

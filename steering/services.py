@@ -40,11 +40,8 @@ def save_child_row(*, record: Model, line: ChildRow, user: User | None = None) -
     """
     lock_record(record)
     lines = type(line).objects.filter(**{str(record._meta.model_name): record})
-    if (
-        lines.exclude(pk=line.pk)
-        .filter(**{name: getattr(line, name) for name in line.UNIQUE_FIELDS})
-        .exists()
-    ):
+    unique_values = {name: getattr(line, name) for name in line.UNIQUE_FIELDS}
+    if lines.exclude(pk=line.pk).filter(**unique_values).exists():
         raise BusinessRuleError(f"« {line} » y figure déjà.")
     before = lines.filter(pk=line.pk).first()
     line.save()

@@ -57,19 +57,22 @@ def load_centre_histories(boards: Iterable[TumorBoard]) -> dict[int, CentreHisto
     )
     for centre in by_facility.union(by_board, all=True).order_by("change"):
         left["board" if centre.change else "facility", centre.key].append((centre.left_on, centre))
-    return {
-        board.pk: [
-            *sorted(
-                left["facility", board.organisation_id]
-                + left["facility", board.organisation and board.organisation.parent_id]
-                + left["board", board.pk],
-                key=lambda row: row[0],
-            ),
-            (date.max, board.centre),
+    histories = {}
+    for board in boards:
+        parent_id = board.organisation.parent_id if board.organisation else None
+        departures = [
+            *left["facility", board.organisation_id],
+            *left["facility", parent_id],
+            *left["board", board.pk],
         ]
-        for board in boards
-    }
+        departures.sort(key=lambda departure: departure[0])
+        histories[board.pk] = [*departures, (date.max, board.centre)]
+    return histories
 
 
 def get_centre_on(history: CentreHistory, day: date) -> Organisation | None:
-    return next((centre for end_on, centre in history if day < end_on), history[-1][1])
+    for end_on, centre in history:
+        if day < end_on:
+            return centre
+    _, current_centre = history[-1]
+    return current_centre

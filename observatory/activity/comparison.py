@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
+from dataclasses import dataclass
 from datetime import date, timedelta
 from math import ceil
 from operator import attrgetter
@@ -34,7 +35,9 @@ class Measure(NamedTuple):
             known = [value for value in map(read, meetings) if value is not None]
             return sum(known) if known else None
         held = [row for row in meetings if row.meetings and read(row) is not None]
-        return sum(map(read, held)) / sum(row.meetings for row in held) if held else None
+        if not held:
+            return None
+        return sum(map(read, held)) / sum(row.meetings for row in held)
 
 
 MEASURES = {
@@ -65,9 +68,10 @@ class PeriodActivity:
         self.working_days = sum(is_working_day(first + timedelta(offset)) for offset in range(self.days))
         self.mask = (1 << self.days) - 1
         self.meetings = defaultdict(list)
-        self.submitted = defaultdict(int)
+        self.submitted: dict[int, int] = defaultdict(int)
         self.spans = defaultdict(list)
-        self.is_whole_months = first.day == (last + timedelta(1)).day == 1
+        day_after = last + timedelta(days=1)
+        self.is_whole_months = first.day == 1 and day_after.day == 1
         totals = FortnightTotal.objects.current().filter(
             fortnight__range=(rules.get_fortnight(first), rules.get_fortnight(last))
         )
@@ -76,13 +80,14 @@ class PeriodActivity:
         ):
             days = WHOLE_FORTNIGHT_MASK if is_complete else days
             offset = (rules.first_day(number) - first).days
-            self.submitted[board] |= (days << offset if offset > 0 else days >> -offset) & self.mask
+            days_from_first = days << offset if offset > 0 else days >> -offset
+            self.submitted[board] |= days_from_first & self.mask
         rows = MeetingCount.objects.current().overlapping(first, last)
         for row in rows.values_list("board", "on", "until", *Counts._fields, named=True):
             if row.on >= first:
                 self.meetings[row.board].append(row)
             if row.until:
-                span = (2 << (row.until - first).days) - (1 << max(0, (row.on - first).days))
+                span = rules.get_span_mask(max(row.on, first), row.until, origin=first)
                 self.spans[row.board].append(span & self.mask)
                 if row.on < first or row.until > last:
                     self.submitted[row.board] &= ~span
@@ -98,6 +103,13 @@ class ComparedMeasure(NamedTuple):
     @property
     def change(self) -> str:
         return "" if self.now is None else rules.format_percent_change(self.now, self.before)
+
+
+@dataclass(frozen=True)
+class ComparisonChart:
+    days_per_point: int
+    #: The headings, then a row for each point: its first day and the formatted value of each period.
+    rows: list[list[str]]
 
 
 class PeriodComparison:
@@ -126,15 +138,17 @@ class PeriodComparison:
             spans = period.spans[board] + reference.spans[board]
             while split := next((span for span in spans if span & missing and span & ~missing), 0):
                 missing |= split
-            if now & before & ~missing and not (self.is_weekly and missing):
+            common_days = now & before & ~missing
+            if common_days and not (self.is_weekly and missing):
                 self.missing[board] = missing
-        self._compared = {
-            (side, board): [
-                row for row in side.meetings[board] if not mask or self.is_compared(side, board, row.on)
-            ]
-            for side in self.periods
-            for board, mask in self.missing.items()
-        }
+        self._compared = {}
+        for side in self.periods:
+            for board, missing in self.missing.items():
+                self._compared[side, board] = [
+                    row
+                    for row in side.meetings[board]
+                    if not missing or self.is_compared(side, board, row.on)
+                ]
 
     def describe_coverage(self, compared: Iterable[int], listed: Collection[int]) -> str:
         """Return the share of the listed boards' days that are compared, as a percentage."""
@@ -143,7 +157,10 @@ class PeriodComparison:
         return rules.format_coverage(received, days.bit_count() * len(listed))
 
     def is_compared(self, period: PeriodActivity, board: int, day: date) -> bool:
-        return board in self.missing and not self.missing[board] >> (day - period.first).days & 1
+        if board not in self.missing:
+            return False
+        day_mask = 1 << (day - period.first).days
+        return not self.missing[board] & day_mask
 
     def get_meetings(self, period: PeriodActivity, boards: Iterable[int]) -> list[Any]:
         """Return the rows of these boards that are compared, in one of the two periods."""
@@ -166,10 +183,11 @@ class PeriodComparison:
         value = measure.compute(self.get_meetings(period, boards))
         if measure.is_mean or not boards:
             return value
-        return (value or 0) * 7 / period.days if self.is_weekly else value or 0
+        total = value or 0
+        return total * 7 / period.days if self.is_weekly else total
 
-    def build_chart(self, measure: Measure, boards: Collection[int]) -> tuple[int, list[list[str]]]:
-        """Return the number of days per point, and the rows of a chart that superimposes the two periods.
+    def build_chart(self, measure: Measure, boards: Collection[int]) -> ComparisonChart:
+        """Return a chart that superimposes the two periods.
 
         The chart ends with the studied period, whose dates label its axis.
         A period's last point is dropped if it is shorter than the others, because it would look like a fall.
@@ -180,21 +198,16 @@ class PeriodComparison:
         for period in self.periods:
             for row in self.get_meetings(period, boards):
                 points[period, (row.on - period.first).days // step].append(row)
-        return step, [
-            ["À partir du", "Période étudiée", "Référence"],
-            *(
-                [
-                    french_date(self.periods[0].first + timedelta(rank * step), "d/m/Y"),
-                    *(
-                        format_value(
-                            measure.compute(points[period, rank]) if rank < period.days // step else None
-                        )
-                        for period in self.periods
-                    ),
-                ]
-                for rank in range(days // step)
-            ),
-        ]
+        rows = [["À partir du", "Période étudiée", "Référence"]]
+        for rank in range(days // step):
+            start_on = self.periods[0].first + timedelta(days=rank * step)
+            cells = [french_date(start_on, "d/m/Y")]
+            for period in self.periods:
+                is_whole_point = rank < period.days // step
+                value = measure.compute(points[period, rank]) if is_whole_point else None
+                cells.append(format_value(value))
+            rows.append(cells)
+        return ComparisonChart(days_per_point=step, rows=rows)
 
 
 def _is_reported(measure: Measure, meetings: list[Any]) -> bool:
@@ -207,5 +220,10 @@ def format_value(value: float | None) -> str:
     """Format a count as « 1 234 », an average as « 7,25 », « 360,8 » or « 1 209 », and None as a dash."""
     if value is None:
         return "–"
-    decimals = 0 if isinstance(value, int) or value >= 1000 else 1 if value >= 100 else 2
+    if isinstance(value, int) or value >= 1000:
+        decimals = 0
+    elif value >= 100:
+        decimals = 1
+    else:
+        decimals = 2
     return f"{value:,.{decimals}f}".replace(",", "\u202f").replace(".", ",")

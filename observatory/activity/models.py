@@ -44,7 +44,7 @@ class ExcludedPeriod(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.reason}, {rules.format_period(self.first_on, self.last_on)}"
 
     @classmethod
@@ -88,7 +88,7 @@ class Alert(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.label}, {self.period} : {self.gap} ({self.observed} pour {self.expected} attendus)"
 
     @property
@@ -118,7 +118,7 @@ class Bulletin(models.Model):
         ordering = ["-pk"]
         default_permissions = ("add",)
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Activité jusqu’au {french_date(rules.last_day(self.fortnight))}"
 
     @property
@@ -133,19 +133,17 @@ class Bulletin(models.Model):
         for stored in self.figures["recent"]:
             number = stored["fortnight"]
             row = {"listed": None} | rows[number]
-            total = row["cases"]
-            recent.append(
-                {"evolutions": [None, None], "calendar": "", "complete": True}
-                | stored
-                | row
-                | {
-                    "period": rules.format_fortnight(number),
-                    "provisional": number > self.figures["settled_until"],
-                    "sentence": TOO_FEW_CASES_MESSAGE
-                    if total is None
-                    else describe_total(total, "dossiers", row["boards"], row["listed"]),
-                }
-            )
+            if row["cases"] is None:
+                sentence = TOO_FEW_CASES_MESSAGE
+            else:
+                sentence = describe_total(row["cases"], "dossiers", row["boards"], row["listed"])
+            defaults = {"evolutions": [None, None], "calendar": "", "complete": True}
+            computed = {
+                "period": rules.format_fortnight(number),
+                "provisional": number > self.figures["settled_until"],
+                "sentence": sentence,
+            }
+            recent.append(defaults | stored | row | computed)
         return recent
 
     @property

@@ -58,6 +58,11 @@ def get_days_mask(fortnight: int, first: date, last: date) -> int:
     )
 
 
+def get_span_mask(first: date, last: date, *, origin: date) -> int:
+    """Return a bitmask of the days of a period. The lowest bit is `origin`, which is not after `first`."""
+    return (2 << (last - origin).days) - (1 << (first - origin).days)
+
+
 @cache
 def get_working_days_mask(fortnight: int, department: str | None) -> int:
     """Return a bitmask of a fortnight's working days in a department (see `get_days_mask`)."""
@@ -220,9 +225,9 @@ class FortnightComparison:
     @property
     def working_days(self) -> tuple[int, int]:
         """The number of working days of the fortnight and of its reference."""
-        return count_working_days(self.fortnight, self.departments), count_working_days(
-            self.reference, self.departments
-        )
+        days = count_working_days(self.fortnight, self.departments)
+        reference_days = count_working_days(self.reference, self.departments)
+        return days, reference_days
 
     @property
     def coverage(self) -> float:
@@ -249,12 +254,22 @@ def compare_fortnights(
     """
     both = now.keys() & before.keys()
     missing = sorted(board for board in before.keys() - both if board not in closed and before[board])
+    common_total = sum(now[board] for board in both)
+    common_total_before = sum(before[board] for board in both)
+    common_departments = tuple(departments[board] for board in both) if departments else ()
     return FortnightComparison(
-        fortnight, reference, tuple(now), sum(now.values()), sum(before.values()),
-        sum(now[board] for board in both), sum(before[board] for board in both),
-        tuple(missing), sum(before[board] for board in missing), len(both),
-        tuple(departments[board] for board in both) if departments else (),
-    )  # fmt: skip
+        fortnight=fortnight,
+        reference=reference,
+        boards=tuple(now),
+        total=sum(now.values()),
+        total_before=sum(before.values()),
+        common_total=common_total,
+        common_total_before=common_total_before,
+        missing=tuple(missing),
+        missing_total_before=sum(before[board] for board in missing),
+        common_board_count=len(both),
+        departments=common_departments,
+    )
 
 
 @dataclass(frozen=True)
@@ -289,31 +304,27 @@ def assess_fortnights(
     assessments: list[FortnightAssessment] = []
     history: list[tuple[int, float]] = []
     for comparison in comparisons:
-        days = comparison.working_days
-        ratios = [
-            ratio for fortnight, ratio in history if fortnight >= comparison.fortnight - FORTNIGHTS_PER_YEAR
-        ][-HISTORY_FORTNIGHTS:]
-        gap = (
-            compute_deviation(
-                comparison.common_total, comparison.common_total_before, *days, ratios, thresholds
+        days, reference_days = comparison.working_days
+        a_year_earlier = comparison.fortnight - FORTNIGHTS_PER_YEAR
+        ratios = [ratio for fortnight, ratio in history if fortnight >= a_year_earlier]
+        gap = None
+        if comparison.common_total_before:
+            gap = compute_deviation(
+                observed=comparison.common_total,
+                reference=comparison.common_total_before,
+                days=days,
+                reference_days=reference_days,
+                ratios=ratios[-HISTORY_FORTNIGHTS:],
+                thresholds=thresholds,
             )
-            if comparison.common_total_before
-            else None
-        )
         level = _get_level(comparison, gap, settled_until)
-        if (
-            level == AlertLevel.WATCH
-            and assessments
-            and assessments[-1].level in (AlertLevel.WATCH, AlertLevel.ALERT)
-        ):
+        previous_level = assessments[-1].level if assessments else None
+        if level == AlertLevel.WATCH and previous_level in (AlertLevel.WATCH, AlertLevel.ALERT):
             level = AlertLevel.ALERT
         if level == AlertLevel.NORMAL and comparison.common_total and comparison.fortnight not in excluded:
-            history.append(
-                (
-                    comparison.fortnight,
-                    comparison.common_total / days[0] / (comparison.common_total_before / days[1]),
-                )
-            )
+            per_day = comparison.common_total / days
+            per_day_before = comparison.common_total_before / reference_days
+            history.append((comparison.fortnight, per_day / per_day_before))
         assessments.append(FortnightAssessment(comparison, level, gap))
     return assessments
 
@@ -343,7 +354,10 @@ class PercentChange(NamedTuple):
 
 def format_coverage(received: int, expected: int) -> str:
     """Format a share as « 28,6 % », rounded down so that only a complete one reads « 100 % »."""
-    return f"{1000 * received // expected / 10:g} %".replace(".", ",") if expected else "–"
+    if not expected:
+        return "–"
+    per_thousand = 1000 * received // expected
+    return f"{per_thousand / 10:g} %".replace(".", ",")
 
 
 def format_percent_change(now: float, before: float | None, digits: int = 1) -> str:
@@ -356,7 +370,8 @@ def format_percent_change(now: float, before: float | None, digits: int = 1) -> 
 
 def describe_total(total: int, unit: str, counted: int, listed: int | None) -> str:
     """Return a total with the boards it covers: « 2 557 dossiers dans 66 RCP sur 230. »"""
-    return f"{format_thousands(total)} {unit} dans {counted} RCP{f' sur {listed}' if listed else ''}."
+    out_of = f" sur {listed}" if listed else ""
+    return f"{format_thousands(total)} {unit} dans {counted} RCP{out_of}."
 
 
 def describe_same_boards(count: int) -> str:
@@ -370,9 +385,9 @@ def describe_evolution(comparison: FortnightComparison) -> PercentChange | None:
     now = format_thousands(comparison.common_total)
     before = format_thousands(comparison.common_total_before)
     compared = f"{now} contre {before} en {last_day(comparison.reference).year}"
-    if (comparison.total, comparison.total_before) != (
-        comparison.common_total,
-        comparison.common_total_before,
+    if (
+        comparison.total != comparison.common_total
+        or comparison.total_before != comparison.common_total_before
     ):
         compared += f", {describe_same_boards(comparison.common_board_count)}"
     return PercentChange(

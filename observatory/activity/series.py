@@ -78,18 +78,20 @@ def build_scopes(
     parts: dict[tuple[str, str], set] = defaultdict(set, {name: set() for name in (*names.values(), others)})
     for board in boards:
         parts[f"rcp-{board.pk}", f"{board.title}, {board.organisation}"].add(board.pk)
-        centre, *later = {get_centre_on(histories[board.pk], day) for day in days}
-        parts[names[centre] if centre and not later else others].add(board.pk)
+        centre, *other_centres = {get_centre_on(histories[board.pk], day) for day in days}
+        centre_part = names[centre] if centre and not other_centres else others
+        parts[centre_part].add(board.pk)
         if department := board.organisation.department:
             parts[f"departement-{department.code}", department.name].add(board.pk)
         for site in board.site_list:
             parts[f"localisation-{site.code}", site.label].add(board.pk)
     region = BoardScope(REGION_SCOPE_KEY, "Toutes les RCP suivies", frozenset(board.pk for board in boards))
-    return {REGION_SCOPE_KEY: region} | {
-        key: BoardScope(key, label, frozenset(parts[key, label]))
-        for key, label in sorted(parts, key=lambda part: normalize_for_search(part[1]))
-        if key.partition("-")[0] in kinds
-    }
+    scopes = {REGION_SCOPE_KEY: region}
+    for key, label in sorted(parts, key=lambda part: normalize_for_search(part[1])):
+        scope = BoardScope(key, label, frozenset(parts[key, label]))
+        if scope.kind in kinds:
+            scopes[key] = scope
+    return scopes
 
 
 def load_boards() -> dict[int, TumorBoard]:
@@ -133,7 +135,7 @@ class FortnightlySeries:
             for number in rules.get_overlapping_fortnights(period.first_on, period.last_on)
         }
         self.assessed_fortnights = range(last - FORTNIGHTS_PER_YEAR - RECENT_FORTNIGHT_COUNT, last + 1)
-        self._verdicts = {}
+        self._verdicts: dict[str, list[rules.FortnightAssessment]] = {}
 
     @cached_property
     def boards(self) -> dict[int, TumorBoard]:
@@ -142,18 +144,14 @@ class FortnightlySeries:
     @cached_property
     def counts(self) -> dict[int, dict[int, int]]:
         """Counts by fortnight and board id, for the assessed fortnights and those they are compared with."""
-        fortnights = {
-            *self.assessed_fortnights,
-            *(
-                number - 2 * FORTNIGHTS_PER_YEAR
-                for number in self.assessed_fortnights[-RECENT_FORTNIGHT_COUNT:]
-            ),
-        }
+        recent = self.assessed_fortnights[-RECENT_FORTNIGHT_COUNT:]
+        fortnights = set(self.assessed_fortnights)
+        fortnights |= {number - 2 * FORTNIGHTS_PER_YEAR for number in recent}
         fortnights |= {
             rules.get_reference_fortnight(number, self.excluded) for number in self.assessed_fortnights
         }
         rows = FortnightTotal.objects.delivered().filter(fortnight__in=fortnights).exclude(cases=None)
-        counts = defaultdict(dict)
+        counts: dict[int, dict[int, int]] = defaultdict(dict)
         for fortnight, board, count in rows.values_list("fortnight", "board", "cases"):
             counts[fortnight][board] = count
         return counts
@@ -175,11 +173,12 @@ class FortnightlySeries:
     @cached_property
     def _closing_days(self) -> dict[int, date]:
         """The day on which each closed board (by id), or its organiser, closed."""
-        return {
-            key: min(days)
-            for key, board in self.boards.items()
-            if (days := [day for day in (board.closed_on, board.organisation.closed_on) if day])
-        }
+        closing_days = {}
+        for board in self.boards.values():
+            days = [day for day in (board.closed_on, board.organisation.closed_on) if day]
+            if days:
+                closing_days[board.pk] = min(days)
+        return closing_days
 
     @cached_property
     def _departments(self) -> dict[int, str | None]:
@@ -202,7 +201,8 @@ class FortnightlySeries:
                 for fortnight in self.assessed_fortnights
             ]
             assessments = rules.assess_fortnights(comparisons, self.settled_until, self.excluded, thresholds)
-            self._verdicts[scope.key] = assessments[: -RECENT_FORTNIGHT_COUNT - 1 : -1]
+            recent = assessments[-RECENT_FORTNIGHT_COUNT:]
+            self._verdicts[scope.key] = list(reversed(recent))
         return self._verdicts[scope.key]
 
     def count_listed(self, fortnight: int, counted: Collection[int]) -> int:

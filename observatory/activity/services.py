@@ -45,9 +45,9 @@ def raise_alerts(on: date | None = None) -> None:
     When the whole region drops, its parts raise no alert of their own.
     """
     on = on or today()
-    series = FortnightlySeries(
-        rules.get_last_ended_fortnight(on, ObservatorySettings.locked().settling_days + 1), on=on
-    )
+    settings = ObservatorySettings.locked()
+    last_settled = rules.get_last_ended_fortnight(on, settings.settling_days + 1)
+    series = FortnightlySeries(last_settled, on=on)
     drops = _find_drops(series)
     recent = [
         assessment.comparison.fortnight
@@ -99,8 +99,11 @@ def explain_alert(
     changes = {
         name: [getattr(alert, name), new] for name, new in values.items() if getattr(alert, name) != new
     }
-    for name, value in (values | {"explained_on": today(), "explained_by": user}).items():
-        setattr(alert, name, value)
+    alert.cause = cause
+    alert.explanation = explanation
+    alert.public_note = public_note
+    alert.explained_on = today()
+    alert.explained_by = user
     alert.save()
     audit.record(alert, "observatory.explain", changes=changes, user=user)
 
@@ -134,14 +137,9 @@ def build_bulletin_figures(series: FortnightlySeries) -> dict:
 def _describe_fortnight(series: FortnightlySeries, compared: FortnightComparison) -> dict:
     """Return what the public reads beside the counts of a fortnight. It names nobody."""
     is_settled = compared.fortnight <= series.settled_until
-    comparisons = (
-        compared,
-        series.compare(
-            series.scopes[REGION_SCOPE_KEY],
-            compared.fortnight,
-            compared.fortnight - 2 * rules.FORTNIGHTS_PER_YEAR,
-        ),
-    )
+    region = series.scopes[REGION_SCOPE_KEY]
+    two_years_earlier = compared.fortnight - 2 * rules.FORTNIGHTS_PER_YEAR
+    comparisons = (compared, series.compare(region, compared.fortnight, two_years_earlier))
     evolutions = [
         _describe_public_evolution(comparison) if is_settled else None for comparison in comparisons
     ]
@@ -156,13 +154,11 @@ def _describe_fortnight(series: FortnightlySeries, compared: FortnightComparison
 def _describe_public_evolution(compared: FortnightComparison) -> dict | None:
     now = compared.common_total
     before = compared.common_total_before
-    if any(
-        is_too_small_to_publish(count)
-        for count in (now, before, compared.total - now, compared.total_before - before)
-    ):
+    revealed_counts = (now, before, compared.total - now, compared.total_before - before)
+    if any(is_too_small_to_publish(count) for count in revealed_counts):
         return None
     evolution = rules.describe_evolution(compared)
-    return evolution and evolution._asdict()
+    return evolution._asdict() if evolution else None
 
 
 def _count_listed(series: FortnightlySeries) -> dict[int, int]:
@@ -193,17 +189,18 @@ def _build_bulletin_rows(last: int) -> list[dict]:
         **sums,
         **known,
     )
-    return [
-        {"fortnight": row["fortnight"], "boards": row["boards"]}
-        | {name: _get_publishable_total(row, name) for name in BULLETIN_MEASURES}
-        | {
-            "cases_a_meeting": _mean(row["files"], row["of_meetings"])
-            if _get_publishable_total(row, "cases")
-            else None,
-            "physicians_a_meeting": _mean(row["presences"], row["attended"]),
-        }
-        for row in rows
-    ]
+    return [_build_bulletin_row(row) for row in rows]
+
+
+def _build_bulletin_row(sums: dict) -> dict:
+    totals = {name: _get_publishable_total(sums, name) for name in BULLETIN_MEASURES}
+    return {
+        "fortnight": sums["fortnight"],
+        "boards": sums["boards"],
+        **totals,
+        "cases_a_meeting": _mean(sums["files"], sums["of_meetings"]) if totals["cases"] else None,
+        "physicians_a_meeting": _mean(sums["presences"], sums["attended"]),
+    }
 
 
 def _get_publishable_total(row: dict, name: str) -> int | None:
@@ -234,7 +231,8 @@ def build_next_bulletin(on: date | None = None) -> Bulletin:
     )
     if not bulletin.figures["recent"]:
         raise BusinessRuleError(NO_DATA_MESSAGE)
-    if (previous := Bulletin.objects.first()) and previous.figures == bulletin.figures:
+    previous = Bulletin.objects.first()
+    if previous and previous.figures == bulletin.figures:
         raise BusinessRuleError(UNCHANGED_MESSAGE)
     return bulletin
 
@@ -243,10 +241,10 @@ def describe_change_since(bulletin: Bulletin) -> str:
     """Describe the latest fortnight whose case count has changed since a bulletin, or return ""."""
     current_cases = {row["fortnight"]: row["cases"] for row in _build_bulletin_rows(bulletin.fortnight)}
     for row in reversed(bulletin.figures["rows"]):
-        if (total := current_cases.get(row["fortnight"])) != row["cases"]:
-            before, after = (
-                "–" if count is None else format_thousands(count) for count in (row["cases"], total)
-            )
+        total = current_cases.get(row["fortnight"])
+        if total != row["cases"]:
+            before = "–" if row["cases"] is None else format_thousands(row["cases"])
+            after = "–" if total is None else format_thousands(total)
             noun = agree(total or 0, "dossier", "dossiers")
             return f"{rules.format_fortnight(row['fortnight'])}, {after} {noun} au lieu de {before}"
     return ""
@@ -274,11 +272,12 @@ def publish_when_due(on: date | None = None) -> None:
     the coverage has since become sufficient.
     """
     on = on or today()
-    last = get_latest_submitted_fortnight(
-        rules.get_last_ended_fortnight(on, ObservatorySettings.locked().publishing_days)
-    )
-    previous = last is not None and Bulletin.objects.filter(fortnight__gte=last).first()
-    if last is None or (previous and not (previous.fortnight == last and previous.figures["thin"])):
+    settings = ObservatorySettings.locked()
+    last = get_latest_submitted_fortnight(rules.get_last_ended_fortnight(on, settings.publishing_days))
+    if last is None:
+        return
+    previous = Bulletin.objects.filter(fortnight__gte=last).first()
+    if previous and (previous.fortnight > last or not previous.figures["thin"]):
         return
     figures = build_bulletin_figures(FortnightlySeries(last, on=on))
     if figures["recent"] and not (previous and figures["thin"]):

@@ -93,16 +93,18 @@ def build_recent_section(last: int) -> TableSection:
         ]
         listed = series.count_listed(number, comparison.boards)
         is_settled = number <= series.settled_until
+        evolution = rules.describe_evolution(comparison) if is_settled else None
+        submitted = "–"
+        if comparison.boards:
+            submitted = rules.describe_total(comparison.total, "dossiers", len(comparison.boards), listed)
         rows.append(
             [
                 link(
                     capfirst(rules.format_fortnight(number)), get_comparison_url(region.key, number, number)
                 ),
                 format_html('<span class="level level--{}">{}</span>', level.value, level.label),
-                rules.describe_total(comparison.total, "dossiers", len(comparison.boards), listed)
-                if comparison.boards
-                else "–",
-                str((is_settled and rules.describe_evolution(comparison)) or "–"),
+                submitted,
+                str(evolution or "–"),
                 format_thousands(round(assessment.gap.expected)) if is_settled and assessment.gap else "–",
                 format_html_join(", ", '<a href="{}">{}</a>', falling),
             ]
@@ -119,7 +121,14 @@ def get_monitoring_context(day: date) -> dict:
     due = services.get_due_fortnight()
     bulletin = Bulletin.objects.first()
     delay = ObservatorySettings.current().publishing_days
-    moved = bulletin and services.describe_change_since(bulletin)
+    moved = None
+    next_on = None
+    is_outdated = True
+    if bulletin:
+        moved = services.describe_change_since(bulletin)
+        next_on = rules.last_day(bulletin.fortnight + 1) + timedelta(delay)
+        has_later_counts = last is not None and bulletin.fortnight < last
+        is_outdated = bool(moved) or has_later_counts
     return {
         "recent": None if last is None else build_recent_section(last),
         "has_counts": Extract.objects.filter(withdrawn_on=None).exists(),
@@ -128,9 +137,9 @@ def get_monitoring_context(day: date) -> dict:
         "due": rules.format_fortnight(due),
         "bulletin": bulletin,
         "moved": moved,
-        "can_publish": last is not None and (moved or not bulletin or bulletin.fortnight < last),
+        "can_publish": last is not None and is_outdated,
         "publishing_days": delay,
-        "next_on": bulletin and rules.last_day(bulletin.fortnight + 1) + timedelta(delay),
+        "next_on": next_on,
         "offline": ObservatoryPage.OFFLINE,
         "site": ObservatoryPage.address(),
     }
@@ -199,8 +208,10 @@ class ActivityView(reports.ReportView):
 
     def get_centre_id(self, row: Any) -> int | None:
         """Return the id of the 3C of a row of `list_rows()`, on the day of the meeting."""
-        centre = row.board and get_centre_on(self.histories[row.board], row.on)
-        return getattr(centre, "pk", None) if row.board else row.centre
+        if not row.board:
+            return row.centre
+        centre = get_centre_on(self.histories[row.board], row.on)
+        return centre.pk if centre else None
 
     def list_rows(self, period: PeriodActivity) -> list[Any]:
         """Return the scope's rows of a period, compared or not. A 3C has the meetings of its time.
@@ -234,64 +245,69 @@ class ActivityView(reports.ReportView):
         (period, reference) = comparison.periods
         compared = comparison.missing.keys() & boards
         results = {key: comparison.compare(measure, boards) for key, measure in MEASURES.items()}
-        step, chart = comparison.build_chart(self.measure, results[self.form.cleaned_data["mesure"]].boards)
+        charted_boards = results[self.form.cleaned_data["mesure"]].boards
+        chart = comparison.build_chart(self.measure, charted_boards)
         headings = ["Période étudiée", "Référence"]
-        parts = [
-            CollapsedTableSection(
-                f"{self.measure.label} : détail par {heading.removeprefix('Par ')}",
-                [capfirst(heading.removeprefix("Par ")), "Évolution", *headings, "Couverture"],
-                [
-                    self.build_row(scope)
-                    for scope in self.scopes.values()
-                    if scope.kind == kind and scope.boards & compared
-                ],
-            )
-            for kind, heading in SCOPE_KINDS.items()
-            if self.scope.kind not in (kind, "rcp")
-        ]
+        sections = []
+        for kind, heading in SCOPE_KINDS.items():
+            if self.scope.kind in (kind, "rcp"):
+                continue
+            scopes = [
+                scope for scope in self.scopes.values() if scope.kind == kind and scope.boards & compared
+            ]
+            if scopes:
+                noun = heading.removeprefix("Par ")
+                sections.append(
+                    CollapsedTableSection(
+                        f"{self.measure.label} : détail par {noun}",
+                        [capfirst(noun), "Évolution", *headings, "Couverture"],
+                        [self.build_row(scope) for scope in scopes],
+                    )
+                )
+        sections.append(self.build_totals_section(headings))
         day = period.last if "au" in self.request.GET else today()
-        sides = [self.list_rows(side) for side in comparison.periods]
-        totals = CollapsedTableSection(
-            "Tous les chiffres transmis, comparables ou non",
-            ["Mesure", *headings],
-            [
-                [
-                    measure.label,
-                    *(
-                        format_value(measure.compute(row for row in rows if row.board or not measure.is_mean))
-                        for rows in sides
-                    ),
-                ]
-                for measure in MEASURES.values()
-            ],
+        partial_boards = [board for board in compared if comparison.missing[board] != comparison.surplus]
+        unusual_periods = [
+            unusual
+            for unusual in ExcludedPeriod.with_lockdown()
+            if unusual.first_on <= reference.last and reference.first <= unusual.last_on
+        ]
+        formatted_results = [
+            (key, MEASURES[key], result, format_value(result.now), format_value(result.before))
+            for key, result in results.items()
+        ]
+        context = super().get_context_data(**kwargs) | {
+            "form": self.form,
+            "period": period,
+            "reference": reference,
+            "compared_count": len(compared),
+            "coverage": comparison.describe_coverage(compared, self.listed),
+            "partial_count": len(partial_boards),
+            "is_provisional": max(period.last, reference.last) > rules.last_day(self.settled),
+            "unusual_periods": unusual_periods,
+            "results": formatted_results,
+            "step": chart.days_per_point,
+            "chart": chart.rows,
+            "sections": sections,
+            "last_year": today().year - 1,
+        }
+        monitoring = shared_cache.cached(
+            f"observatory.monitoring.{day}.{today()}", lambda: get_monitoring_context(day)
         )
-        return (
-            super().get_context_data(**kwargs)
-            | {
-                "form": self.form,
-                "period": period,
-                "reference": reference,
-                "compared_count": len(compared),
-                "coverage": comparison.describe_coverage(compared, self.listed),
-                "partial_count": sum(comparison.missing[board] != comparison.surplus for board in compared),
-                "is_provisional": max(period.last, reference.last) > rules.last_day(self.settled),
-                "unusual_periods": [
-                    unusual
-                    for unusual in ExcludedPeriod.with_lockdown()
-                    if unusual.first_on <= reference.last and reference.first <= unusual.last_on
-                ],
-                "results": [
-                    (key, MEASURES[key], result, format_value(result.now), format_value(result.before))
-                    for key, result in results.items()
-                ],
-                "step": step,
-                "chart": chart,
-                "sections": [*(part for part in parts if part.rows), totals],
-                "last_year": today().year - 1,
-            }
-            | shared_cache.cached(
-                f"observatory.monitoring.{day}.{today()}", lambda: get_monitoring_context(day)
-            )
+        return context | monitoring
+
+    def build_totals_section(self, headings: list[str]) -> CollapsedTableSection:
+        """Build the table of each measure over all that was submitted in each period."""
+        rows_by_period = [self.list_rows(period) for period in self.comparison.periods]
+        table_rows = []
+        for measure in MEASURES.values():
+            cells = [measure.label]
+            for rows in rows_by_period:
+                counted = [row for row in rows if row.board or not measure.is_mean]
+                cells.append(format_value(measure.compute(counted)))
+            table_rows.append(cells)
+        return CollapsedTableSection(
+            "Tous les chiffres transmis, comparables ou non", ["Mesure", *headings], table_rows
         )
 
     def get_export_table(self):

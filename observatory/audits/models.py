@@ -40,7 +40,7 @@ class PracticeAudit(DetailPageMixin, ClusterableModel):
         ordering = ["-pk"]
         default_permissions = ("add", "change", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
 
@@ -72,21 +72,21 @@ class PracticeMeasure(Orderable):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.criterion
 
     @property
     def result(self) -> str:
-        return (
-            f"{format_indicator_value(100 * Decimal(self.compliant_count) / self.sample, Unit.PERCENT)} "
-            f"de {self.sample} dossiers"
-            if self.sample
-            else ""
-        )
+        if not self.sample or self.compliant_count is None:
+            return ""
+        percent = 100 * Decimal(self.compliant_count) / self.sample
+        return f"{format_indicator_value(percent, Unit.PERCENT)} de {self.sample} dossiers"
 
     @property
     def public_result(self) -> str:
         """The result to publish, without the sample size if it would reveal a group of one to four cases."""
+        if self.sample is None or self.compliant_count is None:
+            raise ValueError("A measure without a sample has no result to publish.")
         if self.sample < MIN_PUBLISHED_PATIENTS:
             return "Trop peu de dossiers"
         is_identifying = any(
@@ -99,7 +99,7 @@ class PracticeMeasure(Orderable):
     def is_missed(self) -> bool:
         """Whether the result is below a percentage target. Other targets are left to human judgement."""
         rate = RATE_PATTERN.fullmatch(self.target)
-        return (
-            bool(rate and self.sample)
-            and 100 * self.compliant_count < Decimal(rate[1].replace(",", ".")) * self.sample
-        )
+        if not rate or not self.sample or self.compliant_count is None:
+            return False
+        target_percent = Decimal(rate[1].replace(",", "."))
+        return 100 * self.compliant_count < target_percent * self.sample

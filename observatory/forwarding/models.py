@@ -35,5 +35,5 @@ class Forwarding(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_authority_display()}, le {self.on:%d/%m/%Y}"

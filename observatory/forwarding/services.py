@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 
 
 def check_can_forward(subject: Alert | Difficulty) -> None:
+    """Raise BusinessRuleError for an alert that is not explained."""
     if isinstance(subject, Alert) and not subject.cause:
         raise BusinessRuleError("Expliquez cette alerte avant de la transmettre.")
 

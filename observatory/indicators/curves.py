@@ -24,7 +24,9 @@ def get_curve(figure: IndicatorFigure, *latest: str) -> dict:
     points = []
     for age in reversed(range(CURVE_YEARS)):
         text, is_comparable = figure.indicator.yearly_values.get(str(figure.year - age), ("", False))
-        if match := NUMBER_PATTERN.fullmatch(latest[age] if age < len(latest) else text):
+        if age < len(latest):
+            text = latest[age]
+        if match := NUMBER_PATTERN.fullmatch(text):
             points.append(
                 {
                     "year": figure.year - age,
@@ -36,5 +38,7 @@ def get_curve(figure: IndicatorFigure, *latest: str) -> dict:
     return {
         "label": figure.indicator.label,
         "points": list(dropwhile(lambda point: point["number"] == "0", points)),
-        "target": figure.target and {"text": figure.target_text, "number": str(figure.target.number)},
+        "target": {"text": figure.target_text, "number": str(figure.target.number)}
+        if figure.target
+        else None,
     }

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from decimal import Decimal
+from typing import overload
 
 from dateutil.relativedelta import relativedelta
 from django.db.models import Max
@@ -29,24 +30,36 @@ from observatory.indicators.rules import (
     describe_response_rate,
 )
 from observatory.indicators.sources import INDICATOR_SOURCES, boards, get_first_recorded_year
+from observatory.indicators.sources.results import Ratio
 from observatory.indicators.sources.year import ReportingYear, get_recorded_lines
 from observatory.indicators.value_fields import is_mean
 from observatory.submissions.models import Submission
 
 
-def as_value(total: int | Decimal | tuple | None) -> Value | None:
-    """Convert the result of a Source (a number, a pair for a ratio, or None) to a Value."""
+@overload
+def as_value(total: int | Decimal | Ratio) -> Value: ...
+@overload
+def as_value(total: None) -> None: ...
+def as_value(total: int | Decimal | Ratio | None) -> Value | None:
+    """Convert the result of an IndicatorSource to a Value."""
     if total is None:
         return None
-    return Value(*map(Decimal, total)) if isinstance(total, tuple) else Value(Decimal(total))
+    if isinstance(total, Ratio):
+        return Value(Decimal(total.numerator), Decimal(total.denominator))
+    return Value(Decimal(total))
+
+
+def _negate(value: Value) -> Value:
+    denominator = None if value.denominator is None else -value.denominator
+    return Value(-value.numerator, denominator)
 
 
 def apply_submitted_values(
-    total: Value, by_centre: Mapping[int, int | tuple], submitted: Mapping[int, Value]
+    total: Value, by_centre: Mapping[int, int | Ratio], submitted: Mapping[int, Value]
 ) -> Value:
     """Return a total in which the values submitted by some 3Cs replace those computed for them."""
     computed = [as_value(by_centre[key]) for key in submitted if key in by_centre]
-    negative = [Value(*(term and -term for term in value)) for value in computed]
+    negative = [_negate(value) for value in computed]
     return rules.pool_values([total, *negative, *submitted.values()])
 
 
@@ -58,7 +71,7 @@ class YearMeasurements:
 
     def __init__(self, year: int) -> None:
         self.year = ReportingYear(year)
-        self._read = {}
+        self._read: dict[int, Measurement] = {}
 
     @cached_property
     def year_earlier(self) -> ReportingYear:
@@ -72,7 +85,7 @@ class YearMeasurements:
         When several collections ask for an indicator, one that nobody answered gives way to the others, and
         an organisation counts once, as on time if one of its answers was.
         """
-        requests = defaultdict(dict)
+        requests: dict[int, dict[int, Submission]] = defaultdict(dict)
         submissions = (
             Submission.objects.filter(collection__year=self.year.number)
             .select_related("collection")
@@ -97,15 +110,13 @@ class YearMeasurements:
 
     def store(self, indicators: Iterable[Indicator]) -> None:
         """Keep the readings of the computed indicators among these, for `reuse_stored()`."""
-        precomputed.store(
-            self._stored_name,
-            {
-                item.pk: self.for_indicator(item)
-                for item in indicators
-                if (source := INDICATOR_SOURCES.get(item.code)) and source.is_stored
-            },
-            lifetime=timedelta(hours=2),
-        )
+        name = self._stored_name  # It is read first, in case a value is recorded meanwhile.
+        readings = {}
+        for indicator in indicators:
+            source = INDICATOR_SOURCES.get(indicator.code)
+            if source and source.is_stored:
+                readings[indicator.pk] = self.for_indicator(indicator)
+        precomputed.store(name, readings, lifetime=timedelta(hours=2))
 
     def reuse_stored(self) -> datetime | None:
         """Take the readings that the worker stored, if any, and return their time for the screen to show."""
@@ -126,11 +137,11 @@ class YearMeasurements:
             for key, lines in self.year.cached(get_recorded_lines)[indicator.pk].items()
             if key
         }
-        return readings | {
-            key: reading
-            for key, reading in recorded.items()
-            if reading.value and not (reading.coverage.has_gaps and key in readings)
-        }
+        for key, reading in recorded.items():
+            prefers_computed = reading.coverage.has_gaps and key in readings
+            if reading.value and not prefers_computed:
+                readings[key] = reading
+        return readings
 
     def get_unallocated(self, indicator: Indicator) -> Decimal | None:
         """Return what a regional count exceeds its organisations' by, such as the boards without a 3C."""
@@ -160,17 +171,21 @@ class YearMeasurements:
             return build_reading(lines[None])
         source = INDICATOR_SOURCES.get(indicator.code)
         value = as_value(self.year.cached(source.read)) if source else None
-        if value is None or (
-            not any(value) and self.year.number < get_first_recorded_year(indicator.code, self.year)
-        ):
-            return self._pool_submissions(
-                indicator, lines, "Données transmises" if source and lines else source_name
-            )
+        if source is None or value is None or self._is_zero_before_register(indicator, value):
+            if source and lines:
+                source_name = "Données transmises"
+            return self._pool_submissions(indicator, lines, source_name)
         coverage = source.coverage(self.year) if source.coverage else Coverage()
-        if source.by_centre and (submitted := get_whole_year_values(lines)):
+        submitted = get_whole_year_values(lines)
+        if source.by_centre and submitted:
             value = apply_submitted_values(value, source.by_centre(self.year, min_share=0), submitted)
             coverage = boards.get_coverage(self.year, returned_by=submitted)
         return Measurement(value, source_name, coverage, provisional=not self.year.is_over, is_counted=True)
+
+    def _is_zero_before_register(self, indicator: Indicator, value: Value) -> bool:
+        if value.numerator or value.denominator:
+            return False
+        return self.year.number < get_first_recorded_year(indicator.code, self.year)
 
     def _pool_submissions(
         self, indicator: Indicator, lines: Mapping[int | None, list[IndicatorValue]], source: str
@@ -195,15 +210,17 @@ class YearMeasurements:
         text = describe_response_rate(expected) or limit
         all_replied = bool(expected) and all(item.counted for item in expected)
         if expected:
-            replies = sum(item.counted for item in expected)
+            replies = sum(1 for item in expected if item.counted)
             limit = "" if all_replied else f"{format_count(replies, 'réponse')} sur {len(expected)}"
-        if has_gaps := any(readings[key].coverage.has_gaps for key in known):
-            text, limit = (", ".join(filter(None, (part, "année incomplète"))) for part in (text, limit))
-        coverage = Coverage(text, limit, has_gaps, frozenset(() if all_replied else known))
-        provisional = any(item.collection.closed_on is None for item in asked) or any(
-            item.provisional for item in readings.values()
-        )
-        parts = {key: readings[key].parts[key] for key in known}
+        has_gaps = any(readings[key].coverage.has_gaps for key in known)
+        if has_gaps:
+            text = ", ".join(filter(None, [text, "année incomplète"]))
+            limit = ", ".join(filter(None, [limit, "année incomplète"]))
+        perimeter = frozenset() if all_replied else frozenset(known)
+        coverage = Coverage(text, limit, has_gaps, perimeter)
+        is_collecting = any(submission.collection.closed_on is None for submission in asked)
+        provisional = is_collecting or any(reading.provisional for reading in readings.values())
+        parts: rules.Parts = {key: readings[key].parts[key] for key in known}
         return Measurement(rules.pool_values(list(known.values())), source, coverage, provisional, parts)
 
 
@@ -260,8 +277,11 @@ class IndicatorFigure:
     def source_url(self) -> str:
         """The screen where a computed figure can be checked, or "" for a recorded one."""
         screen = INDICATOR_SOURCES[self.indicator.code].screen if self.reading.is_counted else ""
-        days = {"du": f"{self.year}-01-01", "au": f"{self.year}-12-31"}
-        return screen and reverse(screen, query=days if screen == "observatory_activity" else None)
+        if not screen:
+            return ""
+        if screen == "observatory_activity":
+            return reverse(screen, query={"du": f"{self.year}-01-01", "au": f"{self.year}-12-31"})
+        return reverse(screen)
 
     def _is_previous_year_partial(self) -> bool:
         """Tell whether the register began during the previous year and its count has more than doubled.
@@ -271,10 +291,9 @@ class IndicatorFigure:
         code = INDICATOR_SOURCES[self.indicator.code].counted_in or self.indicator.code
         if get_first_recorded_year(code, self.current.year) != self.year - 1:
             return False
-        now, before = (
-            as_value(measurements.year.cached(INDICATOR_SOURCES[code].read))
-            for measurements in (self.current, self.previous)
-        )
+        read = INDICATOR_SOURCES[code].read
+        now = as_value(self.current.year.cached(read))
+        before = as_value(self.previous.year.cached(read))
         return bool(now and before and now.numerator > 2 * before.numerator)
 
     @cached_property
@@ -283,10 +302,13 @@ class IndicatorFigure:
         now = self.reading
         before = self.earlier
         year = self.current.year
-        if self.has_series_break or None in (self._number(now), self._number(before)):
+        if self.has_series_break or now.value is None or before.value is None:
+            return None
+        if self._number(now) is None or self._number(before) is None:
             return None
         if now.parts.keys() & before.parts.keys():
-            ended = range(WHOLE_YEAR, 5) if year.is_over else range(1, (year.day.month + 2) // 3)
+            current_quarter = (year.day.month + 2) // 3
+            ended = range(WHOLE_YEAR, 5) if year.is_over else range(1, current_quarter)
             return compare_parts(now.parts, before.parts, ended)
         if now.is_counted and before.is_counted and self._is_previous_year_partial():
             return None
@@ -298,9 +320,8 @@ class IndicatorFigure:
         source = INDICATOR_SOURCES[self.indicator.code]
         if source.compare:
             return source.compare(year, self.previous.year)
-        if source.is_dated and (earlier := as_value(source.read(self.current.year_earlier))):
-            return YearOnYearComparison(now.value, earlier, "à la même date")
-        return None
+        earlier = as_value(source.read(self.current.year_earlier)) if source.is_dated else None
+        return YearOnYearComparison(now.value, earlier, "à la même date") if earlier else None
 
     @property
     def move(self) -> Decimal | None:
@@ -308,7 +329,9 @@ class IndicatorFigure:
 
         It is None if the years cannot be compared, and for a ratio on a small base.
         """
-        if self.comparison is None or any(map(rules.has_small_base, self.comparison[:2])):
+        if self.comparison is None:
+            return None
+        if rules.has_small_base(self.comparison.now) or rules.has_small_base(self.comparison.before):
             return None
         unit = self.indicator.unit
         return rules.get_change(self.comparison.now.number(unit), self.comparison.before.number(unit), unit)
@@ -325,26 +348,24 @@ class IndicatorFigure:
         if self.comparison is None and self.text and self.before:
             return "non comparable" if self.current.year.is_over else "non comparable (année en cours)"
         unit = self.indicator.unit
-        if self.move and (
-            is_mean(self.indicator)
-            or (unit != Unit.PERCENT and self.comparison.before.numerator < rules.MIN_PERCENT_BASE)
-        ):
-            now, before = (rules.round_value(value.number(unit), unit) for value in self.comparison[:2])
-            return "+" * (now > before) + rules.format_indicator_value(now - before, unit).removesuffix(
-                "s" * (abs(now - before) < 2)
-            )
+        if self.comparison and self.move:
+            now = self.comparison.now
+            before = self.comparison.before
+            is_small_count = unit != Unit.PERCENT and before.numerator < rules.MIN_PERCENT_BASE
+            if is_mean(self.indicator) or is_small_count:
+                return rules.format_difference(now.number(unit), before.number(unit), unit)
         return rules.format_indicator_change(self.move, unit)
 
     @property
     def compared(self) -> str:
         """The values that the change comes from: « 110 contre 100, sur les mêmes trimestres »."""
-        if self.move is None:
+        if self.comparison is None or self.move is None:
             return ""
         unit = self.indicator.unit
-        (now, before, basis) = self.comparison
-        numbers = " contre ".join(
-            rules.format_indicator_value(value.number(unit), unit) for value in (now, before)
-        )
+        now = rules.format_indicator_value(self.comparison.now.number(unit), unit)
+        before = rules.format_indicator_value(self.comparison.before.number(unit), unit)
+        numbers = f"{now} contre {before}"
+        basis = self.comparison.basis
         return f"{numbers}, {basis}" if basis else f"{numbers} en {self.year - 1}"
 
     @property
@@ -365,11 +386,12 @@ class IndicatorFigure:
             return ""
         gap = rules.round_value(self.number, self.indicator.unit) - self.target.number
         is_met = gap <= 0 if self.indicator.lower_is_better else gap >= 0
-        return ("atteinte" if is_met else "non atteinte") + (
-            ", provisoire" * bool(self.reading.provisional or self.reading.coverage.limit)
-            if self.current.year.is_over
-            else " à ce jour"
-        )
+        verdict = "atteinte" if is_met else "non atteinte"
+        if not self.current.year.is_over:
+            return f"{verdict} à ce jour"
+        if self.reading.provisional or self.reading.coverage.limit:
+            return f"{verdict}, provisoire"
+        return verdict
 
 
 class YearlyFigures:

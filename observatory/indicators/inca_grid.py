@@ -57,6 +57,7 @@ def get_export_rows(figures: YearlyFigures) -> list[list]:
         indicator = figure.indicator
         definition = figure.indicator.get_definition(figure.year) or Definition()
         number = None if figure.number is None else round_value(figure.number, indicator.unit)
+        numerator, denominator = figure.reading.value or (None, None)
         rows.append(
             [
                 indicator.code,
@@ -66,15 +67,15 @@ def get_export_rows(figures: YearlyFigures) -> list[list]:
                 definition.denominator,
                 indicator.unit,
                 "annuelle",
-            ]
-            + [
                 definition.source,
-                figure.target and figure.target.number,
+                figure.target.number if figure.target else None,
                 figure.year,
                 number,
-                *(figure.reading.value or (None, None)),
+                numerator,
+                denominator,
+                figure.reading.coverage.text,
+                figure.reading.provisional,
             ]
-            + [figure.reading.coverage.text, figure.reading.provisional]
         )
     return rows
 

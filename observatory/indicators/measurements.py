@@ -41,13 +41,11 @@ def build_reading(lines: Sequence[IndicatorValue]) -> Measurement:
     total = rules.pool_values(list(periods.values()))
     has_gaps = len(periods) < 4
     text = f"{format_count(len(periods), 'trimestre')} sur 4"
-    return Measurement(
-        total,
-        lines[-1].source,
-        Coverage(text, text if has_gaps else "", has_gaps),
-        has_gaps or any(line.status == IndicatorValue.Status.PROVISIONAL for line in lines),
-        {place: periods if has_gaps or total is None else periods | {WHOLE_YEAR: total}},
-    )
+    coverage = Coverage(text, limit=text if has_gaps else "", has_gaps=has_gaps)
+    provisional = has_gaps or any(line.status == IndicatorValue.Status.PROVISIONAL for line in lines)
+    if total is not None and not has_gaps:
+        periods[WHOLE_YEAR] = total
+    return Measurement(total, lines[-1].source, coverage, provisional, parts={place: periods})
 
 
 def get_whole_year_values(lines: Mapping[int | None, list[IndicatorValue]]) -> dict[int, Value]:

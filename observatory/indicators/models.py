@@ -1,6 +1,6 @@
 """Indicators, their definitions, their values and their targets."""
 
-from typing import Self
+from typing import Any, Self
 
 from django.core.validators import MaxValueValidator, MinValueValidator, RegexValidator
 from django.db import models
@@ -16,17 +16,18 @@ from observatory.indicators.rules import Unit, Value
 YEAR_VALIDATORS = [MinValueValidator(2000), MaxValueValidator(2100)]
 
 
-def year_field(name: str = "année", **options) -> models.PositiveSmallIntegerField:
+def year_field(name: str = "année", **options: Any) -> models.PositiveSmallIntegerField:
     return models.PositiveSmallIntegerField(name, validators=YEAR_VALIDATORS, **options)
 
 
-def amount_field(name: str, **options) -> models.DecimalField:
+def amount_field(name: str, **options: Any) -> models.DecimalField:
     return models.DecimalField(
         name, max_digits=14, decimal_places=2, validators=[MinValueValidator(0)], **options
     )
 
 
-def adoption_meeting_field(name: str) -> models.ForeignKey:
+def adoption_meeting_field(name: str) -> "models.ForeignKey[GroupMeeting | None, GroupMeeting | None]":
+    """Return an optional foreign key to a working group's meeting that was held."""
     return models.ForeignKey(
         GroupMeeting, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name=name,
         limit_choices_to={"state": "held"},
@@ -97,21 +98,22 @@ class Indicator(models.Model):
         ordering = ["pk"]
         default_permissions = ("add", "change", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.label
 
     def get_definition(self, year: int) -> "Definition | None":
         """Return the definition in force in a year, or else the earliest one, or None if there is none."""
         definitions = list(self.definitions.all())
-        return next(
-            (definition for definition in reversed(definitions) if definition.from_year <= year),
-            next(iter(definitions), None),
-        )
+        for definition in reversed(definitions):
+            if definition.from_year <= year:
+                return definition
+        return definitions[0] if definitions else None
 
     def has_series_break_in(self, year: int) -> bool:
         """Return whether a new definition prevents comparing a year with the previous one."""
         definition = self.get_definition(year)
-        return definition != self.get_definition(year - 1) and not definition.comparable
+        previous = self.get_definition(year - 1)
+        return definition is not None and definition != previous and not definition.comparable
 
     def get_backoffice_url(self) -> str:
         return reverse("indicator:inspect", args=[self.pk])
@@ -152,7 +154,7 @@ class Definition(models.Model):
             models.UniqueConstraint(fields=["indicator", "version"], name="definition_numbered_once")
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return (
             f"Rapport entre « {self.numerator} » et « {self.denominator} »"
             if self.denominator
@@ -214,7 +216,7 @@ class IndicatorValue(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.indicator}, {self.year}"
 
     @property
@@ -245,7 +247,7 @@ class Target(models.Model):
         default_permissions = ()
         constraints = [models.UniqueConstraint(fields=["indicator", "year"], name="target_one_a_year")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.indicator}, {self.year}"
 
     @property

@@ -50,7 +50,8 @@ class Value(NamedTuple):
             return Decimal(self.numerator)
         if not self.denominator:
             return None
-        return Decimal(self.numerator) * (100 if unit == Unit.PERCENT else 1) / Decimal(self.denominator)
+        scale = 100 if unit == Unit.PERCENT else 1
+        return Decimal(self.numerator) * scale / Decimal(self.denominator)
 
 
 def pool_values(values: Collection[Value]) -> Value | None:
@@ -59,7 +60,9 @@ def pool_values(values: Collection[Value]) -> Value | None:
         return None
     numerator = sum((value.numerator for value in values), Decimal(0))
     denominators = [value.denominator for value in values if value.denominator is not None]
-    return Value(numerator, sum(denominators, Decimal(0)) if len(denominators) == len(values) else None)
+    if len(denominators) < len(values):
+        return Value(numerator)
+    return Value(numerator, sum(denominators, Decimal(0)))
 
 
 def round_value(number: Decimal | float, unit: str) -> Decimal:
@@ -80,9 +83,11 @@ def format_terms(value: Value | None, unit: str) -> str:
     """Return both terms of a ratio, « 154 sur 174 » or « 63 205 divisé par 3 254 », or ""."""
     if value is None or not value.denominator:
         return ""
-    return (" sur " if unit == Unit.PERCENT else " divisé par ").join(
-        format_indicator_value(term, Unit.COUNT) for term in value
-    )
+    numerator = format_indicator_value(value.numerator, Unit.COUNT)
+    denominator = format_indicator_value(value.denominator, Unit.COUNT)
+    if unit == Unit.PERCENT:
+        return f"{numerator} sur {denominator}"
+    return f"{numerator} divisé par {denominator}"
 
 
 def has_small_base(value: Value | None) -> bool:
@@ -106,9 +111,22 @@ def get_change(now: Decimal | None, before: Decimal | None, unit: str) -> Decima
         return None
     now = round_value(now, unit)
     before = round_value(before, unit)
-    if not before and unit != Unit.PERCENT:
+    if unit == Unit.PERCENT:
+        return round_value(now - before, Unit.MEAN)
+    if not before:
         return None
-    return round_value(now - before if unit == Unit.PERCENT else (now / before - 1) * 100, Unit.MEAN)
+    return round_value((now / before - 1) * 100, Unit.MEAN)
+
+
+def format_difference(now: Decimal | None, before: Decimal | None, unit: str) -> str:
+    """Format the signed difference of two numbers as they are printed. Return "" if one is unknown."""
+    if now is None or before is None:
+        return ""
+    difference = round_value(now, unit) - round_value(before, unit)
+    text = format_indicator_value(difference, unit)
+    if abs(difference) < 2:
+        text = text.removesuffix("s")  # In French, the plural begins at two.
+    return f"+{text}" if difference > 0 else text
 
 
 def format_indicator_change(change: Decimal | None, unit: str) -> str:
@@ -117,7 +135,12 @@ def format_indicator_change(change: Decimal | None, unit: str) -> str:
         return ""
     if not change:
         return "stable"
-    suffix = f" point{'s' * (abs(change) >= 2)}" if unit == Unit.PERCENT else " %"
+    if unit != Unit.PERCENT:
+        suffix = " %"
+    elif abs(change) >= 2:
+        suffix = " points"
+    else:
+        suffix = " point"
     return f"{change:+f}".replace("-", "−").replace(".", ",") + suffix
 
 
@@ -160,14 +183,17 @@ def compare_parts(now: Parts, before: Parts, ended: Collection[int]) -> YearOnYe
     for place in now.keys() & before.keys():
         if periods := now[place].keys() & before[place].keys() & set(ended):
             matched[place] = {WHOLE_YEAR} if WHOLE_YEAR in periods else periods
-    total_now, total_before = (
-        pool_values([parts[place][period] for place, periods in matched.items() for period in periods])
-        for parts in (now, before)
-    )
+    values_now = []
+    values_before = []
+    for place, periods in matched.items():
+        values_now += [now[place][period] for period in periods]
+        values_before += [before[place][period] for period in periods]
+    total_now = pool_values(values_now)
+    total_before = pool_values(values_before)
     if total_now is None or total_before is None:
         return None
     basis = []
-    if not matched.keys() == now.keys() == before.keys():
+    if matched.keys() != now.keys() | before.keys():
         basis.append(
             f"pour les {len(matched)} mêmes structures" if len(matched) > 1 else "pour une structure"
         )
@@ -218,18 +244,17 @@ def describe_response_rate(expected: Sequence[ExpectedResponse]) -> str:
     if not expected:
         return ""
     asked = len(expected)
-    counted = sum(response.counted for response in expected)
+    counted = sum(1 for response in expected if response.counted)
     text = f"{format_count(counted, 'réponse')} sur {asked}"
-    on_time = sum(item.on_time for item in expected)
+    on_time = sum(1 for item in expected if item.on_time)
     if asked < MIN_PERCENT_BASE:
         return f"{text}, {on_time} à temps"
     text += f" ({_format_percent(counted, asked)}), {_format_percent(on_time, asked)} à temps"
     known = [response.weight for response in expected if response.weight is not None]
     if not sum(known):
         return text
-    weights = [
-        sum(known) / len(known) if response.weight is None else response.weight for response in expected
-    ]
+    mean_weight = sum(known) / len(known)
+    weights = [mean_weight if response.weight is None else response.weight for response in expected]
     covered = sum(weight for weight, response in zip(weights, expected, strict=True) if response.counted)
     return f"{text}, {_format_percent(covered, sum(weights))} de l’activité"
 

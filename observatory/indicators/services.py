@@ -92,16 +92,11 @@ def record_value(
     """
     _lock(indicator)
     lookup = {"indicator": indicator, "year": year, "organisation": organisation, "quarter": quarter}
-    current = IndicatorValue.objects.current().filter(
-        **lookup
-    )  # A merge of organisations can leave two current rows, one of them withdrawn.
+    # A merge of organisations can leave two current rows, one of them withdrawn.
+    current = IndicatorValue.objects.current().filter(**lookup)
     previous = current.exclude(status=IndicatorValue.Status.WITHDRAWN).last() or current.last()
-    if previous and (previous.status, previous.value, previous.source, previous.comment) == (
-        status,
-        value,
-        source,
-        comment,
-    ):
+    entered = (status, value, source, comment)
+    if previous and entered == (previous.status, previous.value, previous.source, previous.comment):
         return
     numerator, denominator = value or (None, None)
     IndicatorValue.objects.create(
@@ -119,14 +114,15 @@ def set_target(
     Changing the number clears the ARS and INCa validation dates, unless new dates are given.
     """
     _lock(indicator)
-    target = Target.objects.filter(indicator=indicator, year=year).first() or Target(
-        indicator=indicator, year=year
-    )
+    target = Target.objects.filter(indicator=indicator, year=year).first()
+    if target is None:
+        target = Target(indicator=indicator, year=year)
     before = target.number
     if before != number:
-        fields |= {
-            name: None for name in ("ars_on", "inca_on") if fields.get(name) in (None, getattr(target, name))
-        }
+        for name in ("ars_on", "inca_on"):
+            is_new_date = fields.get(name) not in (None, getattr(target, name))
+            if not is_new_date:
+                fields[name] = None
     for name, value in (fields | {"number": number}).items():
         setattr(target, name, value)
     if number is not None:
@@ -166,13 +162,14 @@ def store_yearly_values(*conditions: Q) -> None:
     years = [YearMeasurements(year) for year in range(today().year - CURVE_YEARS - 2, today().year + 1)]
     indicators = Indicator.objects.filter(*conditions).distinct().prefetch_related("definitions", "targets")
     # This comes first, so that a value recorded meanwhile cannot be missed by readings that bear its number.
-    for measurements in () if conditions else years:
-        measurements.store(indicators)
+    if not conditions:
+        for measurements in years:
+            measurements.store(indicators)
     for indicator in indicators:
-        values = {
-            str(now.year.number): [figure["value"], figure["totals_comparable"]]
-            for before, now in pairwise(years)
-            if (figure := serialize_figure(IndicatorFigure(indicator, now, before)))["value"]
-        }
+        values = {}
+        for before, now in pairwise(years):
+            figure = serialize_figure(IndicatorFigure(indicator, now, before))
+            if figure["value"]:
+                values[str(now.year.number)] = [figure["value"], figure["totals_comparable"]]
         if values != indicator.yearly_values:
             Indicator.objects.filter(pk=indicator.pk).update(yearly_values=values)

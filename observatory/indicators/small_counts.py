@@ -21,11 +21,13 @@ def get_suppressed_cells(counts: Mapping[Any, int]) -> set:
     too, until at least two are masked and they add up to at least five.
     """
     hidden = {key for key, count in counts.items() if is_too_small_to_publish(count)}
-    others = sorted(
-        (key for key in counts if key not in hidden), key=lambda key: (not counts[key], counts[key])
-    )
-    while (
-        hidden and others and (len(hidden) < 2 or sum(counts[key] for key in hidden) < MIN_PUBLISHED_PATIENTS)
-    ):
-        hidden.add(others.pop(0))
+    if not hidden:
+        return hidden
+    others = [key for key in counts if key not in hidden]
+    others.sort(key=lambda key: (counts[key] == 0, counts[key]))  # Zeros come last.
+    for next_smallest in others:
+        hidden_total = sum(counts[key] for key in hidden)
+        if len(hidden) >= 2 and hidden_total >= MIN_PUBLISHED_PATIENTS:
+            break
+        hidden.add(next_smallest)
     return hidden

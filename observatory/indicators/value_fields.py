@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from decimal import Decimal
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from django import forms
 from django.core.exceptions import ValidationError
@@ -26,7 +26,9 @@ class NumberField(forms.DecimalField):
         super().__init__(label=label, required=False, widget=widget, **limits, **options)
 
     def to_python(self, value):
-        return super().to_python("".join(str("" if value is None else value).split()).replace(",", "."))
+        text = "" if value is None else str(value)
+        without_spaces = "".join(text.split())
+        return super().to_python(without_spaces.replace(",", "."))
 
     def clean(self, value):
         """Normalise zero, because databases reject a zero written as "0e999999"."""
@@ -39,39 +41,45 @@ class NumberField(forms.DecimalField):
 
 def format_plain_number(number: Decimal | None) -> str:
     """Format a number with a decimal comma, without thousands separators or trailing zeros."""
-    return (
-        ""
-        if number is None
-        else f"{number.quantize(ONE_HUNDREDTH):f}".rstrip("0").rstrip(".").replace(".", ",")
-    )
+    if number is None:
+        return ""
+    text = f"{number.quantize(ONE_HUNDREDTH):f}"
+    return text.rstrip("0").rstrip(".").replace(".", ",")
 
 
 def is_mean(indicator: Indicator) -> bool:
     return indicator.unit in RATIO_UNITS and indicator.unit != Unit.PERCENT
 
 
-def make_value_fields(indicator: Indicator, year: int) -> tuple[NumberField, NumberField | None]:
-    """Return the form fields for an indicator's value. The second is None unless it is a ratio."""
+class FieldNumbers(NamedTuple):
+    """The numbers in the fields of `make_value_fields`."""
+
+    first: Decimal | None
+    second: Decimal | None
+
+
+def make_value_fields(indicator: Indicator, year: int) -> dict[str, NumberField]:
+    """Return the form fields for an indicator's value, by name: "first" and, for a ratio, "second"."""
     definition = indicator.get_definition(year)
-    numerator_label, denominator_label = (
-        (definition.numerator, definition.denominator) if definition else ("", "")
-    )
+    numerator_label = definition.numerator if definition else ""
+    denominator_label = definition.denominator if definition else ""
     if is_mean(indicator):
         first = NumberField(
             "Moyenne, en jours" if indicator.unit == Unit.DAYS else "Moyenne", max_value=10**4
         )
     else:
         first = NumberField(numerator_label or "Nombre")
-    return first, NumberField(
-        denominator_label or "Sur", max_value=10**7
-    ) if indicator.unit in RATIO_UNITS else None
+    if indicator.unit not in RATIO_UNITS:
+        return {"first": first}
+    return {"first": first, "second": NumberField(denominator_label or "Sur", max_value=10**7)}
 
 
-def get_initial_numbers(indicator: Indicator, value: Value | None) -> tuple[Decimal | None, Decimal | None]:
+def get_initial_numbers(indicator: Indicator, value: Value | None) -> FieldNumbers:
     """Return the initial values of the two fields for a stored value."""
     if value is None:
-        return None, None
-    return (value.number(indicator.unit) if is_mean(indicator) else value.numerator), value.denominator
+        return FieldNumbers(None, None)
+    first = value.number(indicator.unit) if is_mean(indicator) else value.numerator
+    return FieldNumbers(first, value.denominator)
 
 
 def clean_indicator_value(
@@ -90,4 +98,5 @@ def clean_indicator_value(
         raise ValidationError("Indiquez les deux nombres. Le second doit être supérieur à zéro.")
     if indicator.unit == Unit.PERCENT and first > second:
         raise ValidationError("Le premier nombre ne peut pas dépasser le second.")
-    return Value((first * second).quantize(ONE_HUNDREDTH) if is_mean(indicator) else first, second)
+    numerator = (first * second).quantize(ONE_HUNDREDTH) if is_mean(indicator) else first
+    return Value(numerator, second)

@@ -1,6 +1,6 @@
 """A lesson learned from a crisis or an evaluation, with its follow-up action."""
 
-from typing import Self
+from typing import Any, ClassVar, Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
@@ -27,7 +27,7 @@ class LessonQuerySet(FollowUpTaskQuerySet):
         )
 
 
-def patient_free_text_field(name: str, **options) -> models.TextField:
+def patient_free_text_field(name: str, **options: Any) -> models.TextField:
     return models.TextField(name, max_length=2000, validators=[validate_no_patient_data], **options)
 
 
@@ -76,27 +76,25 @@ class Lesson(DetailPageMixin, FollowUpTask):
     )  # fmt: skip
     outcome = patient_free_text_field("résultat", blank=True)
 
-    objects = LessonQuerySet.as_manager()
+    objects: ClassVar = LessonQuerySet.as_manager()
 
     class Meta:
         verbose_name = "retour d’expérience"
         verbose_name_plural = "retours d’expérience"
         ordering = ["-pk"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
-    def clean(self):
+    def clean(self) -> None:
         if not self.action and (self.responsible_id or self.due_on):
             raise ValidationError({"action": "Indiquez l’action à mener."})
         if self.action and not self.done_on:
             required = {"responsible": self.responsible_id, "due_on": self.due_on}
-            if errors := {
-                name: "Une action doit avoir un responsable et une échéance."
-                for name, value in required.items()
-                if not value
-            }:
-                raise ValidationError(errors)
+            missing = [name for name, value in required.items() if not value]
+            if missing:
+                message = "Une action doit avoir un responsable et une échéance."
+                raise ValidationError(dict.fromkeys(missing, message))
 
     @property
     def status_display(self) -> str:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -25,6 +26,7 @@ from observatory.indicators.models import Indicator, Topic
 from observatory.indicators.rules import Unit, Value
 from observatory.indicators.small_counts import MASKED_LABEL, get_suppressed_cells, is_too_small_to_publish
 from observatory.indicators.sources import CHAPTER_TABLES
+from observatory.indicators.sources.results import ReportTable
 from observatory.indicators.value_fields import format_plain_number, is_mean
 from observatory.models import Collection, Edition, Highlight, Lesson, Report, Submission
 from observatory.reports import rules as reports_rules
@@ -48,43 +50,64 @@ def is_small_patient_count(indicator: Indicator, value: Value | None) -> bool:
     """Return whether a value is based on one to four patients. A mean's numerator is not a patient count."""
     if not (indicator.counts_patients and value):
         return False
-    numbers = value[1:] if is_mean(indicator) else value
+    numbers = [value.denominator] if is_mean(indicator) else [value.numerator, value.denominator]
     return any(is_too_small_to_publish(number) for number in numbers if number is not None)
 
 
 def _subtract(total: Value, part: Value) -> Value:
-    return Value(*(None if term is None else term - other for term, other in zip(total, part, strict=True)))
+    denominator = None if total.denominator is None else total.denominator - part.denominator
+    return Value(total.numerator - part.numerator, denominator)
 
 
 def _is_evolution_hidden(figure: IndicatorFigure) -> bool:
     """Tell whether a compared value, or its difference from the total, would reveal a small patient count."""
-    revealed = [figure.reading.value, figure.earlier.value]
-    if figure.comparison:
-        compared = figure.comparison[:2]
-        revealed += [*compared, *map(_subtract, revealed, compared)]
+    now = figure.reading.value
+    before = figure.earlier.value
+    revealed = [now, before]
+    compared = figure.comparison
+    if compared and now and before:
+        revealed += [compared.now, _subtract(now, compared.now)]
+        revealed += [compared.before, _subtract(before, compared.before)]
     return any(is_small_patient_count(figure.indicator, value) for value in revealed)
 
 
 def _are_terms_hidden(indicator: Indicator, value: Value | None) -> bool:
     """Tell whether the terms of a ratio would reveal a few patients, as « 38 sur 40 » does."""
-    is_rate = indicator.unit == Unit.PERCENT and value and value.denominator
-    return is_small_patient_count(indicator, value) or bool(
-        is_rate and is_small_patient_count(indicator, Value(value.denominator - value.numerator))
-    )
+    if is_small_patient_count(indicator, value):
+        return True
+    if indicator.unit != Unit.PERCENT or value is None or not value.denominator:
+        return False
+    return is_small_patient_count(indicator, Value(value.denominator - value.numerator))
+
+
+def _is_masked(indicator: Indicator, value: Value | None) -> bool:
+    # A rate on a small base is printed as its terms.
+    if rules.has_small_base(value):
+        return _are_terms_hidden(indicator, value)
+    return is_small_patient_count(indicator, value)
+
+
+def _serialize_like_for_like(figure: IndicatorFigure) -> list[str]:
+    """Return the two values compared and what they cover, or [] if they are the totals of the years."""
+    comparison = figure.comparison
+    if comparison is None or not comparison.basis:
+        return []
+    unit = figure.indicator.unit
+    now = rules.format_indicator_value(comparison.now.number(unit), unit)
+    before = rules.format_indicator_value(comparison.before.number(unit), unit)
+    return [now, before, comparison.basis]
 
 
 def serialize_figure(figure: IndicatorFigure) -> dict:
     """Return a figure as an edition stores it, with small patient counts masked."""
     indicator = figure.indicator
     reading = figure.reading
-    # A rate on a small base is printed as its terms.
-    is_masked, is_previous_masked = (
-        _are_terms_hidden(indicator, value)
-        if rules.has_small_base(value)
-        else is_small_patient_count(indicator, value)
-        for value in (reading.value, figure.earlier.value)
-    )
-    known = figure.number is not None and not is_masked
+    is_masked = _is_masked(indicator, reading.value)
+    is_previous_masked = _is_masked(indicator, figure.earlier.value)
+    number = ""
+    if figure.number is not None and not is_masked:
+        number = format_plain_number(rules.round_value(figure.number, indicator.unit))
+    hides_terms = _are_terms_hidden(indicator, reading.value)
     hides_evolution = _is_evolution_hidden(figure)
     definition = indicator.get_definition(figure.year)
     move = None if hides_evolution else figure.move
@@ -92,26 +115,16 @@ def serialize_figure(figure: IndicatorFigure) -> dict:
         "code": indicator.code,
         "label": indicator.label,
         "value": MASKED_LABEL if is_masked else figure.text,
-        "number": format_plain_number(rules.round_value(figure.number, indicator.unit)) if known else "",
+        "number": number,
         "unit": indicator.unit,
         "before": MASKED_LABEL if is_previous_masked else figure.before,
         "move": None if move is None else str(move),
         "change": "" if hides_evolution else figure.change,
         "compared": "" if hides_evolution else figure.compared,
-        "like_for_like": [
-            *(
-                rules.format_indicator_value(value.number(indicator.unit), indicator.unit)
-                for value in figure.comparison[:2]
-            ),
-            figure.comparison.basis,
-        ]
-        if move is not None and figure.comparison.basis
-        else [],
+        "like_for_like": [] if move is None else _serialize_like_for_like(figure),
         "totals_comparable": bool(figure.comparison and not figure.comparison.basis),
-        "terms": ""
-        if _are_terms_hidden(indicator, reading.value)
-        else rules.format_terms(reading.value, indicator.unit),
-        "base": "" if _are_terms_hidden(indicator, reading.value) else figure.base,
+        "terms": "" if hides_terms else rules.format_terms(reading.value, indicator.unit),
+        "base": "" if hides_terms else figure.base,
         "limit": reading.coverage.limit,
         "limit_before": figure.earlier.coverage.limit,
         "target": figure.target_text,
@@ -123,16 +136,22 @@ def serialize_figure(figure: IndicatorFigure) -> dict:
     }
 
 
-def serialize_table(
-    title: str, headings: list[str], rows: Iterable[Sequence], display: str = "table", note: str = ""
-) -> dict:
-    """Return a table with its cells as text, and a dash for None. `display`: see CHAPTER_TABLES."""
+def _format_cell(cell: object) -> str:
+    if cell is None:
+        return UNKNOWN
+    return rules.format_indicator_value(cell, Unit.COUNT) if isinstance(cell, int) else str(cell)
 
-    def text(cell):
-        return rules.format_indicator_value(cell, Unit.COUNT) if isinstance(cell, int) else str(cell)
 
-    cells = [[UNKNOWN if cell is None else text(cell) for cell in row] for row in rows]
-    return {"title": title, "headings": headings, "rows": cells, "display": display, "note": note}
+def serialize_table(table: ReportTable) -> dict:
+    """Return a table with its cells as text, and a dash for None."""
+    rows = [list(map(_format_cell, row)) for row in table.rows]
+    return {
+        "title": table.title,
+        "headings": table.headings,
+        "rows": rows,
+        "display": table.display,
+        "note": table.note,
+    }
 
 
 def serialize_illustration(block: StreamValue.StreamChild) -> dict | None:
@@ -141,19 +160,49 @@ def serialize_illustration(block: StreamValue.StreamChild) -> dict | None:
     if block.block_type == "table":
         lines = table_to_text(value["cells"], "\t").replace(MERGED_CELL, "").split("\n")
         headings, *rows = (line.split("\t") for line in lines)
-        source = value["source"] and f"Source : {value['source']}"
+        if not rows:
+            rows = [[""] * len(headings)]
+        source = value["source"]
+        if source:
+            source = f"Source : {source}"
         return serialize_table(
-            value["caption"], headings, rows or [[""] * len(headings)], "chapter_table", source
+            ReportTable(value["caption"], headings, rows, display="chapter_table", note=source)
         )
-    if not ((image := value["image"]) and is_unrestricted_image(image)):
+    image = value["image"]
+    if not image or not is_unrestricted_image(image):
         return None
     note = " – ".join(filter(None, [value["caption"], str(getattr(image, "credit", ""))]))
     with image.get_rendition(PICTURE_SPEC).open_file() as file:
-        return serialize_table("", [], [], "picture", note) | {
+        return serialize_table(ReportTable("", [], [], display="picture", note=note)) | {
             "jpeg": b64encode(file.read()).decode(),
             "alt": image.contextual_alt_text or value["caption"] or image.title,
             "ratio": f"{image.width / image.height:.3f}",
         }
+
+
+def _get_curve_topic(figure: IndicatorFigure) -> str:
+    """Return the chapter that draws a figure's curve: the self-evaluation if it has a target."""
+    return Topic.EVALUATION if figure.target else figure.indicator.topic
+
+
+def _get_president_name() -> str:
+    for seat in get_signatories().values():
+        if seat.office == Seat.Office.PRESIDENT:
+            return seat.person.formal_name
+    return ""
+
+
+def _has_content(chapter: dict) -> bool:
+    return any(chapter[name] for name in ("text", "figures", "tables", "highlights"))
+
+
+@dataclass(frozen=True)
+class EditionProblem:
+    """A problem to fix or accept before freezing. It has no `chapter` if it concerns the whole edition."""
+
+    text: str
+    is_blocking: bool = False
+    chapter: Chapter | None = None
 
 
 class EditionContent:
@@ -192,34 +241,21 @@ class EditionContent:
 
     def serialize(self, on: date | None = None) -> dict:
         """Return the complete content, as stored in `Edition.content`, dated `on` or else today."""
-        parts = (
-            [self._serialize_chapter(item) for item in self.chapters]
-            if self.report
-            else [self._serialize_domain(domain) for domain in Indicator.Domain]
-        )
+        if self.report:
+            chapters = [self._serialize_chapter(chapter) for chapter in self.chapters]
+        else:
+            chapters = [self._serialize_domain(domain) for domain in Indicator.Domain]
+        headlines = [figure for figure in self.public if figure.indicator.headline and figure.number]
         annexes = self.report.annexes.filter(withdrawn=False) if self.report else ()
         return {
             "title": f"{Edition.Kind(self.kind).label} {self.year}",
             "year": self.year,
             "read_on": french_date(on or today()),
             "basis": self.report.legal_basis if self.report else "",
-            "president": next(
-                (
-                    item.person.formal_name
-                    for item in get_signatories().values()
-                    if item.office == Seat.Office.PRESIDENT
-                ),
-                "",
-            ),
+            "president": _get_president_name(),
             "is_report": bool(self.report),
-            "headlines": self._get_serialized(
-                item for item in self.public if item.indicator.headline and item.number
-            )[:MAX_HEADLINES],
-            "chapters": [
-                item
-                for item in parts
-                if any(item[name] for name in ("text", "figures", "tables", "highlights"))
-            ],
+            "headlines": self._get_serialized(headlines[:MAX_HEADLINES]),
+            "chapters": [chapter for chapter in chapters if _has_content(chapter)],
             "annexes": [{"key": item.pk, "title": item.title, "sha256": item.sha256} for item in annexes],
         }
 
@@ -229,27 +265,20 @@ class EditionContent:
 
     def _serialize_chapter(self, chapter: Chapter) -> dict:
         topic = chapter.topic
-        tables = [table for read in CHAPTER_TABLES.get(topic, ()) for table in read(self.figures.now.year)]
-        curves = self._serialize_curves(
-            item
-            for item in self.public
-            if topic == (Topic.EVALUATION if item.target else item.indicator.topic)
+        tables = list(filter(None, map(serialize_illustration, chapter.illustrations)))
+        if topic == Topic.EVALUATION:
+            tables += [serialize_table(table) for table in self._build_evaluation_tables() if table.rows]
+        tables += self._serialize_curves(
+            figure for figure in self.public if _get_curve_topic(figure) == topic
         )
+        for get_tables in CHAPTER_TABLES.get(topic, ()):
+            tables += [serialize_table(table) for table in get_tables(self.figures.now.year) if table.rows]
         return {
             "key": topic,
             "title": str(chapter),
             "text": self.render_text(chapter.text),
             "figures": self.get_topic_figures(topic),
-            "tables": [
-                *filter(None, map(serialize_illustration, chapter.illustrations)),
-                *(
-                    serialize_table(*table)
-                    for table in (self._build_evaluation_tables() if topic == Topic.EVALUATION else ())
-                    if table[2]
-                ),
-                *curves,
-                *(serialize_table(*table) for table in tables if table[2]),
-            ],
+            "tables": tables,
             "highlights": [
                 {"title": item.title, "on": french_date(item.on, "j F"), "url": item.url}
                 for item in self.highlights
@@ -259,17 +288,20 @@ class EditionContent:
 
     def _serialize_curves(self, figures: Iterable[IndicatorFigure]) -> list[dict]:
         """Return at most one table, with the curves of the key figures and of those that have a target."""
-        curves = [
-            curve
-            | {
-                "label": curve["label"] + "*" * bool(serialized["limit"]),
-                "like_for_like": describe_like_for_like(serialized),
-            }
-            for item in figures
-            if (item.indicator.headline or item.target)
-            and (serialized := self.by_code[item.indicator.code])
-            and (curve := get_curve(item, serialized["value"], serialized["before"]))["points"][1:]
-        ]
+        curves = []
+        for figure in figures:
+            if not (figure.indicator.headline or figure.target):
+                continue
+            serialized = self.by_code[figure.indicator.code]
+            curve = get_curve(figure, serialized["value"], serialized["before"])
+            if len(curve["points"]) < 2:
+                continue
+            if serialized["limit"]:
+                curve["label"] += "*"
+            curve["like_for_like"] = describe_like_for_like(serialized)
+            curves.append(curve)
+        if not curves:
+            return []
         is_solid = all(point["is_comparable"] for curve in curves for point in curve["points"][1:])
         note = (
             ""
@@ -277,30 +309,34 @@ class EditionContent:
             else "En pointillés : d’une année à l’autre, la période, les structures ou la définition "
             "changent. La pente ne mesure alors pas l’évolution."
         )
-        return (
-            [serialize_table("D’année en année", [], [], "curves", note) | {"curves": curves}]
-            if curves
-            else []
-        )
+        table = ReportTable("D’année en année", [], [], display="curves", note=note)
+        return [serialize_table(table) | {"curves": curves}]
 
-    def _build_evaluation_tables(self) -> list[tuple]:
+    def _build_evaluation_tables(self) -> list[ReportTable]:
         """Return the year's targets with their results, the missed ones first, and the actions decided."""
         with_target = sorted(
-            ((item, self.by_code[item.indicator.code]) for item in self.public if item.target),
+            ((figure.target, self.by_code[figure.indicator.code]) for figure in self.public if figure.target),
             key=lambda pair: pair[1]["outcome"].startswith("atteinte"),
         )
-        targets = [
-            (
-                serialized["label"]
-                + (item.target.validations and f"\nCible validée par : {item.target.validations}"),
-                serialized["target"],
-                reports_rules.mark_partial(serialized) or None,
-                reports_rules.mark_partial(serialized, "before") or None,
-                serialized["outcome"] or "résultat inconnu",
+        targets = []
+        for target, serialized in with_target:
+            label = serialized["label"]
+            if target.validations:
+                label += f"\nCible validée par : {target.validations}"
+            targets.append(
+                (
+                    label,
+                    serialized["target"],
+                    reports_rules.mark_partial(serialized) or None,
+                    reports_rules.mark_partial(serialized, "before") or None,
+                    serialized["outcome"] or "résultat inconnu",
+                )
             )
-            for item, serialized in with_target
-        ]
-        reached = sum(row[-1].startswith("atteinte") for row in targets)
+        outcomes = [serialized["outcome"] for _, serialized in with_target]
+        reached = sum(1 for outcome in outcomes if outcome.startswith("atteinte"))
+        title = f"Objectifs de {self.year} : {format_count(reached, 'cible atteinte')} sur {len(targets)}"
+        if any(outcome.endswith("provisoire") for outcome in outcomes):
+            title += " (bilan provisoire)"
         lessons = Lesson.objects.for_self_evaluation(self.year).select_related("indicator", "audit")
         actions = [
             (
@@ -312,14 +348,18 @@ class EditionContent:
             for item in lessons
         ]
         return [
-            (
-                f"Objectifs de {self.year} : {format_count(reached, 'cible atteinte')} sur {len(targets)}"
-                + " (bilan provisoire)" * any(row[-1].endswith("provisoire") for row in targets),
+            ReportTable(
+                title,
                 ["Indicateur", "Cible", str(self.year), str(self.year - 1), "Bilan"],
                 targets,
-                "chapter_table",
+                display="chapter_table",
             ),
-            ("Plan d’actions", ["À propos de", "Action", "Échéance", "Statut"], actions, "chapter_table"),
+            ReportTable(
+                "Plan d’actions",
+                ["À propos de", "Action", "Échéance", "Statut"],
+                actions,
+                display="chapter_table",
+            ),
         ]
 
     def _serialize_domain(self, domain: Indicator.Domain) -> dict:
@@ -340,109 +380,111 @@ class EditionContent:
     def _build_centre_table(self, figure: IndicatorFigure) -> dict | None:
         """List the 3Cs whose count is complete, then the remainder of the total."""
         indicator = figure.indicator
-        if (indicator.requested_from, indicator.unit) != (
-            Indicator.Respondents.CENTRES,
-            Unit.COUNT,
-        ) or not indicator.counts_patients:
+        is_patient_count = indicator.unit == Unit.COUNT and indicator.counts_patients
+        if indicator.requested_from != Indicator.Respondents.CENTRES or not is_patient_count:
             return None
-        counts = {
+        counts: dict[int | None, int] = {
             key: int(item.numerator) for key, item in self.figures.now.get_complete_values(indicator).items()
         }
         if not counts or figure.number is None or is_small_patient_count(indicator, figure.reading.value):
             return None
         names = {item.pk: str(item) for item in Organisation.objects.filter(pk__in=counts)}
-        if (others := int(figure.number) - sum(counts.values())) < 0:
+        others = int(figure.number) - sum(counts.values())
+        if others < 0:
             return None
         if others:
             counts[None] = others
             names[None] = "Autres structures"
         hidden = get_suppressed_cells(counts)
         rows = [(name, MASKED_LABEL if key in hidden else counts[key]) for key, name in names.items()]
-        return serialize_table(f"{indicator}, par 3C", ["3C", str(self.year)], rows)
+        return serialize_table(ReportTable(f"{indicator}, par 3C", ["3C", str(self.year)], rows))
 
     def get_chapter_problems(self, chapter: Chapter) -> list[reports_rules.TextProblem]:
         return reports_rules.find_text_problems(chapter.text, self.by_code)
 
-    def get_problems(self) -> list[tuple[Chapter | None, reports_rules.TextProblem]]:
-        """Return the problems to fix or accept before freezing, each with its chapter or None."""
-        problems = [(item, problem) for item in self.chapters for problem in self.get_chapter_problems(item)]
-        problems += [
-            (
-                item,
-                reports_rules.TextProblem(
-                    "Le texte proposé n’a pas été relu." if item.text else "Le texte manque."
-                ),
-            )
-            for item in self.chapters
-            if item.topic in TOPICS_REQUIRING_TEXT and not (item.text and item.written_at)
-        ]
+    def get_problems(self) -> list[EditionProblem]:
+        """Return the problems to fix or accept before freezing, those of the chapters first."""
+        problems = []
+        for chapter in self.chapters:
+            for problem in self.get_chapter_problems(chapter):
+                problems.append(EditionProblem(problem.text, problem.is_blocking, chapter))
+        for chapter in self.chapters:
+            if chapter.topic in TOPICS_REQUIRING_TEXT and not (chapter.text and chapter.written_at):
+                text = "Le texte proposé n’a pas été relu." if chapter.text else "Le texte manque."
+                problems.append(EditionProblem(text, chapter=chapter))
+        return problems + [EditionProblem(text) for text in self._get_general_warnings()]
+
+    def _get_general_warnings(self) -> Iterator[str]:
         unread = [
             str(item)
             for item in self.chapters
             if item.topic not in TOPICS_REQUIRING_TEXT and item.text and not item.written_at
         ]
-        lacking = {
-            f"Textes proposés, encore à relire : {' ; '.join(unread)}.": unread,
-            "Aucun chiffre n’est connu pour cette année.": not any(
-                item["value"] for item in self.by_code.values()
-            ),
-            "Le bilan financier manque : il est obligatoire.": self.report
-            and not self.report.finances.exists(),
-            "Les documents comptables ne sont pas joints : ils sont obligatoires.": self.report
-            and not self.report.annexes.filter(withdrawn=False).exists(),
-        }
+        if unread:
+            yield f"Textes proposés, encore à relire : {' ; '.join(unread)}."
+        known = [figure for figure in self.by_code.values() if figure["value"]]
+        if not known:
+            yield "Aucun chiffre n’est connu pour cette année."
+        if self.report and not self.report.finances.exists():
+            yield "Le bilan financier manque : il est obligatoire."
+        if self.report and not self.report.annexes.filter(withdrawn=False).exists():
+            yield "Les documents comptables ne sont pas joints : ils sont obligatoires."
         waiting = Count("submissions", filter=Q(submissions__state=Submission.State.SUBMITTED))
         for collection in Collection.objects.filter(year=self.year).annotate(waiting=waiting):
-            lacking |= {
-                f"La collecte « {collection} » est encore ouverte.": not collection.closed_on,
-                f"Collecte « {collection} » : {format_count(collection.waiting, 'réponse')} à valider. "
-                "Seules les réponses validées sont comptées.": collection.waiting,
-            }
-        problems += [(None, reports_rules.TextProblem(text)) for text, lacks in lacking.items() if lacks]
-        if provisional := sum(item["provisional"] for item in self.by_code.values() if item["value"]):
-            problems.append(
-                (
-                    None,
-                    reports_rules.TextProblem(
-                        f"Chiffres encore provisoires, et signalés comme tels : {provisional}."
-                    ),
+            if not collection.closed_on:
+                yield f"La collecte « {collection} » est encore ouverte."
+            if collection.waiting:
+                yield (
+                    f"Collecte « {collection} » : {format_count(collection.waiting, 'réponse')} à valider. "
+                    "Seules les réponses validées sont comptées."
                 )
-            )
-        return problems
+        provisional = [figure for figure in known if figure["provisional"]]
+        if provisional:
+            yield f"Chiffres encore provisoires, et signalés comme tels : {len(provisional)}."
 
 
 def get_changes_since(edition: Edition, content: EditionContent) -> list[tuple[str, str, str]]:
-    """Return (label, frozen text, current text) for each figure or table that changed since an edition."""
-    frozen, current = map(_index_figures_and_tables, (edition.content, content.serialize()))
+    """Return a table row (label, frozen text, current text) for each figure or table that has changed."""
+    current = content.serialize()
+    frozen_figures = get_figures_by_code(edition.content)
+    current_figures = get_figures_by_code(current)
+    frozen_tables = _get_rows_by_title(edition.content)
+    current_tables = _get_rows_by_title(current)
     changes = []
-    for key in frozen | current:
-        before = frozen.get(key)
-        after = current.get(key)
-        if before == after:
-            continue
-        if key[0] == "table":
-            changes.append((key[1], "tableau", "tableau modifié"))
-            continue
-        name = next(
-            (name for name in COMPARED_FIELDS if not (before and after) or before[name] != after[name]), None
-        )
-        if name:
-            texts = [(version and version[name]) or UNKNOWN for version in (before, after)]
-            changes.append(((before or after)["label"] + COMPARED_FIELDS[name], *texts))
+    for code, before in frozen_figures.items():
+        if code not in current_figures:
+            changes.append((before["label"], before["value"] or UNKNOWN, UNKNOWN))
+        elif change := _find_first_change(before, current_figures[code]):
+            changes.append(change)
+    for title, rows in frozen_tables.items():
+        if rows != current_tables.get(title):
+            changes.append((title, "tableau", "tableau modifié"))
+    for code, after in current_figures.items():
+        if code not in frozen_figures:
+            changes.append((after["label"], UNKNOWN, after["value"] or UNKNOWN))
+    changes += [
+        (title, "tableau", "tableau modifié") for title in current_tables if title not in frozen_tables
+    ]
     return changes
 
 
-def _index_figures_and_tables(content: dict) -> dict[tuple[str, str], dict | list]:
-    """Index the figures and tables of an edition's content for comparison.
+def _find_first_change(before: dict, after: dict) -> tuple[str, str, str] | None:
+    for name, suffix in COMPARED_FIELDS.items():
+        if before[name] != after[name]:
+            return before["label"] + suffix, before[name] or UNKNOWN, after[name] or UNKNOWN
+    return None
+
+
+def _get_rows_by_title(content: dict) -> dict[str, list]:
+    """Return the sorted rows of the tables of an edition's content, for comparison.
 
     The self-evaluation tables are left out, because they repeat figures and track ongoing actions. So are
     the lists of names and the projects, which hold plans, and the illustrations.
     """
     chapters = [item for item in content["chapters"] if item["key"] != Topic.EVALUATION]
-    tables = {
-        ("table", item["title"]): sorted(item["rows"])
+    return {
+        table["title"]: sorted(table["rows"])
         for chapter in chapters
-        for item in chapter["tables"]
-        if item["display"] in ("table", "bars", "map")
+        for table in chapter["tables"]
+        if table["display"] in ("table", "bars", "map")
     }
-    return {("figure", code): item for code, item in get_figures_by_code(content).items()} | tables

@@ -46,10 +46,10 @@ class Report(ClusterableModel):
         ordering = ["-year"]
         default_permissions = ("add", "change", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Rapport d’activité {self.year}"
 
-    def get_backoffice_url(self):
+    def get_backoffice_url(self) -> str:
         return reverse("report:inspect", args=[self.pk])
 
     def describe_totals(self) -> list[str]:
@@ -99,10 +99,10 @@ class Chapter(models.Model):
         default_permissions = ()
         constraints = [models.UniqueConstraint(fields=["report", "topic"], name="chapter_once_a_report")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.get_topic_display()
 
-    def get_backoffice_url(self):
+    def get_backoffice_url(self) -> str:
         return reverse("report:chapter", args=[self.pk])
 
 
@@ -121,7 +121,7 @@ class Highlight(models.Model):
         ordering = ["on", "pk"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
 
@@ -142,7 +142,7 @@ class FinanceLine(Orderable):
         verbose_name_plural = "lignes des comptes"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.label
 
     @property
@@ -165,7 +165,7 @@ class Annex(models.Model):
         ordering = ["pk"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
 
@@ -229,10 +229,9 @@ class Edition(models.Model):
             models.UniqueConstraint(fields=["kind", "year", "number"], name="edition_numbered_once")
         ]
 
-    def __str__(self):
-        return f"{self.get_kind_display()} {self.year}" + (
-            f", version {self.number}" if self.number > 1 else ""
-        )
+    def __str__(self) -> str:
+        title = f"{self.get_kind_display()} {self.year}"
+        return f"{title}, version {self.number}" if self.number > 1 else title
 
     def get_later_editions(self) -> EditionQuerySet:
         """Return the later editions of the same kind and year, published or not."""
@@ -241,14 +240,16 @@ class Edition(models.Model):
     @property
     def approval(self) -> str:
         """The approving body and date, as in "Assemblée générale, le 19/06/2026", or "" if none."""
-        meeting = self.resolution and self.resolution.item.meeting
-        return f"{meeting.body}, le {timezone.localtime(meeting.starts_at):%d/%m/%Y}" if meeting else ""
+        if not self.resolution:
+            return ""
+        meeting = self.resolution.item.meeting
+        return f"{meeting.body}, le {timezone.localtime(meeting.starts_at):%d/%m/%Y}"
 
     @property
     def reference(self) -> str:
         return f"Version {self.number}" + (f" : {self.reason}" if self.reason else "")
 
-    def get_backoffice_url(self):
+    def get_backoffice_url(self) -> str:
         """Return the page that lists the edition: that of its report, or the dashboard of its year."""
         if self.kind == self.Kind.DASHBOARD:
             return reverse("observatory_dashboard", query={"annee": self.year, "tableau": 1})
@@ -283,7 +284,7 @@ class EditionDelivery(models.Model):
         ordering = ["pk"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.edition}, {self.organisation or self.get_to_display()}"
 
     @property
@@ -292,4 +293,6 @@ class EditionDelivery(models.Model):
             return f"Remis le {self.delivered_on:%d/%m/%Y}"
         if self.message:
             return self.message.get_state_display()
-        return "Non remis" if self.is_queued else "En préparation" if self.address else "Sans adresse"
+        if self.is_queued:
+            return "Non remis"
+        return "En préparation" if self.address else "Sans adresse"

@@ -53,12 +53,13 @@ def get_figures_by_code(content: dict) -> dict[str, dict]:
 
 def describe_like_for_like(figure: dict) -> str:
     """Return « 618 contre 603, soit +2,5 % », or "" if the change comes from the two yearly totals."""
-    return (
-        " contre ".join(figure["like_for_like"][:2])
-        + (", stable" if figure["change"] == "stable" else f", soit {figure['change']}")
-        if figure["like_for_like"][:2] not in ([], [figure["value"], figure["before"]])
-        else ""
-    )
+    if not figure["like_for_like"]:
+        return ""
+    now, before, _ = figure["like_for_like"]
+    if now == figure["value"] and before == figure["before"]:
+        return ""
+    change = "stable" if figure["change"] == "stable" else f"soit {figure['change']}"
+    return f"{now} contre {before}, {change}"
 
 
 def get_figure_table(chapter: dict, year: int) -> dict:
@@ -74,14 +75,18 @@ def get_figure_table(chapter: dict, year: int) -> dict:
     sources = dict.fromkeys(
         item["source"] for item in chapter["figures"] if item["value"] and not item["limit"]
     )
-    for figure in (item for item in chapter["figures"] if item not in unknown):
+    for figure in chapter["figures"]:
+        if figure in unknown:
+            continue
         notes = (
             figure.get("base", figure["terms"]),  # An edition of version 1.0 has only the terms.
-            figure["provisional"] and "provisoire",
-            figure["target"] and f"cible : {figure['target']}",
+            "provisoire" if figure["provisional"] else "",
+            f"cible : {figure['target']}" if figure["target"] else "",
         )
         if like_for_like := describe_like_for_like(figure):
-            like_for_like += " " + marks.setdefault(figure["like_for_like"][2], f"({len(marks) + 1})")
+            _, _, basis = figure["like_for_like"]
+            mark = marks.setdefault(basis, f"({len(marks) + 1})")
+            like_for_like += f" {mark}"
         rows.append(
             [
                 figure["label"],
@@ -91,31 +96,44 @@ def get_figure_table(chapter: dict, year: int) -> dict:
                 like_for_like,
             ]
         )
-    note = _join(
-        f"{agree(len(sources), 'Source', 'Sources')} : {' ; '.join(sources)}." if sources else "",
-        *(f"{mark} {capfirst(basis)}." for basis, mark in marks.items()),
-        f"Non disponible : {' ; '.join(item['label'] for item in unknown)}." if unknown else "",
-        separator=" ",
-    )
+    sentences = []
+    if sources:
+        sentences.append(f"{agree(len(sources), 'Source', 'Sources')} : {' ; '.join(sources)}.")
+    sentences += [f"{mark} {capfirst(basis)}." for basis, mark in marks.items()]
+    if unknown:
+        labels = " ; ".join(figure["label"] for figure in unknown)
+        sentences.append(f"Non disponible : {labels}.")
+    headings = ["Indicateur", str(year), str(year - 1), "Évolution"]
+    if marks:
+        headings.append(f"À périmètre égal, {year} contre {year - 1}")
+    else:
+        rows = [row[:-1] for row in rows]
     return {
         "title": chapter["title"],
-        "headings": ["Indicateur", str(year), str(year - 1), "Évolution"]
-        + [f"À périmètre égal, {year} contre {year - 1}"] * bool(marks),
-        "rows": rows if marks else [row[:-1] for row in rows],
+        "headings": headings,
+        "rows": rows,
         "display": "table",
-        "note": note,
+        "note": " ".join(sentences),
     }
 
 
 def _describe_coverage(figure: dict) -> tuple[str, str]:
     """Say what a figure covers in its year, with its source, and in the year before."""
     limit = figure["limit"]
-    before = figure["limit_before"]
-    now = _join("" if limit.lower() in figure["source"].lower() else capfirst(limit), figure["source"])
-    return (
-        now if figure["value"] else UNKNOWN,
-        ("Identique" if before == limit else capfirst(before) or "Complet") if figure["before"] else UNKNOWN,
-    )
+    if not figure["value"]:
+        now = UNKNOWN
+    elif limit.lower() in figure["source"].lower():
+        now = figure["source"]
+    else:
+        now = _join(capfirst(limit), figure["source"])
+
+    if not figure["before"]:
+        before = UNKNOWN
+    elif figure["limit_before"] == limit:
+        before = "Identique"
+    else:
+        before = capfirst(figure["limit_before"]) or "Complet"
+    return now, before
 
 
 def get_coverage_table(content: dict) -> dict:
@@ -133,25 +151,21 @@ def get_coverage_table(content: dict) -> dict:
     }
 
 
-def _join(*parts: str, separator: str = "\n") -> str:
-    return separator.join(filter(None, parts))
+def _join(*lines: str) -> str:
+    return "\n".join(filter(None, lines))
 
 
 def _make_key_figures(figures: list[dict]) -> Block:
-    rows = [
-        (
-            mark_partial(figure),
-            figure["label"],
-            _join(
-                figure["provisional"] and "provisoire",
-                f"à périmètre égal : {describe_like_for_like(figure)}"
-                if describe_like_for_like(figure)
-                else figure["compared"] and f"{figure['change']} en un an",
-                separator=", ",
-            ),
-        )
-        for figure in figures
-    ]
+    rows = []
+    for figure in figures:
+        notes = []
+        if figure["provisional"]:
+            notes.append("provisoire")
+        if like_for_like := describe_like_for_like(figure):
+            notes.append(f"à périmètre égal : {like_for_like}")
+        elif figure["compared"]:
+            notes.append(f"{figure['change']} en un an")
+        rows.append((mark_partial(figure), figure["label"], ", ".join(notes)))
     return Block("key_figures", rows=rows)
 
 
@@ -164,13 +178,10 @@ def _make_table_blocks(table: dict, outlines: dict[str, list]) -> Iterator[Block
         yield make_picture(b64decode(table["jpeg"]), float(table["ratio"]), table["alt"])
     elif kind == "curves":
         yield from make_curves(table["curves"])
+    elif rows and kind in ("table", "chapter_table"):
+        yield Block("table", rows=[table["headings"], *rows])
     elif rows:
-        is_table = kind in ("table", "chapter_table")
-        yield (
-            Block("table", rows=[table["headings"], *rows])
-            if is_table
-            else Block(kind, rows=rows, outlines=outlines if kind == "map" else {})
-        )
+        yield Block(kind, rows=rows, outlines=outlines if kind == "map" else {})
     if table["note"]:
         yield Block("note", table["note"])
 
@@ -186,6 +197,42 @@ def _make_chapter_blocks(chapter: dict, outlines: dict[str, list]) -> Iterator[B
         yield from _make_table_blocks(table, outlines)
 
 
+def _make_closing_blocks(content: dict, approval: str) -> Iterator[Block]:
+    """Yield the list of the attached documents and, for a report, its approval and signatures."""
+    attached = [
+        (annex["title"], "à télécharger sur le site, avec ce rapport") for annex in content["annexes"]
+    ]
+    if attached:
+        yield Block("heading", "Documents joints")
+        yield Block("named_items", rows=attached)
+    if content["is_report"]:
+        signatures = [
+            ("La présidence", content["president"], "Date et signature"),
+            ("La direction", "", "Date et signature"),
+        ]
+        line_to_fill = f"{'…' * 16}, le {'…' * 8}"
+        yield Block("heading", "Approbation et signatures")
+        yield Block("text", f"{approval}." if approval else line_to_fill, "Rapport approuvé par :")
+        yield Block("signatures", rows=signatures)
+
+
+def _make_annex_blocks(content: dict, outlines: dict[str, list]) -> Iterator[Block]:
+    yield Block("heading", "Annexe 1 : tableaux")
+    yield Block("note", LEGEND)
+    for chapter in content["chapters"]:
+        for table in (get_figure_table(chapter, content["year"]), *chapter["tables"]):
+            if table["display"] == "table" and (table["rows"] or table["note"]):
+                yield from _make_table_blocks(table, outlines)
+    definitions = [
+        (figure["label"], figure["definition"])
+        for figure in get_figures_by_code(content).values()
+        if figure["value"] or figure["before"]
+    ]
+    if definitions:
+        yield Block("heading", "Annexe 2 : définitions")
+        yield Block("table", rows=[("Indicateur", "Définition"), *definitions])
+
+
 def build_document(content: dict, reference: str, approval: str = "") -> BlockDocument:
     """Lay out an edition's content, for cms.documents to write as PDF or Word.
 
@@ -196,12 +243,10 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
     outlines = {department.name: get_department_rings(department) for department in network_departments()}
     chapters = content["chapters"]
     year = content["year"]
-    blocks = [
-        block
-        for chapter in chapters
-        if chapter["key"] == Topic.FOREWORD
-        for block in _make_chapter_blocks(chapter, outlines)
-    ]
+    blocks: list[Block] = []
+    for chapter in chapters:
+        if chapter["key"] == Topic.FOREWORD:
+            blocks += _make_chapter_blocks(chapter, outlines)
     if blocks and content["president"]:
         blocks.append(Block("text", lead=f"{content['president']}, présidence du réseau"))
     if content["headlines"]:
@@ -210,66 +255,21 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
             Block("heading", f"{year} en chiffres"),
             _make_key_figures(content["headlines"]),
         ]
-    if (coverage := get_coverage_table(content))["rows"]:
+    coverage = get_coverage_table(content)
+    footnote = ""
+    if coverage["rows"]:
         blocks += _make_table_blocks(coverage, outlines)
-    blocks += [
-        block
-        for chapter in chapters
-        if chapter["key"] != Topic.FOREWORD
-        for block in _make_chapter_blocks(chapter, outlines)
-    ]
-    if attached := [
-        (annex["title"], "à télécharger sur le site, avec ce rapport") for annex in content["annexes"]
-    ]:
-        blocks += [Block("heading", "Documents joints"), Block("named_items", rows=attached)]
-    if content["is_report"]:
-        signatures = [
-            ("La présidence", content["president"], "Date et signature"),
-            ("La direction", "", "Date et signature"),
-        ]
-        blocks += [
-            Block("heading", "Approbation et signatures"),
-            Block(
-                "text", f"{approval}." if approval else f"{'…' * 16}, le {'…' * 8}", "Rapport approuvé par :"
-            ),
-            Block("signatures", rows=signatures),
-        ]
-    blocks += [Block("heading", "Annexe 1 : tableaux"), Block("note", LEGEND)]
-    tables = [
-        table for chapter in chapters for table in (get_figure_table(chapter, year), *chapter["tables"])
-    ]
-    blocks += [
-        block
-        for table in tables
-        if (table["rows"] or table["note"]) and table["display"] == "table"
-        for block in _make_table_blocks(table, outlines)
-    ]
-    if definitions := [
-        (figure["label"], figure["definition"])
-        for figure in get_figures_by_code(content).values()
-        if figure["value"] or figure["before"]
-    ]:
-        blocks += [
-            Block("heading", "Annexe 2 : définitions"),
-            Block("table", rows=[("Indicateur", "Définition"), *definitions]),
-        ]
+        footnote = "* Chiffre partiel : voir le tableau « Ce que couvrent les chiffres partiels »."
+    for chapter in chapters:
+        if chapter["key"] != Topic.FOREWORD:
+            blocks += _make_chapter_blocks(chapter, outlines)
+    blocks += _make_closing_blocks(content, approval)
+    blocks += _make_annex_blocks(content, outlines)
     note = f"{reference}. Chiffres de {year}, calculés le {content['read_on']}. {content['basis']}"
     logo = (
         get_logo_png(NetworkSettings.current()) or Path(settings.BASE_DIR, "static/img/logo.svg").read_bytes()
     )
-    return BlockDocument(
-        content["title"],
-        reference,
-        blocks,
-        Cover(
-            note,
-            logo,
-            outlines,
-            "* Chiffre partiel : voir le tableau « Ce que couvrent les chiffres partiels »."
-            if coverage["rows"]
-            else "",
-        ),
-    )
+    return BlockDocument(content["title"], reference, blocks, Cover(note, logo, outlines, footnote))
 
 
 def get_figure_rows(content: dict) -> list[list]:
@@ -283,8 +283,13 @@ def get_figure_rows(content: dict) -> list[list]:
             figure["unit"],
             figure["before"],
             figure["change"],
+            figure["target"],
+            figure["provisional"],
+            figure["source"],
+            figure["definition"],
+            figure["version"],
+            figure["terms"],
+            figure["compared"],
         ]
-        + [figure["target"], figure["provisional"], figure["source"], figure["definition"], figure["version"]]
-        + [figure["terms"], figure["compared"]]
         for figure in get_figures_by_code(content).values()
     ]

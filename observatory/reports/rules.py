@@ -7,8 +7,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import dataclass
 from decimal import Decimal
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from cms.core.rich_text import html_to_text
 
@@ -27,6 +28,7 @@ TREND_WORDS = {
     -1: r"baiss\w+|diminu\w+|recul\w*|chut\w+|repli|raccourci\w*",
     0: r"stables?|stabilité",
 }
+SIGN_BY_DIRECTION = {1: "+", -1: "−"}
 TREND_PATTERN = re.compile(
     rf"\b(?:{'|'.join(f'({words})' for words in TREND_WORDS.values())})\b", re.IGNORECASE
 )
@@ -76,22 +78,22 @@ def fill_placeholders(text: str, figures: dict[str, dict]) -> str:
             return replacement
         # In « en baisse de 4 % » the word already gives the direction, so the sign is dropped.
         word = TREND_THEN_DE_PATTERN.search(text, max(match.start() - 30, 0), match.start())
-        replacement = (
-            replacement[1:] if word and replacement[0] == "+− "[_get_group_index(word)] else replacement
-        )
+        if word and replacement[0] == SIGN_BY_DIRECTION.get(_get_direction(word)):
+            replacement = replacement[1:]
         ends_parenthesis = text.startswith(")", match.end())
-        return (
-            f"{replacement}, soit {figure['compared']}"
-            if ends_parenthesis
-            else f"{replacement} ({figure['compared']})"
-        )
+        if ends_parenthesis:
+            return f"{replacement}, soit {figure['compared']}"
+        return f"{replacement} ({figure['compared']})"
 
     return PLACEHOLDER_PATTERN.sub(fill, text)
 
 
 def mark_partial(figure: dict, name: str = "value") -> str:
     """Return a value of a figure, with an asterisk if it covers only part of the network or of the year."""
-    return figure[name] + "*" * bool(figure[name] and name in COVERAGE_KEYS and figure[COVERAGE_KEYS[name]])
+    value = figure[name]
+    if value and name in COVERAGE_KEYS and figure[COVERAGE_KEYS[name]]:
+        return f"{value}*"
+    return value
 
 
 def quote_figure(placeholder: str, figures: dict[str, dict]) -> str:
@@ -131,49 +133,65 @@ def find_hardcoded_numbers(text: str) -> list[str]:
     return LARGE_NUMBER_PATTERN.findall(PLACEHOLDER_PATTERN.sub("", html_to_text(text)))
 
 
-def _get_group_index(match: re.Match[str]) -> int:
-    """Return the index, from 0, of the group that matched in a pattern made of alternative groups."""
-    return cast(int, match.lastindex) - 1
+def _get_direction(word: re.Match[str]) -> int:
+    """Return the key of TREND_WORDS for a match of TREND_PATTERN, which has one group for each."""
+    return next(direction for direction, text in zip(TREND_WORDS, word.groups(), strict=True) if text)
 
 
-def _find_changes(clause: str, figures: dict[str, dict]) -> list[tuple[int, Decimal, str]]:
-    """Return the changes that a clause mentions, as (position, signed amount, display text).
+@dataclass(frozen=True)
+class MentionedChange:
+    """A change in a clause. Its `amount` is signed, in percent or in points."""
+
+    position: int
+    amount: Decimal
+    text: str
+
+    def get_distance(self, word_position: int) -> int:
+        # A number more often follows its trend word than precedes it, so distances backwards count triple.
+        if self.position > word_position:
+            return self.position - word_position
+        return 3 * (word_position - self.position)
+
+    def contradicts(self, direction: int) -> bool:
+        if direction == 0:
+            return abs(self.amount) > MAX_STABLE_CHANGE
+        return self.amount * direction <= 0
+
+
+def _find_changes(clause: str, figures: dict[str, dict]) -> list[MentionedChange]:
+    """Return the changes that a clause mentions.
 
     These are the typed changes and the evolution placeholders. If there are none, the changes of the figures
     that the clause quotes are used.
     """
-    typed = [
-        (item.start(), Decimal(item[2].replace(",", ".")) * (1 if item[1] == "+" else -1), item[0])
-        for item in TYPED_CHANGE_PATTERN.finditer(clause)
-    ]
-    resolved = [
-        (item.start(), *_resolve_placeholder(item[1], figures))
-        for item in PLACEHOLDER_PATTERN.finditer(clause)
-    ]
-    placeholders = [
-        (position, figure, name)
-        for position, figure, name in resolved
-        if figure and figure["move"] is not None
-    ]
-    chosen = [item for item in placeholders if item[2] == "change"] or (
-        [] if typed else [item for item in placeholders if item[2] == "value"]
-    )
-    return typed + [(position, Decimal(figure["move"]), figure["change"]) for position, figure, _ in chosen]
+    explicit = []
+    for match in TYPED_CHANGE_PATTERN.finditer(clause):
+        sign, digits = match.groups()
+        size = Decimal(digits.replace(",", "."))
+        amount = size if sign == "+" else -size
+        explicit.append(MentionedChange(match.start(), amount, match[0]))
+    implied = []
+    for match in PLACEHOLDER_PATTERN.finditer(clause):
+        figure, name = _resolve_placeholder(match[1], figures)
+        if not figure or figure["move"] is None:
+            continue
+        change = MentionedChange(match.start(), Decimal(figure["move"]), figure["change"])
+        if name == "change":
+            explicit.append(change)
+        elif name == "value":
+            implied.append(change)
+    return explicit or implied
 
 
 def _find_contradictions(clause: str, figures: dict[str, dict]) -> Iterator[TextProblem]:
     """Yield a warning for each trend word that is not negated and disagrees with the nearest change."""
     changes = _find_changes(clause, figures)
-    for word in TREND_PATTERN.finditer(clause) if changes else ():
-        if NEGATION_PATTERN.search(clause[max(word.start() - 40, 0) : word.start()]):
+    if not changes:
+        return
+    for word in TREND_PATTERN.finditer(clause):
+        preceding_text = clause[max(word.start() - 40, 0) : word.start()]
+        if NEGATION_PATTERN.search(preceding_text):
             continue
-        direction = list(TREND_WORDS)[_get_group_index(word)]
-        # A number more often follows its trend word than precedes it, so distances backwards count triple.
-        _, amount, change_text = min(
-            changes,
-            key=lambda change: (
-                (change[0] - word.start()) if change[0] > word.start() else 3 * (word.start() - change[0])
-            ),
-        )
-        if (abs(amount) > MAX_STABLE_CHANGE) if direction == 0 else (amount * direction <= 0):
-            yield TextProblem(f"« {word[0]} » est écrit à côté de {change_text}.")
+        nearest = min(changes, key=lambda change: change.get_distance(word.start()))
+        if nearest.contradicts(_get_direction(word)):
+            yield TextProblem(f"« {word[0]} » est écrit à côté de {nearest.text}.")

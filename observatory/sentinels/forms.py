@@ -25,12 +25,16 @@ class SurveyAnswerForm(forms.Form):
         for theme in Difficulty.Theme.values:
             earlier = self.before.get(theme)
             current = reported.get(theme)
+            choices = Severity.choices if earlier else [*Severity.choices[1:], ("", "Aucune difficulté")]
+            initial = None
+            if current and (earlier or current.severity != Severity.SOLVED):
+                initial = current.severity
             self.fields[theme] = forms.TypedChoiceField(
                 label="Toujours d’actualité ?" if earlier else "Gravité",
-                choices=Severity.choices if earlier else [*Severity.choices[1:], ("", "Aucune difficulté")],
+                choices=choices,
                 coerce=int,
                 empty_value=None,
-                initial=current.severity if current and (earlier or current.severity) else None,
+                initial=initial,
                 required=bool(earlier) and not self.has_nothing_to_report,
                 error_messages={"required": "Indiquez si cette difficulté est résolue ou toujours présente."},
                 widget=forms.RadioSelect,

@@ -34,7 +34,9 @@ class SentinelAnswerView(BaseSentinelLinkView):
         return Cycle.objects.current()
 
     def get_form(self):
-        return self.cycle and SurveyAnswerForm(
+        if self.cycle is None:
+            return None
+        return SurveyAnswerForm(
             cycle=self.cycle, organisation=self.sentinel.organisation, **self.get_form_kwargs()
         )
 

@@ -1,7 +1,7 @@
 """Models for sentinels, the surveys (cycles) sent to them, and their answers."""
 
 from datetime import date
-from typing import Self
+from typing import ClassVar, Self
 
 from django.db import models
 from django.db.models import Q
@@ -39,7 +39,7 @@ class Sentinel(DetailPageMixin, Dated):
     successor_name = models.CharField("remplaçant proposé", max_length=160, blank=True, editable=False)
     successor_email = models.EmailField("son adresse e-mail", blank=True, editable=False)
 
-    objects = SentinelQuerySet.as_manager()
+    objects: ClassVar = SentinelQuerySet.as_manager()
 
     class Meta:
         verbose_name = "sentinelle"
@@ -56,7 +56,7 @@ class Sentinel(DetailPageMixin, Dated):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.person}, pour {self.organisation}"
 
 
@@ -95,7 +95,7 @@ class Cycle(DetailPageMixin, models.Model):
         ordering = ["-opened_on"]
         default_permissions = ("add", "change", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Enquête du {french_date(self.opened_on)}"
 
     @property
@@ -123,7 +123,7 @@ class Answer(models.Model):
         default_permissions = ("change",)
         constraints = [models.UniqueConstraint(fields=["cycle", "organisation"], name="answer_one_per_cycle")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.organisation}, {str(self.cycle).lower()}"
 
 
@@ -160,5 +160,5 @@ class Difficulty(DetailPageMixin, models.Model):
         default_permissions = ("change", "view")
         constraints = [models.UniqueConstraint(fields=["answer", "theme"], name="difficulty_one_per_theme")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_theme_display()}, {self.answer.organisation}"

@@ -68,19 +68,26 @@ def aggregate_answers(asked: int, answers: Sequence[AnswerSummary]) -> dict:
         theme for answer in answers for theme, was_reported in answer.open.items() if was_reported
     )
     solved = Counter(theme for answer in answers for theme in answer.solved)
+    names = sorted(themes.keys() | solved.keys(), key=lambda theme: (-themes[theme], theme))
+    by_theme = [
+        {"name": theme, "count": themes[theme], "lasting": lasting[theme], "solved": solved[theme]}
+        for theme in names
+    ]
+    by_territory = [
+        {"name": name, "answers": len(group), "troubled": _count_troubled(group)}
+        for name, group in _group_by_territory(answers).items()
+    ]
     return {
         "asked": asked,
         "answers": len(answers),
-        "troubled": sum(bool(answer.open) for answer in answers),
-        "themes": [
-            {"name": theme, "count": themes[theme], "lasting": lasting[theme], "solved": solved[theme]}
-            for theme in sorted(themes.keys() | solved.keys(), key=lambda theme: (-themes[theme], theme))
-        ],
-        "territories": [
-            {"name": name, "answers": len(group), "troubled": sum(bool(answer.open) for answer in group)}
-            for name, group in _group_by_territory(answers).items()
-        ],
+        "troubled": _count_troubled(answers),
+        "themes": by_theme,
+        "territories": by_territory,
     }
+
+
+def _count_troubled(answers: Sequence[AnswerSummary]) -> int:
+    return sum(1 for answer in answers if answer.open)
 
 
 def _group_by_territory(answers: Sequence[AnswerSummary]) -> dict[str, list[AnswerSummary]]:
@@ -96,8 +103,11 @@ def _group_by_territory(answers: Sequence[AnswerSummary]) -> dict[str, list[Answ
     }
     rest = [answer for answer in answers if answer.territory not in named]
     while rest and named and _could_identify_facility(rest):
-        rest += named.pop(min(named, key=lambda name: len(named[name])))
-    return named | ({OTHER_TERRITORIES_LABEL: rest} if rest and named else {})
+        smallest = min(named, key=lambda name: len(named[name]))
+        rest += named.pop(smallest)
+    if rest and named:
+        named[OTHER_TERRITORIES_LABEL] = rest
+    return named
 
 
 def _could_identify_facility(group: Sequence[AnswerSummary]) -> bool:
@@ -106,6 +116,7 @@ def _could_identify_facility(group: Sequence[AnswerSummary]) -> bool:
 
 
 def describe_participation(figures: dict) -> str:
+    """Return a French sentence on the response rate, from the result of `aggregate_answers`."""
     asked = figures["asked"]
     answers = figures["answers"]
     troubled = figures["troubled"]
@@ -124,20 +135,16 @@ def draft_synthesis(figures: dict) -> str:
     """Return a first draft of the synthesis, in French, for staff to edit."""
     themes = figures["themes"]
     parts = {
-        "Difficultés les plus fréquentes": [
-            (theme["name"], theme["count"]) for theme in themes if theme["count"]
-        ][:3],
-        "Difficultés persistantes depuis l’enquête précédente": [
-            (theme["name"], theme["lasting"]) for theme in themes if theme["lasting"]
-        ],
-        "Difficultés résolues": [(theme["name"], theme["solved"]) for theme in themes if theme["solved"]],
+        "Difficultés les plus fréquentes": _format_themes(themes, "count")[:3],
+        "Difficultés persistantes depuis l’enquête précédente": _format_themes(themes, "lasting"),
+        "Difficultés résolues": _format_themes(themes, "solved"),
     }
-    paragraphs = [
-        f"{title} : {format_list([_format_theme(*theme) for theme in counts])}."
-        for title, counts in parts.items()
-        if counts
-    ]
+    paragraphs = [f"{title} : {format_list(labels)}." for title, labels in parts.items() if labels]
     return "\n\n".join(paragraphs) or "Les correspondants qui ont répondu n’ont rien à signaler."
+
+
+def _format_themes(themes: list[dict], count_key: str) -> list[str]:
+    return [_format_theme(theme["name"], theme[count_key]) for theme in themes if theme[count_key]]
 
 
 def _format_theme(name: str, count: int) -> str:

@@ -74,11 +74,11 @@ def get_opening_error(on: date | None = None) -> str:
     """Return, in French, why no cycle can be opened on that date, or "" if one can."""
     on = on or today()
     latest = Cycle.objects.first()
-    if latest and (latest.opened_on >= on or (not latest.figures and on <= latest.closes_on)):
-        return (
-            f"L’{str(latest).lower()} "
-            f"{('date d’aujourd’hui' if latest.figures else 'attend encore ses réponses')}."
-        )
+    if latest:
+        awaits_answers = not latest.figures and on <= latest.closes_on
+        if latest.opened_on >= on or awaits_answers:
+            reason = "date d’aujourd’hui" if latest.figures else "attend encore ses réponses"
+            return f"L’{str(latest).lower()} {reason}."
     return "" if Sentinel.objects.in_office(on).exists() else NO_SENTINEL_MESSAGE
 
 
@@ -117,7 +117,9 @@ def send_survey_emails(cycle: Cycle, on: date) -> None:
         for sentinel in sentinels.get(answer.organisation_id, ()):
             sentinel_by_email.setdefault(sentinel.person.preferred_email, sentinel)
         recipients = [sentinel for address, sentinel in sentinel_by_email.items() if address]
-        for sentinel in recipients if reminding else recipients[:1]:
+        if not reminding:
+            recipients = recipients[:1]
+        for sentinel in recipients:
             _queue_survey_email(answer, cycle, sentinel, reminding)
 
 
@@ -183,11 +185,10 @@ def get_unresolved_difficulties(cycle: Cycle, organisation: Organisation) -> dic
     """Return, by theme, the unresolved difficulties in an organisation's last answer before this cycle."""
     earlier = Answer.objects.filter(organisation=organisation, cycle__opened_on__lt=cycle.opened_on)
     last = earlier.exclude(answered_at=None).order_by("-cycle__opened_on").first()
-    return (
-        {difficulty.theme: difficulty for difficulty in last.difficulties.exclude(severity=Severity.SOLVED)}
-        if last
-        else {}
-    )
+    if last is None:
+        return {}
+    unresolved = last.difficulties.exclude(severity=Severity.SOLVED)
+    return {difficulty.theme: difficulty for difficulty in unresolved}
 
 
 @transaction.atomic
@@ -226,7 +227,8 @@ def record_answer(
     omitted.filter(was_severe=False, forwardings=None).delete()
     for theme, (severity, text) in reported.items():
         values = {"severity": severity, "text": text, "is_ongoing": theme in unresolved}
-        values |= {"was_severe": True} if severity == Severity.SEVERE else {}
+        if severity == Severity.SEVERE:
+            values["was_severe"] = True
         difficulty, _ = Difficulty.objects.update_or_create(answer=answer, theme=theme, defaults=values)
         if severity == Severity.SEVERE:
             context = {"difficulty": difficulty, "answer": answer}
@@ -287,7 +289,8 @@ def appoint_sentinel(
             context={"sentinel": sentinel},
             recipient=person,
         )
-    if (cycle := Cycle.objects.current()) and today() <= cycle.closes_on:
+    cycle = Cycle.objects.current()
+    if cycle and today() <= cycle.closes_on:
         send_survey_emails(cycle, today())
     return sentinel
 
@@ -297,16 +300,19 @@ def _lock_sentinel(sentinel: Sentinel) -> Sentinel:
 
 
 def check_in_office(sentinel: Sentinel) -> None:
+    """Raise BusinessRuleError if the appointment has an end date."""
     if sentinel.end_on:
         raise BusinessRuleError("Ce rôle a déjà pris fin.")
 
 
 def check_can_replace(sentinel: Sentinel) -> None:
+    """Raise BusinessRuleError if the appointment has ended without a proposed successor."""
     if not sentinel.successor_name:
         check_in_office(sentinel)
 
 
 def check_has_successor(sentinel: Sentinel) -> None:
+    """Raise BusinessRuleError unless a successor is proposed."""
     if not sentinel.successor_name:
         raise BusinessRuleError("Aucun remplaçant n’est proposé.")
 
@@ -370,24 +376,22 @@ def get_cycle_figures(cycle: Cycle) -> dict:
     if cycle.figures:
         return cycle.figures
     answers = list(cycle.answers.select_related("organisation__department").prefetch_related("difficulties"))
-    summaries = [
-        rules.AnswerSummary(
-            answer.organisation.department.name if answer.organisation.department else "",
-            {
-                difficulty.get_theme_display(): difficulty.is_ongoing
-                for difficulty in answer.difficulties.all()
-                if difficulty.severity
-            },
-            tuple(
-                difficulty.get_theme_display()
-                for difficulty in answer.difficulties.all()
-                if not difficulty.severity
-            ),
-        )
-        for answer in answers
-        if answer.answered_at
-    ]
+    summaries = [_summarise_answer(answer) for answer in answers if answer.answered_at]
     return rules.aggregate_answers(len(answers), summaries)
+
+
+def _summarise_answer(answer: Answer) -> rules.AnswerSummary:
+    unresolved = {}
+    solved = []
+    for difficulty in answer.difficulties.all():
+        theme = difficulty.get_theme_display()
+        if difficulty.severity == Severity.SOLVED:
+            solved.append(theme)
+        else:
+            unresolved[theme] = difficulty.is_ongoing
+    department = answer.organisation.department
+    territory = department.name if department else ""
+    return rules.AnswerSummary(territory, open=unresolved, solved=tuple(solved))
 
 
 def get_anonymity_error(cycle: Cycle, text: str) -> str:
@@ -395,21 +399,20 @@ def get_anonymity_error(cycle: Cycle, text: str) -> str:
     words = f" {normalize_for_search(text)} "
     for answer in cycle.answers.select_related("organisation"):
         names = (answer.organisation.name, answer.organisation.display_name, answer.organisation.short_name)
-        if any(
-            f" {normalize_for_search(name.partition('(')[0])} " in words for name in names if len(name) > 2
-        ):
+        bare_names = [name.partition("(")[0] for name in names if len(name) > 2]
+        if any(f" {normalize_for_search(name)} " in words for name in bare_names):
             return f"Ce texte cite « {answer.organisation} ». La synthèse ne doit citer aucune structure."
     for answer_text in Difficulty.objects.filter(answer__cycle=cycle).values_list("text", flat=True):
         answer_words = normalize_for_search(answer_text).split()
-        if any(
-            f" {' '.join(answer_words[start : start + MIN_QUOTATION_WORDS])} " in words
-            for start in range(len(answer_words) - MIN_QUOTATION_WORDS + 1)
-        ):
-            return "Ce texte reprend mot pour mot une réponse : reformulez-le."
+        for start in range(len(answer_words) - MIN_QUOTATION_WORDS + 1):
+            excerpt = " ".join(answer_words[start : start + MIN_QUOTATION_WORDS])
+            if f" {excerpt} " in words:
+                return "Ce texte reprend mot pour mot une réponse : reformulez-le."
     return ""
 
 
 def check_can_publish(cycle: Cycle) -> None:
+    """Raise BusinessRuleError if the cycle, loaded `with_counts()`, is published or has too few answers."""
     if cycle.published_on:
         raise BusinessRuleError("Cette synthèse est déjà publiée.")
     if cycle.answered < rules.MIN_ANSWERS_TO_PUBLISH:
@@ -417,6 +420,7 @@ def check_can_publish(cycle: Cycle) -> None:
 
 
 def check_is_published(cycle: Cycle) -> None:
+    """Raise BusinessRuleError unless the synthesis is published."""
     if not cycle.published_on:
         raise BusinessRuleError("Cette synthèse n’est pas publiée.")
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from functools import cached_property
 from typing import TYPE_CHECKING
 
 from django import forms
@@ -89,11 +91,11 @@ class SubmissionForm(forms.Form):
         self.shared_totals = self._share_totals()
 
     def _add_group(
-        self, key: str, suffix: str | int, fields: dict[str, forms.Field | None], initial: dict
+        self, key: str, suffix: str | int, fields: Mapping[str, forms.Field], initial: dict
     ) -> dict[str, forms.BoundField]:
-        self.fields |= {f"{name}_{suffix}": field for name, field in fields.items() if field}
+        self.fields |= {f"{name}_{suffix}": field for name, field in fields.items()}
         self.initial |= {f"{name}_{suffix}": value for name, value in initial.items()}
-        self.groups[key] = {name: self[f"{name}_{suffix}"] for name, field in fields.items() if field}
+        self.groups[key] = {name: self[f"{name}_{suffix}"] for name in fields}
         return self.groups[key]
 
     def _add_board(self, key: str, cells: dict) -> dict[str, forms.BoundField]:
@@ -113,30 +115,34 @@ class SubmissionForm(forms.Form):
         self._add_group(ALL_BOARDS, ALL_BOARDS, questions, initial)
 
     def _add_line(self, line: SubmissionLine) -> dict[str, forms.BoundField]:
-        first, second = value_fields.make_value_fields(line.indicator, line.year)
         fields = {
-            "first": first,
-            "second": second,
+            **value_fields.make_value_fields(line.indicator, line.year),
             "reason": forms.ChoiceField(
                 label="Motif si le chiffre manque", choices=[("", "—"), *NO_VALUE_REASONS], required=False
             ),
             "why": make_text_field("Explication", 500),
         }
-        initial = dict(zip(fields, (*line.typed, line.reason, line.reason_text), strict=True))
+        initial = {
+            "first": line.typed.first,
+            "second": line.typed.second,
+            "reason": line.reason,
+            "why": line.reason_text,
+        }
         return self._add_group(line.indicator.code, line.indicator.pk, fields, initial)
 
     def _share_totals(self) -> list[forms.BoundField]:
         """Give one field to the rates whose denominators have the same definition, and return these."""
-        totals = {}
+        totals: dict[str, forms.BoundField] = {}
         shared = {}
         for line, fields in self.line_parts:
             definition = line.indicator.get_definition(line.year)
             if line.indicator.unit == Unit.PERCENT and definition and definition.denominator:
                 total = totals.setdefault(definition.denominator, fields["second"])
                 if total is not fields["second"]:
-                    self.initial[total.name] = self.initial[total.name] or line.typed[1]
+                    self.initial[total.name] = self.initial[total.name] or line.typed.second
                     del self.fields[fields["second"].name]
-                    fields["second"] = shared[total.name] = total
+                    fields["second"] = total
+                    shared[total.name] = total
         return list(shared.values())
 
     @property
@@ -151,20 +157,30 @@ class SubmissionForm(forms.Form):
     @property
     def error_links(self) -> list[tuple[str, forms.BoundField]]:
         """The title and first invalid field of each part of the form that has errors."""
-        parts = [
-            *((field.label, [field]) for field in (*self.common_questions, *self.shared_totals)),
-            *((str(board), fields.values()) for board, fields in self.board_parts),
-            *(
-                (str(line.indicator), [field for field in fields.values() if field not in self.shared_totals])
-                for line, fields in self.line_parts
-            ),
-            *((self[name].label, [self[name]]) for name in ("comment", "report_url")),
-        ]
-        return [
-            (title, invalid[0])
-            for title, fields in parts
-            if (invalid := [field for field in fields if field.errors])
-        ]
+        parts = [(str(field.label), [field]) for field in (*self.common_questions, *self.shared_totals)]
+        parts += [(str(board), list(fields.values())) for board, fields in self.board_parts]
+        for line, fields in self.line_parts:
+            own_fields = [field for field in fields.values() if field not in self.shared_totals]
+            parts.append((str(line.indicator), own_fields))
+        parts += [(str(field.label), [field]) for field in (self["comment"], self["report_url"])]
+        links = []
+        for title, part_fields in parts:
+            invalid = [field for field in part_fields if field.errors]
+            if invalid:
+                links.append((title, invalid[0]))
+        return links
+
+    @cached_property
+    def expanded_boards(self):
+        """The boards whose own questions are unfolded, because they hold an answer or an error."""
+        boards = []
+        for board, fields in self.board_parts:
+            has_answer = any(
+                fields[name].value() for name in ("correction", "difficulties", "schedule_followed")
+            )
+            if has_answer or fields["guidelines"].errors:
+                boards.append(board)
+        return boards
 
     def clean(self):
         if not self.is_submitting:
@@ -214,10 +230,8 @@ class SubmissionForm(forms.Form):
 
     def cells(self) -> dict[str, dict[str, str]]:
         """Return the cleaned values in the format of Submission.cells."""
-        return {
-            key: {
-                name: "" if (value := self.cleaned_data[field.name]) is None else str(value)
-                for name, field in fields.items()
-            }
-            for key, fields in self.groups.items()
-        }
+        cells = {}
+        for key, fields in self.groups.items():
+            values = {name: self.cleaned_data[field.name] for name, field in fields.items()}
+            cells[key] = {name: "" if value is None else str(value) for name, value in values.items()}
+        return cells

@@ -40,20 +40,18 @@ class SubmissionLine:
     partial: Measurement | None
 
     def describe_choice(self, value: Value | None) -> str:
-        return (
-            rules.format_indicator_value(value.number(self.indicator.unit), self.indicator.unit)
-            if value
-            else ""
-        )
+        if value is None:
+            return ""
+        return rules.format_indicator_value(value.number(self.indicator.unit), self.indicator.unit)
 
     @property
-    def typed(self) -> tuple[Decimal | None, Decimal | None]:
+    def typed(self) -> value_fields.FieldNumbers:
         """The two numbers of the form: the saved ones, else those of the known value."""
         if self.cell is None:
             return value_fields.get_initial_numbers(self.indicator, self.known)
-        return tuple(
-            Decimal(self.cell[name]) if self.cell.get(name) else None for name in ("first", "second")
-        )
+        first = Decimal(self.cell["first"]) if self.cell.get("first") else None
+        second = Decimal(self.cell["second"]) if self.cell.get("second") else None
+        return value_fields.FieldNumbers(first, second)
 
     @property
     def reason(self) -> str:
@@ -80,9 +78,9 @@ class SubmissionLine:
 
     def format_terms(self, value: Value | None) -> str:
         """Format the terms that follow a ratio, " (412 sur 640)", or a mean, " (sur 640)", else ""."""
-        first, second = map(
-            value_fields.format_plain_number, value_fields.get_initial_numbers(self.indicator, value)
-        )
+        numbers = value_fields.get_initial_numbers(self.indicator, value)
+        first = value_fields.format_plain_number(numbers.first)
+        second = value_fields.format_plain_number(numbers.second)
         numerator = "" if value_fields.is_mean(self.indicator) else f"{first} "
         return f" ({numerator}sur {second})" if second else ""
 
@@ -115,9 +113,8 @@ class SubmissionLine:
         """Return whether a value differs enough from the previous year's to need an explanation."""
         if not (value and self.earlier) or self.indicator.has_series_break_in(self.year):
             return False
-        return rules.is_large_change(
-            *(compared.number(self.indicator.unit) for compared in (value, self.earlier))
-        )
+        unit = self.indicator.unit
+        return rules.is_large_change(value.number(unit), self.earlier.number(unit))
 
 
 def get_submission_lines(submission: Submission) -> list[SubmissionLine]:
@@ -129,14 +126,10 @@ def get_submission_lines(submission: Submission) -> list[SubmissionLine]:
         "definitions"
     ):
         values_by_organisation = readings.get_complete_values(indicator)
-        numbers = [
-            number
-            for value in values_by_organisation.values()
-            if (number := value.number(indicator.unit)) is not None
-        ]
+        numbers = [value.number(indicator.unit) for value in values_by_organisation.values()]
         earlier = previous_readings.get_complete_values(indicator).get(submission.organisation_id)
         known = values_by_organisation.get(submission.organisation_id)
-        median = rules.anonymous_median(numbers)
+        median = rules.anonymous_median([number for number in numbers if number is not None])
         partial = None if known else readings.by_organisation(indicator).get(submission.organisation_id)
         lines.append(
             SubmissionLine(

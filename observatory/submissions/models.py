@@ -27,10 +27,10 @@ class Collection(models.Model):
         default_permissions = ("add", "change", "view")
         constraints = [models.UniqueConstraint(fields=["title", "year"], name="collection_opened_once")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.title} {self.year}"
 
-    def get_backoffice_url(self):
+    def get_backoffice_url(self) -> str:
         return reverse("collection:inspect", args=[self.pk])
 
     @cached_property
@@ -93,7 +93,7 @@ class Submission(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.organisation}, {self.collection.year}"
 
     @property
@@ -105,5 +105,5 @@ class Submission(models.Model):
         """Whether it was first submitted by the due date. Later corrections do not count."""
         return self.submitted_on is not None and self.submitted_on <= self.collection.due_on
 
-    def get_backoffice_url(self):
+    def get_backoffice_url(self) -> str:
         return reverse("collection:submission", args=[self.pk])

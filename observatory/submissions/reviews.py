@@ -15,6 +15,7 @@ from care.models import EntryConfirmation, ErrorReport, TumorBoard, YearlyReview
 from cms.core import audit
 from cms.core.dated import today
 from observatory.indicators.sources.boards import get_grouped_totals
+from observatory.indicators.sources.results import Ratio
 from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Submission
 
@@ -44,7 +45,7 @@ def request_reviews(submissions: Collection[Submission], year: int) -> None:
     it reported, and its guidelines from its previous review.
     """
     by_organisation = {submission.organisation_id: submission for submission in submissions}
-    quorums = cast(dict[int, tuple[int, int]], get_grouped_totals(ReportingYear(year), "quorum", "board"))
+    quorums = cast(dict[int, Ratio], get_grouped_totals(ReportingYear(year), "quorum", "board"))
     guidelines = dict(YearlyReview.objects.filter(year=year - 1).values_list("board", "guidelines"))
     awaited = Submission.objects.filter(collection__year=year).values_list("board_ids", flat=True)
     answered = YearlyReview.objects.filter(year=year, answered_on__isnull=False).values("board")
@@ -54,17 +55,19 @@ def request_reviews(submissions: Collection[Submission], year: int) -> None:
         if submission := by_organisation.get(board.centre_id or board.organisation_id):
             submission.board_ids.append(board.pk)
             submission.cells[get_board_key(board.pk)] = {
-                "quorum_met": get_frequency(*quorums[board.pk]) if board.pk in quorums else "",
+                "quorum_met": get_frequency(quorums[board.pk]) if board.pk in quorums else "",
                 "guidelines": guidelines.get(board.pk, ""),
             }
             reviews.append(YearlyReview(board=board, year=year))
     YearlyReview.objects.bulk_create(reviews, ignore_conflicts=True)
 
 
-def get_frequency(count: int, total: int) -> str:
-    return (
-        Frequency.ALWAYS if count >= total else Frequency.MOSTLY if 2 * count >= total else Frequency.SELDOM
-    ).value
+def get_frequency(share: Ratio) -> str:
+    if share.numerator >= share.denominator:
+        return Frequency.ALWAYS.value
+    if 2 * share.numerator >= share.denominator:
+        return Frequency.MOSTLY.value
+    return Frequency.SELDOM.value
 
 
 def record_reviews(submission: Submission) -> None:

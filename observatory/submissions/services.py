@@ -56,7 +56,9 @@ class SubmissionLink(RevocableLink):
         submission = self.target
         if submission.address:
             yield submission.address
-        organisations = [submission.organisation, *filter(None, [submission.organisation.parent])]
+        organisations = [submission.organisation]
+        if submission.organisation.parent:
+            organisations.append(submission.organisation.parent)
         yield from (contact.person for contact in get_current_contacts(organisations))
         for organisation in organisations:
             yield from get_link_recipients(organisation)
@@ -67,10 +69,9 @@ def get_submission_recipients(organisation_ids: list[int]) -> dict[int, list[Rec
 
     They are its directory contacts (the secretaries of its tumour boards), else its usual recipient.
     """
-    return {
-        organisation_id: [recipient]
-        for organisation_id, recipient in get_organisation_recipients(organisation_ids).items()
-    } | get_contact_recipients(organisation_ids)
+    usual = get_organisation_recipients(organisation_ids)
+    fallbacks = {organisation_id: [recipient] for organisation_id, recipient in usual.items()}
+    return fallbacks | get_contact_recipients(organisation_ids)
 
 
 def send_submission_emails(submissions: Sequence[Submission], occasion: str, once: str | int = "") -> None:
@@ -82,11 +83,11 @@ def send_submission_emails(submissions: Sequence[Submission], occasion: str, onc
     """
     usual_recipients = get_submission_recipients([submission.organisation_id for submission in submissions])
     for submission in submissions:
-        for recipient in (
-            [Recipient(submission.address, "", submission.organisation)]
-            if submission.address
-            else usual_recipients.get(submission.organisation_id, [])
-        ):
+        if submission.address:
+            recipients = [Recipient(submission.address, "", submission.organisation)]
+        else:
+            recipients = usual_recipients.get(submission.organisation_id, [])
+        for recipient in recipients:
             queue_email(
                 kind="observatory.submission",
                 to=recipient.address,
@@ -110,12 +111,9 @@ REMINDER_NOTICE = timedelta(weeks=1)
 def get_expected_organisations(kind: str) -> QuerySet[Organisation]:
     """Return the open organisations that an Indicator.Respondents value designates today."""
     organisations = Organisation.objects.open()
-    centres = {"type__code": CENTRE_TYPE_CODE}
-    return (
-        organisations.filter(**centres)
-        if kind == Indicator.Respondents.CENTRES
-        else organisations.authorised().exclude(**centres)
-    )
+    if kind == Indicator.Respondents.CENTRES:
+        return organisations.filter(type__code=CENTRE_TYPE_CODE)
+    return organisations.authorised().exclude(type__code=CENTRE_TYPE_CODE)
 
 
 @transaction.atomic
@@ -142,7 +140,7 @@ def open_collection(
         (Indicator.Respondents.FACILITIES, "board__organisation"),
     ):
         if indicator_ids := [record.pk for record in indicators if record.requested_from == kind]:
-            # Only ratios are pairs: a total of cases is a single number.
+            # A total of cases is a number, never a Ratio.
             weights = cast(dict[int, int], boards.get_grouped_totals(previous_year, "cases", group_by))
             submissions += [
                 Submission(
@@ -176,11 +174,13 @@ def send_reminders(on: date | None = None) -> None:
 
 
 def check_is_open(collection: Collection) -> None:
+    """Raise BusinessRuleError if the collection is closed."""
     if collection.closed_on:
         raise BusinessRuleError("Cette collecte est déjà close.")
 
 
 def check_is_closed(collection: Collection) -> None:
+    """Raise BusinessRuleError if the collection is open."""
     if not collection.closed_on:
         raise BusinessRuleError("Cette collecte est déjà ouverte.")
 
@@ -197,6 +197,7 @@ def set_closed(*, collection: Collection, closed: bool, user: User | None = None
 
 
 def check_is_unanswered(collection: Collection) -> None:
+    """Raise BusinessRuleError if an organisation has submitted its figures. Drafts do not count."""
     if collection.sent:
         raise BusinessRuleError("Une structure a déjà répondu : cette collecte ne peut plus être supprimée.")
 
@@ -262,7 +263,8 @@ def save_submission(
     submission.report_url = report_url
     submission.revision += 1
     if is_submitting:
-        submission.state, submission.submitted_on = State.SUBMITTED, submission.submitted_on or today()
+        submission.state = State.SUBMITTED
+        submission.submitted_on = submission.submitted_on or today()
         record_reviews(submission)
     audit.record(submission, "observatory.submit" if is_submitting else "observatory.save_return")
     submission.save()

@@ -15,17 +15,15 @@ def get_board_names(board: TumorBoard) -> list[str]:
     """Return every text that a file may use to refer to a board."""
     department = board.organisation.department
     places = filter(None, (board.organisation, board.organisation.parent, board.centre))
-    return [
-        board.title,
-        *((department.code, department.name) if department else ()),
-        board.code_id and board.code.code or "",
-        *(site.label for site in board.sites.all()),
-        *(
-            text
-            for place in places
-            for text in (place.name, place.display_name, place.short_name, place.city, place.finess or "")
-        ),
-    ]
+    names = [board.title]
+    if department:
+        names += [department.code, department.name]
+    if board.code and board.code.code:
+        names.append(board.code.code)
+    names += [site.label for site in board.sites.all()]
+    for place in places:
+        names += [place.name, place.display_name, place.short_name, place.city, place.finess or ""]
+    return names
 
 
 def serialize_boards(boards: Iterable[TumorBoard]) -> list[dict]:

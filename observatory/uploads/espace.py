@@ -55,24 +55,25 @@ class UploadActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
         status = get_submission_status(due, boards)
         extracts = list(self.extracts()[:6])
         last = next((item for item in extracts if not item.withdrawn_on), None)
+        is_undoable = last is not None and not get_refusal(services.check_can_withdraw, last)
+        quality_by_board = quality.get_submission_quality(boards, due, by_board=True)
+        first_on = rules.first_day(due - RECENT_FORTNIGHT_COUNT + 1)
+        meetings = (
+            MeetingCount.objects.overlapping(first_on, today())
+            .filter(board__in=boards)
+            .annotate(board_cases=Window(Sum("cases"), partition_by="board"))
+            .select_related("board__organisation")
+            .order_by("board__title", "board_id", "-on")
+        )
         return super().get_context_data(**kwargs) | {
             "due": rules.format_fortnight(due),
             "expected": len(status),
             "missing": [board for board, is_delivered in status.items() if not is_delivered],
             "headings": quality.COLUMN_HEADINGS,
-            "rows": [
-                (board, item.cells())
-                for board, item in quality.get_submission_quality(boards, due, by_board=True).items()
-            ],
-            "meetings": MeetingCount.objects.overlapping(
-                rules.first_day(due - RECENT_FORTNIGHT_COUNT + 1), today()
-            )
-            .filter(board__in=boards)
-            .annotate(board_cases=Window(Sum("cases"), partition_by="board"))
-            .select_related("board__organisation")
-            .order_by("board__title", "board_id", "-on"),
+            "rows": [(board, statistics.cells()) for board, statistics in quality_by_board.items()],
+            "meetings": meetings,
             "extracts": extracts,
-            "undoable": last if last and not get_refusal(services.check_can_withdraw, last) else None,
+            "undoable": last if is_undoable else None,
         }
 
     def post(self, request):

@@ -36,7 +36,7 @@ class Extract(models.Model):
         ordering = ["-pk"]
         default_permissions = ("add", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Activité {format_period(self.first_on, self.last_on)}"
 
     def get_backoffice_url(self) -> str:
@@ -49,7 +49,7 @@ class CountsQuerySet(models.QuerySet):
         return self.filter(replaced_by=None)
 
 
-def count_field(name: str) -> models.PositiveIntegerField:
+def count_field(name: str) -> "models.PositiveIntegerField[int | None, int | None]":
     return models.PositiveIntegerField(name, null=True)
 
 
@@ -107,7 +107,7 @@ class MeetingCount(CountsBase):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.board}, le {self.on:%d/%m/%Y}"
 
 
@@ -137,5 +137,5 @@ class FortnightTotal(CountsBase):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.board}, quinzaine {self.fortnight}"

@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date, timedelta
-from itertools import groupby, pairwise
+from itertools import pairwise
 
 from django.db.models import Max, Min, Q, Sum
 from django.db.models.functions import Coalesce
@@ -36,6 +36,11 @@ MAX_COMPARED_MEETINGS = 2 * MAX_ROWS
 #: A new meeting with the counts of a stored one, at most this far from it, may be the same meeting.
 MAX_MOVE = timedelta(days=7)
 
+#: A board id, a day, and a rank within the day.
+MeetingKey = tuple[int, date, int]
+#: A board id and a fortnight.
+TotalKey = tuple[int, int]
+
 
 @dataclass(frozen=True)
 class ImportOptions:
@@ -60,6 +65,81 @@ class ImportOptions:
     submitters: Mapping[int, int] = field(default_factory=dict)
 
 
+@dataclass(frozen=True)
+class StoredMeeting:
+    pk: int
+    counts: Counts
+
+
+@dataclass(frozen=True)
+class Total:
+    """A board's counts in a fortnight, and the bitmask of the days that they cover."""
+
+    days: int
+    counts: Counts
+
+
+@dataclass(frozen=True)
+class StoredTotal:
+    pk: int
+    total: Total
+
+
+@dataclass(frozen=True)
+class PossibleMove:
+    """A stored meeting, and the day of a new meeting that looks the same."""
+
+    stored: MeetingCount
+    day: date
+
+
+@dataclass(frozen=True)
+class PossibleTwin:
+    """A stored meeting, and the other board under which the file has one that looks the same."""
+
+    stored: MeetingCount
+    board_id: int
+
+
+@dataclass(frozen=True)
+class ListedMeeting:
+    """A meeting that the preview lists, or a total if it has a last day, `until`."""
+
+    board_id: int
+    day: date
+    until: date | None
+    cases: int | None
+
+
+@dataclass(frozen=True)
+class UnusualMeeting(ListedMeeting):
+    usual_cases: int
+
+
+@dataclass(frozen=True)
+class BoardTotal:
+    board_id: int
+    meetings: int
+    cases: int
+
+
+def _get_key(row: MeetingCount) -> MeetingKey:
+    return row.board_id, row.on, row.rank
+
+
+def _are_compatible(stored: Counts, new: Counts) -> bool:
+    """Return whether two meetings agree on every count that both know."""
+    return all(before == after or None in (before, after) for before, after in zip(stored, new, strict=True))
+
+
+def _format_row_numbers(numbers: list[int]) -> str:
+    noun = "Lignes" if len(numbers) > 1 else "Ligne"
+    listed = ", ".join(map(str, numbers[:MAX_LISTED_ROWS]))
+    if len(numbers) > MAX_LISTED_ROWS:
+        listed += f" et {len(numbers) - MAX_LISTED_ROWS} autres"
+    return f"{noun} {listed}"
+
+
 class ImportPlan:
     """The difference between an uploaded file and the stored counts.
 
@@ -70,46 +150,49 @@ class ImportPlan:
     def __init__(self, rows: list[CountsRow], choices: ImportOptions) -> None:
         self.rows = rows
         self.choices = choices
-        self.row_warnings = defaultdict(list)
+        self.row_warnings: dict[str, list[int]] = defaultdict(list)
         #: The last day of each new or stored total by key, which is None for a single meeting.
-        self.ends = {}
-        self._stored_ends = {}
+        self.ends: dict[MeetingKey, date | None] = {}
+        self._stored_ends: dict[MeetingKey, date | None] = {}
         #: The (first day, last day) of the totals that the chosen dates cut in two, by board id.
-        self._left_out = defaultdict(list)
-        #: Maps (board id, day, rank within the day) to Counts.
+        self._left_out: dict[int, list[tuple[date, date]]] = defaultdict(list)
         self.meetings = self._read()
         self.boards = {board for board, _, _ in self.meetings} | choices.idle_board_ids
-        #: Maps the name of a question to (stored meeting, day of the new meeting that looks the same).
+        #: The meetings that may have changed date, by the name of their question.
         self.moved = self._find_moved()
-        self._moved_keys = {(row.board_id, row.on, row.rank): name for name, (row, _) in self.moved.items()}
+        self._moved_keys = {_get_key(move.stored): name for name, move in self.moved.items()}
+        moved_from = [move.stored.on for name, move in self.moved.items() if choices.moves.get(name)]
         #: The days that the import changes: the chosen ones, and those that meetings are moved from.
-        self.days = sorted(
-            [choices.first_on, choices.last_on, *(key[1] for key in self._moved_keys if self._is_moved(key))]
-        )
+        self.days = sorted([choices.first_on, choices.last_on, *moved_from])
         self.fortnights = rules.get_overlapping_fortnights(self.days[0], self.days[-1])
 
-    def _find_moved(self) -> dict[str, tuple[MeetingCount, date]]:
+    def _find_moved(self) -> dict[str, PossibleMove]:
         days = self.choices.first_on - MAX_MOVE, self.choices.last_on + MAX_MOVE
         rows = MeetingCount.objects.current().filter(board__in=self.boards, on__range=days, until=None)
-        stored = {(row.board_id, row.on, row.rank): row for row in rows[:MAX_COMPARED_MEETINGS]}
-        return {
-            f"moved_{row.pk}": (row, key[1])
-            for old, row in stored.items()
-            if row.cases and old not in self.meetings
-            for shift in range(-MAX_MOVE.days, MAX_MOVE.days + 1)
-            if (key := (row.board_id, row.on + timedelta(shift), 0)) in self.meetings
-            and not (key in stored or self.ends[key])
-            and self.meetings[key].cases
-            and all(a == b or None in (a, b) for a, b in zip(row.counts, self.meetings[key], strict=True))
-        }
+        stored = {_get_key(row): row for row in rows[:MAX_COMPARED_MEETINGS]}
+        moved = {}
+        for stored_key, row in stored.items():
+            if not row.cases or stored_key in self.meetings:
+                continue
+            for shift in range(-MAX_MOVE.days, MAX_MOVE.days + 1):
+                day = row.on + timedelta(days=shift)
+                key = (row.board_id, day, 0)
+                is_new_meeting = key in self.meetings and key not in stored and not self.ends[key]
+                if (
+                    is_new_meeting
+                    and self.meetings[key].cases
+                    and _are_compatible(row.counts, self.meetings[key])
+                ):
+                    moved[f"moved_{row.pk}"] = PossibleMove(row, day)
+        return moved
 
-    def _is_moved(self, key: tuple[int, date, int]) -> bool:
+    def _is_moved(self, key: MeetingKey) -> bool:
         return self.choices.moves.get(self._moved_keys.get(key, ""), False)
 
-    def _read(self) -> dict[tuple[int, date, int], Counts]:
+    def _read(self) -> dict[MeetingKey, Counts]:
         choices = self.choices
         meetings = {}
-        ranks = Counter()
+        ranks: Counter[tuple[int, date]] = Counter()
         for row in self.rows:
             key = (row.board, row.day)
             last_on = row.until or row.day
@@ -124,11 +207,13 @@ class ImportPlan:
             elif ranks[key] >= MAX_DAILY_MEETINGS:
                 warnings = [f"plus de {MAX_DAILY_MEETINGS} séances d’une RCP en un jour, non compté"]
             else:
-                counts, warnings = build_counts(row.figures, is_meeting=row.until is None)
+                checked = build_counts(row.figures, is_meeting=row.until is None)
+                warnings = list(checked.warnings)
                 if rules.get_fortnight(last_on) != rules.get_fortnight(row.day):
                     warnings.append(STRADDLING_WARNING)
-                meetings[*key, ranks[key]] = counts
-                self.ends[*key, ranks[key]] = row.until
+                meeting_key = (row.board, row.day, ranks[key])
+                meetings[meeting_key] = checked.counts
+                self.ends[meeting_key] = row.until
                 ranks[key] += 1
             for warning in warnings:
                 self.row_warnings[warning].append(row.line)
@@ -141,29 +226,31 @@ class ImportPlan:
         return dict(boards.values_list("pk", "organisation__department"))
 
     @cached_property
-    def _stored(self) -> dict[tuple[int, date, int], tuple[int, Counts]]:
-        """The stored (pk, counts) by (board id, day, rank), for the file's boards and entire fortnights."""
+    def _stored(self) -> dict[MeetingKey, StoredMeeting]:
+        """The stored meetings of the file's boards, over entire fortnights."""
         days = rules.first_day(self.fortnights[0]), rules.last_day(self.fortnights[-1])
-        rows = MeetingCount.objects.overlapping(*days).filter(board__in=self.boards)
-        rows = rows.values_list("pk", "board", "on", "rank", "until", *Counts._fields)[
-            : MAX_COMPARED_MEETINGS + 1
-        ]
+        meetings = MeetingCount.objects.overlapping(*days).filter(board__in=self.boards)
+        columns = ("pk", "board", "on", "rank", "until", *Counts._fields)
+        rows = meetings.values_list(*columns)[: MAX_COMPARED_MEETINGS + 1]
         if len(rows) > MAX_COMPARED_MEETINGS:
             raise BusinessRuleError(
                 "Ces dates couvrent trop de séances déjà enregistrées : importez une année à la fois."
             )
-        self._stored_ends = {row[1:4]: row[4] for row in rows}
-        return {row[1:4]: (row[0], Counts(*row[5:])) for row in rows}
+        stored = {}
+        for pk, board, day, rank, until, *counts in rows:
+            stored[board, day, rank] = StoredMeeting(pk, Counts(*counts))
+            self._stored_ends[board, day, rank] = until
+        return stored
 
     @cached_property
-    def _covered(self) -> dict[tuple[int, date, int], tuple[int, Counts]]:
+    def _covered(self) -> dict[MeetingKey, StoredMeeting]:
         """The stored meetings within the chosen dates."""
         covered = {}
         first = self.choices.first_on
         last = self.choices.last_on
         for key, row in self._stored.items():
-            day = key[1]
-            end = self._stored_ends[key] or key[1]
+            _, day, _ = key
+            end = self._stored_ends[key] or day
             if first <= day and end <= last:
                 covered[key] = row
             elif first <= end and day <= last:
@@ -175,26 +262,27 @@ class ImportPlan:
 
     def _get_days_mask(self, day: date, until: date | None) -> int:
         """Return a bitmask of the days of a meeting or a total. The lowest bit is the first chosen day."""
-        first_on = self.choices.first_on
-        return (2 << ((until or day) - first_on).days) - (1 << (day - first_on).days)
+        return rules.get_span_mask(day, until or day, origin=self.choices.first_on)
 
     @cached_property
-    def omitted(self) -> set[tuple[int, date, int]]:
+    def omitted(self) -> set[MeetingKey]:
         """The keys of the stored meetings of the chosen dates that share no day with a row of their board.
 
         Unlike the others, they can be kept without counting a day twice.
         """
-        days = defaultdict(int)
+        days: dict[int, int] = defaultdict(int)
         for (board, day, _), until in self.ends.items():
             days[board] |= self._get_days_mask(day, until)
-        return {
-            key
-            for key in self._covered
-            if not days[key[0]] & self._get_days_mask(key[1], self._stored_ends[key])
-        }
+        omitted = set()
+        for key in self._covered:
+            board, day, _ = key
+            shared_days = days[board] & self._get_days_mask(day, self._stored_ends[key])
+            if not shared_days:
+                omitted.add(key)
+        return omitted
 
     @cached_property
-    def before(self) -> dict[tuple[int, date, int], tuple[int, Counts]]:
+    def before(self) -> dict[MeetingKey, StoredMeeting]:
         """The stored meetings that the import replaces or deletes."""
         kept = self.omitted & self._moved_keys.keys() if self.choices.is_removing else self.omitted
         return {
@@ -204,7 +292,7 @@ class ImportPlan:
         }
 
     @cached_property
-    def overlapped(self) -> set[tuple[int, date, int]]:
+    def overlapped(self) -> set[MeetingKey]:
         """The keys of the stored meetings that give way to a row that is not their mere correction."""
         return {
             key
@@ -212,48 +300,50 @@ class ImportPlan:
             if key not in self.ends or self.ends[key] != self._stored_ends[key]
         }
 
-    def list_stored(
-        self, keys: set[tuple[int, date, int]]
-    ) -> list[tuple[int, date, date | None, int | None]]:
-        """Return (board id, day, last day of a total, cases) for these meetings, unless they look moved."""
-        return [
-            (*key[:2], self._stored_ends[key], self._stored[key][1].cases)
-            for key in sorted(keys - self._moved_keys.keys())
-        ]
+    def list_stored(self, keys: set[MeetingKey]) -> list[ListedMeeting]:
+        """Return these stored meetings by board and day, except those that look moved."""
+        meetings = []
+        for key in sorted(keys - self._moved_keys.keys()):
+            board, day, _ = key
+            meetings.append(ListedMeeting(board, day, self._stored_ends[key], self._stored[key].counts.cases))
+        return meetings
 
     @cached_property
-    def written(self) -> dict[tuple[int, date, int], Counts]:
+    def written(self) -> dict[MeetingKey, Counts]:
         """The meetings that are new, or whose counts change."""
-        return {
-            key: new
-            for key, new in self.meetings.items()
-            if new != self.before.get(key, (0, None))[1] or self.ends[key] != self._stored_ends[key]
-        }
+        written = {}
+        for key, counts in self.meetings.items():
+            stored = self.before.get(key)
+            if stored is None or counts != stored.counts or self.ends[key] != self._stored_ends[key]:
+                written[key] = counts
+        return written
 
     @cached_property
-    def removed(self) -> set[tuple[int, date, int]]:
+    def removed(self) -> set[MeetingKey]:
         """The keys of the stored meetings that the import deletes."""
         return self.before.keys() - self.meetings.keys()
 
     @cached_property
-    def totals_before(self) -> dict[tuple[int, int], tuple[int, int, Counts]]:
-        """The stored (pk, bitmask of covered days, counts) by (board id, fortnight)."""
+    def totals_before(self) -> dict[TotalKey, StoredTotal]:
         span = self.fortnights[0], self.fortnights[-1]
         rows = FortnightTotal.objects.current().filter(board__in=self.boards, fortnight__range=span)
-        rows = rows.values_list("pk", "board", "fortnight", "days", *Counts._fields)
-        return {(board, number): (pk, days, Counts(*counts)) for pk, board, number, days, *counts in rows}
+        values = rows.values_list("pk", "board", "fortnight", "days", *Counts._fields)
+        return {
+            (board, number): StoredTotal(pk, Total(days, Counts(*counts)))
+            for pk, board, number, days, *counts in values
+        }
 
     @cached_property
-    def totals(self) -> dict[tuple[int, int], tuple[int, Counts]]:
-        """The (bitmask of covered days, counts) by (board id, fortnight) after the import.
+    def totals(self) -> dict[TotalKey, Total]:
+        """The totals after the import.
 
         A board that starts partway through a long file gets no zero totals more than MAX_IDLE_FORTNIGHTS
         before its first row, unless those fortnights already had a total. The counts of a fortnight are
         unknown if it shares a total with another.
         """
-        untouched = {key: counts for key, (_, counts) in self._stored.items() if key not in self.before}
+        untouched = {key: stored.counts for key, stored in self._stored.items() if key not in self.before}
         grouped = defaultdict(list)
-        first_fortnights = {}
+        first_fortnights: dict[int, int] = {}
         ends = self._stored_ends | self.ends
         for (board, day, rank), counts in (untouched | self.meetings).items():
             numbers = rules.get_overlapping_fortnights(day, ends[board, day, rank] or day)
@@ -264,17 +354,22 @@ class ImportPlan:
         for number in self.fortnights:
             chosen = rules.get_days_mask(number, self.choices.first_on, self.choices.last_on)
             for board in self.boards:
-                _, days, _ = self.totals_before.get((board, number), (None, 0, None))
+                stored = self.totals_before.get((board, number))
+                days = stored.total.days if stored else 0
                 covered = chosen
                 for first, last in self._left_out[board]:
                     covered &= ~rules.get_days_mask(number, first, last)
-                if days or (covered and number >= first_fortnights.get(board, number) - MAX_IDLE_FORTNIGHTS):
-                    totals[board, number] = (days | covered, sum_counts(grouped.get((board, number), ())))
+                has_started = number >= first_fortnights.get(board, number) - MAX_IDLE_FORTNIGHTS
+                if days or (covered and has_started):
+                    totals[board, number] = Total(
+                        days | covered, sum_counts(grouped.get((board, number), ()))
+                    )
         return totals
 
     @cached_property
-    def changed_totals(self) -> set[tuple[int, int]]:
-        return {key for key, new in self.totals.items() if new != self.totals_before.get(key, (0,))[1:]}
+    def changed_totals(self) -> set[TotalKey]:
+        before = self.totals_before
+        return {key for key, total in self.totals.items() if key not in before or total != before[key].total}
 
     @property
     def has_changes(self) -> bool:
@@ -287,11 +382,12 @@ class ImportPlan:
         It ignores `is_removing` and `moves`, because the preview lists what they delete.
         """
         options = self.choices.first_on, self.choices.last_on, sorted(self.choices.idle_board_ids), self.ends
-        replaced = sorted(row[0] for row in self._covered.values())
-        return hashlib.sha256(repr((sorted(self.meetings.items()), options, replaced)).encode()).hexdigest()
+        replaced = sorted(stored.pk for stored in self._covered.values())
+        state = (sorted(self.meetings.items()), options, replaced)
+        return hashlib.sha256(repr(state).encode()).hexdigest()
 
-    def get_unusual_totals(self) -> list[tuple[int, date, date | None, int, int]]:
-        """Return (board id, day, last day of a total, cases, usual cases) for rows far from the usual.
+    def get_unusual_totals(self) -> list[UnusualMeeting]:
+        """Return the new or corrected rows whose number of cases is far from the usual.
 
         The usual is the board's mean since a year before: by meeting, or by day for a total.
         """
@@ -309,27 +405,28 @@ class ImportPlan:
                 held_cases=Sum("cases", filter=Q(meetings__isnull=False)),
             )
         )
-        means = {
-            board: (held and held_cases / held, cases / ((last - first).days + 7))
-            for board, cases, first, last, held, held_cases in history
-        }
-        return [
-            (*key[:2], until, counts.cases, round(usual))
-            for key, counts in self.written.items()
-            for until in [self.ends[key]]
-            for by_meeting, by_day in [means.get(key[0], (0, 0))]
-            if counts.cases is not None
-            and (
-                usual := by_day * ((until - key[1]).days + 1)
-                if until
-                else (by_meeting or 0) * (counts.meetings or 0)
-            )
-            and max(counts.cases, usual) > 2 * min(counts.cases, usual) + 10
-        ]
+        cases_per_meeting = {}
+        cases_per_day = {}
+        for board, cases, first, last, held, held_cases in history:
+            cases_per_meeting[board] = held_cases / held if held else 0
+            cases_per_day[board] = cases / ((last - first).days + 7)
+        unusual = []
+        for (board, day, rank), counts in self.written.items():
+            if counts.cases is None or board not in cases_per_day:
+                continue
+            until = self.ends[board, day, rank]
+            if until:
+                usual = cases_per_day[board] * ((until - day).days + 1)
+            else:
+                usual = cases_per_meeting[board] * (counts.meetings or 0)
+            is_far = max(counts.cases, usual) > 2 * min(counts.cases, usual) + 10
+            if usual and is_far:
+                unusual.append(UnusualMeeting(board, day, until, counts.cases, usual_cases=round(usual)))
+        return unusual
 
     @cached_property
-    def twins(self) -> dict[str, tuple[int, MeetingCount]]:
-        """The rows that may be under the wrong board, as (board id, stored meeting) by name of question.
+    def twins(self) -> dict[str, PossibleTwin]:
+        """The rows that may be under the wrong board, by the name of their question.
 
         Another board of the same submitter has a stored meeting, which the file does not repeat, with the
         same dates and the same number of cases.
@@ -338,34 +435,33 @@ class ImportPlan:
         stored = {
             (self.choices.submitters[row.board_id], row.on, row.until, row.cases): row
             for row in rows.filter(board__in=self.choices.submitters, cases__gt=0)[:MAX_COMPARED_MEETINGS]
-            if (row.board_id, row.on, row.rank) not in self.meetings
+            if _get_key(row) not in self.meetings
         }
-        return {
-            f"moved_{row.pk}_to_{key[0]}": (key[0], row)
-            for key, counts in self.written.items()
-            if (
-                row := stored.get(
-                    (self.choices.submitters.get(key[0], 0), key[1], self.ends[key], counts.cases)
-                )
-            )
-            and row.board_id != key[0]
-        }
+        twins = {}
+        for (board, day, rank), counts in self.written.items():
+            submitter = self.choices.submitters.get(board, 0)
+            until = self.ends[board, day, rank]
+            row = stored.get((submitter, day, until, counts.cases))
+            if row and row.board_id != board:
+                twins[f"moved_{row.pk}_to_{board}"] = PossibleTwin(row, board)
+        return twins
 
-    def list_board_totals(self) -> list[tuple[int, int, int]]:
-        """Return (board id, meetings held, cases) for each board of the file."""
-        return [
-            (board, sum(row.meetings or 0 for row in rows), sum(row.cases or 0 for row in rows))
-            for board, keys in groupby(sorted(self.meetings), key=lambda key: key[0])
-            for rows in [[self.meetings[key] for key in keys]]
-        ]
+    def list_board_totals(self) -> list[BoardTotal]:
+        """Return the meetings held and the cases of each board of the file."""
+        meetings: Counter[int] = Counter()
+        cases: Counter[int] = Counter()
+        for (board, _, _), counts in self.meetings.items():
+            meetings[board] += counts.meetings or 0
+            cases[board] += counts.cases or 0
+        return [BoardTotal(board, meetings[board], cases[board]) for board in sorted(meetings)]
 
     @property
     def has_open_questions(self) -> bool:
         """Whether the uploader has yet to confirm a count or a board, or to say if a meeting has moved."""
-        return bool(
-            (self.moved.keys() | self.twins.keys()) - self.choices.moves.keys()
-            or (not self.choices.is_unusual_confirmed and self.get_unusual_totals())
-        )
+        questions = self.moved.keys() | self.twins.keys()
+        if questions - self.choices.moves.keys():
+            return True
+        return not self.choices.is_unusual_confirmed and bool(self.get_unusual_totals())
 
     def sum_measure(self, name: str) -> int:
         return sum(getattr(counts, name) or 0 for counts in self.meetings.values())
@@ -377,20 +473,15 @@ class ImportPlan:
                 "Aucun changement : ces chiffres sont déjà enregistrés." if self.meetings else NO_ROWS_MESSAGE
             ]
         period = rules.format_period(self.choices.first_on, self.choices.last_on)
-        held = (
-            f" en {format_large_count(self.sum_measure('meetings'), 'séance', 'séances')}"
-            if self.sum_measure("meetings")
-            else ""
-        )
-        sentences = [
-            f"{format_large_count(self.sum_measure('cases'), 'dossier', 'dossiers')}{held}, "
-            f"pour {len({key[0] for key in self.meetings})} RCP, "
-            f"{period}."
-        ]
+        activity = format_large_count(self.sum_measure("cases"), "dossier", "dossiers")
+        if held := self.sum_measure("meetings"):
+            activity += f" en {format_large_count(held, 'séance', 'séances')}"
+        boards = {board for board, _, _ in self.meetings}
+        sentences = [f"{activity}, pour {len(boards)} RCP, {period}."]
         if self.before:
             corrected = len(self.written.keys() & self.before.keys())
             added = len(self.written) - corrected
-            known = sum(counts.cases or 0 for _, counts in self.before.values())
+            known = sum(stored.counts.cases or 0 for stored in self.before.values())
             sentences.append(
                 f"Ces chiffres remplacent {format_large_count(known, 'dossier', 'dossiers')} des imports "
                 f"précédents : {format_large_count(added, 'ligne nouvelle', 'lignes nouvelles')}, "
@@ -399,8 +490,8 @@ class ImportPlan:
             )
         partial = Counter(
             number
-            for (board, number), (days, _) in self.totals.items()
-            if not rules.covers_all_working_days(number, days, self.departments[board])
+            for (board, number), total in self.totals.items()
+            if not rules.covers_all_working_days(number, total.days, self.departments[board])
         )
         return sentences + [
             f"Pour {count} RCP sur {len(self.boards)}, la quinzaine {rules.format_fortnight(number)} est "
@@ -411,11 +502,8 @@ class ImportPlan:
     def remarks(self) -> list[str]:
         """Return French warnings about the rows that were skipped or look wrong."""
         remarks = [
-            f"Ligne{'s' * (len(lines) > 1)} {', '.join(map(str, lines[:MAX_LISTED_ROWS]))}"
-            f"{f' et {len(lines) - MAX_LISTED_ROWS} autres' if len(lines) > MAX_LISTED_ROWS else ''} : "
-            f"{warning}."
+            f"{_format_row_numbers(sorted(set(row_numbers)))} : {warning}."
             for warning, row_numbers in self.row_warnings.items()
-            if (lines := sorted(set(row_numbers)))
         ]
         if days := [row.until or row.day for row in self.rows]:
             gaps = [(a, b) for a, b in pairwise(sorted(set(days))) if b - a > timedelta(weeks=6)]

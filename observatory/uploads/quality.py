@@ -31,11 +31,10 @@ COLUMN_HEADINGS = [
 
 def format_share(part: int, whole: int) -> str:
     """Format a share as « 92,2 % (107/116) », or as a dash if `whole` is 0."""
-    return (
-        f"{part / whole * 100:.1f}".replace(".", ",").removesuffix(",0") + f" % ({part}/{whole})"
-        if whole
-        else "–"
-    )
+    if not whole:
+        return "–"
+    percent = f"{part / whole * 100:.1f}".replace(".", ",").removesuffix(",0")
+    return f"{percent} % ({part}/{whole})"
 
 
 @dataclass
@@ -60,11 +59,11 @@ class SubmissionQuality:
         """Return one table cell per item of COLUMN_HEADINGS."""
         with_meetings = [total for total in self.totals if total.meetings]
         with_quorum = [total for total in with_meetings if total.quorums is not None]
-        blank = [
-            label
-            for name, label in DETAIL_COUNT_LABELS.items()
-            if 2 * sum(getattr(total, name) is None for total in with_meetings) > len(with_meetings)
-        ]
+        blank = []
+        for name, label in DETAIL_COUNT_LABELS.items():
+            lacking = [total for total in with_meetings if getattr(total, name) is None]
+            if 2 * len(lacking) > len(with_meetings):
+                blank.append(label)
         return [
             format_share(len(self.totals), self.expected),
             format_share(self.on_time, len(self.totals)),
@@ -88,39 +87,36 @@ def get_submission_quality(
     since = dict(seen.values_list("board").annotate(Min("fortnight")))
     recent = seen.filter(fortnight__in=fortnights)
     totals = {(seen_total.board_id, seen_total.fortnight): seen_total for seen_total in recent.current()}
-    arrived = {
-        row[:2]: row[2]
-        for row in recent.values_list("board", "fortnight").annotate(Min("extract__received_on"))
-    }
+    first_receipts = recent.values_list("board", "fortnight").annotate(Min("extract__received_on"))
+    arrived = {(board, number): received_on for board, number, received_on in first_receipts}
     # On SQLite, a filter on `starts_at__date` would call Python for every session of every year.
-    start, end = (
-        make_aware(datetime.combine(rules.first_day(n), time.min)) for n in (fortnights[0], last + 1)
-    )
-    planned = defaultdict(int)
+    start = make_aware(datetime.combine(rules.first_day(fortnights[0]), time.min))
+    end = make_aware(datetime.combine(rules.first_day(last + 1), time.min))
+    planned: dict[tuple[int, int], int] = defaultdict(int)
     sessions = BoardSession.objects.held().filter(board__in=boards, starts_at__gte=start, starts_at__lt=end)
     for board, day, count in (
         sessions.values_list("board", "starts_at__date").annotate(Count("pk")).order_by()
     ):
         planned[board, rules.get_fortnight(day)] += count
     deadline_days = ObservatorySettings.current().delivery_days
-    by_group = defaultdict(SubmissionQuality)
-    histories = load_centre_histories(boards := boards.select_related("organisation", "centre"))
+    by_group: dict[Model, SubmissionQuality] = defaultdict(SubmissionQuality)
+    boards = boards.select_related("organisation", "centre")
+    histories = load_centre_histories(boards)
     for board in boards:
         for number in fortnights:
             key = (board.pk, number)
             day = rules.last_day(number)
-            if since.get(board.pk, last + 1) > number or (key not in totals and board.is_paused(day)):
+            has_started = board.pk in since and since[board.pk] <= number
+            if not has_started or (key not in totals and board.is_paused(day)):
                 continue
-            quality = by_group[
-                board if by_board else get_centre_on(histories[board.pk], day) or board.organisation
-            ]
+            submitter = get_centre_on(histories[board.pk], day) or board.organisation
+            quality = by_group[board if by_board else submitter]
             quality.expected += 1
             if total := totals.get(key):
                 quality.totals.append(total)
-                quality.on_time += (arrived[key] - day).days <= deadline_days
+                if (arrived[key] - day).days <= deadline_days:
+                    quality.on_time += 1
                 if planned[key] and total.meetings is not None:
-                    quality.planned, quality.held = (
-                        quality.planned + planned[key],
-                        quality.held + total.meetings,
-                    )
+                    quality.planned += planned[key]
+                    quality.held += total.meetings
     return dict(sorted(by_group.items(), key=lambda pair: str(pair[0])))

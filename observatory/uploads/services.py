@@ -64,7 +64,7 @@ def import_counts(
     )  # fmt: skip
     extract.boards.add(*plan.boards)
     replaced_keys = (plan.written.keys() | plan.removed) & plan.before.keys()
-    _mark_replaced(MeetingCount, [plan.before[key][0] for key in replaced_keys], extract)
+    _mark_replaced(MeetingCount, [plan.before[key].pk for key in replaced_keys], extract)
     MeetingCount.objects.bulk_create(
         MeetingCount(
             extract_id=extract.pk,
@@ -77,17 +77,19 @@ def import_counts(
         for (board, day, rank), counts in plan.written.items()
     )
     totals = {key: new for key, new in plan.totals.items() if key in plan.changed_totals}
-    _mark_replaced(
-        FortnightTotal, [plan.totals_before[key][0] for key in totals if key in plan.totals_before], extract
-    )
+    replaced_ids = [plan.totals_before[key].pk for key in totals if key in plan.totals_before]
+    _mark_replaced(FortnightTotal, replaced_ids, extract)
     FortnightTotal.objects.bulk_create(
         FortnightTotal(
-            extract_id=extract.pk, board_id=board, fortnight=number, days=days,
-            is_complete=rules.covers_all_working_days(number, days, plan.departments[board]),
-            **counts._asdict(),
+            extract_id=extract.pk,
+            board_id=board,
+            fortnight=number,
+            days=total.days,
+            is_complete=rules.covers_all_working_days(number, total.days, plan.departments[board]),
+            **total.counts._asdict(),
         )
-        for (board, number), (days, counts) in totals.items()
-    )  # fmt: skip
+        for (board, number), total in totals.items()
+    )
     audit.record(extract, "observatory.deposit", user=user)
     return extract
 

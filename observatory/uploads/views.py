@@ -66,7 +66,7 @@ class UploadViewMixin:
     """
 
     by_directory_contact = False
-    url_names = {}
+    url_names: dict[str, str] = {}
 
     def get_allowed_boards(self) -> QuerySet[TumorBoard]:
         """Return the boards that the user manages in Mon espace, or all boards in the back office."""
@@ -137,28 +137,39 @@ class UploadCountsView(UploadViewMixin, TemplateView):
         plan = None if form.errors else ImportPlan(form.rows, form.choices())
         context = {"form": form, "counts": dump_rows(form.rows), "plan": plan, "changed": changed}
         if plan:
-            for name, rows in (
-                ("unusual", plan.get_unusual_totals()),
-                (
-                    "moved",
-                    [
-                        (row.board_id, row, day, name, plan.choices.moves.get(name))
-                        for name, (row, day) in plan.moved.items()
-                    ],
-                ),
-                (
-                    "twins",
-                    [
-                        (key, row, self.boards[row.board_id], name, name in plan.choices.moves)
-                        for name, (key, row) in plan.twins.items()
-                    ],
-                ),
-                ("board_totals", plan.list_board_totals()),
-                ("omitted", plan.list_stored(plan.omitted)),
-                ("overlapped", plan.list_stored(plan.overlapped)),
-            ):
-                context[name] = [(self.boards[key], *rest) for key, *rest in rows]
+            context |= self.get_plan_context(plan)
         return self.render_to_response(self.get_context_data(**context))
+
+    def get_plan_context(self, plan: ImportPlan) -> dict:
+        """Return the questions and the lists of the preview, each row beginning with its board."""
+        answers = plan.choices.moves
+        moved = [
+            (self.boards[move.stored.board_id], move.stored, move.day, name, answers.get(name))
+            for name, move in plan.moved.items()
+        ]
+        twins = [
+            (
+                self.boards[twin.board_id],
+                twin.stored,
+                self.boards[twin.stored.board_id],
+                name,
+                name in answers,
+            )
+            for name, twin in plan.twins.items()
+        ]
+        omitted = plan.list_stored(plan.omitted)
+        return {
+            "moved": moved,
+            "twins": twins,
+            "unusual": self.pair_with_boards(plan.get_unusual_totals()),
+            "board_totals": self.pair_with_boards(plan.list_board_totals()),
+            "omitted": self.pair_with_boards(omitted),
+            "overlapped": self.pair_with_boards(plan.list_stored(plan.overlapped)),
+            "can_save": plan.has_changes or bool(omitted),
+        }
+
+    def pair_with_boards(self, rows):
+        return [(self.boards[row.board_id], row) for row in rows]
 
     def confirm(self, request: HttpRequest, rows: list[CountsRow]) -> HttpResponse:
         form = ImportOptionsForm(request.POST, rows=rows, boards=self.boards)

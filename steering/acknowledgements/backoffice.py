@@ -169,7 +169,7 @@ class AcknowledgementRoundDetailView(RecordInspectView):
         return [Notice("Cette version est remplacée ou retirée : plus personne n’est relancé.")]
 
     def get_action_buttons(self):
-        newcomers = self.object.is_open and services.build_missing_acknowledgements(self.object)
+        newcomers = services.build_missing_acknowledgements(self.object) if self.object.is_open else []
         return [
             action
             for action in super().get_action_buttons()

@@ -8,7 +8,7 @@ from django.db.models import Count, F, Q
 
 from association.groups.models import WorkingGroup
 from association.membership.models import FoundingText
-from association.people.models import Person
+from association.people.models import Person, User
 from cms.core.account_field import account_field
 from cms.core.dated import today
 from cms.core.detail_pages import DetailPageMixin
@@ -56,8 +56,16 @@ class AcknowledgementRound(DetailPageMixin, models.Model):
             )
         ]
 
-    def __str__(self):
-        return str(self.founding_text or f"{self.version.page.title}, version {self.version.number}")
+    def __str__(self) -> str:
+        if self.founding_text:
+            return str(self.founding_text)
+        version = self._get_version()
+        return f"{version.page.title}, version {version.number}"
+
+    def _get_version(self) -> GuidelineVersion:
+        if self.version is None:
+            raise ValueError("A round without a founding text must have a version.")
+        return self.version
 
     @property
     def readers(self) -> str:
@@ -68,13 +76,16 @@ class AcknowledgementRound(DetailPageMixin, models.Model):
     def text_url(self) -> str:
         if self.founding_text:
             return self.founding_text.document.url if self.founding_text.document else ""
-        return f"{self.version.page.url or '/'}versions/{self.version.number}/"
+        version = self._get_version()
+        return f"{version.page.url or '/'}versions/{version.number}/"
 
     @property
     def is_open(self) -> bool:
         """Whether it accepts acknowledgements: it is not closed, nor its procedure replaced or withdrawn."""
-        if self.closed_on or self.version is None:
-            return not self.closed_on
+        if self.closed_on:
+            return False
+        if self.version is None:
+            return True
         lifecycle = self.version.page.lifecycle
         return lifecycle.current_version_id == self.version_id and not lifecycle.withdrawn_on
 
@@ -85,10 +96,10 @@ class Acknowledgement(models.Model):
     round = models.ForeignKey(
         AcknowledgementRound, models.CASCADE, related_name="acknowledgements", verbose_name="demande"
     )
-    person: "models.ForeignKey[Person | None, Person | None]" = optional_foreign_key(
-        Person, "personne", models.CASCADE
+    person = optional_foreign_key(Person, "personne", models.CASCADE)
+    account: "models.ForeignKey[User | None, User | None]" = optional_foreign_key(
+        settings.AUTH_USER_MODEL, "compte", models.CASCADE
     )
-    account = optional_foreign_key(settings.AUTH_USER_MODEL, "compte", models.CASCADE)
     read_on = models.DateField("lu le", null=True)
     noted_by = account_field("enregistré par")
 
@@ -97,16 +108,28 @@ class Acknowledgement(models.Model):
         ordering = [F("read_on").asc(nulls_first=True), "pk"]
         default_permissions = ()
 
-    def __str__(self):
-        return str(self.person or self.account.get_full_name() or self.account.email)
+    def __str__(self) -> str:
+        if self.person:
+            return str(self.person)
+        account = self._get_account()
+        return account.get_full_name() or account.email
+
+    def _get_account(self) -> User:
+        if self.account is None:
+            raise ValueError("An acknowledgement without a person must have an account.")
+        return self.account
 
     @property
     def address(self) -> str:
         """The reader's e-mail address, or "" if they have none or have left."""
         if self.has_left:
             return ""
-        return (self.person.preferred_email or "") if self.person else self.account.email
+        if self.person:
+            return self.person.preferred_email or ""
+        return self._get_account().email
 
     @property
     def has_left(self) -> bool:
-        return bool(self.person.departed_on) if self.person else not self.account.works_in_back_office
+        if self.person:
+            return bool(self.person.departed_on)
+        return not self._get_account().works_in_back_office

@@ -130,6 +130,7 @@ def open_acknowledgement_round(
 
 
 def check_round_is_open(round: AcknowledgementRound) -> None:
+    """Raise BusinessRuleError if the round is closed, or its text is no longer in force."""
     if not round.is_open:
         raise BusinessRuleError("Cette demande est close, ou son texte n’est plus en vigueur.")
 
@@ -160,16 +161,10 @@ def acknowledge(
 ) -> None:
     """Mark readings as read on a date, today by default. A date already recorded is not changed."""
     check_round_is_open(round)
-    unread = round.acknowledgements.filter(
-        pk__in=[acknowledgement.pk for acknowledgement in acknowledgements], read_on=None
-    )
+    ids = [acknowledgement.pk for acknowledgement in acknowledgements]
+    unread = round.acknowledgements.filter(pk__in=ids, read_on=None)
     if unread.update(read_on=on or today(), noted_by=noted_by):
-        audit.record(
-            round,
-            "steering.read",
-            user=noted_by,
-            data={"acknowledgements": [acknowledgement.pk for acknowledgement in acknowledgements]},
-        )
+        audit.record(round, "steering.read", user=noted_by, data={"acknowledgements": ids})
 
 
 @transaction.atomic

@@ -183,6 +183,10 @@ class AgreementFilterSet(WagtailFilterSet):
         )
 
 
+def get_decision_meeting(agreement):
+    return agreement.decision.item.meeting if agreement.decision else None
+
+
 class AgreementViewSet(RecordViewSet):
     model = Agreement
     icon = "doc-full"
@@ -244,21 +248,32 @@ class AgreementViewSet(RecordViewSet):
         (
             "Contenu",
             [
-                "organisation", "other_parties", ("Personne", "person"), "purpose", "procedure",
+                "organisation",
+                "other_parties",
+                ("Personne", "person"),
+                "purpose",
+                "procedure",
                 ("Montant", "amount_display"),
-                "project", "decision",
-                ("Prise par", lambda agreement: agreement.decision and agreement.decision.item.meeting),
-                ("Décision", "decided_by"), ("Sur le site", lambda agreement: agreement.public or ""),
+                "project",
+                "decision",
+                ("Prise par", get_decision_meeting),
+                ("Décision", "decided_by"),
+                ("Sur le site", lambda agreement: agreement.public or ""),
             ],
         ),
         (
             "Durée",
             [
-                "signed_on", "start_on", ("Jusqu’au", "ends_on"), ("Reconduction tacite", "renews_tacitly"),
-                "owner", "renews", ("Renouvelée par", lambda agreement: getattr(agreement, "renewal", None)),
+                "signed_on",
+                "start_on",
+                ("Jusqu’au", "ends_on"),
+                ("Reconduction tacite", "renews_tacitly"),
+                "owner",
+                "renews",
+                ("Renouvelée par", lambda agreement: getattr(agreement, "renewal", None)),
             ],
         ),
-    ]  # fmt: skip
+    ]
 
     def get_child_tables(self, agreement):
         return [child_tables.build_attachments_table("Texte, avenants, fiches de suivi")]

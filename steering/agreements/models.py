@@ -4,7 +4,7 @@ Source: circular DHOS/CNAMTS/INCA/2007/357, « les différentes conventions de f
 """
 
 from datetime import date
-from typing import Self
+from typing import TYPE_CHECKING, Self
 
 from dateutil.relativedelta import relativedelta
 from django.core.exceptions import ValidationError
@@ -23,6 +23,9 @@ from cms.core.detail_pages import DetailPageMixin
 from cms.reminders import get_due_reminder
 from steering import agreement_terms
 from steering.fields import amount_field, format_amount, long_text_field, optional_foreign_key
+
+if TYPE_CHECKING:
+    from steering.projects.models import Project
 
 
 class AgreementQuerySet(models.QuerySet):
@@ -69,7 +72,9 @@ class Agreement(DetailPageMixin, models.Model):
     purpose = long_text_field("objet")
     procedure = long_text_field("en pratique", help_text="Contacts, horaires et modalités.")
     amount = amount_field("montant, en euros")
-    project = optional_foreign_key("steering.Project", "projet", related_name="agreements")
+    project: "models.ForeignKey[Project | None, Project | None]" = optional_foreign_key(
+        "steering.Project", "projet", related_name="agreements"
+    )
     decision = optional_foreign_key(Resolution, "décision", help_text="Une résolution adoptée en séance.")
     decided_by = models.CharField(
         "autre décision",
@@ -117,10 +122,10 @@ class Agreement(DetailPageMixin, models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
-    def clean(self):
+    def clean(self) -> None:
         if self.kind == self.Kind.APPOINTMENT:
             if not (self.decision_id or self.decided_by):
                 raise ValidationError({"decision": "Indiquez la décision de nomination."})
@@ -174,7 +179,9 @@ class Agreement(DetailPageMixin, models.Model):
     def status_display(self) -> str:
         """The status label, in French."""
         if self.ends_on and self.ends_on < today():
-            return "Renouvelée" if hasattr(self, "renewal") else "Terminée" if self.not_renewed else "Échue"
+            if hasattr(self, "renewal"):
+                return "Renouvelée"
+            return "Terminée" if self.not_renewed else "Échue"
         if self.start_on > today():
             return "À venir"
         return "À renouveler" if self.renewal_alert_level and not self.is_settled else "En vigueur"

@@ -41,6 +41,7 @@ def _set_last_day(agreement: Agreement, last_on: date, action: str, user: User |
 
 
 def check_not_renewed(agreement: Agreement) -> None:
+    """Raise BusinessRuleError if the agreement has a renewal."""
     if hasattr(agreement, "renewal"):
         raise BusinessRuleError("Cette convention est déjà renouvelée.")
 
@@ -70,20 +71,18 @@ def renew_agreement(
         renewal.full_clean()
     except ValidationError as error:
         raise BusinessRuleError(" ".join(error.messages)) from None
-    day_before = start_on - timedelta(days=1)
+    last_on = start_on - timedelta(days=1)
+    if agreement.last_on and not agreement.renews_tacitly:
+        last_on = min(last_on, agreement.last_on)
     agreement.not_renewed = False
-    _set_last_day(
-        agreement,
-        day_before if agreement.renews_tacitly else min(day_before, agreement.last_on or day_before),
-        "steering.renew",
-        user,
-    )
+    _set_last_day(agreement, last_on, "steering.renew", user)
     renewal.renews = agreement
     renewal.save()
     return renewal
 
 
 def check_not_settled(agreement: Agreement) -> None:
+    """Raise BusinessRuleError if the agreement is renewed, or marked as ending without renewal."""
     if agreement.is_settled:
         raise BusinessRuleError("Le renouvellement ou la fin de cette convention est déjà enregistré.")
 
@@ -102,6 +101,7 @@ def end_agreement(*, agreement: Agreement, last_on: date, user: User | None = No
 
 
 def send_agreement_renewal_reminders() -> None:
+    """Remind the owner of each agreement that ends soon, once for each `renewal_alert_level`."""
     for agreement in Agreement.objects.to_renew():
         if agreement.ends_on and agreement.ends_on >= today():
             outcome = "sera reconduite pour un an après le" if agreement.renews_tacitly else "prend fin le"

@@ -56,11 +56,19 @@ def build_attachments_table(heading: str = "Documents", public: bool = False) ->
     """Return the table of a record's attachments. With `public`, each one can be published on the site."""
 
     def download(attachment):
-        owner = "agreement" if attachment.agreement_id else "call" if attachment.call_id else "project"
+        if attachment.agreement_id:
+            owner = "agreement"
+        elif attachment.call_id:
+            owner = "call"
+        else:
+            owner = "project"
         return link(attachment.title, reverse(f"{owner}:attachment", args=[attachment.pk]))
 
-    form_fields = dict.fromkeys(["title", "file", *(["public"] if public else [])])
-    columns = {"Document": download, "Ajouté le": "added_on"} | ({"Sur le site": "public"} if public else {})
+    form_fields = dict.fromkeys(["title", "file"])
+    columns = {"Document": download, "Ajouté le": "added_on"}
+    if public:
+        form_fields["public"] = None
+        columns["Sur le site"] = "public"
     return ChildTable(
         "attachments", heading, "Joindre un document", form_fields, columns, widgets={"file": forms.FileInput}
     )

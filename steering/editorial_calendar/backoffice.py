@@ -28,8 +28,10 @@ Kind = PublicationSchedule.Kind
 
 def format_page_edit_link(page: Page | None) -> str | None:
     """Return a page's title, linked to its editor if the current user may edit it."""
-    url = page and AdminURLFinder(get_current_user()).get_edit_url(page)
-    return link(page.draft_title, url) if url else page and page.draft_title
+    if page is None:
+        return None
+    url = AdminURLFinder(get_current_user()).get_edit_url(page)
+    return link(page.draft_title, url) if url else page.draft_title
 
 
 class PublicationScheduleForm(KindDependentForm):

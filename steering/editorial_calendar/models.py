@@ -1,6 +1,6 @@
 """Models for the editorial calendar and for news monitoring."""
 
-from datetime import date
+from datetime import date, datetime
 from typing import Self
 
 from dateutil.relativedelta import relativedelta
@@ -97,6 +97,9 @@ class PublicationSchedule(DetailPageMixin, models.Model):
     owner = account_field("responsable", editable=True)
     start_on = models.DateField("depuis le", default=today, editable=False)
 
+    #: It is annotated by `with_last()`.
+    last_at: datetime | None
+
     objects = PublicationScheduleQuerySet.as_manager()
 
     class Meta:
@@ -104,11 +107,11 @@ class PublicationSchedule(DetailPageMixin, models.Model):
         verbose_name_plural = "calendrier éditorial"
         ordering = ["pk"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.page or self.newsletter or self.indicator)
 
-    def clean(self):
-        if self.newsletter_id and self.newsletter.cadence not in INTERVAL_BY_FREQUENCY:
+    def clean(self) -> None:
+        if self.newsletter and self.newsletter.cadence not in INTERVAL_BY_FREQUENCY:
             raise ValidationError(
                 {
                     "newsletter": "Cette newsletter n’a pas de fréquence régulière : définissez-la d’abord "
@@ -122,7 +125,7 @@ class PublicationSchedule(DetailPageMixin, models.Model):
 
     @property
     def last_on(self) -> date | None:
-        return self.last_at and timezone.localdate(self.last_at)
+        return timezone.localdate(self.last_at) if self.last_at else None
 
     def get_next_due_dates(self, count: int) -> list[date]:
         """Return the next due dates, assuming each is met. An unused newsletter or indicator has none."""
@@ -165,5 +168,5 @@ class WatchItem(models.Model):
         verbose_name_plural = "notes de veille"
         ordering = ["-published_on", "-pk"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title

@@ -42,6 +42,7 @@ def send_publication_reminders() -> None:
 
 
 def check_not_reused(item: WatchItem) -> None:
+    """Raise BusinessRuleError if a news page was already made from the item."""
     if item.news_id:
         raise BusinessRuleError("Cette note est déjà reprise dans une actualité.")
 

@@ -49,18 +49,23 @@ def build_steps_table(project: Project) -> child_tables.ChildTable:
     """Return the table of a project's steps, labelled for its kind."""
     heading, singular_label = Project.STEP_HEADINGS[project.kind]
     is_review = project.kind == Kind.REVIEW
-    labels = {
-        Kind.REVIEW: {"responsible": "Correspondant", "title": "Texte à relire"},
-        Kind.EVALUATION: {"title": "Recommandation", "responsible": "Responsable"},
-    }.get(project.kind, {"title": "Intitulé", "responsible": "Responsable"})
+    if is_review:
+        labels = {"responsible": "Correspondant", "title": "Texte à relire"}
+    elif project.kind == Kind.EVALUATION:
+        labels = {"title": "Recommandation", "responsible": "Responsable"}
+    else:
+        labels = {"title": "Intitulé", "responsible": "Responsable"}
     outcome_label = "Avis" if is_review else "Résultat"
+    done_label = "Transmis le" if is_review else None
+    form_fields = labels | {"due_on": None, "done_on": done_label, "outcome": outcome_label}
+    first_columns = {label: name for name, label in labels.items()}
+    columns = first_columns | {"Échéance": "due_on", "Statut": format_step_status, outcome_label: "outcome"}
     return child_tables.ChildTable(
         "steps",
         heading,
         f"Ajouter {singular_label}",
-        labels | {"due_on": None, "done_on": "Transmis le" if is_review else None, "outcome": outcome_label},
-        {label: name for name, label in labels.items()}
-        | {"Échéance": "due_on", "Statut": format_step_status, outcome_label: "outcome"},
+        form_fields,
+        columns,
         related=("responsible",),
         widgets={"responsible": PERSON_CHOOSER},
         initial={"title": project.title} if is_review else {},
@@ -120,9 +125,9 @@ class ProjectDetailView(child_tables.DetailViewWithChildTables):
 
     def get_sections(self):
         funding = self.object.funding()
-        if not all(can_view_model(type(source)) for source, _, _ in funding):
+        if not all(can_view_model(type(grant.source)) for grant in funding):
             return super().get_sections()
-        rows = [[link_to_record(source), funder, euros(amount)] for source, funder, amount in funding]
+        rows = [[link_to_record(grant.source), grant.funder, euros(grant.amount)] for grant in funding]
         empty = (
             "Les subventions et les appels à projets retenus sont affichés ici lorsqu’ils sont liés à ce "
             "projet."
@@ -157,7 +162,7 @@ class ProjectDetailView(child_tables.DetailViewWithChildTables):
 
 
 def format_public_page_link(project: Project) -> str:
-    page_url = project.public and get_public_page_url(ProjectsPage)
+    page_url = get_public_page_url(ProjectsPage) if project.public else None
     return link("Voir sur le site", f"{page_url}{project.pk}/") if page_url else "Non"
 
 

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from decimal import Decimal
-from typing import TYPE_CHECKING, Self
+from typing import TYPE_CHECKING, ClassVar, Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
@@ -25,6 +26,15 @@ from steering.fields import amount_field, long_text_field, optional_foreign_key
 
 if TYPE_CHECKING:
     from steering.agreements.models import Agreement
+
+
+@dataclass(frozen=True)
+class Funding:
+    """An amount, in euros, that an agreement or a call brings to a project."""
+
+    source: Agreement | Call
+    funder: Organisation | str
+    amount: Decimal
 
 
 class ProjectQuerySet(models.QuerySet):
@@ -54,7 +64,7 @@ class Project(DetailPageMixin, models.Model):
         Kind.FOLLOW_UP: "Partenaires et fiches de suivi vierges, sans donnée de patient.",
     }
     #: For each kind, the heading of its steps and the name of a single step.
-    STEP_HEADINGS = {
+    STEP_HEADINGS: dict[str, tuple[str, str]] = {
         Kind.PROJECT: ("Livrables", "un livrable"),
         Kind.PLAN: ("Actions", "une action"),
         Kind.STUDY: ("Livrables et publications", "un livrable"),
@@ -84,6 +94,11 @@ class Project(DetailPageMixin, models.Model):
         "échéances et les documents non cochés.",
     )  # fmt: skip
 
+    # These three are annotated by `with_progress()`.
+    phase: str | None
+    to_do: int
+    done: int
+
     objects = ProjectQuerySet.as_manager()
 
     class Meta:
@@ -91,7 +106,7 @@ class Project(DetailPageMixin, models.Model):
         verbose_name_plural = "projets, plans et études"
         ordering = ["-pk"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
     @property
@@ -104,10 +119,18 @@ class Project(DetailPageMixin, models.Model):
 
     @property
     def steps_heading(self) -> str:
-        return self.STEP_HEADINGS[self.kind][0]
+        heading, _ = self.STEP_HEADINGS[self.kind]
+        return heading
 
-    def funding(self) -> list[tuple[Agreement | Call, Organisation | str, Decimal]]:
-        """Return the funding sources, as (agreement or call, funder, amount in euros).
+    @property
+    def has_public_steering(self) -> bool:
+        """Whether its public page can name an evaluator, a governing body or a working group."""
+        has_public_body = self.body is not None and self.body.published
+        has_public_group = self.group is not None and self.group.is_published
+        return bool(self.evaluator) or has_public_body or has_public_group
+
+    def funding(self) -> list[Funding]:
+        """Return the funding that the project obtained, that of agreements first.
 
         A call that resulted in an agreement is counted once.
         """
@@ -115,12 +138,15 @@ class Project(DetailPageMixin, models.Model):
             "organisation"
         )
         won = self.calls.filter(granted_amount__gt=0).exclude(agreement__in=paid)
-        return [(source, source.organisation or source.other_parties, source.amount) for source in paid] + [
-            (source, source.funder, source.granted_amount) for source in won
+        by_agreement = [
+            Funding(agreement, agreement.organisation or agreement.other_parties, agreement.amount)
+            for agreement in paid
         ]
+        by_call = [Funding(call, call.funder, call.granted_amount) for call in won]
+        return by_agreement + by_call
 
 
-def project_foreign_key(related_name: str) -> models.ForeignKey:
+def project_foreign_key(related_name: str) -> models.ForeignKey[Project, Project]:
     return models.ForeignKey(Project, models.CASCADE, related_name=related_name, verbose_name="projet")
 
 
@@ -150,7 +176,7 @@ class Phase(models.Model):
         ordering = ["on", "pk"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.get_name_display()
 
     @property
@@ -172,7 +198,7 @@ class Partner(models.Model):
         ordering = ["pk"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.organisation)
 
 
@@ -194,17 +220,17 @@ class Step(FollowUpTask):
     responsible = optional_foreign_key(Person, "responsable", models.SET_NULL)
     outcome = long_text_field("résultat")
 
-    objects = StepQuerySet.as_manager()
+    objects: ClassVar = StepQuerySet.as_manager()
 
     class Meta:
         verbose_name = "étape"
         ordering = ["pk"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
-    def clean(self):
+    def clean(self) -> None:
         if self.done_on and self.done_on > today():
             raise ValidationError({"done_on": "La date ne peut pas être dans le futur."})
 
@@ -212,7 +238,9 @@ class Step(FollowUpTask):
     def reply_to(self) -> str:
         """The e-mail address of the project's lead, who receives the replies to messages about the step."""
         lead = self.project.lead
-        return (lead and lead != self.responsible and not lead.departed_on and lead.preferred_email) or ""
+        if lead is None or lead == self.responsible or lead.departed_on:
+            return ""
+        return lead.preferred_email or ""
 
 
 class CallQuerySet(models.QuerySet):
@@ -239,7 +267,7 @@ class Call(DetailPageMixin, models.Model):
     requested_amount = amount_field("montant demandé, en euros")
     decided_on = optional_date_field("réponse reçue le")
     granted_amount = amount_field("montant accordé, en euros", help_text="0 pour un refus.")
-    agreement = optional_foreign_key(
+    agreement: models.ForeignKey[Agreement | None, Agreement | None] = optional_foreign_key(
         "steering.Agreement",
         "convention qui en résulte",
         models.SET_NULL,
@@ -253,10 +281,10 @@ class Call(DetailPageMixin, models.Model):
         verbose_name_plural = "appels à projets"
         ordering = ["-closes_on", "-pk"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
-    def clean(self):
+    def clean(self) -> None:
         if self.is_dropped and self.submitted_on:
             raise ValidationError(
                 {"is_dropped": "Un dossier a été déposé : décochez cette case ou effacez la date de dépôt."}
@@ -277,4 +305,6 @@ class Call(DetailPageMixin, models.Model):
             return "Retenu" if self.granted_amount else "Refusé"
         if self.submitted_on:
             return "Déposé"
-        return "Sans suite" if self.is_dropped else "Date passée" if self.closes_on < today() else "À déposer"
+        if self.is_dropped:
+            return "Sans suite"
+        return "Date passée" if self.closes_on < today() else "À déposer"

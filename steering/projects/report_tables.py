@@ -3,8 +3,9 @@
 from cms.core.french import euros, french_date
 from observatory.indicators.models import Topic
 from observatory.indicators.sources import CHAPTER_TABLES
+from observatory.indicators.sources.results import ReportTable
 from observatory.indicators.sources.year import ReportingYear
-from steering.projects.models import Phase, Project
+from steering.projects.models import Phase, Project, Step
 
 
 def _get_projects_under_way(year: int) -> list[tuple[Project, Phase]]:
@@ -18,18 +19,18 @@ def _get_projects_under_way(year: int) -> list[tuple[Project, Phase]]:
     ]
 
 
+def _describe_step(step: Step, year: int) -> str:
+    if step.done_on and step.done_on.year <= year:
+        status = f"fait en {french_date(step.done_on, 'F Y')}."
+    else:
+        status = "à faire."
+    sentence = f"{step.title} : {status}"
+    return f"{sentence} {step.outcome}" if step.outcome else sentence
+
+
 def _describe_project(project: Project, phase: Phase, year: int) -> list[tuple[str, str]]:
     """Return what a project's public page says as (heading, text), with its steps at the end of a year."""
-    steps = [
-        f"{step.title} : "
-        + (
-            f"fait en {french_date(step.done_on, 'F Y')}."
-            if step.done_on and step.done_on.year <= year
-            else "à faire."
-        )
-        + (f" {step.outcome}" if step.outcome else "")
-        for step in project.steps.all()
-    ]
+    steps = [_describe_step(step, year) for step in project.steps.all()]
     facts = {
         "Objet": project.summary,
         "Résultats": project.results or "Pas encore de résultat.",
@@ -39,33 +40,32 @@ def _describe_project(project: Project, phase: Phase, year: int) -> list[tuple[s
         "Partenaires": "\n".join(
             filter(None, [project.evaluator, *map(str, project.partners.select_related("organisation"))])
         ),
-        "Financement": "\n".join(f"{funder} : {euros(amount)}" for _, funder, amount in project.funding()),
+        "Financement": "\n".join(f"{grant.funder} : {euros(grant.amount)}" for grant in project.funding()),
     }
     return [(heading, text) for heading, text in facts.items() if text]
 
 
-def get_project_tables(year: ReportingYear) -> list[tuple]:
+def get_project_tables(year: ReportingYear) -> list[ReportTable]:
     return [
-        (project.title, [], _describe_project(project, phase, year.number), "facts")
+        ReportTable(project.title, [], _describe_project(project, phase, year.number), display="facts")
         for project, phase in _get_projects_under_way(year.number)
     ]
 
 
-def get_planned_project_tables(year: ReportingYear) -> list[tuple]:
+def _describe_next_phase(phase: Phase, year: int) -> str:
+    if phase.on.year <= year:
+        return ""
+    if phase.name in Phase.FINAL_PHASES:
+        return f"fin prévue en {french_date(phase.on, 'F Y')}"
+    return f"prochaine étape : {str(phase).lower()}"
+
+
+def get_planned_project_tables(year: ReportingYear) -> list[ReportTable]:
     rows = [
-        (
-            project.title,
-            (
-                f"fin prévue en {french_date(phase.on, 'F Y')}"
-                if phase.name in Phase.FINAL_PHASES
-                else f"prochaine étape : {str(phase).lower()}"
-            )
-            if phase.on.year > year.number
-            else "",
-        )
+        (project.title, _describe_next_phase(phase, year.number))
         for project, phase in _get_projects_under_way(year.number + 1)
     ]
-    return [(f"Projets de {year.number + 1}", ["Projet", "Phase"], rows, "named_items")]
+    return [ReportTable(f"Projets de {year.number + 1}", ["Projet", "Phase"], rows, display="named_items")]
 
 
 CHAPTER_TABLES[Topic.EXPERTISE].insert(0, get_project_tables)

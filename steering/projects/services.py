@@ -12,12 +12,11 @@ REMINDER_DAYS_BEFORE_CLOSING = (3, 21)
 
 
 def send_call_deadline_reminders() -> None:
-    for call in Call.objects.to_answer().filter(
-        closes_on__lte=today() + timedelta(days=max(REMINDER_DAYS_BEFORE_CLOSING))
-    ):
-        days_before = min(
-            days for days in REMINDER_DAYS_BEFORE_CLOSING if (call.closes_on - today()).days <= days
-        )
+    """Remind the owner of each call to answer, once for each of REMINDER_DAYS_BEFORE_CLOSING."""
+    horizon = today() + timedelta(days=max(REMINDER_DAYS_BEFORE_CLOSING))
+    for call in Call.objects.to_answer().filter(closes_on__lte=horizon):
+        days_left = (call.closes_on - today()).days
+        days_before = min(days for days in REMINDER_DAYS_BEFORE_CLOSING if days_left <= days)
         sentence = (
             f"L’appel « {call} » ({call.funder}) se termine le {french_date(call.closes_on)}. Aucun dépôt "
             "n’est enregistré."

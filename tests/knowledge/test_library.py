@@ -91,7 +91,7 @@ def test_article_is_recorded_by_its_doi_then_listed_on_the_site_and_in_the_repor
     resource("Réservé", reserved=True, kind="publication", published_on="2026-03-26")
     resource("Guide", published_on="2026-03-26")
     for year, titles in ((2025, []), (2026, ["Délais"])):
-        assert [row[0] for row in get_publication_tables(ReportingYear(year))[0][2]] == titles
+        assert [row[0] for row in get_publication_tables(ReportingYear(year))[0].rows] == titles
 
 
 def test_record_can_describe_existing_document(library, officer):

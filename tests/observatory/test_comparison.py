@@ -47,8 +47,8 @@ def test_days_missing_from_one_period_are_left_out_of_both(site):
 
 def test_chart_ends_with_the_studied_period_when_the_reference_is_longer(site):
     period = PeriodActivity(date(2026, 1, 12), date(2026, 1, 28))
-    _, rows = PeriodComparison(period, PeriodActivity(*JANUARY_2025)).build_chart(MEASURES["dossiers"], [])
-    assert [row[0] for row in rows[1:]] == ["12/01/2026", "19/01/2026"]
+    chart = PeriodComparison(period, PeriodActivity(*JANUARY_2025)).build_chart(MEASURES["dossiers"], [])
+    assert [row[0] for row in chart.rows[1:]] == ["12/01/2026", "19/01/2026"]
 
 
 def test_large_average_has_fewer_decimals():

@@ -204,9 +204,9 @@ def test_project_has_its_results_and_only_the_steps_done_by_the_end_of_the_year(
     project.phases.create(name="lancement", on=date(2025, 3, 1))
     project.steps.create(title="Guide", done_on=date(2025, 6, 1))
     project.steps.create(title="Bilan", done_on=date(2026, 6, 1))
-    ((title, _, rows, _),) = get_project_tables(ReportingYear(2025))
-    assert (title, dict(rows)["Résultats"]) == ("Télé-RCP", "Huit salles.")
-    assert [plain(line) for line in dict(rows)["Livrables"].splitlines()] == [
+    (table,) = get_project_tables(ReportingYear(2025))
+    assert (table.title, dict(table.rows)["Résultats"]) == ("Télé-RCP", "Huit salles.")
+    assert [plain(line) for line in dict(table.rows)["Livrables"].splitlines()] == [
         "Guide : fait en juin 2025.",
         "Bilan : à faire.",
     ]

@@ -296,9 +296,9 @@ def test_point_in_time_values_are_recorded_at_year_end(usual, clock):
 
 def test_guideline_withdrawn_since_the_end_of_the_year_is_not_planned_for_review(site):
     status = knowledge.published(site, on=date(2024, 1, 8), review_due=date(2026, 1, 8))
-    assert get_planned_review_tables(ReportingYear(2026))[0][2]
+    assert get_planned_review_tables(ReportingYear(2026))[0].rows
     publication.withdraw(lifecycle=status, reason="Remplacé")
-    assert get_planned_review_tables(ReportingYear(2026))[0][2] == []
+    assert get_planned_review_tables(ReportingYear(2026))[0].rows == []
 
 
 def test_overdue_guideline_counts_while_under_revision(site):

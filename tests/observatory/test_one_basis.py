@@ -92,7 +92,7 @@ def test_yearly_total_is_the_sum_of_every_table_and_export(centres, declared, qu
         "export": add_up(row["Dossiers"] for row in rows if row["Période"] == "Étudiée"),
         "by organisation": sum(part.value.numerator for part in parts.values()) + 13 * 7,
         **{
-            table[0]: add_up(row[-1] for row in table[2])
+            table.title: add_up(row[-1] for row in table.rows)
             for table in get_board_tables(ReportingYear(2026))[-3:]
         },
     }

@@ -296,7 +296,7 @@ def test_activity_stays_with_the_centre_that_a_board_has_left():
         facility=board.organisation, centre=former, start_on=date(2020, 1, 1), end_on=date(2026, 6, 1)
     )
     making.deliver_2026({board: 520})
-    rows = get_board_tables(ReportingYear(2026))[-1][2]
+    rows = get_board_tables(ReportingYear(2026))[-1].rows
     assert [(row[0], row[-1]) for row in rows] == [("3C A", 520), ("3C B", None)]
 
 
@@ -315,9 +315,9 @@ def test_chart_by_site_states_the_coverage_of_each_bar_and_the_omitted_sites():
     site = counted.sites.model.objects.get(label="Digestif")
     counted.sites.add(site), silent.sites.add(site)
     making.deliver_2026({counted: 520})
-    _, _, rows, _, note = get_board_tables(ReportingYear(2026))[1]
-    assert [(plain(label), cases) for label, cases in rows] == [("Digestif (couverture : 50 %)", 520)]
-    assert plain(note).endswith("Hors graphique : Plusieurs localisations.")
+    table = get_board_tables(ReportingYear(2026))[1]
+    assert [(plain(label), cases) for label, cases in table.rows] == [("Digestif (couverture : 50 %)", 520)]
+    assert plain(table.note).endswith("Hors graphique : Plusieurs localisations.")
 
 
 def test_figures_of_meetings_are_not_compared_with_a_partial_first_year(monkeypatch):
@@ -339,7 +339,7 @@ def test_outlook_dates_the_end_of_a_project_and_marks_an_overdue_guideline(site)
     tables = [
         table for read_tables in CHAPTER_TABLES[Topic.OUTLOOK] for table in read_tables(ReportingYear(2026))
     ]
-    assert [plain(details) for table in tables for _, details in table[2]] == [
+    assert [plain(details) for table in tables for _, details in table.rows] == [
         "fin prévue en août 2027",
         "échéance dépassée : mai 2026",
         "échéance : mai 2027",
@@ -349,7 +349,7 @@ def test_outlook_dates_the_end_of_a_project_and_marks_an_overdue_guideline(site)
 def test_funders_are_related_to_the_training_budget():
     payers = [training.funder(), training.funder("Agence", "public")]
     charter = training.online(training.course(), payers=payers, given=1000, budget=10_000)
-    assert plain(get_funder_tables(ReportingYear(charter.year))[0][-1]) == (
+    assert plain(get_funder_tables(ReportingYear(charter.year))[0].note) == (
         "Ces financeurs apportent 2 000 €, dont 1 000 € venant d’entreprises. "
         "Le budget des formations, toutes ressources confondues, est de 10 000 €."
     )

@@ -70,7 +70,7 @@ def test_form_leads_to_the_open_collection_whose_links_explain_its_deletion(coll
 def test_freezing_warns_of_open_collections_waiting_answers_and_unread_texts(collection):
     def get_warnings():
         problems = EditionContent("rapport", 2026).get_problems()
-        return " ".join(" ".join(problem.text for _, problem in problems).split())
+        return " ".join(" ".join(problem.text for problem in problems).split())
 
     open_report(year=2026).chapters.filter(topic="reseau").update(text="<p>Proposé</p>")
     answer(collection)

@@ -14,6 +14,7 @@ from care.models import TumorBoard
 from cms.core.errors import BusinessRuleError
 from observatory.models import Extract, FortnightTotal, MeetingCount
 from observatory.uploads import services
+from observatory.uploads.plans import BoardTotal
 from observatory.uploads.rules.counts import Counts, build_counts, sum_counts
 from observatory.uploads.rules.rows import CountsRow, dump_rows, load_rows
 from tests.care import making as care
@@ -190,7 +191,7 @@ def test_board_is_not_counted_years_before_its_first_row(site):
 
 def test_unknown_is_not_zero_and_contradictions_are_reported():
     assert sum_counts([Counts(1, 5, 2), Counts(1, 4)])[:3] == (2, 9, None)
-    assert build_counts({"meetings": 2, "cases": 9, "mean_physicians": 6.5}, False)[0].physicians == 13
+    assert build_counts({"meetings": 2, "cases": 9, "mean_physicians": 6.5}, False).counts.physicians == 13
     for values, warning in [
         ({"cases": 5, "first_presentations": 6}, "dépasse"),
         ({"cases": 5, "recorded": 3, "discussed": 4}, "diffère du total"),
@@ -199,7 +200,7 @@ def test_unknown_is_not_zero_and_contradictions_are_reported():
         ({"cases": 151}, "plus de 150"),
         ({"cases": None, "held": 1}, "inconnu"),
     ]:
-        assert warning in build_counts(values, True)[1][0]
+        assert warning in build_counts(values, True).warnings[0]
 
 
 def test_secretary_can_upload_only_for_own_boards(client, manager, board):
@@ -311,7 +312,7 @@ def test_meeting_stored_under_another_board_is_saved_only_once_checked(manager, 
     rows = [["12/01/2027", "RCP digestive", 13, 5], ["14/01/2027", "RCP digestive", 9, 5]]
     assert not send(manager, [*rows, ["12/01/2027", "RCP sein", 13, 5]]).context["twins"]
     preview = send(manager, rows)
-    assert preview.context["board_totals"] == [(board, 2, 22)]
+    assert preview.context["board_totals"] == [(board, BoardTotal(board.pk, meetings=2, cases=22))]
     assert "la ligne du 12/01/2027 est-elle sous la bonne RCP" in shown(preview)
     ((_, _, other, question, _),) = preview.context["twins"]
     assert other == breast

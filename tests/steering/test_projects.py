@@ -156,7 +156,7 @@ def test_awarded_grant_counts_once_and_blocks_project_deletion(director):
     Call.objects.create(
         title="Appel", funder="Fonds", closes_on=day(0), granted_amount=900, project=project, agreement=grant
     )
-    assert [amount for *_, amount in project.funding()] == [900]
+    assert [grant.amount for grant in project.funding()] == [900]
     assert "en dépend" in director.post(f"/admin/project/delete/{project.pk}/", follow=True).text
     assert Project.objects.exists()
 

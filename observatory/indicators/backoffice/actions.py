@@ -26,7 +26,8 @@ Status = IndicatorValue.Status
 
 def get_reporting_year() -> int:
     """Return the year being reported on: the previous one until the end of August, then the current one."""
-    return today().year - (today().month < 9)
+    on = today()
+    return on.year - 1 if on.month < 9 else on.year
 
 
 def get_requested_year(request: HttpRequest) -> int:
@@ -137,8 +138,7 @@ class IndicatorValueForm(forms.Form):
     def __init__(self, *args, indicator, **kwargs):
         super().__init__(*args, **kwargs)
         self.indicator = indicator
-        first, second = value_fields.make_value_fields(indicator, get_reporting_year())
-        self.fields |= {"first": first} | ({"second": second} if second else {})
+        self.fields |= value_fields.make_value_fields(indicator, get_reporting_year())
         self.order_fields(["year", "quarter", "organisation", "first", "second"])
 
     def clean(self):

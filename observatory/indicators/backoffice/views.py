@@ -76,24 +76,23 @@ class IndicatorDashboardView(reports.ReportView):
     def build_table_sections(self) -> list[TableSection]:
         """Return a table for each chapter of the report."""
         year = self.content.year
-        headings = ["Évolution", "Cible", "Source"]
+        headings = ["Indicateur", str(year), str(year - 1), "Évolution", "Cible", "Source"]
+        figures = self.content.figures.all()
+        sections = []
+        for topic in Topic:
+            rows = [self.build_table_row(figure) for figure in figures if figure.indicator.topic == topic]
+            if rows:
+                sections.append(TableSection(topic.label, headings, rows))
+        return sections
+
+    def build_table_row(self, figure):
         return [
-            TableSection(topic.label, ["Indicateur", str(year), str(year - 1), *headings], rows)
-            for topic in Topic
-            if (
-                rows := [
-                    [
-                        link(figure.indicator, f"{figure.indicator.get_backoffice_url()}?annee={year}"),
-                        format_figure_value(figure),
-                        _with_notes(figure.before, figure.earlier.coverage.limit),
-                        _with_notes(figure.change, figure.compared),
-                        _with_notes(figure.target_text, figure.outcome),
-                        render_source(figure),
-                    ]
-                    for figure in self.content.figures.all()
-                    if figure.indicator.topic == topic
-                ]
-            )
+            link(figure.indicator, f"{figure.indicator.get_backoffice_url()}?annee={figure.year}"),
+            format_figure_value(figure),
+            _with_notes(figure.before, figure.earlier.coverage.limit),
+            _with_notes(figure.change, figure.compared),
+            _with_notes(figure.target_text, figure.outcome),
+            render_source(figure),
         ]
 
     def get_context_data(self, **kwargs):
@@ -111,6 +110,16 @@ class IndicatorDashboardView(reports.ReportView):
             for topic in Topic
         }
         versions = build_edition_sections(self.content, self.request.user) if is_table else []
+        card_groups = []
+        for heading, group in groups.items():
+            if group:
+                cards = [
+                    (figure, get_curve(figure, figure.text))
+                    for figure in group
+                    if figure.text or figure.target
+                ]
+                unknown = [figure.indicator for figure in group if not (figure.text or figure.target)]
+                card_groups.append((heading, cards, unknown))
         return super().get_context_data(**kwargs) | {
             "year": self.content.year,
             "years": range(today().year, today().year - YEARS_SHOWN, -1),
@@ -120,22 +129,10 @@ class IndicatorDashboardView(reports.ReportView):
             "time": french_time(timezone.now()),
             "sections": self.build_table_sections() if is_table else [],
             "versions": [section for section in versions if section.rows],
-            "groups": [
-                (
-                    heading,
-                    [
-                        (figure, get_curve(figure, figure.text))
-                        for figure in group
-                        if figure.text or figure.target
-                    ],
-                    [figure.indicator for figure in group if not (figure.text or figure.target)],
-                )
-                for heading, group in groups.items()
-                if group
-            ],
+            "groups": card_groups,
             "targets": len(targeted),
             "is_provisional": any(figure.outcome.endswith("provisoire") for figure in targeted),
-            "reached": sum(figure.outcome.startswith("atteinte") for figure in targeted),
+            "reached": sum(1 for figure in targeted if figure.outcome.startswith("atteinte")),
         }
 
 
@@ -226,9 +223,7 @@ class IndicatorDetailView(RecordInspectView):
                 item.version,
                 str(item.from_year) if item.version > 1 else "L’origine",
                 f"{item}. {item.details}",
-            ]
-            + [
-                item.source + (f" ({item.partnership})" if item.partnership else ""),
+                f"{item.source} ({item.partnership})" if item.partnership else item.source,
                 item.adoption_meeting or item.adopted_by,
             ]
             for item in indicator.definitions.select_related(
@@ -241,27 +236,18 @@ class IndicatorDetailView(RecordInspectView):
                 link(item.year, f"{target_url}?annee={item.year}"),
                 rules.format_indicator_value(item.number, unit),
                 item.adoption_meeting or "",
+                french_date(item.ars_on),
+                french_date(item.inca_on),
             ]
-            + [french_date(item.ars_on), french_date(item.inca_on)]
             for item in indicator.targets.select_related("adoption_meeting__group")
         ]
-        lines = [
-            [
-                str(item.year) if not item.quarter else f"{item.year}, {item.get_quarter_display()}",
-                item.organisation or "Région",
-            ]
-            + [
-                rules.format_value(item.value, unit),
-                "Corrigé" if hasattr(item, "correction") else item.get_status_display(),
-            ]
-            + [f"{item.source}. {item.comment}", f"{french_date(item.recorded_at)} {item.recorded_by or ''}"]
-            for item in indicator.values.select_related("organisation", "recorded_by", "correction").order_by(
-                "-pk"
-            )[:300]
-        ]
+        recorded = indicator.values.select_related("organisation", "recorded_by", "correction")
+        lines = [self.build_value_row(value) for value in recorded.order_by("-pk")[:300]]
         curve = get_curve(self.figures[-1], *(item.text for item in reversed(self.figures)))
-        return [
-            *([CurveSection("Évolution", [], [curve])] if curve["points"][1:] else []),
+        sections = []
+        if len(curve["points"]) > 1:
+            sections.append(CurveSection("Évolution", [], [curve]))
+        sections += [
             TableSection("Historique", ["Année", "Valeur", "Évolution", "Source"], years, tab="Valeurs"),
             *self.by_organisation(),
             TableSection("Cibles", ["Année", "Cible", "Adoptée", "ARS", "INCa"], targets, "Aucune."),
@@ -269,21 +255,24 @@ class IndicatorDetailView(RecordInspectView):
                 "Définitions", ["Version", "Depuis", "Définition", "Source", "Adoptée par"], definitions
             ),
             build_lessons_section(indicator, "indicator"),
-            *(
-                [
-                    CollapsedTableSection(
-                        "Valeurs saisies",
-                        ["Période", "Lieu", "Valeur", "Statut", "Source", "Saisie"],
-                        lines,
-                        tab="Valeurs",
-                    )
-                ]
-                if lines
-                else []
-            ),
-            self.build_fields_section(
-                "Réglages", ["code", "unit", "topic", "domain", "requested_from", "public", "in_grid"]
-            ),
+        ]
+        if lines:
+            headings = ["Période", "Lieu", "Valeur", "Statut", "Source", "Saisie"]
+            sections.append(CollapsedTableSection("Valeurs saisies", headings, lines, tab="Valeurs"))
+        settings_fields = ["code", "unit", "topic", "domain", "requested_from", "public", "in_grid"]
+        sections.append(self.build_fields_section("Réglages", settings_fields))
+        return sections
+
+    def build_value_row(self, line):
+        period = f"{line.year}, {line.get_quarter_display()}" if line.quarter else str(line.year)
+        status = "Corrigé" if hasattr(line, "correction") else line.get_status_display()
+        return [
+            period,
+            line.organisation or "Région",
+            rules.format_value(line.value, self.object.unit),
+            status,
+            f"{line.source}. {line.comment}",
+            f"{french_date(line.recorded_at)} {line.recorded_by or ''}",
         ]
 
 
@@ -318,6 +307,12 @@ class EditIndicatorView(RecordEditView):
         return form
 
 
+def describe_origin(indicator: Indicator) -> str:
+    if indicator.code in INDICATOR_SOURCES:
+        return "Calcul automatique"
+    return "Collecte" if indicator.requested_from else "Saisie manuelle"
+
+
 class IndicatorViewSet(RecordViewSet):
     model = Indicator
     icon = "decimal"
@@ -338,17 +333,7 @@ class IndicatorViewSet(RecordViewSet):
     list_display = [
         "label",
         Column("code", label="Code"),
-        Column(
-            "origin",
-            label="Origine",
-            accessor=lambda indicator: (
-                "Calcul automatique"
-                if indicator.code in INDICATOR_SOURCES
-                else "Collecte"
-                if indicator.requested_from
-                else "Saisie manuelle"
-            ),
-        ),
+        Column("origin", label="Origine", accessor=describe_origin),
     ]
     export = [
         ("Indicateur", "label"),

@@ -23,6 +23,7 @@ from newsletter.sending.models import Campaign
 from observatory.audits.models import PracticeAudit
 from observatory.indicators.models import Topic
 from observatory.indicators.sources import association_life, boards, network_output
+from observatory.indicators.sources.results import ReportTable
 from observatory.indicators.sources.year import ReportingYear
 from observatory.sentinels.models import Cycle
 from training.catalogue.models import CourseSession
@@ -33,7 +34,7 @@ class IndicatorSource:
     """The functions that compute an indicator. Each takes a Year.
 
     Attributes:
-        read: Returns a number, a (numerator, denominator) pair, or None if the value is unknown.
+        read: Returns a number, a Ratio, or None if the value is unknown.
         screen: The name of the URL where the figure can be checked.
         by_centre: Returns the value of each 3C, by id.
         coverage: Returns the Coverage of the figure.
@@ -182,10 +183,8 @@ def get_first_recorded_year(code: str, year: ReportingYear) -> int:
     return first_years.get(code) or first_years.get(code.partition(".")[0], 0)
 
 
-#: For each report chapter, the functions that take a ReportingYear and return a list of (title, headings,
-#: rows). A fourth item shows the rows in the chapter, as "bars", a "map", "named_items", "facts" or a
-#: "chapter_table", instead of as a table of the annex; a fifth is a note. The steering app adds its projects.
-CHAPTER_TABLES: dict[str, list[Callable]] = {
+#: For each report chapter, the functions that build its tables. The steering app adds its projects.
+CHAPTER_TABLES: dict[str, list[Callable[[ReportingYear], list[ReportTable]]]] = {
     Topic.NETWORK: [association_life.get_member_tables],
     Topic.BODIES: [association_life.get_governing_body_tables],
     Topic.TEAM: [association_life.get_partner_tables],

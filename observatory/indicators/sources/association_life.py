@@ -1,8 +1,4 @@
-"""Figures of the association: members, governing bodies, partners and working groups.
-
-Each function takes a ReportingYear. A `get_…_ratio` returns (numerator, denominator), and a `get_…_tables`
-returns a list of (title, headings, rows).
-"""
+"""Figures of the association: members, governing bodies, partners and working groups."""
 
 from __future__ import annotations
 
@@ -19,6 +15,7 @@ from association.membership.dues.rules import DueState
 from association.membership.models import Due, Membership, Signature
 from association.organisations.models import Department, Partnership
 from cms.core.french import format_count
+from observatory.indicators.sources.results import Ratio, ReportTable
 from observatory.indicators.sources.year import ReportingYear
 
 
@@ -50,14 +47,13 @@ def count_signatures(year: ReportingYear) -> int:
     return Signature.objects.filter(signed_on__range=year.period).count()
 
 
-def get_dues_paid_ratio(year: ReportingYear) -> tuple[int, int]:
+def get_dues_paid_ratio(year: ReportingYear) -> Ratio:
     states = list(Due.objects.filter(year=year.number).with_balance().values_list("state", flat=True))
-    return states.count(DueState.PAID), sum(
-        state not in (DueState.EXEMPT, DueState.NOTHING) for state in states
-    )
+    payable = [state for state in states if state not in (DueState.EXEMPT, DueState.NOTHING)]
+    return Ratio(states.count(DueState.PAID), len(payable))
 
 
-def get_member_tables(year: ReportingYear) -> list[tuple]:
+def get_member_tables(year: ReportingYear) -> list[ReportTable]:
     now = year.cached(_get_members)
     names = dict(
         Department.objects.filter(pk__in={member.department for member in now}).values_list("pk", "name")
@@ -65,8 +61,10 @@ def get_member_tables(year: ReportingYear) -> list[tuple]:
     by_college = Counter(member.college or "Sans collège" for member in now)
     by_department = Counter(names.get(member.department, "Non précisé") for member in now)
     return [
-        ("Membres par département", ["Département", "Membres"], by_department.most_common(), "map"),
-        ("Membres par collège", ["Collège", "Membres"], by_college.most_common(), "bars"),
+        ReportTable(
+            "Membres par département", ["Département", "Membres"], by_department.most_common(), display="map"
+        ),
+        ReportTable("Membres par collège", ["Collège", "Membres"], by_college.most_common(), display="bars"),
     ]
 
 
@@ -81,11 +79,11 @@ def count_held_meetings(year: ReportingYear) -> int:
     return (get_held_meetings(year) | recorded).count()
 
 
-def get_quorum_ratio(year: ReportingYear) -> tuple[int, int]:
+def get_quorum_ratio(year: ReportingYear) -> Ratio:
     totals = get_held_meetings(year).aggregate(
         all=Count("pk"), met=Count("pk", filter=Q(without_quorum=False))
     )
-    return totals["met"], totals["all"]
+    return Ratio(totals["met"], totals["all"])
 
 
 def get_voting_participants(year: ReportingYear) -> QuerySet[Participant]:
@@ -94,20 +92,20 @@ def get_voting_participants(year: ReportingYear) -> QuerySet[Participant]:
     return Participant.objects.voting().filter(meeting__in=get_held_meetings(year)).annotate(came=came)
 
 
-def get_attendance_ratio(year: ReportingYear) -> tuple[int, int]:
+def get_attendance_ratio(year: ReportingYear) -> Ratio:
     totals = get_voting_participants(year).aggregate(
         all=Count("pk"), present=Count("pk", filter=Q(came=True))
     )
-    return totals["present"], totals["all"]
+    return Ratio(totals["present"], totals["all"])
 
 
 def count_resolutions(year: ReportingYear) -> int:
     return Resolution.objects.decided().filter(item__meeting__starts_at__date__range=year.period).count()
 
 
-def get_governing_body_tables(year: ReportingYear) -> list[tuple]:
+def get_governing_body_tables(year: ReportingYear) -> list[ReportTable]:
     rows = get_held_meetings(year).values_list("body__name").annotate(Count("pk")).order_by("body__order")
-    return [("Séances par instance", ["Instance", "Séances"], rows, "bars")]
+    return [ReportTable("Séances par instance", ["Instance", "Séances"], list(rows), display="bars")]
 
 
 def _get_partner_names(year: ReportingYear) -> list[str]:
@@ -123,13 +121,13 @@ def count_partners(year: ReportingYear) -> int:
     return len(year.cached(_get_partner_names))
 
 
-def get_partner_tables(year: ReportingYear) -> list[tuple]:
+def get_partner_tables(year: ReportingYear) -> list[ReportTable]:
     return [
-        (
+        ReportTable(
             "Partenaires",
             ["Organisation", ""],
             [[name, ""] for name in year.cached(_get_partner_names)],
-            "named_items",
+            display="named_items",
         )
     ]
 
@@ -152,15 +150,15 @@ def count_group_meetings(year: ReportingYear) -> int:
     ).count()
 
 
-def get_group_attendance_ratio(year: ReportingYear) -> tuple[int, int]:
+def get_group_attendance_ratio(year: ReportingYear) -> Ratio:
     invitations = participation.get_past_invitees(on=year.day, year=year.number).exclude(presence="")
     totals = invitations.aggregate(
         all=Count("pk"), present=Count("pk", filter=Q(presence__in=Invitee.Presence.present()))
     )
-    return totals["present"], totals["all"]
+    return Ratio(totals["present"], totals["all"])
 
 
-def get_group_tables(year: ReportingYear) -> list[tuple]:
+def get_group_tables(year: ReportingYear) -> list[ReportTable]:
     breakdowns = composition.get_composition(on=year.day)
     held = Q(meetings__state=GroupMeeting.State.HELD, meetings__starts_at__date__range=year.period)
     groups = WorkingGroup.objects.annotate(held=Count("meetings", filter=held)).filter(
@@ -170,12 +168,10 @@ def get_group_tables(year: ReportingYear) -> list[tuple]:
         (group.name, format_count(group.held, "réunion") if group.held else "")
         for group in groups.order_by("name")
     ]
-    return [("Les groupes de l’année", ["Groupe", "Réunions"], rows, "named_items")] + [
-        (
-            f"Participants : {breakdown.title.lower()}",
-            [breakdown.title, "Personnes"],
-            [(part.label, part.count) for part in breakdown.parts if part.count],
-            "bars",
-        )
-        for breakdown in map(breakdowns.get_breakdown, ("family", "facility"))
-    ]
+    tables = [ReportTable("Les groupes de l’année", ["Groupe", "Réunions"], rows, display="named_items")]
+    for key in ("family", "facility"):
+        breakdown = breakdowns.get_breakdown(key)
+        title = f"Participants : {breakdown.title.lower()}"
+        counts = [(part.label, part.count) for part in breakdown.parts if part.count]
+        tables.append(ReportTable(title, [breakdown.title, "Personnes"], counts, display="bars"))
+    return tables

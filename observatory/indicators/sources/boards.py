@@ -3,7 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection
 from decimal import Decimal
-from typing import Any, cast
+from typing import Any, NamedTuple, cast
 
 from django.db import models
 from django.db.models import Case, Count, Min, Q, Sum, When
@@ -22,12 +22,13 @@ from observatory.indicators.measurements import get_whole_year_values
 from observatory.indicators.models import Indicator, IndicatorValue
 from observatory.indicators.rules import Coverage, Value, YearOnYearComparison
 from observatory.indicators.small_counts import MASKED_LABEL, get_suppressed_cells
+from observatory.indicators.sources.results import Ratio, ReportTable
 from observatory.indicators.sources.year import ReportingYear, get_recorded_lines
 from observatory.uploads.models import FortnightTotal
 from observatory.uploads.rules.counts import Counts
 
 #: Maps the name of a figure to its MeetingCount field and, for a ratio, the field of its denominator.
-COUNT_FIELDS_BY_FIGURE = {
+COUNT_FIELDS_BY_FIGURE: dict[str, tuple[str, str | None]] = {
     "meetings": ("meetings", None),
     "cases": ("cases", None),
     "first": ("first_presentations", None),
@@ -41,46 +42,56 @@ COUNT_FIELDS_BY_FIGURE = {
 DECLARED_FIGURES = {"rcp.seances": "meetings", "rcp.dossiers": "cases", "rcp.premieres": "first"}
 DECLARED_GAP_LABEL = "Écart avec les totaux annuels déclarés par les 3C"
 INCIDENCE_CODE = "cancers.incidence"
+#: The board id under which the gap of a declared total is counted.
+NO_BOARD = 0
 
 
 def _get_board_sums(year: ReportingYear) -> list[dict]:
     """Return a year's sums, grouped by board and by the 3C that it belonged to on the day of the meeting."""
-    sums = {"lines": Count("pk")}
+    sums: dict[str, Count | Sum] = {"lines": Count("pk")}
     for name, (column, denominator) in COUNT_FIELDS_BY_FIGURE.items():
         both = Q(**{f"{field}__isnull": False for field in (column, denominator) if field})
-        sums |= {f"n_{name}": Sum(column, filter=both), f"with_{name}": Count("pk", filter=both)}
-        sums |= {f"d_{name}": Sum(denominator, filter=both)} if denominator else {}
+        sums[f"n_{name}"] = Sum(column, filter=both)
+        sums[f"with_{name}"] = Count("pk", filter=both)
+        if denominator:
+            sums[f"d_{name}"] = Sum(denominator, filter=both)
     rows = get_meetings_with_centre().filter(on__year=year.number).exclude(meetings=0)
     return list(rows.values("board", "board__organisation", "centre").annotate(**sums).order_by())
 
 
-def _compute_total(
-    rows: list[dict], name: str, min_share: float = MIN_COVERAGE
-) -> int | tuple[int, int] | None:
-    """Return a sum, or None if under `min_share` of the meetings have it. A ratio skips the others."""
+def _compute_count(rows: list[dict], name: str, min_share: float = MIN_COVERAGE) -> int | None:
+    """Return a sum, or None if none or under `min_share` of the meetings have it."""
     known = sum(row[f"with_{name}"] for row in rows)
-    total = sum(row[f"n_{name}"] or 0 for row in rows)
-    if COUNT_FIELDS_BY_FIGURE[name][1]:
-        return (total, sum(row[f"d_{name}"] or 0 for row in rows)) if known else None
-    return total if known and known >= min_share * sum(row["lines"] for row in rows) else None
+    expected = sum(row["lines"] for row in rows)
+    if not known or known < min_share * expected:
+        return None
+    return sum(row[f"n_{name}"] or 0 for row in rows)
 
 
-def make_region_reader(name: str) -> Callable[[ReportingYear], int | tuple[int, int] | None]:
+def _compute_total(rows: list[dict], name: str, min_share: float = MIN_COVERAGE) -> int | Ratio | None:
+    """Return a count, or a ratio over the meetings that have both its terms. None means unknown."""
+    _, denominator_field = COUNT_FIELDS_BY_FIGURE[name]
+    if not denominator_field:
+        return _compute_count(rows, name, min_share)
+    numerator = _compute_count(rows, name, min_share=0)
+    if numerator is None:
+        return None
+    return Ratio(numerator, sum(row[f"d_{name}"] or 0 for row in rows))
+
+
+def make_region_reader(name: str) -> Callable[[ReportingYear], int | Ratio | None]:
     return lambda year: _compute_total(year.cached(_get_board_sums), name)
 
 
 def get_grouped_totals(
     year: ReportingYear, name: str, by: str = "centre", min_share: float = MIN_COVERAGE
-) -> dict[int, int | tuple[int, int]]:
+) -> dict[int, int | Ratio]:
     """Return the known totals of a figure, by id of "centre" (3C), "board" or "board__organisation"."""
     groups = defaultdict(list)
     for row in year.cached(_get_board_sums):
         groups[row[by]].append(row)
-    return {
-        key: total
-        for key, rows in groups.items()
-        if key and (total := _compute_total(rows, name, min_share)) is not None
-    }
+    totals = {key: _compute_total(rows, name, min_share) for key, rows in groups.items() if key}
+    return {key: total for key, total in totals.items() if total is not None}
 
 
 def get_declared_gaps(year: ReportingYear) -> dict[int, dict[str, int]]:
@@ -92,10 +103,10 @@ def get_declared_gaps(year: ReportingYear) -> dict[int, dict[str, int]]:
     for key, code in Indicator.objects.filter(code__in=DECLARED_FIGURES).values_list("pk", "code"):
         name = DECLARED_FIGURES[code]
         counted = cast(dict[int, int], get_grouped_totals(year, name, min_share=0))
-        for centre, value in get_whole_year_values(year.cached(get_recorded_lines)[key]).items():
-            gaps[centre][cast(str, COUNT_FIELDS_BY_FIGURE[name][0])] = int(value.numerator) - counted.get(
-                centre, 0
-            )
+        field, _ = COUNT_FIELDS_BY_FIGURE[name]
+        declared = get_whole_year_values(year.cached(get_recorded_lines)[key])
+        for centre, value in declared.items():
+            gaps[centre][field] = int(value.numerator) - counted.get(centre, 0)
     return dict(gaps)
 
 
@@ -135,9 +146,11 @@ def count_fortnights(year: ReportingYear) -> dict[tuple[int, int | None], list[b
         if has_directory and board.opened_on > year.day and board.pk not in known:
             continue
         for number, end in ends.items():
-            if (is_received := (board.pk, number) in deliveries) or not board.is_paused(end):
+            is_received = (board.pk, number) in deliveries
+            if is_received or not board.is_paused(end):
                 centre = get_centre_on(histories[board.pk], min(end, year.day))
-                counts.setdefault((board.pk, centre and centre.pk), []).append(is_received)
+                centre_id = centre.pk if centre else None
+                counts.setdefault((board.pk, centre_id), []).append(is_received)
     return counts
 
 
@@ -146,10 +159,11 @@ def _describe_coverage(
 ) -> Coverage:
     """Describe the fortnights received from some keys of `count_fortnights`."""
     counts = year.cached(count_fortnights)
-    fortnights = [
-        (key[0], is_received or key[1] in returned_by) for key in keys for is_received in counts[key]
-    ]
-    received = sum(is_received for _, is_received in fortnights)
+    fortnights = []
+    for board, centre in keys:
+        is_declared = centre in returned_by
+        fortnights += [(board, is_received or is_declared) for is_received in counts[board, centre]]
+    received = sum(1 for _, is_received in fortnights if is_received)
     expected = len(fortnights)
     boards = {board for board, _ in keys}
     covered = {board for board, is_received in fortnights if is_received}
@@ -157,19 +171,21 @@ def _describe_coverage(
     text = (
         f"Quinzaines reçues : {format_thousands(received)} sur {format_thousands(expected)} "
         f"({share}), pour {len(boards)} RCP"
-        + (f", dont {len(boards - covered)} sans aucun envoi" if boards - covered else "")
-    ) + (f", total annuel de {len(returned_by)} 3C compris" if returned_by else "")
-    has_gaps = any(
-        board in covered and not is_received for board, is_received in fortnights
-    ) or rules.get_fortnight(year.day) > year.cached(_settled_until)
-    limit = (
-        f"{share} des quinzaines reçues"
-        if received < expected
-        else ""
-        if year.is_over
-        else "année incomplète"
     )
-    return Coverage(text, limit, has_gaps or not covered, frozenset(() if covered == boards else covered))
+    if silent := boards - covered:
+        text += f", dont {len(silent)} sans aucun envoi"
+    if returned_by:
+        text += f", total annuel de {len(returned_by)} 3C compris"
+    lacks_fortnights = any(board in covered and not is_received for board, is_received in fortnights)
+    has_gaps = lacks_fortnights or rules.get_fortnight(year.day) > year.cached(_settled_until)
+    if received < expected:
+        limit = f"{share} des quinzaines reçues"
+    elif year.is_over:
+        limit = ""
+    else:
+        limit = "année incomplète"
+    perimeter = frozenset() if covered == boards else frozenset(covered)
+    return Coverage(text, limit, has_gaps or not covered, perimeter)
 
 
 def get_coverage(year: ReportingYear, returned_by: Collection[int] = ()) -> Coverage:
@@ -184,8 +200,8 @@ def get_coverage(year: ReportingYear, returned_by: Collection[int] = ()) -> Cove
 def get_coverage_by_centre(year: ReportingYear) -> dict[int | None, Coverage]:
     """Say, for each 3C, how many fortnights of the boards that it had at the time its total covers."""
     by_centre = defaultdict(list)
-    for key in year.cached(count_fortnights):
-        by_centre[key[1]].append(key)
+    for board, centre in year.cached(count_fortnights):
+        by_centre[centre].append((board, centre))
     return {centre: _describe_coverage(year, keys) for centre, keys in by_centre.items()}
 
 
@@ -205,64 +221,92 @@ def compare_fortnights(
         if number <= settled_until and rules.first_day(number).year == rules.last_day(number).year
     }
     earlier = previous.cached(_get_submitted_totals)
-    pairs = [
-        (row, before)
-        for (board, number), row in year.cached(_get_submitted_totals).items()
-        if number in numbers
-        and (before := earlier.get((board, number - rules.FORTNIGHTS_PER_YEAR)))
-        and all(None not in (getattr(row, column), getattr(before, column)) for column in columns)
-    ]
-    if not pairs:
+    rows_now = []
+    rows_before = []
+    for (board, number), row in year.cached(_get_submitted_totals).items():
+        before = earlier.get((board, number - rules.FORTNIGHTS_PER_YEAR))
+        if number not in numbers or before is None:
+            continue
+        if all(None not in (getattr(row, column), getattr(before, column)) for column in columns):
+            rows_now.append(row)
+            rows_before.append(before)
+    if not rows_now:
         return None
-    sides = list(zip(*pairs, strict=True))
-    totals = [
-        Value(*(Decimal(sum(getattr(row, column) for row in rows)) for column in columns)) for rows in sides
-    ]
-    matched = {row.fortnight for row in sides[0]}
+    matched = {row.fortnight for row in rows_now}
     period = rules.format_period(rules.first_day(min(matched)), rules.last_day(max(matched)))
-    same_boards = describe_same_boards(len({row.board for row in sides[0]}))
-    return YearOnYearComparison(*totals, f"{same_boards} et les mêmes quinzaines, {period}")
+    same_boards = describe_same_boards(len({row.board for row in rows_now}))
+    return YearOnYearComparison(
+        now=_sum_columns(rows_now, columns),
+        before=_sum_columns(rows_before, columns),
+        basis=f"{same_boards} et les mêmes quinzaines, {period}",
+    )
 
 
-def _break_down_activity(year: ReportingYear, get_name: Callable[[int, int | None], str]) -> list[tuple]:
-    """Return (name, coverage, meetings, cases) for each group of boards, the most cases first.
+def _sum_columns(rows: list, columns: list[str]) -> Value:
+    """Sum the column of a count, or the two columns of a ratio."""
+    terms = []
+    for column in columns:
+        terms.append(Decimal(sum(getattr(row, column) for row in rows)))
+    return Value(*terms)
+
+
+class ActivityRow(NamedTuple):
+    """The activity of a group of boards, as a row of a table. `cases` may be MASKED_LABEL."""
+
+    name: str
+    coverage: str
+    meetings: int | None
+    cases: int | str | None
+
+
+def _build_gap_row(centre: int, gap: dict[str, int]) -> dict:
+    """Return the gap of a 3C's declared totals in the shape of a row of `_get_board_sums`."""
+    return {
+        "board": NO_BOARD,
+        "centre": centre,
+        "lines": 0,
+        "n_meetings": gap.get("meetings"),
+        "n_cases": gap.get("cases"),
+        "with_meetings": 1 if "meetings" in gap else 0,
+        "with_cases": 1 if "cases" in gap else 0,
+    }
+
+
+def _break_down_activity(
+    year: ReportingYear, get_name: Callable[[int, int | None], str]
+) -> list[ActivityRow]:
+    """Return the activity of each group of boards, the most cases first.
 
     Args:
-        get_name: Gives the group of a board id and a 3C id. The board is 0 for the gap of a declared total.
+        get_name: Gives the group of a board id, which may be NO_BOARD, and a 3C id.
     """
     groups = defaultdict(list)
     fortnights: dict[str, list[bool]] = defaultdict(list)
     declared = year.cached(get_declared_gaps)
-    gap_rows = [
-        {"board": 0, "centre": centre, "lines": 0}
-        | {f"n_{name}": gap.get(name) for name in ("meetings", "cases")}
-        | {f"with_{name}": name in gap for name in ("meetings", "cases")}
-        for centre, gap in declared.items()
-        if any(gap.values())
-    ]
+    gap_rows = [_build_gap_row(centre, gap) for centre, gap in declared.items() if any(gap.values())]
     for row in [*year.cached(_get_board_sums), *gap_rows]:
         groups[get_name(row["board"], row["centre"])].append(row)
     for (board, centre), received in year.cached(count_fortnights).items():
-        is_declared = "cases" in declared.get(centre, ()) and get_name(0, centre) == get_name(board, centre)
-        fortnights[get_name(board, centre)] += [is_declared or is_received for is_received in received]
-    cases = {
-        name: cast(int | None, _compute_total(groups[name], "cases", 0)) for name in {*fortnights, *groups}
-    }
+        name = get_name(board, centre)
+        is_declared = "cases" in declared.get(centre, ()) and get_name(NO_BOARD, centre) == name
+        fortnights[name] += [is_declared or is_received for is_received in received]
+    cases = {name: _compute_count(groups[name], "cases", min_share=0) for name in {*fortnights, *groups}}
     hidden = get_suppressed_cells({name: abs(count) for name, count in cases.items() if count})
+    names = sorted(
+        cases, key=lambda name: (name == DECLARED_GAP_LABEL, name in hidden, -(cases[name] or 0), name)
+    )
     return [
-        (
-            name,
-            rules.format_coverage(sum(fortnights[name]), len(fortnights[name])),
-            _compute_total(groups[name], "meetings", 0),
-            MASKED_LABEL if name in hidden else cases[name],
+        ActivityRow(
+            name=name,
+            coverage=rules.format_coverage(fortnights[name].count(True), len(fortnights[name])),
+            meetings=_compute_count(groups[name], "meetings", min_share=0),
+            cases=MASKED_LABEL if name in hidden else cases[name],
         )
-        for name in sorted(
-            cases, key=lambda name: (name == DECLARED_GAP_LABEL, name in hidden, -(cases[name] or 0), name)
-        )
+        for name in names
     ]
 
 
-def get_board_tables(year: ReportingYear) -> list[tuple]:
+def get_board_tables(year: ReportingYear) -> list[ReportTable]:
     """Return the map of the boards, and their activity by cancer site, department and 3C."""
     boards = TumorBoard.objects.filter(pk__in=[board for board, _ in year.cached(count_fortnights)])
     names = boards.annotate(site_count=Count("sites"), site=Min("sites__label")).values_list(
@@ -271,8 +315,13 @@ def get_board_tables(year: ReportingYear) -> list[tuple]:
         Coalesce("organisation__department__name", models.Value("Non précisé")),
     )
     by_department = Counter(department for _, department in year.cached(_get_running_boards))
-    tables: list[tuple] = [
-        ("RCP de l’annuaire, par département", ["Département", "RCP"], by_department.most_common(), "map")
+    tables = [
+        ReportTable(
+            "RCP de l’annuaire, par département",
+            ["Département", "RCP"],
+            by_department.most_common(),
+            display="map",
+        )
     ]
     if (
         not year.cached(_get_board_sums)
@@ -280,34 +329,37 @@ def get_board_tables(year: ReportingYear) -> list[tuple]:
     ):
         return tables
     declared = year.cached(get_declared_gaps)
-    centres = Organisation.objects.filter(
-        pk__in={*declared, *(key[1] for key in year.cached(count_fortnights))}
-    )
+    centre_ids = {centre for _, centre in year.cached(count_fortnights)}
+    centres = Organisation.objects.filter(pk__in={*declared, *centre_ids})
     name_by_centre = dict(centres.values_list("pk", "display_name"))
-    name_by_board = {0: [DECLARED_GAP_LABEL] * 2} | {row[0]: list(row[1:]) for row in names}
+    site_by_board = {NO_BOARD: DECLARED_GAP_LABEL}
+    department_by_board = {NO_BOARD: DECLARED_GAP_LABEL}
+    for board_id, site, department in names:
+        site_by_board[board_id] = site
+        department_by_board[board_id] = department
     activity = {
-        "localisation": _break_down_activity(year, lambda board, _: name_by_board[board][0]),
-        "département": _break_down_activity(year, lambda board, _: name_by_board[board][1]),
+        "localisation": _break_down_activity(year, lambda board, _: site_by_board[board]),
+        "département": _break_down_activity(year, lambda board, _: department_by_board[board]),
         "3C": _break_down_activity(year, lambda _, centre: name_by_centre.get(centre, "Sans 3C")),
     }
-    drawn = [
-        row for row in activity["localisation"] if isinstance(row[-1], int) and row[0] != DECLARED_GAP_LABEL
-    ]
-    bars = [(f"{site} (couverture : {coverage})", cases) for site, coverage, _, cases in drawn]
-    omitted = " ; ".join(row[0] for row in activity["localisation"] if row not in drawn)
+    by_site = activity["localisation"]
+    drawn = [row for row in by_site if isinstance(row.cases, int) and row.name != DECLARED_GAP_LABEL]
+    bars = [(f"{row.name} (couverture : {row.coverage})", row.cases) for row in drawn]
+    omitted = " ; ".join(row.name for row in by_site if row not in drawn)
     bars_note = f"Hors graphique : {omitted}." if omitted else ""
-    return [
-        *tables,
-        ("Dossiers présentés, par localisation", ["Localisation", "Dossiers"], bars, "bars", bars_note),
-        *(
-            (
-                f"Activité des RCP par {heading}",
-                [capfirst(heading), "Quinzaines reçues", "Séances", "Dossiers"],
-                rows,
-            )
-            for heading, rows in activity.items()
-        ),
-    ]
+    tables.append(
+        ReportTable(
+            "Dossiers présentés, par localisation",
+            ["Localisation", "Dossiers"],
+            bars,
+            display="bars",
+            note=bars_note,
+        )
+    )
+    for heading, rows in activity.items():
+        headings = [capfirst(heading), "Quinzaines reçues", "Séances", "Dossiers"]
+        tables.append(ReportTable(f"Activité des RCP par {heading}", headings, rows))
+    return tables
 
 
 def _get_running_boards(year: ReportingYear) -> list[tuple[bool, str]]:
@@ -315,9 +367,8 @@ def _get_running_boards(year: ReportingYear) -> list[tuple[bool, str]]:
 
     As in `count_fortnights`, a board that joined the directory later is included if it has counts that year.
     """
-    counted = {row["board"] for row in year.cached(_get_board_sums)} | {
-        board for board, _ in year.cached(_get_submitted_totals)
-    }
+    counted = {row["board"] for row in year.cached(_get_board_sums)}
+    counted |= {board for board, _ in year.cached(_get_submitted_totals)}
     listed = (
         TumorBoard.objects.validated()
         .running(year.day)
@@ -325,25 +376,31 @@ def _get_running_boards(year: ReportingYear) -> list[tuple[bool, str]]:
     )
     department = Coalesce("organisation__department__name", models.Value("Non précisé"))
     rows = listed.values_list("uses_dcc", department, "opened_on")
-    return [row[:2] for row in rows] if any(row[2] <= year.day for row in rows) else []
+    has_directory = any(opened_on <= year.day for _, _, opened_on in rows)
+    if not has_directory:
+        return []
+    return [(uses_dcc, department_name) for uses_dcc, department_name, _ in rows]
 
 
 def count_boards(year: ReportingYear) -> int | None:
     return len(year.cached(_get_running_boards)) or None
 
 
-def get_computerised_ratio(year: ReportingYear) -> tuple[int, int] | None:
-    """Return (boards that use the DCC, all boards), or None for a past year.
+def get_computerised_ratio(year: ReportingYear) -> Ratio | None:
+    """Return the share of the boards that use the DCC, or None for a past year.
 
     The directory keeps no history of this, so a past year has only its year-end snapshot.
     """
     boards = year.cached(_get_running_boards)
-    return None if year.is_over else (sum(uses_dcc for uses_dcc, _ in boards), len(boards))
+    if year.is_over:
+        return None
+    computerised = sum(1 for uses_dcc, _ in boards if uses_dcc)
+    return Ratio(computerised, len(boards))
 
 
-def get_exhaustiveness_ratio(year: ReportingYear) -> tuple[int, Decimal] | None:
-    """Return (new patients, regional incidence) for a past year with nearly all fortnights submitted."""
-    new = _compute_total(year.cached(_get_board_sums), "new")
+def get_exhaustiveness_ratio(year: ReportingYear) -> Ratio | None:
+    """Return new patients over regional incidence, for a past year with nearly all fortnights submitted."""
+    new = _compute_count(year.cached(_get_board_sums), "new")
     if not year.is_over or new is None:
         return None
     fortnights = [
@@ -353,4 +410,5 @@ def get_exhaustiveness_ratio(year: ReportingYear) -> tuple[int, Decimal] | None:
         indicator__code=INCIDENCE_CODE, year=year.number, organisation=None, quarter=0
     )
     estimated = incidence.values_list("numerator", flat=True).first()
-    return (new, estimated) if estimated and sum(fortnights) >= MIN_COVERAGE * len(fortnights) else None
+    is_covered = fortnights.count(True) >= MIN_COVERAGE * len(fortnights)
+    return Ratio(new, estimated) if estimated and is_covered else None

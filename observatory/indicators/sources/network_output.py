@@ -1,8 +1,4 @@
-"""Figures on guidelines, audits, sentinel surveys, the website, training and finances.
-
-A `get_…_ratio` returns (numerator, denominator), and a `get_…_tables` returns a list of (title, headings,
-rows).
-"""
+"""Figures on guidelines, audits, sentinel surveys, the website, training and finances."""
 
 from __future__ import annotations
 
@@ -25,6 +21,7 @@ from newsletter.sending.models import Campaign
 from observatory.audits.models import PracticeAudit, PracticeMeasure
 from observatory.indicators.rules import MIN_PERCENT_BASE, Coverage, Unit, format_indicator_value
 from observatory.indicators.small_counts import MIN_PUBLISHED_PATIENTS
+from observatory.indicators.sources.results import Ratio, ReportTable
 from observatory.indicators.sources.year import ReportingYear
 from observatory.reports.models import FinanceLine
 from observatory.sentinels.models import Answer, Difficulty
@@ -41,12 +38,10 @@ def _get_review_dates(year: ReportingYear) -> dict[tuple[int, str, date | None],
         validated_on__lte=year.day, published_at__isnull=False, page__live=True, page__family="referentiel"
     )
     versions = versions.exclude(page__lifecycle__withdrawn_on__lte=year.day)
-    return {
-        row[:3]: row[3]
-        for row in versions.order_by("number").values_list(
-            "page", "page__title", "page__lifecycle__withdrawn_on", "review_due"
-        )
-    }
+    rows = versions.order_by("number").values_list(
+        "page", "page__title", "page__lifecycle__withdrawn_on", "review_due"
+    )
+    return {(page_id, title, withdrawn_on): review_due for page_id, title, withdrawn_on, review_due in rows}
 
 
 def count_guidelines(year: ReportingYear) -> int:
@@ -55,7 +50,7 @@ def count_guidelines(year: ReportingYear) -> int:
 
 def count_overdue_guidelines(year: ReportingYear) -> int:
     """Count the guidelines past their review date, under revision or not, as their list and the site do."""
-    return sum(is_overdue(due, year.day) for due in year.cached(_get_review_dates).values())
+    return sum(1 for due in year.cached(_get_review_dates).values() if is_overdue(due, year.day))
 
 
 def count_validated_guidelines(year: ReportingYear) -> int:
@@ -76,32 +71,33 @@ def _get_audit_measures(year: ReportingYear) -> QuerySet[PracticeMeasure]:
     return PracticeMeasure.objects.filter(audit__ended_on__range=year.period, sample__isnull=False)
 
 
-def get_adherence_ratio(year: ReportingYear) -> tuple[int, int] | None:
+def get_adherence_ratio(year: ReportingYear) -> Ratio | None:
     totals = (
         _get_audit_measures(year)
         .filter(sample__gte=MIN_PUBLISHED_PATIENTS)
         .aggregate(compliant_count=Sum("compliant_count"), sample=Sum("sample"))
     )
-    return (totals["compliant_count"], totals["sample"]) if totals["sample"] else None
+    return Ratio(totals["compliant_count"], totals["sample"]) if totals["sample"] else None
 
 
-def get_planned_review_tables(year: ReportingYear) -> list[tuple]:
-    rows = sorted(
-        (title, f"échéance{' dépassée' if is_overdue(due, year.day) else ''} : {french_date(due, 'F Y')}")
-        for (_, title, withdrawn_on), due in year.cached(_get_review_dates).items()
-        if due.year <= year.number + 1 and not withdrawn_on
-    )
+def get_planned_review_tables(year: ReportingYear) -> list[ReportTable]:
+    rows = []
+    for (_, title, withdrawn_on), due in year.cached(_get_review_dates).items():
+        if due.year <= year.number + 1 and not withdrawn_on:
+            label = "échéance dépassée" if is_overdue(due, year.day) else "échéance"
+            rows.append((title, f"{label} : {french_date(due, 'F Y')}"))
+    rows.sort()
     return [
-        (
+        ReportTable(
             f"Révisions de référentiels prévues en {year.number + 1}",
             ["Référentiel", "Échéance"],
             rows,
-            "named_items",
+            display="named_items",
         )
     ]
 
 
-def get_quality_tables(year: ReportingYear) -> list[tuple]:
+def get_quality_tables(year: ReportingYear) -> list[ReportTable]:
     versions = GuidelineVersion.objects.filter(
         validated_on__range=year.period,
         page__in=filter_public_pages(GuidelinePage.objects.filter(family="referentiel")),
@@ -120,16 +116,18 @@ def get_quality_tables(year: ReportingYear) -> list[tuple]:
         for measure in _get_audit_measures(year).select_related("audit").order_by("audit_id", "sort_order")
     ]
     return [
-        ("Référentiels validés ou révisés", ["Référentiel", "Version"], guidelines, "named_items"),
-        ("Audits de pratiques", ["Audit", "Critère", "Résultat", "Cible"], rows),
+        ReportTable(
+            "Référentiels validés ou révisés", ["Référentiel", "Version"], guidelines, display="named_items"
+        ),
+        ReportTable("Audits de pratiques", ["Audit", "Critère", "Résultat", "Cible"], rows),
     ]
 
 
-def get_sentinel_response_ratio(year: ReportingYear) -> tuple[int, int]:
+def get_sentinel_response_ratio(year: ReportingYear) -> Ratio:
     totals = Answer.objects.filter(cycle__opened_on__range=year.period).aggregate(
         all=Count("pk"), given=Count("answered_at")
     )
-    return totals["given"], totals["all"]
+    return Ratio(totals["given"], totals["all"])
 
 
 def _count_difficulties_by_theme(year: ReportingYear) -> Counter[str]:
@@ -141,7 +139,7 @@ def count_difficulties(year: ReportingYear) -> int:
     return year.cached(_count_difficulties_by_theme).total()
 
 
-def get_publication_tables(year: ReportingYear) -> list[tuple]:
+def get_publication_tables(year: ReportingYear) -> list[ReportTable]:
     """List the scientific publications of the public library that are dated in the year."""
     articles = Resource.objects.in_library().filter(
         kind=Resource.Kind.PUBLICATION, published_on__range=year.period
@@ -150,16 +148,16 @@ def get_publication_tables(year: ReportingYear) -> list[tuple]:
         (str(item), ", ".join(filter(None, (item.publisher, french_date(item.published_on), item.url))))
         for item in articles.select_related("document").order_by("published_on", "pk")
     ]
-    return [("Les publications de l’année", ["Titre", "Référence"], rows, "named_items")]
+    return [ReportTable("Les publications de l’année", ["Titre", "Référence"], rows, display="named_items")]
 
 
-def get_sentinel_tables(year: ReportingYear) -> list[tuple]:
+def get_sentinel_tables(year: ReportingYear) -> list[ReportTable]:
     return [
-        (
+        ReportTable(
             "Difficultés nouvelles, par thème",
             ["Thème", "Signalements"],
             year.cached(_count_difficulties_by_theme).most_common(),
-            "bars",
+            display="bars",
         )
     ]
 
@@ -175,7 +173,7 @@ def _get_traffic_totals(year: ReportingYear) -> dict:
 
 def count_traffic(measure: str, year: ReportingYear) -> int | None:
     total = year.cached(_get_traffic_totals).get(measure)
-    return total and total.count
+    return total.count if total else None
 
 
 def get_traffic_coverage(measure: str, year: ReportingYear) -> Coverage:
@@ -212,12 +210,12 @@ def count_course_sessions(year: ReportingYear) -> int:
     return year.cached(_count_sessions_by_course).total()
 
 
-def get_course_tables(year: ReportingYear) -> list[tuple]:
+def get_course_tables(year: ReportingYear) -> list[ReportTable]:
     rows = [
         (title, format_count(count, "session"))
         for title, count in year.cached(_count_sessions_by_course).items()
     ]
-    return [("Les formations de l’année", ["Formation", "Sessions"], rows, "named_items")]
+    return [ReportTable("Les formations de l’année", ["Formation", "Sessions"], rows, display="named_items")]
 
 
 def _get_learners(year):
@@ -237,19 +235,23 @@ def get_training_coverage(year: ReportingYear) -> Coverage:
 
 def count_learners(year: ReportingYear) -> int | None:
     """Count the certificates. The number is unknown if there is none because attendance was not recorded."""
-    return len(year.cached(_get_learners)) or (None if year.cached(_count_incomplete_sessions) else 0)
+    if learners := year.cached(_get_learners):
+        return len(learners)
+    return None if year.cached(_count_incomplete_sessions) else 0
 
 
 def sum_training_hours(year):
-    return count_learners(year) and sum(learner.hours for learner in year.cached(_get_learners))
+    if count_learners(year) is None:
+        return None
+    return sum(learner.hours for learner in year.cached(_get_learners))
 
 
-def get_usefulness_ratio(year: ReportingYear) -> tuple[int, int] | None:
+def get_usefulness_ratio(year: ReportingYear) -> Ratio | None:
     opinions = FeedbackAnswer.objects.filter(
         stage=QuestionnaireStage.HOT, session__starts_at__date__range=year.period
     ).exclude(session__course__kind=Course.Kind.EVENT)
     totals = opinions.aggregate(marks=Sum("useful"), number=Count("useful"))
-    return (totals["marks"], totals["number"]) if totals["number"] else None
+    return Ratio(totals["marks"], totals["number"]) if totals["number"] else None
 
 
 def _get_funding_files(year: ReportingYear) -> list:
@@ -260,31 +262,29 @@ def _get_funding_files(year: ReportingYear) -> list:
     ]
 
 
-def get_industry_funding_ratio(year: ReportingYear) -> tuple[Decimal, Decimal]:
+def get_industry_funding_ratio(year: ReportingYear) -> Ratio:
     meter = register.measure_dossiers(year.cached(_get_funding_files))
-    return meter.industry, meter.budget
+    return Ratio(meter.industry, meter.budget)
 
 
-def get_funder_tables(year: ReportingYear) -> list[tuple]:
-    amounts = Counter()
+def get_funder_tables(year: ReportingYear) -> list[ReportTable]:
+    amounts: Counter[str] = Counter()
     for dossier in year.cached(_get_funding_files):
         for line in dossier.lines:
             amounts[line.payer] += line.counted
-    total, industry, budget = (
-        format_indicator_value(amount, Unit.EUROS)
-        for amount in (amounts.total(), *get_industry_funding_ratio(year))
-    )
+    industry_share = get_industry_funding_ratio(year)
+    total = format_indicator_value(amounts.total(), Unit.EUROS)
+    industry = format_indicator_value(industry_share.numerator, Unit.EUROS)
+    budget = format_indicator_value(industry_share.denominator, Unit.EUROS)
+    rows = [
+        (name, format_indicator_value(amount, Unit.EUROS)) for name, amount in amounts.most_common() if amount
+    ]
     return [
-        (
+        ReportTable(
             "Financeurs des formations",
             ["Financeur", "Montant"],
-            [
-                (name, format_indicator_value(amount, Unit.EUROS))
-                for name, amount in amounts.most_common()
-                if amount
-            ],
-            "table",
-            f"Ces financeurs apportent {total}, dont {industry} venant d’entreprises. Le budget des "
+            rows,
+            note=f"Ces financeurs apportent {total}, dont {industry} venant d’entreprises. Le budget des "
             f"formations, toutes ressources confondues, est de {budget}.",
         )
     ]
@@ -311,33 +311,26 @@ def get_spending(year: ReportingYear) -> Decimal | None:
     return _sum_actual_amounts(year, spent=True)
 
 
-def get_finance_tables(year: ReportingYear) -> list[tuple]:
-    def shown(amount):
-        return "–" if amount is None else format_indicator_value(amount, Unit.EUROS)
+def _format_amount(amount: Decimal | None) -> str:
+    return "–" if amount is None else format_indicator_value(amount, Unit.EUROS)
 
+
+def get_finance_tables(year: ReportingYear) -> list[ReportTable]:
+    lines = year.cached(_get_finance_lines)
+    spent = [(line.label, _format_amount(line.actual)) for line in lines if line.is_spent and line.actual]
     tables = [
-        (
-            title,
-            ["Poste", "Budget", "Réalisé"],
-            [
-                (line.label, shown(line.budget), shown(line.actual))
-                for line in year.cached(_get_finance_lines)
-                if line.kind == kind
-            ],
-        )
-        for kind, title in FinanceLine.Kind.choices
+        ReportTable("Charges de l’exercice, par poste", ["Poste", "Réalisé, en euros"], spent, display="bars")
     ]
-    if None not in (get_income(year), get_spending(year)):
-        tables.append(
-            (
-                "Résultat",
-                ["Exercice", "Produits moins charges"],
-                [(str(year.number), shown(get_income(year) - get_spending(year)))],
-            )
-        )
-    spent = [
-        (line.label, shown(line.actual))
-        for line in year.cached(_get_finance_lines)
-        if line.is_spent and line.actual
-    ]
-    return [("Charges de l’exercice, par poste", ["Poste", "Réalisé, en euros"], spent, "bars"), *tables]
+    for kind, title in FinanceLine.Kind.choices:
+        rows = [
+            (line.label, _format_amount(line.budget), _format_amount(line.actual))
+            for line in lines
+            if line.kind == kind
+        ]
+        tables.append(ReportTable(title, ["Poste", "Budget", "Réalisé"], rows))
+    income = get_income(year)
+    spending = get_spending(year)
+    if income is not None and spending is not None:
+        result = (str(year.number), _format_amount(income - spending))
+        tables.append(ReportTable("Résultat", ["Exercice", "Produits moins charges"], [result]))
+    return tables

@@ -43,14 +43,15 @@ def register_figure_feature(features):
 
 def show_figures(text: str, figures: dict[str, dict]) -> str:
     """Convert a stored text for the editor. A placeholder that has no value is shown as it is."""
-    return rules.PLACEHOLDER_PATTERN.sub(
-        lambda match: (
-            format_html('<span data-figure="{}">{}</span>', match[1], value)
-            if (value := rules.quote_figure(match[1], figures))
-            else match[0]
-        ),
-        text,
-    )
+
+    def show(match):
+        placeholder = match[1]
+        value = rules.quote_figure(placeholder, figures)
+        if not value:
+            return match[0]
+        return format_html('<span data-figure="{}">{}</span>', placeholder, value)
+
+    return rules.PLACEHOLDER_PATTERN.sub(show, text)
 
 
 def restore_placeholders(html: str) -> str:

@@ -150,13 +150,15 @@ class EditChapterView(ActionView):
         content = self.content
         known = [figure for figure in content.by_code.values() if figure["value"]]
         chapter_figures = [figure for figure in content.get_topic_figures(chapter.topic) if figure in known]
+        earlier = self.previous_text
+        if earlier:
+            earlier = EditionContent(Edition.Kind.REPORT, content.year - 1).render_text(earlier)
         return super().get_context_data(**kwargs) | {
             "label": str(chapter),
             "chapter": chapter,
             "objections": content.get_chapter_problems(chapter),
             "preview": content.render_text(chapter.text),
-            "earlier": self.previous_text
-            and EditionContent(Edition.Kind.REPORT, content.year - 1).render_text(self.previous_text),
+            "earlier": earlier,
             "typed": rules.find_hardcoded_numbers(chapter.text),
             "is_stale": bool(chapter.text) and html_to_text(self.previous_text) == html_to_text(chapter.text),
             "figures": chapter_figures,
@@ -258,8 +260,8 @@ class ReportDetailView(RecordInspectView):
 
     def get_notices(self):
         return [
-            Notice(f"{chapter} : {problem.text}" if chapter else problem.text)
-            for chapter, problem in self.content.get_problems()
+            Notice(f"{problem.chapter} : {problem.text}" if problem.chapter else problem.text)
+            for problem in self.content.get_problems()
         ]
 
     def get_action_buttons(self):

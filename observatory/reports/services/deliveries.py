@@ -60,16 +60,17 @@ def get_pending_member_recipients(edition: Edition) -> dict[int, Recipient | Non
             "organisation", "address"
         )
     )
-    return {
-        member_id: recipient_by_member.get(member_id)
-        for member_id in members
-        if member_id not in reached
-        and (member_id, recipient_by_member[member_id].address if member_id in recipient_by_member else "")
-        not in undeliverable
-    }
+    pending = {}
+    for member_id in members:
+        recipient = recipient_by_member.get(member_id)
+        email = recipient.address if recipient else ""
+        if member_id not in reached and (member_id, email) not in undeliverable:
+            pending[member_id] = recipient
+    return pending
 
 
 def check_can_send(edition: Edition) -> None:
+    """Raise BusinessRuleError if the edition, loaded `with_superseded()`, is unpublished or replaced."""
     check_is_published(edition)
     if edition.superseded:
         raise BusinessRuleError("Une version plus récente corrige celle-ci : envoyez la dernière.")
@@ -104,7 +105,8 @@ def send_edition(
         EditionDelivery(edition=edition, to=EditionDelivery.RecipientType.AUTHORITY, address=recipient)
         for recipient in sorted(set(authorities) - already_sent)
     ]
-    if members and (pending := get_pending_member_recipients(edition)):
+    pending = get_pending_member_recipients(edition) if members else {}
+    if pending:
         edition.deliveries.filter(organisation__in=pending, address="").delete()
         deliveries += [
             EditionDelivery(
@@ -131,12 +133,9 @@ def queue_pending_edition_emails(edition_id: int) -> None:
         return
     for delivery_id in pace(list(pending.values_list("pk", flat=True))):
         with transaction.atomic():
-            if (
-                delivery := pending.select_for_update(of=("self",))
-                .select_related("organisation")
-                .filter(pk=delivery_id)
-                .first()
-            ):
+            locked = pending.select_for_update(of=("self",)).select_related("organisation")
+            delivery = locked.filter(pk=delivery_id).first()
+            if delivery:
                 delivery.edition = edition
                 _queue_edition_email(delivery, page_url)
 
@@ -164,10 +163,9 @@ def _queue_edition_email(delivery: EditionDelivery, page_url: str) -> None:
             attachments = [
                 AttachmentFile(f"{edition.kind}-{edition.year}.pdf", "application/pdf", file.read())
             ]
+    is_requested = delivery.to == EditionDelivery.RecipientType.REQUEST
     delivery.message = _find_shared_email(delivery) or queue_email(
-        kind="observatory.requested"
-        if delivery.to == EditionDelivery.RecipientType.REQUEST
-        else "observatory.edition",
+        kind="observatory.requested" if is_requested else "observatory.edition",
         to=delivery.address,
         template="observatory/reports/emails/edition.html",
         context={
@@ -198,13 +196,11 @@ def request_edition(*, edition: Edition, address: str, name: str) -> None:
 
 def update_edition_deliveries() -> None:
     """Record the date on which a mail server accepted each e-mail, and queue those a stopped worker left."""
-    for delivery in EditionDelivery.objects.filter(delivered_on=None, message__state=State.ACCEPTED).values(
-        "pk", "message__settled_at"
-    ):
+    accepted = EditionDelivery.objects.filter(delivered_on=None, message__state=State.ACCEPTED)
+    for delivery in accepted.values("pk", "message__settled_at"):
         EditionDelivery.objects.filter(pk=delivery["pk"]).update(
             delivered_on=timezone.localdate(delivery["message__settled_at"])
         )
-    for edition_id in set(
-        EditionDelivery.objects.filter(is_queued=False).exclude(address="").values_list("edition", flat=True)
-    ):
+    unqueued = EditionDelivery.objects.filter(is_queued=False).exclude(address="")
+    for edition_id in set(unqueued.values_list("edition", flat=True)):
         queue_pending_edition_emails(edition_id)

@@ -68,24 +68,22 @@ def freeze_edition(
     """
     ObservatorySettings.locked()
     draft = EditionContent(kind, year)
-    problems = [problem for _, problem in draft.get_problems()]
+    problems = draft.get_problems()
     content = draft.serialize(on)
     earlier = Edition.objects.filter(kind=kind, year=year)
     last = earlier.first()
-    checks = {
-        "Un texte cite un chiffre qui n’existe pas : corrigez-le d’abord.": any(
-            problem.is_blocking for problem in problems
-        ),
-        "Rien n’a changé depuis la dernière version.": last
-        and get_content_digest(last.content) == get_content_digest(content),
-        "Un texte ou un chiffre vient de changer : relisez, puis recommencez.": displayed_version
-        not in (None, get_content_digest(content)),
-        "Corrigez les points signalés, ou cochez la case pour valider quand même.": problems and not accepted,
-        "Une version est déjà publiée : indiquez les corrections apportées.": not reason
-        and earlier.published().exists(),
-    }
-    if error := next((text for text, has_failed in checks.items() if has_failed), None):
-        raise BusinessRuleError(error)
+    digest = get_content_digest(content)
+    lacks_reason = not reason and earlier.published().exists()
+    if any(problem.is_blocking for problem in problems):
+        raise BusinessRuleError("Un texte cite un chiffre qui n’existe pas : corrigez-le d’abord.")
+    if last and get_content_digest(last.content) == digest:
+        raise BusinessRuleError("Rien n’a changé depuis la dernière version.")
+    if displayed_version not in (None, digest):
+        raise BusinessRuleError("Un texte ou un chiffre vient de changer : relisez, puis recommencez.")
+    if problems and not accepted:
+        raise BusinessRuleError("Corrigez les points signalés, ou cochez la case pour valider quand même.")
+    if lacks_reason:
+        raise BusinessRuleError("Une version est déjà publiée : indiquez les corrections apportées.")
     number = last.number + 1 if last else 1
     edition = Edition(
         kind=kind,
@@ -126,16 +124,19 @@ def lock_edition(edition: Edition) -> Edition:
 
 
 def check_is_report(edition: Edition) -> None:
+    """Raise BusinessRuleError for a dashboard, which is not put to a vote."""
     if edition.kind != Edition.Kind.REPORT:
         raise BusinessRuleError("Seul le rapport d’activité est soumis à un vote.")
 
 
 def check_can_publish(edition: Edition) -> None:
+    """Raise BusinessRuleError if the edition, loaded `with_superseded()`, is published or replaced."""
     if edition.published_on or edition.superseded:
         raise BusinessRuleError("Cette version, ou une version plus récente, est déjà publiée.")
 
 
 def check_is_published(edition: Edition) -> None:
+    """Raise BusinessRuleError unless the edition is published."""
     if not edition.published_on:
         raise BusinessRuleError("Cette version n’est pas publiée.")
 

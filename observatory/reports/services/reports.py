@@ -86,10 +86,9 @@ def save_chapter(
     chapter = Chapter.objects.select_for_update(of=("self",)).get(pk=chapter.pk)
     stored_text = chapter.text
     stored_version = get_chapter_digest(chapter)
-    chapter.text, chapter.illustrations = (
-        text,
-        chapter.illustrations if illustrations is None else illustrations,
-    )
+    chapter.text = text
+    if illustrations is not None:
+        chapter.illustrations = illustrations
     if get_chapter_digest(chapter) != stored_version:
         audit.record(chapter.report, "observatory.write", changes={"text": [stored_text, text]}, user=user)
         chapter.written_at = timezone.now()
@@ -133,6 +132,7 @@ def attach_annex(*, report: Report, title: str, file: UploadedFile, user: User |
 
 
 def check_has_annexes(report: Report) -> None:
+    """Raise BusinessRuleError if the report has no annex, or only withdrawn ones."""
     if all(annex.withdrawn for annex in report.annexes.all()):
         raise BusinessRuleError("Ce rapport n’a pas d’annexe.")
 

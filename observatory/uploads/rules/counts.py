@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from typing import NamedTuple
 
 #: A meeting above these numbers is unusual, and the uploader is asked to check it.
@@ -34,7 +35,13 @@ class Counts(NamedTuple):
 ZERO_COUNTS = Counts(*[0] * len(Counts._fields))
 
 
-def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> tuple[Counts, list[str]]:
+@dataclass(frozen=True)
+class CheckedCounts:
+    counts: Counts
+    warnings: list[str]
+
+
+def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> CheckedCounts:
     """Return the counts of a row, and French warnings about doubtful values.
 
     A breakdown that contradicts the number of cases is treated as unknown.
@@ -44,17 +51,21 @@ def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> tuple[
         is_meeting: Whether the row is a single meeting rather than the total of a period.
     """
     warnings = []
-    cases, recorded, discussed = map(values.get, ("cases", "recorded", "discussed"))
+    cases = values.get("cases")
+    recorded = values.get("recorded")
+    discussed = values.get("discussed")
     if cases is not None and recorded is not None and discussed is not None and recorded + discussed != cases:
         warnings.append(
             "la somme des dossiers enregistrés et discutés diffère du total : ce détail est ignoré"
         )
-        recorded = discussed = None
+        recorded = None
+        discussed = None
     meetings = values.get("meetings", values.get("held"))
     if meetings is None and is_meeting and cases is not None:
-        meetings = int(cases > 0)
+        meetings = 1 if cases > 0 else 0
     if meetings == 0:
-        return ZERO_COUNTS, ["séance non tenue : ses dossiers ne sont pas comptés"] if cases else []
+        warnings = ["séance non tenue : ses dossiers ne sont pas comptés"] if cases else []
+        return CheckedCounts(ZERO_COUNTS, warnings)
     parts = [values.get("first_presentations"), values.get("new_patients"), recorded, discussed]
     if cases is not None and any((part or 0) > cases for part in parts):
         warnings.append("un détail dépasse le nombre de dossiers : il est ignoré")
@@ -66,24 +77,27 @@ def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> tuple[
     quorums = values.get("quorum") if meetings == 1 else None
     numbers = (meetings, cases, *parts, physicians, quorums)
     counts = Counts(*(None if item is None else round(item) for item in numbers))
-    return counts, warnings + (_get_meeting_warnings(counts) if is_meeting else [])
+    if is_meeting:
+        warnings += _get_meeting_warnings(counts)
+    return CheckedCounts(counts, warnings)
 
 
 def _get_meeting_warnings(counts: Counts) -> list[str]:
-    checks = {
-        "nombre de dossiers inconnu : cette RCP ne sera pas comptée pour cette quinzaine": counts.cases
-        is None,
-        f"plus de {MANY_CASES} dossiers en une séance": (counts.cases or 0) > MANY_CASES,
-        f"plus de {MANY_PHYSICIANS} médecins en une séance": (counts.physicians or 0) > MANY_PHYSICIANS,
-        f"quorum atteint avec moins de {MIN_QUORUM_PHYSICIANS} médecins": counts.quorums
-        and counts.physicians is not None
-        and counts.physicians < MIN_QUORUM_PHYSICIANS,
-    }
-    return [warning for warning, applies in checks.items() if applies]
+    warnings = []
+    if counts.cases is None:
+        warnings.append("nombre de dossiers inconnu : cette RCP ne sera pas comptée pour cette quinzaine")
+    elif counts.cases > MANY_CASES:
+        warnings.append(f"plus de {MANY_CASES} dossiers en une séance")
+    if counts.physicians is not None:
+        if counts.physicians > MANY_PHYSICIANS:
+            warnings.append(f"plus de {MANY_PHYSICIANS} médecins en une séance")
+        if counts.quorums and counts.physicians < MIN_QUORUM_PHYSICIANS:
+            warnings.append(f"quorum atteint avec moins de {MIN_QUORUM_PHYSICIANS} médecins")
+    return warnings
 
 
 def sum_counts(meetings: Iterable[Counts]) -> Counts:
     """Sum counts field by field. A field is None if it is None in any of them. An empty input gives zeros."""
-    return Counts(
-        *(None if None in values else sum(values) for values in zip(ZERO_COUNTS, *meetings, strict=True))
-    )
+    values_by_field = zip(ZERO_COUNTS, *meetings, strict=True)
+    sums = [None if None in values else sum(values) for values in values_by_field]
+    return Counts(*sums)

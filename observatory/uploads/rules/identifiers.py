@@ -35,10 +35,12 @@ def contains_nir(text: str) -> bool:
 
 def find_patient_identifier(text: str) -> str:
     """Return the French name of the kind of patient identifier that a text seems to contain, or ""."""
-    hints = {
-        "un numéro de sécurité sociale": contains_nir(text),
-        "une date de naissance": OLD_DATE_PATTERN.search(text) or BIRTH_MENTION_PATTERN.search(text),
-        "le nom d’une personne": CIVILITY_PATTERN.search(text),
-        "l’âge d’une personne": AGE_AND_SEX_PATTERN.search(text),
-    }
-    return next((hint for hint, match in hints.items() if match), "")
+    if contains_nir(text):
+        return "un numéro de sécurité sociale"
+    if OLD_DATE_PATTERN.search(text) or BIRTH_MENTION_PATTERN.search(text):
+        return "une date de naissance"
+    if CIVILITY_PATTERN.search(text):
+        return "le nom d’une personne"
+    if AGE_AND_SEX_PATTERN.search(text):
+        return "l’âge d’une personne"
+    return ""

@@ -62,17 +62,20 @@ def _load_row(
     first_on = date.fromisoformat(day)
     last_on = date.fromisoformat(day if until is None else until)
     weeks = (last_on - first_on).days // 7 + 1
-    if not (
-        type(line) is type(board) is int
-        and 0 < line <= MAX_LINE_NUMBER
-        and board in board_ids
-        and min(first_on, last_on).year >= FIRST_YEAR
-        and all(
-            min(MAX_BY_MEASURE[name] * (weeks if MAX_BY_MEASURE[name] > 1 else 1), MAX_TOTAL)
-            >= (0 if value is None else value)
-            >= 0
-            for name, value in figures.items()
-        )
-    ):
-        raise ValueError
+    if type(line) is not int or not 0 < line <= MAX_LINE_NUMBER:
+        raise ValueError("Invalid line number.")
+    if type(board) is not int or board not in board_ids:
+        raise ValueError("Unknown board.")
+    if min(first_on, last_on).year < FIRST_YEAR:
+        raise ValueError("Date too early.")
+    for name, value in figures.items():
+        number = 0 if value is None else value
+        if not 0 <= number <= _get_limit(name, weeks):
+            raise ValueError("Number out of range.")
     return CountsRow(board, first_on, figures, last_on if until else None, line)
+
+
+def _get_limit(measure: str, weeks: int) -> int:
+    limit = MAX_BY_MEASURE[measure]
+    is_yes_or_no = limit == 1
+    return limit if is_yes_or_no else min(limit * weeks, MAX_TOTAL)
