@@ -123,10 +123,8 @@ def count_cases(day: date) -> overview.Figure | None:
         return None
     reference = rules.get_reference_fortnight(fortnight, FortnightlySeries(fortnight).excluded)
     totals = FortnightTotal.objects.delivered().exclude(cases=None)
-    now, before = (
-        dict(totals.filter(fortnight=number).values_list("board", "cases"))
-        for number in (fortnight, reference)
-    )
+    now = dict(totals.filter(fortnight=fortnight).values_list("board", "cases"))
+    before = dict(totals.filter(fortnight=reference).values_list("board", "cases"))
     comparison = rules.compare_fortnights(fortnight, reference, now, before)
     return overview.Figure(
         "Dossiers en RCP",

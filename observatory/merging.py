@@ -35,9 +35,12 @@ def _keep_fuller_rows(sides, key, is_final, describe_conflict, is_started=lambda
         if duplicate and (is_final(row), is_started(row)) <= (is_final(duplicate), is_started(duplicate)):
             steps.append(DropStep(row, into=duplicate))
         else:
-            steps += [DropStep(duplicate, into=row)] if duplicate else []
+            if duplicate:
+                steps.append(DropStep(duplicate, into=row))
             moved.append(row)
-    return steps + ([MoveStep(moved)] if moved else [])
+    if moved:
+        steps.append(MoveStep(moved))
+    return steps
 
 
 def merge_answers(sides):

@@ -114,8 +114,8 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
                 *get_decimal_cells(row, COLUMN_HEADINGS),
                 row["boards"],
                 row.get("listed"),
+                row["fortnight"] > bulletin.figures["settled_until"],
             ]
-            + [row["fortnight"] > bulletin.figures["settled_until"]]
             for row in bulletin.figures["rows"]
         ]
         headings = ["Du", "Au", *COLUMN_HEADINGS.values(), "RCP comptées", "RCP de l’annuaire", "Provisoire"]

@@ -18,26 +18,21 @@ def build_three_year_chart(totals: Mapping[int, int | None], last: int) -> list[
         for shift in (0, FORTNIGHTS_PER_YEAR, 2 * FORTNIGHTS_PER_YEAR)
         if any(totals.get(fortnight - shift) is not None for fortnight in year)
     ]
-    points = [
-        [
-            _format_day(first_day(fortnight)),
-            *(_format_total(totals.get(fortnight - shift)) for shift in shifts),
-        ]
-        for fortnight in year
-    ]
-    return [["Quinzaine du", *(_format_year_label(last - shift) for shift in shifts)], *points]
+    labels = [_format_year_label(last - shift) for shift in shifts]
+    rows = [["Quinzaine du", *labels]]
+    for fortnight in year:
+        cells = [_format_total(totals.get(fortnight - shift)) for shift in shifts]
+        rows.append([_format_day(first_day(fortnight)), *cells])
+    return rows
 
 
 def build_history_chart(totals: Mapping[int, int | None], name: str) -> list[list[str]]:
     """Return chart rows for a single line, from the first fortnight of `totals` to the last."""
     fortnights = range(min(totals), max(totals) + 1)
-    return [
-        ["Quinzaine du", name],
-        *(
-            [f"{first_day(fortnight):%d/%m/%y}", _format_total(totals.get(fortnight))]
-            for fortnight in fortnights
-        ),
+    points = [
+        [f"{first_day(fortnight):%d/%m/%y}", _format_total(totals.get(fortnight))] for fortnight in fortnights
     ]
+    return [["Quinzaine du", name], *points]
 
 
 def _format_day(day: date) -> str:

@@ -185,13 +185,11 @@ class ActivityView(reports.ReportView):
             "mesure": "dossiers",
         }
         form = ComparisonForm(defaults | self.request.GET.dict(), label_suffix="")
-        form.fields["perimetre"].choices = [
-            (REGION_SCOPE_KEY, "Toute la région"),
-            *(
-                (heading, [(key, scope.label) for key, scope in self.scopes.items() if scope.kind == kind])
-                for kind, heading in SCOPE_KINDS.items()
-            ),
-        ]
+        groups = []
+        for kind, heading in SCOPE_KINDS.items():
+            choices = [(key, scope.label) for key, scope in self.scopes.items() if scope.kind == kind]
+            groups.append((heading, choices))
+        form.fields["perimetre"].choices = [(REGION_SCOPE_KEY, "Toute la région"), *groups]
         return form
 
     def build_row(self, scope: BoardScope) -> list[str]:
@@ -313,7 +311,8 @@ class ActivityView(reports.ReportView):
     def get_export_table(self):
         """Return one row per meeting of each period, with whether the comparison counts it."""
         sides = [self.list_rows(period) for period in self.comparison.periods]
-        centres = Organisation.objects.in_bulk(set(map(self.get_centre_id, chain(*sides))) - {None})
+        centre_ids = {self.get_centre_id(meeting) for meeting in chain(*sides)}
+        centres = Organisation.objects.in_bulk(centre_ids - {None})
         descriptions = {
             key: [
                 board.reference,
@@ -323,25 +322,22 @@ class ActivityView(reports.ReportView):
                 ", ".join(site.label for site in board.site_list),
             ]
             for key, board in self.boards.items()
-        } | {None: ["", DECLARED_GAP_LABEL, "", "", ""]}
+        }
+        descriptions[None] = ["", DECLARED_GAP_LABEL, "", "", ""]
         compared = set(self.comparison.compare(self.measure, self.scope.boards).boards)
-        rows = [
-            [
-                name,
-                meeting.on,
-                *descriptions[meeting.board],
-                str(centres.get(self.get_centre_id(meeting), "")),
-                *(getattr(meeting, field) for field in COUNT_HEADINGS),
-                meeting.until,
-                meeting.board in compared
-                and getattr(meeting, self.measure.field) is not None
-                and self.comparison.is_compared(period, meeting.board, meeting.on),
-            ]
-            for name, period, meetings in zip(
-                ("Étudiée", "Référence"), self.comparison.periods, sides, strict=True
-            )
-            for meeting in meetings
-        ]
+        rows = []
+        names = ("Étudiée", "Référence")
+        for name, period, meetings in zip(names, self.comparison.periods, sides, strict=True):
+            for meeting in meetings:
+                description = descriptions[meeting.board]
+                centre = str(centres.get(self.get_centre_id(meeting), ""))
+                counts = [getattr(meeting, field) for field in COUNT_HEADINGS]
+                is_compared = (
+                    meeting.board in compared
+                    and getattr(meeting, self.measure.field) is not None
+                    and self.comparison.is_compared(period, meeting.board, meeting.on)
+                )
+                rows.append([name, meeting.on, *description, centre, *counts, meeting.until, is_compared])
         headings = [
             "Période", "Date", "Identifiant de la RCP", "RCP", "Établissement", "Département",
             "Localisations", "3C à la date de la séance", *COUNT_HEADINGS.values(),

@@ -176,7 +176,7 @@ class YearMeasurements:
                 source_name = "Données transmises"
             return self._pool_submissions(indicator, lines, source_name)
         coverage = source.coverage(self.year) if source.coverage else Coverage()
-        submitted = get_whole_year_values(lines)
+        submitted = get_whole_year_values(lines) if source.by_centre else {}
         if source.by_centre and submitted:
             value = apply_submitted_values(value, source.by_centre(self.year, min_share=0), submitted)
             coverage = boards.get_coverage(self.year, returned_by=submitted)

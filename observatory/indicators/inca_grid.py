@@ -89,10 +89,8 @@ def parse_grid(file: UploadedFile) -> list[dict]:
     content = file.read(2 * 1024 * 1024)
     kind = check_file(file.name, content, PUBLIC_UPLOAD_LIMITS).kind
     table = read_table(kind, content, limits=PUBLIC_UPLOAD_LIMITS, max_text=MAX_SMALL_FILE_TEXT_LENGTH)
-    if (
-        not {"code", "libelle"} <= set(map(normalize_for_search, table.headings))
-        or len(table.lines) > MAX_GRID_ROWS
-    ):
+    headings = set(map(normalize_for_search, table.headings))
+    if not headings.issuperset({"code", "libelle"}) or len(table.lines) > MAX_GRID_ROWS:
         raise BusinessRuleError(
             f"La grille doit comporter au plus {MAX_GRID_ROWS} lignes et les colonnes suivantes : "
             f"{', '.join(GRID_COLUMNS)}."
@@ -106,8 +104,9 @@ def parse_grid(file: UploadedFile) -> list[dict]:
             row = _parse_row(cells)
         except ValidationError as error:
             raise BusinessRuleError(f"Ligne {line.number} : {' '.join(error.messages)}") from None
-        if rows_by_code.setdefault(row["code"], row) is not row:
+        if row["code"] in rows_by_code:
             raise BusinessRuleError(f"Ligne {line.number} : ce code est en double.")
+        rows_by_code[row["code"]] = row
     return list(rows_by_code.values())
 
 
@@ -158,13 +157,9 @@ def preview_import(rows: Iterable[dict], year: int) -> list[list[str]]:
         description = "Nouvel indicateur, masqué sous 5 patients" if indicator is None else "Même définition"
         if indicator and changes_definition(indicator, row, year):
             description = f"Nouvelle définition dès {year}, avec rupture de série"
-        changes.append(
-            [
-                row["code"],
-                row["label"],
-                description + (f" ; cible : {row['target']}" if row["target"] else ""),
-            ]
-        )
+        if row["target"]:
+            description += f" ; cible : {row['target']}"
+        changes.append([row["code"], row["label"], description])
     return changes
 
 

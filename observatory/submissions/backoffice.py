@@ -92,9 +92,8 @@ class OpenCollectionView(ActionView):
         return {"indicators": offered.exclude(**criteria)}
 
     def get_consequences(self):
-        centres, facilities = (
-            services.get_expected_organisations(kind).count() for kind in Indicator.Respondents
-        )
+        centres = services.get_expected_organisations(Indicator.Respondents.CENTRES).count()
+        facilities = services.get_expected_organisations(Indicator.Respondents.FACILITIES).count()
         expected = (
             f"Destinataires, selon les indicateurs choisis : {centres} 3C et {facilities} établissements."
         )
@@ -202,6 +201,15 @@ class CollectionDetailView(RecordInspectView):
             )
         ]
 
+    def build_submission_row(self, submission, recipients):
+        usual_emails = [recipient.address for recipient in recipients.get(submission.organisation_id, ())]
+        return [
+            link(submission.organisation, submission.get_backoffice_url()),
+            french_date(submission.submitted_on),
+            submission.address or ", ".join(usual_emails) or "Aucune adresse",
+            submission.organisation.phone.replace(" ", "\u00a0"),
+        ]
+
     def get_sections(self):
         recipients = services.get_submission_recipients(
             [submission.organisation_id for submission in self.rows]
@@ -209,32 +217,13 @@ class CollectionDetailView(RecordInspectView):
         listings = []
         for state in (State.SUBMITTED, State.TO_FILL, State.SENT_BACK, State.VALIDATED):
             rows = [
-                [
-                    link(submission.organisation, submission.get_backoffice_url()),
-                    french_date(submission.submitted_on),
-                ]
-                + [
-                    submission.address
-                    or ", ".join(
-                        recipient.address for recipient in recipients.get(submission.organisation_id, ())
-                    )
-                    or "Aucune adresse"
-                ]
-                + [submission.organisation.phone.replace(" ", "\u00a0")]
+                self.build_submission_row(submission, recipients)
                 for submission in self.rows
                 if submission.state == state
             ]
-            listings += (
-                [
-                    TableSection(
-                        f"{state.label} ({len(rows)})",
-                        ["Structure", "Transmis le", "Destinataire", "Téléphone"],
-                        rows,
-                    )
-                ]
-                if rows
-                else []
-            )
+            if rows:
+                headings = ["Structure", "Transmis le", "Destinataire", "Téléphone"]
+                listings.append(TableSection(f"{state.label} ({len(rows)})", headings, rows))
         reviews = get_reviews_section(
             self.rows, self.object.year, add_link=("Exporter les bilans", "?bilans")
         )

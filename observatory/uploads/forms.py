@@ -66,10 +66,8 @@ class ImportOptionsForm(forms.Form):
         monday = first - timedelta(days=first.weekday())
         sunday = last + timedelta(days=6 - last.weekday())
         fortnightly = rules.get_overlapping_fortnights(monday, sunday)
-        if (
-            sunday - monday > timedelta(weeks=3)
-            and len(fortnightly) * rules.FORTNIGHT_DAYS > (sunday - monday).days + 1
-        ):
+        is_whole_fortnights = len(fortnightly) * rules.FORTNIGHT_DAYS == (sunday - monday).days + 1
+        if sunday - monday > timedelta(weeks=3) and not is_whole_fortnights:
             # The file covers months rather than fortnights, so the adjacent days belong to another file.
             monday = max(monday, first.replace(day=1))
             sunday = min(sunday, last + relativedelta(day=31))

@@ -87,8 +87,10 @@ class DetailViewWithChildTables(RecordInspectView):
         can_edit = self.user_has_permission("change")
         url = reverse(self.viewset.get_url_name("line"), args=[table.name, self.object.pk])
         children = getattr(self.object, table.name).all()
+        if table.related:
+            children = children.select_related(*table.related)
         rows = []
-        for child in children.select_related(*table.related) if table.related else children:
+        for child in children:
             cells = (
                 cell(child) if callable(cell) else getattr(child, cell) for cell in table.columns.values()
             )
@@ -96,7 +98,9 @@ class DetailViewWithChildTables(RecordInspectView):
             if can_edit:
                 edit_link = '<a href="{}?ligne={}">Modifier<span class="w-sr-only"> {}</span></a>'
                 rows[-1].append(format_html(edit_link, url, child.pk, child))
-        headings = [*table.columns, *(["Action"] if can_edit else [])]
+        headings = list(table.columns)
+        if can_edit:
+            headings.append("Action")
         return TableSection(
             table.heading, headings, rows, add_link=(table.add_label, url) if can_edit else None
         )
@@ -137,7 +141,10 @@ class ChildRowView(TransitionView):
             "Cette fiche est publique : ces informations seront affichées sur le site, sauf les personnes "
             "et les échéances."
         )
-        return [*self.table.outcome, *([warning] if is_public else [])]
+        consequences = list(self.table.outcome)
+        if is_public:
+            consequences.append(warning)
+        return consequences
 
     def get_form(self):
         table = self.table

@@ -139,7 +139,10 @@ class ProjectDetailView(child_tables.DetailViewWithChildTables):
         section = TableSection(
             "Financement", ["Origine", "Financeur", "Montant"], rows, empty, add_link=add_link
         )
-        return [*super().get_sections(), *([section, *self.get_call_sections()] if funded else [])]
+        sections = list(super().get_sections())
+        if funded:
+            sections += [section, *self.get_call_sections()]
+        return sections
 
     def get_call_sections(self) -> list[TableSection]:
         """List the calls to which the project was or will be submitted, whatever their outcome."""
@@ -229,13 +232,12 @@ class ProjectViewSet(RecordViewSet):
         return super().get_queryset(request).with_progress()
 
     def get_child_tables(self, project):
-        kind = project.kind
-        return [
-            build_steps_table(project),
-            PHASES_TABLE,
-            *([] if kind in (Kind.EVALUATION, Kind.REVIEW) else [PARTNERS_TABLE]),
-            child_tables.build_attachments_table(ATTACHMENT_HEADINGS.get(kind, "Documents"), public=True),
-        ]
+        tables = [build_steps_table(project), PHASES_TABLE]
+        if project.kind not in (Kind.EVALUATION, Kind.REVIEW):
+            tables.append(PARTNERS_TABLE)
+        heading = ATTACHMENT_HEADINGS.get(project.kind, "Documents")
+        tables.append(child_tables.build_attachments_table(heading, public=True))
+        return tables
 
 
 class CallCreateView(RecordCreateView):

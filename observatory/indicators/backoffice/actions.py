@@ -93,14 +93,10 @@ class AddDefinitionView(TransitionView):
 
     def get_initial(self):
         last = self.object.definitions.last()
-        return (
-            {
-                name: getattr(last, name)
-                for name in ("numerator", "denominator", "details", "source", "partnership")
-            }
-            if last
-            else {}
-        )
+        if last is None:
+            return {}
+        names = ("numerator", "denominator", "details", "source", "partnership")
+        return {name: getattr(last, name) for name in names}
 
     def get_consequences(self):
         consequences = [
@@ -181,18 +177,15 @@ class RecordValueView(TransitionView):
         }
 
     def get_consequences(self):
-        counted = (
-            [
+        consequences = [
+            "L’ancienne valeur reste dans l’historique. Les chiffres déjà publiés ne changent pas.",
+        ]
+        if self.object.code in INDICATOR_SOURCES:
+            consequences.append(
                 "Pour cette année, la valeur saisie remplace le calcul automatique, sauf dans les taux et "
                 "moyennes qui en dépendent."
-            ]
-            if self.object.code in INDICATOR_SOURCES
-            else []
-        )
-        return [
-            "L’ancienne valeur reste dans l’historique. Les chiffres déjà publiés ne changent pas.",
-            *counted,
-        ]
+            )
+        return consequences
 
 
 class IndicatorTargetForm(forms.Form):

@@ -39,7 +39,8 @@ def format_figure_value(figure: IndicatorFigure) -> str:
 
 
 def _with_notes(text: str, *notes: str) -> str:
-    return f"{text} ({joined})" if text and (joined := ", ".join(filter(None, notes))) else text
+    joined = ", ".join(filter(None, notes))
+    return f"{text} ({joined})" if text and joined else text
 
 
 def render_source(figure: IndicatorFigure) -> str:
@@ -180,7 +181,8 @@ class IndicatorDetailView(RecordInspectView):
     def by_organisation(self) -> list[CollapsedTableSection]:
         year = self.figures[-1].year
         unit = self.object.unit
-        now, before = (self.readings[period].by_organisation(self.object) for period in (year, year - 1))
+        now = self.readings[year].by_organisation(self.object)
+        before = self.readings[year - 1].by_organisation(self.object)
 
         def shown(reading):
             if reading is None:
@@ -192,19 +194,13 @@ class IndicatorDetailView(RecordInspectView):
             for organisation in Organisation.objects.filter(pk__in={*now, *before})
         ]
         gaps = [self.readings[period].get_unallocated(self.object) for period in (year, year - 1)]
-        if rows and any(gaps):
-            rows.append(
-                ["Écart avec le total régional", *(rules.format_indicator_value(gap, unit) for gap in gaps)]
-            )
-        return (
-            [
-                CollapsedTableSection(
-                    f"Par structure ({len(rows)})", ["Structure", str(year), str(year - 1)], rows
-                )
-            ]
-            if rows
-            else []
-        )
+        if not rows:
+            return []
+        if any(gaps):
+            cells = [rules.format_indicator_value(gap, unit) for gap in gaps]
+            rows.append(["Écart avec le total régional", *cells])
+        headings = ["Structure", str(year), str(year - 1)]
+        return [CollapsedTableSection(f"Par structure ({len(rows)})", headings, rows)]
 
     def get_sections(self):
         indicator = self.object
@@ -279,13 +275,12 @@ class IndicatorDetailView(RecordInspectView):
 class IndicatorIndexView(RecordIndexView):
     @property
     def header_buttons(self):
-        missing = self.user_has_permission("add") and Indicator.objects.filter(
-            code__in=INDICATOR_SOURCES
-        ).count() < len(INDICATOR_SOURCES)
-        install = HeaderButton(
-            actions.InstallDefaultsView.label, url=reverse("indicator:install"), icon_name="download"
-        )
-        return [*super().header_buttons, *([install] if missing else [])]
+        buttons = list(super().header_buttons)
+        installed = Indicator.objects.filter(code__in=INDICATOR_SOURCES)
+        if self.user_has_permission("add") and installed.count() < len(INDICATOR_SOURCES):
+            url = reverse("indicator:install")
+            buttons.append(HeaderButton(actions.InstallDefaultsView.label, url=url, icon_name="download"))
+        return buttons
 
 
 class AddIndicatorView(RecordCreateView):

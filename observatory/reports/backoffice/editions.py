@@ -225,27 +225,21 @@ class SendEditionView(EditionActionView):
         return not edition.deliveries.exclude(to=EditionDelivery.RecipientType.REQUEST).exists()
 
     def get_initial(self):
-        last = EditionDelivery.objects.filter(to=EditionDelivery.RecipientType.AUTHORITY).last()
-        last_deliveries = (
-            EditionDelivery.objects.filter(
-                to=EditionDelivery.RecipientType.AUTHORITY, edition=last.edition_id
-            )
-            if last
-            else ()
-        )
+        deliveries = EditionDelivery.objects.filter(to=EditionDelivery.RecipientType.AUTHORITY)
+        last = deliveries.last()
+        last_deliveries = deliveries.filter(edition=last.edition_id) if last else ()
         return {"authorities": "\n".join(delivery.address for delivery in last_deliveries)}
 
     def get_consequences(self):
         recipients = list(get_pending_member_recipients(self.object).values())
+        unreachable = recipients.count(None)
         consequences = [
-            f"Envoi à {format_count(sum(map(bool, recipients)), 'membre')}. Personne ne "
+            f"Envoi à {format_count(len(recipients) - unreachable, 'membre')}. Personne ne "
             "reçoit deux fois la même version."
         ]
-        return consequences + (
-            [f"Sans adresse e-mail : {format_count(recipients.count(None), 'membre')}."]
-            if None in recipients
-            else []
-        )
+        if unreachable:
+            consequences.append(f"Sans adresse e-mail : {format_count(unreachable, 'membre')}.")
+        return consequences
 
 
 class EditionFileView(PermissionCheckedMixin, View):
@@ -323,11 +317,13 @@ def build_edition_sections(content: EditionContent, user: User) -> list[TableSec
     for edition in Edition.objects.with_superseded().filter(kind=content.kind, year=content.year):
         buttons = get_transition_buttons(edition_viewset, edition, user)
         actions = [(button["label"], button["url"]) for button in buttons]
-        if not edition.superseded and (changes := get_changes_since(edition, content)):
+        changes = [] if edition.superseded else get_changes_since(edition, content)
+        if changes:
             heading = f"Chiffres modifiés depuis la version {edition.number}"
             columns = ["Indicateur", "Valeur validée", "Valeur actuelle"]
             details.append(TableSection(heading, columns, changes, tab=VERSIONS_TAB))
-        if (deliveries := build_deliveries_section(edition)).rows:
+        deliveries = build_deliveries_section(edition)
+        if deliveries.rows:
             details.append(deliveries)
             actions.append(("Preuve des envois (CSV)", reverse("edition:file", args=[edition.pk, "envois"])))
         rows.append(

@@ -284,13 +284,14 @@ class ReportDetailView(RecordInspectView):
                     reverse("edition:file", args=[self.edition.pk, "pdf"]),
                 )
             )
+        _, _, primary_url = links[-1]
         actions = [
             {
                 "label": label,
                 "icon": icon,
                 "url": url,
                 "is_destructive": False,
-                "is_primary": url == links[-1][2],
+                "is_primary": url == primary_url,
             }
             for label, icon, url in links
         ]

@@ -41,20 +41,18 @@ class OpenCycleView(ActionView):
         if reason := services.get_opening_error():
             return [reason]
         sentinel_lists = services.get_sentinels_by_organisation().values()
-        unreachable = sum(
-            not any(sentinel.person.preferred_email for sentinel in sentinels) for sentinels in sentinel_lists
-        )
-        return [
-            "Un e-mail est envoyé au correspondant de "
-            f"{format_count(len(sentinel_lists) - unreachable, 'structure')}.",
-            *(
-                [f"Sans adresse e-mail, à appeler : {format_count(unreachable, 'structure')}."]
-                if unreachable
-                else []
-            ),
+        reachable = 0
+        for sentinels in sentinel_lists:
+            if any(sentinel.person.preferred_email for sentinel in sentinels):
+                reachable += 1
+        consequences = [f"Un e-mail est envoyé au correspondant de {format_count(reachable, 'structure')}."]
+        if unreachable := len(sentinel_lists) - reachable:
+            consequences.append(f"Sans adresse e-mail, à appeler : {format_count(unreachable, 'structure')}.")
+        consequences.append(
             "Sans réponse, le correspondant et son suppléant seront relancés le "
             f"{french_date(today() + rules.REMINDER, 'j F')}.",
-        ]
+        )
+        return consequences
 
     def perform(self, data):
         return services.open_cycle(user=self.request.user)
@@ -267,14 +265,16 @@ class CycleDetailView(RecordInspectView):
             [
                 record.organisation,
                 format_phone_contacts(sentinels.get(record.organisation_id, ()), record.organisation),
+                french_date(record.called_on, "j F"),
+                self.format_answer_link(record, "Saisir sa réponse"),
             ]
-            + [french_date(record.called_on, "j F"), self.format_answer_link(record, "Saisir sa réponse")]
             for record in answers
             if not record.answered_at
         ]
         answered = [
-            [record.organisation, french_date(record.answered_at, "j F à H:i")]
-            + [
+            [
+                record.organisation,
+                french_date(record.answered_at, "j F à H:i"),
                 record.sentinel.person if record.sentinel else record.noted_by or "",
                 self.format_answer_link(record, "Corriger"),
             ]
