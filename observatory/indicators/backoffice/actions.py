@@ -26,7 +26,8 @@ Status = IndicatorValue.Status
 
 def get_reporting_year() -> int:
     """Return the year being reported on: the previous one until the end of August, then the current one."""
-    return today().year - (today().month < 9)
+    on = today()
+    return on.year - 1 if on.month < 9 else on.year
 
 
 def get_requested_year(request: HttpRequest) -> int:
@@ -92,14 +93,10 @@ class AddDefinitionView(TransitionView):
 
     def get_initial(self):
         last = self.object.definitions.last()
-        return (
-            {
-                name: getattr(last, name)
-                for name in ("numerator", "denominator", "details", "source", "partnership")
-            }
-            if last
-            else {}
-        )
+        if last is None:
+            return {}
+        names = ("numerator", "denominator", "details", "source", "partnership")
+        return {name: getattr(last, name) for name in names}
 
     def get_consequences(self):
         consequences = [
@@ -137,8 +134,7 @@ class IndicatorValueForm(forms.Form):
     def __init__(self, *args, indicator, **kwargs):
         super().__init__(*args, **kwargs)
         self.indicator = indicator
-        first, second = value_fields.make_value_fields(indicator, get_reporting_year())
-        self.fields |= {"first": first} | ({"second": second} if second else {})
+        self.fields |= value_fields.make_value_fields(indicator, get_reporting_year())
         self.order_fields(["year", "quarter", "organisation", "first", "second"])
 
     def clean(self):
@@ -181,18 +177,15 @@ class RecordValueView(TransitionView):
         }
 
     def get_consequences(self):
-        counted = (
-            [
+        consequences = [
+            "L’ancienne valeur reste dans l’historique. Les chiffres déjà publiés ne changent pas.",
+        ]
+        if self.object.code in INDICATOR_SOURCES:
+            consequences.append(
                 "Pour cette année, la valeur saisie remplace le calcul automatique, sauf dans les taux et "
                 "moyennes qui en dépendent."
-            ]
-            if self.object.code in INDICATOR_SOURCES
-            else []
-        )
-        return [
-            "L’ancienne valeur reste dans l’historique. Les chiffres déjà publiés ne changent pas.",
-            *counted,
-        ]
+            )
+        return consequences
 
 
 class IndicatorTargetForm(forms.Form):
