@@ -1,10 +1,14 @@
 """The page of a cancer site, and the section that lists these pages."""
 
+from typing import Any
+
 from django.db import models
 from django.db.models import Q
+from django.http import HttpRequest
 from django.utils import timezone
 from wagtail.admin.panels import MultiFieldPanel
 from wagtail.models import Page
+from wagtail.url_routing import RouteResult
 
 from association.organisations.models import TumourSite
 from care.cancer_sites import get_care_offer
@@ -13,6 +17,7 @@ from cms.site.pages.fields import BodyField, optional_foreign_key
 from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.pages.models import IntroducedPage, Theme
 from cms.site.pages.sections.site_sections import get_section_page
+from cms.site.pages.serving.page_lookup import record_walked_page
 from knowledge import search_kinds
 from knowledge.drugs.models.drug_index import DrugIndexPage
 from knowledge.drugs.models.drugs import Drug
@@ -50,16 +55,16 @@ class CancerIndexPage(IntroducedPage):
     class Meta:
         verbose_name = "rubrique des cancers"
 
-    def route(self, request, path_components):
+    def route(self, request: HttpRequest, path_components: list[str]) -> RouteResult:
         """Route to a cancer's page, loading it with its theme and its tumour site in one query."""
         if len(path_components) == 1:
             pages = CancerPage.objects.child_of(self).select_related("localisation", "tumour_site")
             if page := pages.filter(slug=path_components[0]).first():
-                request.pages_walked = (*getattr(request, "pages_walked", ()), self)
+                record_walked_page(request, self)
                 return page.route(request, [])
         return super().route(request, path_components)
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         cancers = filter_public_pages(CancerPage.objects.child_of(self)).defer_streamfields().order_by("path")
         return super().get_context(request, *args, **kwargs) | {"cancers": cancers}
 
@@ -105,15 +110,17 @@ class CancerPage(IntroducedPage):
     def search_themes(self) -> tuple[int, ...]:
         return (self.localisation_id,) if self.localisation_id else ()
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         pages = self.get_related_pages()
         sheets = [page.drugsheetpage for page in pages if hasattr(page, "drugsheetpage")]
         guidelines = [page.guidelinepage for page in pages if hasattr(page, "guidelinepage")]
         for guideline in guidelines:
             guideline.public_status = guideline.lifecycle.public_status_on(timezone.localdate())
+        in_force = [page for page in guidelines if page.public_status and not is_withdrawn(page)]
+        sheets.sort(key=lambda sheet: (sheet.drug.search_text, sheet.variant))
         return super().get_context(request, *args, **kwargs) | {
-            "guidelines": [row for row in guidelines if row.public_status and not is_withdrawn(row)],
-            "sheets": sorted(sheets, key=lambda sheet: (sheet.drug.search_text, sheet.variant)),
+            "guidelines": in_force,
+            "sheets": sheets,
             "drug_index": get_section_page(request, DrugIndexPage),
             "guides": PATIENT_GUIDES.get(self.localisation.slug, {}) if self.localisation else {},
             "has_own_guides": "cancer.fr/" in str(list(self.body.raw_data)),

@@ -30,7 +30,7 @@ class OtherNetwork(models.Model):
         verbose_name_plural = "réseaux suivis"
         ordering = ["name"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
 
@@ -68,5 +68,5 @@ class SharedItem(models.Model):
         default_permissions = ("view", "change")
         constraints = [models.UniqueConstraint(fields=["network", "url"], name="shared_item_once")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title

@@ -265,7 +265,7 @@ def test_dossier_keeps_public_pages_and_documents_and_drops_sections_left_empty(
     page = add(site.home, DossierPage(title="Dossier", slug="dossier", sections=sections))
     deleted.delete()
     parts = DossierPage.objects.get(pk=page.pk).parts()
-    assert [(part["title"], [row.title for row in part["pages"] + part["documents"]]) for part in parts] == [
+    assert [(part.title, [row.title for row in part.pages + part.documents]) for part in parts] == [
         ("Pages", ["Missions"]),
         ("Documents", ["Public"]),
         ("Texte", []),

@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 from datetime import date, datetime
+from typing import Any
 
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import Q
+from django.http import HttpRequest
 from modelcluster.fields import ParentalKey
-from wagtail import blocks
 from wagtail.admin.panels import FieldRowPanel, InlinePanel
+from wagtail.blocks import StructBlock
+from wagtail.blocks.field_block import CharBlock, EmailBlock
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 from wagtail.fields import RichTextField
 from wagtail.models import Orderable
@@ -25,11 +28,11 @@ from cms.site.pages.restrictions.public_documents import mark_restricted_documen
 # The crisis page: phone numbers, and the information from each authority, latest first.
 
 
-class ContactBlock(blocks.StructBlock):
-    label = blocks.CharBlock(label="motif", max_length=120, help_text="« Reporter une séance »")
-    phone = blocks.CharBlock(label="téléphone", required=False, max_length=20)
-    email = blocks.EmailBlock(label="adresse e-mail", required=False)
-    hours = blocks.CharBlock(label="horaires", required=False, max_length=120)
+class ContactBlock(StructBlock):
+    label = CharBlock(label="motif", max_length=120, help_text="« Reporter une séance »")
+    phone = CharBlock(label="téléphone", required=False, max_length=20)
+    email = EmailBlock(label="adresse e-mail", required=False)
+    hours = CharBlock(label="horaires", required=False, max_length=120)
 
     class Meta:
         label = "Contact"
@@ -67,7 +70,7 @@ class CrisisPage(BasePage):
         verbose_name = "page de crise"
         verbose_name_plural = "pages de crise"
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         items = list(self.items.select_related("theme", "document").all())
         mark_restricted_documents([item.document for item in items if item.document])
         return super().get_context(request, *args, **kwargs) | {
@@ -75,7 +78,7 @@ class CrisisPage(BasePage):
             "closed_on": self.closed_on(),
         }
 
-    def search_themes(self):
+    def search_themes(self) -> tuple[int, ...]:
         return tuple({item.theme_id for item in self.items.all() if item.theme_id})
 
     def get_live_or_draft(self) -> CrisisPage:
@@ -86,8 +89,8 @@ class CrisisPage(BasePage):
         """Return when the page's latest crisis ended, or None during a crisis or before the first one."""
         if not self.pk:  # This is the preview of an unsaved page.
             return None
-        last = self.crises.exclude(begun_at=None).order_by("-begun_at").values_list("ended_at").first()
-        return last[0] if last else None
+        started = self.crises.exclude(begun_at=None)
+        return started.order_by("-begun_at").values_list("ended_at", flat=True).first()
 
     @property
     def updated_at(self) -> datetime | None:
@@ -145,7 +148,7 @@ class CrisisItem(Orderable):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
     @property
@@ -215,7 +218,7 @@ class Crisis(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
     @property
@@ -244,7 +247,7 @@ class ExternalURL(models.Model):
         verbose_name = "adresse d’un autre site"
         verbose_name_plural = "adresses d’autres sites"
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.url[:200]
 
 
@@ -281,7 +284,7 @@ class PageLink(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.target[:200]
 
     @property

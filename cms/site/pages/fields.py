@@ -1,9 +1,15 @@
 """Model fields shared by page types: a StreamField for body text, and an optional foreign key."""
 
+from __future__ import annotations
+
+from typing import Any, TypeVar, overload
+
 from django.db import models
 from wagtail.fields import StreamField
 
 from cms.site.pages.blocks import BODY_BLOCKS
+
+ModelT = TypeVar("ModelT", bound=models.Model)
 
 
 class BodyField(StreamField):
@@ -23,9 +29,20 @@ class BodyField(StreamField):
         return name, path, [[]], kwargs
 
 
+@overload
 def optional_foreign_key(
-    to: type[models.Model] | str, label: str | None = None, **options
-) -> models.ForeignKey:
+    to: type[ModelT], label: str | None = None, **options: Any
+) -> models.ForeignKey[ModelT | None, ModelT | None]: ...
+
+
+# mypy cannot tell a model from its label.
+@overload
+def optional_foreign_key(
+    to: str, label: str | None = None, **options: Any
+) -> models.ForeignKey[Any, Any]: ...
+
+
+def optional_foreign_key(to, label=None, **options):
     """Return a nullable foreign key with on_delete=SET_NULL and no reverse relation."""
     return models.ForeignKey(
         to, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name=label, **options

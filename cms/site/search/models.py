@@ -1,5 +1,7 @@
 """The search index and its vocabulary, the synonyms, and the searches that found nothing."""
 
+from typing import Any
+
 from django import forms
 from django.db import models
 from wagtail.admin.panels import FieldPanel, Panel
@@ -32,7 +34,7 @@ class DocumentText(models.Model):
         verbose_name_plural = "textes des documents"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.file_name
 
 
@@ -82,7 +84,7 @@ class SearchEntry(index.Indexed, models.Model):
             models.UniqueConstraint(fields=["source", "record_id"], name="search_entry_once_an_object")
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.title
 
 
@@ -98,7 +100,7 @@ class SearchWord(models.Model):
         verbose_name_plural = "mots de la recherche"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.display
 
 
@@ -115,7 +117,7 @@ class FailedSearch(models.Model):
         default_permissions = ()
         ordering = ["-count", "-last_searched_on", "-pk"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.text
 
 
@@ -123,7 +125,7 @@ class FailedSearchesPanel(Panel):
     class BoundPanel(Panel.BoundPanel):
         template_name = "cms/site/search/backoffice/failed_searches.html"
 
-        def get_context_data(self, parent_context=None):
+        def get_context_data(self, parent_context: dict[str, Any] | None = None) -> dict[str, Any]:
             searches = FailedSearch.objects.all()[:MAX_FAILED_SEARCHES_SHOWN]
             unread = DocumentText.objects.exclude(problem="").values("pk", "document__title", "problem")
             return super().get_context_data(parent_context) | {"searches": searches, "unread": unread}

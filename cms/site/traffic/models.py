@@ -24,7 +24,7 @@ class PageVisits(models.Model):
         ]
         indexes = [models.Index(fields=["day"], name="traffic_visits_day")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.page_id} {self.day} : {self.count}"
 
 
@@ -49,7 +49,7 @@ class Downloads(models.Model):
         ]
         indexes = [models.Index(fields=["month"], name="traffic_downloads_month")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.kind} {self.object_id} {self.month} : {self.count}"
 
 
@@ -69,7 +69,7 @@ class MonthlyVisitors(models.Model):
         verbose_name_plural = "visiteurs par mois"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.month} : {self.estimate}"
 
 
@@ -84,7 +84,7 @@ class BufferFile(models.Model):
         verbose_name_plural = "fichiers de comptage"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.name} : {self.read_offset}"
 
 
@@ -144,7 +144,7 @@ class HistoricalFigure(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_measure_display()}, {self.period}"
 
     @property
@@ -152,6 +152,6 @@ class HistoricalFigure(models.Model):
         """Return the period for display, such as « 2015 » or « mars 2015 »."""
         return str(self.year) if not self.month else f"{self.get_month_display().lower()} {self.year}"
 
-    def clean(self):
+    def clean(self) -> None:
         if self.month and self.measure == self.Measure.DOCUMENTS:
             raise ValidationError({"month": "Les documents proposés se comptent par année."})

@@ -1,7 +1,13 @@
 """The page that lists and searches the drug sheets."""
 
+from typing import Any
+
+from django.http import HttpRequest
+from wagtail.url_routing import RouteResult
+
 from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import IntroducedPage
+from cms.site.pages.serving.page_lookup import record_walked_page
 from knowledge.drugs.drug_search import DrugSearch
 from knowledge.drugs.models.drug_sheets import DrugSheetPage
 
@@ -19,16 +25,16 @@ class DrugIndexPage(IntroducedPage):
     class Meta:
         verbose_name = "rubrique des fiches médicament"
 
-    def route(self, request, path_components):
+    def route(self, request: HttpRequest, path_components: list[str]) -> RouteResult:
         """Route to a drug sheet, loading it with its drug, its PDF and its counterpart in one query."""
         if len(path_components) == 1:
             sheet = DrugSheetPage.objects.child_of(self).get_by_slug_with_counterpart(path_components[0])
             if sheet:
-                request.pages_walked = (*getattr(request, "pages_walked", ()), self)
+                record_walked_page(request, self)
                 return sheet.route(request, [])
         return super().route(request, path_components)
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         sheets = DrugSheetPage.objects.child_of(self)
         search = DrugSearch(sheets, request.GET)
         page_obj = paginate(search.matching_ids, request.GET.get("page"), PER_PAGE)

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Self
+from collections.abc import Sequence
+from datetime import date
+from typing import TYPE_CHECKING, Any, ClassVar, Self
 
+from django.contrib.auth.models import AbstractUser
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.http import Http404, HttpRequest, HttpResponse
@@ -12,7 +15,7 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
-from wagtail.models import Page, PageManager
+from wagtail.models import Page, PageManager, Revision
 from wagtail.query import PageQuerySet
 from wagtail.search import index
 
@@ -33,7 +36,7 @@ from knowledge.guidelines.linked_pages import get_public_linked_pages
 from knowledge.guidelines.rules import is_overdue
 
 if TYPE_CHECKING:
-    from wagtail.documents.models import Document
+    from wagtail.documents.models import AbstractDocument
 
 
 class DrugSheetQuerySet(PageQuerySet):
@@ -57,8 +60,8 @@ class DrugSheetQuerySet(PageQuerySet):
         """Return the sheet with this slug, and load its `other` sheet in the same query."""
         same_slug = self.filter(slug=slug)
         public_sheet = filter_public_pages(DrugSheetPage.objects.filter(pk=models.OuterRef("pk")))
-        rows = self.filter(models.Q(slug=slug) | models.Q(drug__in=same_slug.order_by().values("drug")))
-        rows = list(rows.with_file().annotate(is_open=models.Exists(public_sheet)))
+        same_drug = self.filter(models.Q(slug=slug) | models.Q(drug__in=same_slug.order_by().values("drug")))
+        rows = list(same_drug.with_file().annotate(is_open=models.Exists(public_sheet)))
         sheet = next((row for row in rows if row.slug == slug), None)
         if sheet:
             others = (row for row in rows if row.variant != sheet.variant and row.is_open)
@@ -97,7 +100,10 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
     guidelines = BodyField(GUIDELINE_BLOCKS, verbose_name="référentiels liés", blank=True)
     pdf = optional_foreign_key("wagtaildocs.Document", "fiche à télécharger", help_text="Le fichier PDF.")
 
-    objects = PageManager.from_queryset(DrugSheetQuerySet)()
+    objects: ClassVar = PageManager.from_queryset(DrugSheetQuerySet)()
+
+    #: Whether access to the PDF is restricted. `with_file` and `prefetch_for_api` set it.
+    pdf_reserved: bool
 
     search_kind = search_kinds.DRUG_SHEETS
     searched_fields = ("summary", "sections", "contacts", "validator")
@@ -160,7 +166,7 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
         verbose_name_plural = "fiches médicament"
 
     @classmethod
-    def prefetch_for_api(cls, pages):
+    def prefetch_for_api(cls, pages: Sequence[Self]) -> None:
         """Load the public PDFs of all the pages in one query."""
         super().prefetch_for_api(pages)
         files = get_unrestricted_documents().in_bulk({page.pdf_id for page in pages if page.pdf_id})
@@ -169,36 +175,43 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
             if not page.pdf_reserved:
                 page.pdf = files[page.pdf_id]
 
-    def search_text(self):
+    def search_text(self) -> str:
         """Return the text to index: the names and the route of the drug, then the text of the sheet."""
         drug = self.drug
         about = f"{drug.name}, {drug.brand_names}\n{drug.get_route_display()}\n" if drug else ""
         return about + super().search_text()
 
     @property
-    def search_date(self):
+    def search_date(self) -> date | None:
         return self.validated_on
 
     @property
-    def search_audience(self):
+    def search_audience(self) -> str:
         return self.variant
 
     @property
-    def search_notice(self):
+    def search_notice(self) -> str:
         return "À réviser" if self.is_overdue else ""
 
-    def search_themes(self):
+    def search_themes(self) -> tuple[int, ...]:
         """Return the ids of the sheet's themes and of the cancer sites that its drug treats."""
-        treated = self.drug.localisations.values_list("pk", flat=True) if self.drug_id else ()
+        treated = self.drug.localisations.values_list("pk", flat=True) if self.drug else ()
         return (*super().search_themes(), *treated)
 
-    def clean(self):
+    def clean(self) -> None:
         """Refuse a second published sheet of a drug for the same audience."""
         super().clean()
         if self.live and self.has_published_duplicate():
             raise ValidationError({"variant": "Une fiche de ce médicament est déjà publiée pour ce public."})
 
-    def publish(self, revision, user=None, changed=True, log_action=True, **kwargs):
+    def publish(
+        self,
+        revision: Revision,
+        user: AbstractUser | None = None,
+        changed: bool = True,
+        log_action: bool | str = True,
+        **kwargs: Any,
+    ) -> None:
         """Publish a revision, unless it was scheduled and the drug has a live sheet for this audience.
 
         In that case the sheet stays a draft and its owner is notified by e-mail.
@@ -210,7 +223,7 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
             return
         super().publish(revision, user=user, changed=changed, log_action=log_action, **kwargs)
 
-    def get_publication_blockers(self):
+    def get_publication_blockers(self) -> list[str]:
         """Return what prevents publishing the sheet, such as a missing phone number or validation."""
         errors = get_publication_errors({name: getattr(self, name) for name in PUBLICATION_CHECK_FIELDS})
         return [*super().get_publication_blockers(), *errors.values()]
@@ -220,20 +233,20 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
         same = DrugSheetPage.objects.filter(drug=self.drug_id, variant=self.variant, live=True)
         return bool(self.drug_id) and same.exclude(pk=self.pk).exists()
 
-    def drug_names(self):
-        return f"{self.drug.name} {self.drug.brand_names} {self.drug.drug_class}" if self.drug_id else ""
+    def drug_names(self) -> str:
+        return f"{self.drug.name} {self.drug.brand_names} {self.drug.drug_class}" if self.drug else ""
 
     @property
-    def is_for_patients(self):
+    def is_for_patients(self) -> bool:
         return self.variant == self.Variant.PATIENTS
 
     @property
     def is_overdue(self) -> bool:
         """Whether the review date has passed, in which case readers see a warning."""
-        return bool(self.review_due) and is_overdue(self.review_due, timezone.localdate())
+        return self.review_due is not None and is_overdue(self.review_due, timezone.localdate())
 
     @property
-    def metadata_description(self):
+    def metadata_description(self) -> str:
         return self.search_description or self.summary
 
     @cached_property
@@ -245,7 +258,7 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
         return others.for_listing().first()
 
     @property
-    def public_pdf(self) -> Document | None:
+    def public_pdf(self) -> AbstractDocument | None:
         """The PDF, or None if there is none or its access is restricted."""
         if not hasattr(self, "pdf_reserved"):  # A preview has no such annotation.
             return get_unrestricted_documents().filter(pk=self.pdf_id).first() if self.pdf_id else None
@@ -274,11 +287,11 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
         content = pdf_files.compile("knowledge/drugs/documents/drug_sheet.typ", data)
         return generated_file_response(content, f"{self.slug}.pdf")
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         return super().get_context(request, *args, **kwargs) | {
             "pdf": self.public_pdf,
             "other": self.other_variant,
-            "localisations": list(self.drug.localisations.all()) if self.drug_id else [],
+            "localisations": list(self.drug.localisations.all()) if self.drug else [],
             "linked": self.linked_guidelines(),
         }
 

@@ -1,6 +1,6 @@
 """The Drug model: one record per active substance, shared by its drug sheets."""
 
-from typing import Self
+from typing import Any, Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
@@ -55,10 +55,10 @@ class Drug(models.Model):
         verbose_name_plural = "médicaments"
         ordering = ["search_text", "id"]  # This order ignores accents and case.
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
-    def clean(self):
+    def clean(self) -> None:
         super().clean()
         try:
             self.cis_codes = " ".join(parse_cis_codes(self.cis_codes))
@@ -66,7 +66,7 @@ class Drug(models.Model):
             message = f"« {error} » n’est pas un code CIS : il doit comporter huit chiffres."
             raise ValidationError({"cis_codes": message}) from None
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         self.search_text = fold_text(f"{self.name} {self.brand_names} {self.cis_codes}")
         super().save(*args, **kwargs)
 

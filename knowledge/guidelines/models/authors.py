@@ -53,5 +53,5 @@ class GuidelineAuthor(Orderable):
         verbose_name_plural = "auteurs de référentiels"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.person)

@@ -38,7 +38,7 @@ class GuidelineRevision(models.Model):
         ordering = ["-opened_on", "-id"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_trigger_display()}, le {self.opened_on:%d/%m/%Y}"
 
 
@@ -57,7 +57,7 @@ class GuidelineReminder(models.Model):
         default_permissions = ()
         constraints = [models.UniqueConstraint(fields=["version", "months"], name="guideline_reminder_once")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.months} mois avant, le {self.sent_on:%d/%m/%Y}"
 
 
@@ -83,7 +83,7 @@ class GuidelineDispatch(models.Model):
         ordering = ["-sent_at"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.version}, {self.recipients} destinataires"
 
 
@@ -124,7 +124,7 @@ class GuidelineFeedback(models.Model):
         ordering = ["-received_at", "-id"]
         default_permissions = ("change", "view")
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.page.title}, le {timezone.localdate(self.received_at):%d/%m/%Y}"
 
     def get_backoffice_url(self) -> str:

@@ -3,13 +3,17 @@
 from typing import Any
 
 from django.apps import apps
-from django.http import Http404
+from django.contrib.auth.models import AbstractUser
+from django.http import Http404, HttpRequest
 from django.utils.text import slugify
+from wagtail.models import PagePermissionTester
+from wagtail.url_routing import RouteResult
 
 from cms.core.cleaners import fold_text
 from cms.core.page_addresses import find_free_slug
 from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import IntroducedPage
+from cms.site.pages.serving.page_lookup import record_walked_page
 from knowledge.guidelines import guideline_search
 from knowledge.guidelines.page_permissions import GuidelineIndexPagePermissions
 
@@ -26,7 +30,7 @@ class GuidelineIndexPage(IntroducedPage):
     class Meta:
         verbose_name = "rubrique des référentiels"
 
-    def permissions_for_user(self, user):
+    def permissions_for_user(self, user: AbstractUser) -> PagePermissionTester:
         return GuidelineIndexPagePermissions(user, self)
 
     def add_guideline(self, title: str, **fields: object) -> Any:
@@ -35,11 +39,11 @@ class GuidelineIndexPage(IntroducedPage):
         page = apps.get_model("knowledge.GuidelinePage")(title=title, slug=slug, **fields)
         return self.add_child(instance=page)
 
-    def route(self, request, path_components):
+    def route(self, request: HttpRequest, path_components: list[str]) -> RouteResult:
         """Load the guideline and its related rows in one query, where Wagtail's routing would use two."""
         if not path_components:
             return super().route(request, path_components)
-        request.pages_walked = (*getattr(request, "pages_walked", ()), self)
+        record_walked_page(request, self)
         pages = apps.get_model("knowledge.GuidelinePage").objects.child_of(self)
         pages = pages.select_related("lifecycle__current_version", "localisation", "group")
         page = pages.defer("lifecycle__current_version__content").filter(slug=path_components[0]).first()
@@ -47,7 +51,7 @@ class GuidelineIndexPage(IntroducedPage):
             raise Http404
         return page.route(request, path_components[1:])
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         rows = guideline_search.get_published_guidelines(self)
         selected_facets = guideline_search.parse_filters(request.GET)
         matches = guideline_search.filter_guidelines(rows, selected_facets)

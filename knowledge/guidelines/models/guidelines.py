@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any, Self
 
+from django.contrib.auth.models import AbstractUser
 from django.core.exceptions import PermissionDenied
 from django.db import models
 from django.db.models import QuerySet
@@ -22,6 +23,8 @@ from wagtail.admin.panels import (
 )
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from wagtail.fields import RichTextField
+from wagtail.locks import BaseLock
+from wagtail.models import PagePermissionTester, Revision
 from wagtail.search import index
 
 from association.groups.models import WorkingGroup
@@ -197,7 +200,7 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         verbose_name = "référentiel"
         verbose_name_plural = "référentiels"
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         """Save the page and create its GuidelineLifecycle if needed. A new page is always a draft.
 
         Raises:
@@ -213,7 +216,7 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
             page_id=self.pk, defaults={"state_since": timezone.localdate()}
         )
 
-    def with_content_json(self, content):
+    def with_content_json(self, content: dict[str, Any]) -> Self:
         """Keep the current live revision: `save` would refuse a draft made from an earlier revision."""
         page = super().with_content_json(content)
         page.live_revision_id = self.live_revision_id
@@ -228,7 +231,14 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
             and lifecycle.public_revision_id == self.live_revision_id
         )
 
-    def publish(self, revision, user=None, changed=True, log_action=True, **kwargs):
+    def publish(
+        self,
+        revision: Revision,
+        user: AbstractUser | None = None,
+        changed: bool = True,
+        log_action: bool | str = True,
+        **kwargs: Any,
+    ) -> None:
         """Block Wagtail's own publishing: only `services.publication.publish` publishes a guideline.
 
         Wagtail also calls this method when the review workflow ends and for scheduled publishing. Those calls
@@ -244,10 +254,10 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
             return
         raise PublishPagePermissionError(DIRECT_PUBLISH_ERROR)
 
-    def permissions_for_user(self, user):
+    def permissions_for_user(self, user: AbstractUser) -> PagePermissionTester:
         return GuidelinePagePermissions(user, self)
 
-    def get_lock(self):
+    def get_lock(self) -> BaseLock | None:
         lifecycle = getattr(self, "lifecycle", None)
         if lifecycle is not None and lifecycle.state not in State.editable_states():
             return ReviewedTextLock(self)
@@ -262,7 +272,8 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
     def search_date(self) -> date | None:
         """Return the validation date of the published version, if there is one."""
         lifecycle = public_page.get_guideline_status(self)
-        return lifecycle.current_version.validated_on if lifecycle and lifecycle.is_published else None
+        version = lifecycle.current_version if lifecycle else None
+        return version.validated_on if version else None
 
     @property
     def search_notice(self) -> str:
@@ -271,29 +282,29 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         public_status = lifecycle.public_status_on(timezone.localdate()) if lifecycle else None
         return public_status.label if public_status in PublicStatus.warning_statuses() else ""
 
-    def search_details(self) -> dict:
+    def search_details(self) -> dict[str, Any]:
         """Return the text of the published PDF, or else the sections of the recommendations."""
         if pdf_id := self.versions.values_list("pdf", flat=True).first():
             return {"file_text": get_current_texts().filter(pk=pdf_id).first()}
         url = self.get_url()
         sections = get_sections(self.body.raw_data)[1:]
-        return {
-            "passages": tuple(
-                Passage(f"{url}#{row.anchor}", row.title, f"{row.title}. {hide_outline_syntax(row.text)}")
-                for row in sections
-            )
-        }
+        passages = []
+        for section in sections:
+            text = f"{section.title}. {hide_outline_syntax(section.text)}"
+            passages.append(Passage(f"{url}#{section.anchor}", section.title, text))
+        return {"passages": tuple(passages)}
 
     def search_themes(self) -> tuple[int, ...]:
         """Return the IDs of the page's themes and of its localisation (cancer site)."""
-        return (*super().search_themes(), *([self.localisation_id] if self.localisation_id else []))
+        theme_ids = super().search_themes()
+        return (*theme_ids, self.localisation_id) if self.localisation_id else theme_ids
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         links = get_directory_links(self.localisation_id, request)
         return super().get_context(request, *args, **kwargs) | {"directory_links": links}
 
     @path("")
-    def read(self, request):
+    def read(self, request: HttpRequest) -> HttpResponse:
         preview = getattr(request, "is_preview", False)
         return self.render(request, context_overrides=public_page.page_context(self, preview=preview))
 
@@ -306,22 +317,24 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
     def serve_pdf(self, request: HttpRequest, brief: bool = False) -> HttpResponseBase:
         """Serve the published version as a PDF, or its one-page summary if `brief` is true."""
         lifecycle = public_page.get_guideline_status(self)
-        if not (lifecycle and lifecycle.is_published) or (brief and not self.has_brief):
+        if lifecycle is None or lifecycle.current_version is None:
             raise Http404
-        if lifecycle.current_version.pdf_id and not brief:
-            document = get_document_if_unrestricted(lifecycle.current_version.pdf)
-            return redirect(
-                document.url if document and not lifecycle.withdrawn_on else self.get_url(request)
-            )
+        if brief and not self.has_brief:
+            raise Http404
+        version = lifecycle.current_version
+        if version.pdf_id and not brief:
+            document = get_document_if_unrestricted(version.pdf)
+            if document and not lifecycle.withdrawn_on:
+                return redirect(document.url)
+            return redirect(self.get_url(request))
         if is_rate_limited(request, "guideline_pdf", key=get_ip_key(request)):
             return too_many_requests(request)
         content = guideline_pdf.build_pdf(public_page.page_context(self)["displayed"], request, brief=brief)
-        return generated_file_response(
-            content, f"{self.slug}-v{lifecycle.current_version.number}{'-resume' if brief else ''}.pdf"
-        )
+        suffix = "-resume" if brief else ""
+        return generated_file_response(content, f"{self.slug}-v{version.number}{suffix}.pdf")
 
     @path("en-une-page/", name="brief")
-    def serve_summary_pdf(self, request):
+    def serve_summary_pdf(self, request: HttpRequest) -> HttpResponseBase:
         return self.serve_pdf(request, brief=True)
 
     @path("versions/<int:number>/", name="version")

@@ -1,7 +1,8 @@
 """Review requests for guidelines, and the Wagtail workflow task that waits for their answers."""
 
+from django.contrib.auth.models import AbstractUser
 from django.db import models
-from wagtail.models import AbstractGroupApprovalTask
+from wagtail.models import AbstractGroupApprovalTask, Page
 
 from association.people.models import Person
 
@@ -60,7 +61,7 @@ class GuidelineReview(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.person}, {self.get_stage_display().lower()}"
 
 
@@ -75,11 +76,11 @@ class GuidelineReviewTask(AbstractGroupApprovalTask):
         verbose_name = "relecture d’un référentiel"
         verbose_name_plural = "relectures de référentiels"
 
-    def locked_for_user(self, obj, user):
+    def locked_for_user(self, obj: Page, user: AbstractUser) -> bool:
         """Lock the page for every user, because the reviewed text is the one that will be validated."""
         return True
 
-    def get_actions(self, obj, user):
+    def get_actions(self, obj: Page, user: AbstractUser) -> list[tuple[str, str, bool]]:
         actions = super().get_actions(obj, user)
         page = obj.specific
         if getattr(page, "lifecycle", None) is None:
@@ -89,5 +90,5 @@ class GuidelineReviewTask(AbstractGroupApprovalTask):
         return [action for action in actions if action[0] != "approve"]
 
     @classmethod
-    def get_description(cls):
+    def get_description(cls) -> str:
         return "Les groupes choisis clôturent la relecture quand les relecteurs ont répondu."

@@ -11,7 +11,9 @@ from django.db.models import Model
 from django.urls import reverse
 from wagtail.documents import get_document_model_string
 
+from association.groups.models import WorkingGroup
 from cms.site.pages.fields import optional_foreign_key
+from cms.site.pages.models import Theme
 from knowledge.guidelines.rules import PublicStatus, State, get_public_status, is_overdue
 
 if TYPE_CHECKING:
@@ -57,7 +59,7 @@ class GuidelineVersion(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Version {self.number}"
 
     @property
@@ -71,16 +73,20 @@ class GuidelineVersion(models.Model):
         A localisation or working group that has since been deleted is set to None.
         """
         page = type(self.page).from_serializable_data(self.content, check_fks=False)
-        for name in ("localisation", "group"):
-            setattr(page, name, self._get_related_object(name, getattr(page, f"{name}_id")))
+        page.localisation = _get_related_object(Theme, page.localisation_id, self.page.localisation)
+        page.group = _get_related_object(WorkingGroup, page.group_id, self.page.group)
         return page
 
-    def _get_related_object(self, field_name: str, pk: int | None) -> Model | None:
-        """Return the theme or group with this primary key, reusing the page's own if it is the same."""
-        current = getattr(self.page, field_name)
-        if pk is None or (current and current.pk == pk):
-            return current if pk else None
-        return self.page._meta.get_field(field_name).related_model.objects.filter(pk=pk).first()
+
+def _get_related_object(
+    model: type[Theme | WorkingGroup], pk: int | None, current: Model | None
+) -> Model | None:
+    """Return the theme or group with this primary key, reusing the page's current one if it is the same."""
+    if pk is None:
+        return None
+    if current and current.pk == pk:
+        return current
+    return model.objects.filter(pk=pk).first()
 
 
 class GuidelineLifecycle(models.Model):
@@ -91,9 +97,7 @@ class GuidelineLifecycle(models.Model):
     )
     state = models.CharField("statut", max_length=20, choices=State, default=State.DRAFTING)
     state_since = models.DateField("depuis le")
-    current_version: models.ForeignKey[GuidelineVersion | None, GuidelineVersion | None] = (
-        optional_foreign_key(GuidelineVersion, "version publiée")
-    )
+    current_version = optional_foreign_key(GuidelineVersion, "version publiée")
     #: The only revision with which the page may be live.
     public_revision = optional_foreign_key("wagtailcore.Revision")
 
@@ -123,7 +127,7 @@ class GuidelineLifecycle(models.Model):
             ("dispatch_guidelinelifecycle", "Diffuser un référentiel"),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.page.title
 
     def get_backoffice_url(self) -> str:
@@ -142,18 +146,16 @@ class GuidelineLifecycle(models.Model):
     @property
     def next_number(self) -> int:
         """Return the number of the version in preparation."""
-        return self.current_version.number + 1 if self.current_version_id else 1
+        return self.current_version.number + 1 if self.current_version else 1
 
     def public_status_on(self, day: date) -> PublicStatus | None:
         """Return the status shown to visitors on a day, or None if no version has been published."""
-        if not self.is_published:
+        if self.current_version is None:
             return None
         due = self.current_version.review_due
         return get_public_status(self.state, withdrawn_on=self.withdrawn_on, review_due=due, on=day)
 
     def is_overdue_on(self, day: date) -> bool:
-        return (
-            self.is_published
-            and self.withdrawn_on is None
-            and is_overdue(self.current_version.review_due, day)
-        )
+        if self.withdrawn_on is not None or self.current_version is None:
+            return False
+        return is_overdue(self.current_version.review_due, day)

@@ -1,8 +1,13 @@
 """The dossier page, which gathers the network's pages and documents on one subject in order of use."""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any
 
 from django.db import models
+from django.http import HttpRequest
+from wagtail.documents.models import AbstractDocument
+from wagtail.models import Page
 from wagtail.rich_text import RichText
 from wagtail.search import index
 
@@ -12,6 +17,14 @@ from cms.site.pages.restrictions.public_documents import get_unrestricted_docume
 from knowledge import search_kinds
 from knowledge.blocks import CONTACT_BLOCKS, DOSSIER_BLOCKS
 from knowledge.guidelines.linked_pages import get_public_linked_pages
+
+
+@dataclass(frozen=True)
+class DossierPart:
+    title: str
+    text: RichText
+    pages: list[Page]
+    documents: list[AbstractDocument]
 
 
 class DossierPage(ThemedPage):
@@ -37,34 +50,28 @@ class DossierPage(ThemedPage):
         verbose_name = "dossier thématique"
         verbose_name_plural = "dossiers thématiques"
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         return super().get_context(request, *args, **kwargs) | {"parts": self.parts()}
 
-    def parts(self) -> list[dict]:
+    def parts(self) -> list[DossierPart]:
         """Return the non-empty sections, with only their public pages and documents.
 
         The raw StreamField data is read so that pages and documents are each loaded once for all sections.
         """
         sections = [block["value"] for block in self.sections.raw_data]
-        pages, documents = (_get_chosen_ids(sections, name) for name in ("pages", "documents"))
-        visible_pages = get_public_linked_pages(pages)
-        visible_documents = get_unrestricted_documents().in_bulk(documents) if documents else {}
-        parts = [
-            {
-                "title": section["title"],
-                "text": RichText(section["text"] or ""),
-                "pages": [
-                    visible_pages[pk] for pk in _get_chosen_ids([section], "pages") if pk in visible_pages
-                ],
-                "documents": [
-                    visible_documents[pk]
-                    for pk in _get_chosen_ids([section], "documents")
-                    if pk in visible_documents
-                ],
-            }
-            for section in sections
-        ]
-        return [part for part in parts if part["text"].source or part["pages"] or part["documents"]]
+        visible_pages = get_public_linked_pages(_get_chosen_ids(sections, "pages"))
+        all_document_ids = _get_chosen_ids(sections, "documents")
+        visible_documents = get_unrestricted_documents().in_bulk(all_document_ids) if all_document_ids else {}
+        parts = []
+        for section in sections:
+            text = section["text"] or ""
+            page_ids = _get_chosen_ids([section], "pages")
+            pages = [visible_pages[pk] for pk in page_ids if pk in visible_pages]
+            document_ids = _get_chosen_ids([section], "documents")
+            documents = [visible_documents[pk] for pk in document_ids if pk in visible_documents]
+            if text or pages or documents:
+                parts.append(DossierPart(section["title"], RichText(text), pages, documents))
+        return parts
 
 
 def _get_chosen_ids(sections: Iterable[dict], block_name: str) -> list[int]:

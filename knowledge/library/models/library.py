@@ -1,5 +1,9 @@
 """The public page that lists and searches the document library."""
 
+from typing import Any
+
+from django.http import HttpRequest
+
 from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models import IntroducedPage
 from knowledge.library.library_search import LibrarySearch
@@ -17,7 +21,7 @@ class LibraryPage(IntroducedPage):
     class Meta:
         verbose_name = "bibliothèque de documents"
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         search = LibrarySearch(request.GET)
         page_obj = paginate(search.matching_ids, request.GET.get("page"), PER_PAGE)
         page_obj.object_list = search.load_resources(page_obj.object_list)

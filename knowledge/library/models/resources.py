@@ -64,5 +64,5 @@ class Resource(models.Model):
         verbose_name_plural = "ressources"
         ordering = ["-published_on", "-id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.document.title if self.document else self.link_title

@@ -38,5 +38,5 @@ class DocumentVersion(models.Model):
             models.UniqueConstraint(fields=["document", "number"], name="knowledge_version_number_once")
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.document.title}, version {self.number}"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
 from django.db.models import F
 from django.http import HttpRequest
@@ -15,6 +15,9 @@ from cms.site.pages.restrictions.page_restrictions import IsUnrestricted
 
 if TYPE_CHECKING:
     from wagtail.query import PageQuerySet
+
+
+PagesT = TypeVar("PagesT", bound="PageQuerySet")
 
 
 @dataclass(frozen=True)
@@ -32,7 +35,7 @@ class MenuItem:
     children: tuple = ()
 
 
-def filter_public_pages(pages: PageQuerySet) -> PageQuerySet:
+def filter_public_pages(pages: PagesT) -> PagesT:
     """Filter a queryset to the live pages that no view restriction covers, and whose module is on.
 
     Wagtail's public() takes two queries and does not follow aliases.

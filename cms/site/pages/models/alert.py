@@ -51,7 +51,7 @@ class AlertBanner(LayoutSettings):
     class Meta:
         verbose_name = "bandeau d’alerte"
 
-    def clean(self):
+    def clean(self) -> None:
         super().clean()
         errors = {}
         if self.active and not self.text.strip():
@@ -72,11 +72,9 @@ class AlertBanner(LayoutSettings):
 
     def next_change(self, now: datetime) -> datetime | None:
         """Return the next time at which the banner is scheduled to appear or disappear, or None."""
-        return (
-            rules.get_next_period_boundary(now, self.starts_at, self.ends_at)
-            if self.active and self.text
-            else None
-        )
+        if not (self.active and self.text):
+            return None
+        return rules.get_next_period_boundary(now, self.starts_at, self.ends_at)
 
     def get_link_url(
         self,
@@ -92,4 +90,6 @@ class AlertBanner(LayoutSettings):
         page = self.link_page
         if not page:
             return self.link_url
-        return page.get_url(request) or "" if page.pk in get_public_ids([page]) else ""
+        if page.pk not in get_public_ids([page]):
+            return ""
+        return page.get_url(request) or ""

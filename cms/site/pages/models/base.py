@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Self
+from typing import TYPE_CHECKING, Any, Self
 
+from django.contrib.auth.models import AbstractUser
 from django.db import models
 from django.http import HttpRequest
 from django.utils import timezone
@@ -13,7 +14,8 @@ from django.utils.functional import cached_property
 from wagtail.actions.publish_page_revision import PublishPagePermissionError
 from wagtail.admin.panels import MultiFieldPanel
 from wagtail.blocks import StructValue
-from wagtail.models import Page
+from wagtail.models import Page, PageViewRestriction, Revision
+from wagtail.url_routing import RouteResult
 
 from cms.core.modules import is_available
 from cms.site.pages.audiences import Audience
@@ -26,10 +28,12 @@ from cms.site.pages.indexing.search_text import DEFAULT_SEARCHED_FIELDS, get_fie
 from cms.site.pages.layout.languages import Language, PageVersion, get_language_code, get_other_versions
 from cms.site.pages.restrictions.page_restrictions import get_page_restrictions
 from cms.site.pages.scheduled_publishing import EditableWhenScheduledMixin
-from cms.site.pages.serving.page_lookup import find_child
+from cms.site.pages.serving.page_lookup import find_child, record_walked_page
 
 if TYPE_CHECKING:
     from wagtail.images.models import Image
+
+    from cms.site.search.registry import SearchKind
 
 #: A narrower picture, such as a portrait or a logo, is blurred in a link preview.
 MIN_SHARE_IMAGE_WIDTH = 600
@@ -56,7 +60,7 @@ class BasePage(EditableWhenScheduledMixin, Page):
     )
 
     #: The result type under which the site search lists this page type. None excludes it from the search.
-    search_kind = search_kinds.PAGE_SEARCH_KIND
+    search_kind: SearchKind | None = search_kinds.PAGE_SEARCH_KIND
     #: The fields whose text is indexed by the site search. Never list a field that is not public.
     searched_fields: tuple[str, ...] = DEFAULT_SEARCHED_FIELDS
     #: The query parameters that a URL may have and still be stored in the page cache. None disables caching.
@@ -65,7 +69,7 @@ class BasePage(EditableWhenScheduledMixin, Page):
     #: The fixed paths that the page serves below its URL and that sitemap.xml lists.
     sitemap_paths: tuple[str, ...] = ()
     #: The language of the page's text. Only text pages let editors choose it.
-    language = Language.FRENCH
+    language: str = Language.FRENCH
 
     #: The relations that the API shows. They are prefetched once for all the pages of a response.
     api_related: tuple[str | models.Prefetch, ...] = ()
@@ -91,24 +95,24 @@ class BasePage(EditableWhenScheduledMixin, Page):
     class Meta:
         abstract = True
 
-    def route(self, request, path_components):
+    def route(self, request: HttpRequest, path_components: list[str]) -> RouteResult:
         """Route the request, and record the pages traversed so that the breadcrumbs need no query."""
-        request.pages_walked = (*getattr(request, "pages_walked", ()), self)
+        record_walked_page(request, self)
         child = find_child(request, self, path_components)
         return child.route(request, path_components[1:]) if child else super().route(request, path_components)
 
     @classmethod
-    def creatable_subpage_models(cls):
+    def creatable_subpage_models(cls) -> list[type[Page]]:
         return list(filter(is_available, super().creatable_subpage_models()))
 
-    def get_view_restrictions(self):
+    def get_view_restrictions(self) -> models.QuerySet[PageViewRestriction]:
         """Return the view restrictions of the page, its ancestors and their alias sources, in one query.
 
         Wagtail's version first loads the ancestors, and ignores the ancestors of an alias's source.
         """
         return get_page_restrictions(self)
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         return super().get_context(request, *args, **kwargs) | {"breadcrumbs": self.breadcrumbs(request)}
 
     def breadcrumbs(self, request: HttpRequest) -> list[tuple[str, str | None]]:
@@ -128,11 +132,16 @@ class BasePage(EditableWhenScheduledMixin, Page):
 
     def get_publication_blockers(self) -> list[str]:
         """Return French messages about the placeholders to resolve before the page can be published."""
-        return get_placeholder_errors(
-            "\n".join(get_field_texts(self, ("search_description", *self.searched_fields)))
-        )
+        texts = get_field_texts(self, ("search_description", *self.searched_fields))
+        return get_placeholder_errors("\n".join(texts))
 
-    def publish(self, revision, user=None, skip_permission_checks=False, **options):
+    def publish(
+        self,
+        revision: Revision,
+        user: AbstractUser | None = None,
+        skip_permission_checks: bool = False,
+        **options: Any,
+    ) -> None:
         """Publish a revision, unless a user requests it while its text has unresolved placeholders.
 
         The check is here so that it covers every way to publish. It is skipped without a user or with
@@ -165,9 +174,11 @@ class BasePage(EditableWhenScheduledMixin, Page):
 
     def get_body_image(self) -> Image | None:
         """Return the first large picture among the page's blocks, such as that of its banner."""
-        values = (block.value for block in getattr(self, "body", None) or ())
-        images = (value.get("image") for value in values if isinstance(value, StructValue))
-        return next((image for image in images if image and image.width >= MIN_SHARE_IMAGE_WIDTH), None)
+        for block in getattr(self, "body", None) or ():
+            image = block.value.get("image") if isinstance(block.value, StructValue) else None
+            if image and image.width >= MIN_SHARE_IMAGE_WIDTH:
+                return image
+        return None
 
     @property
     def language_code(self) -> str:
@@ -179,7 +190,9 @@ class BasePage(EditableWhenScheduledMixin, Page):
 
         Routing sets `has_versions` (page_lookup.py), so that a page without versions costs no query.
         """
-        original_id = getattr(self, "original_id", None) or (getattr(self, "has_versions", False) and self.pk)
+        original_id = getattr(self, "original_id", None)
+        if not original_id and getattr(self, "has_versions", False):
+            original_id = self.pk
         return get_other_versions(self, original_id) if original_id else []
 
     @property
@@ -200,7 +213,7 @@ class BasePage(EditableWhenScheduledMixin, Page):
         """
         return ""
 
-    def search_details(self) -> dict:
+    def search_details(self) -> dict[str, Any]:
         """Return the `passages` or the `file_text` of a long page (see cms.site.search.registry.Entry)."""
         return {}
 
@@ -218,6 +231,7 @@ class IntroducedPage(BasePage):
 
     introduction = models.TextField("chapeau", blank=True, max_length=400)
 
+    max_count: int | None  # type: ignore[assignment]  # mypy only trusts the direct parent of a page type.
     content_panels: list = [*BasePage.content_panels, "introduction"]
 
     class Meta:

@@ -2,11 +2,12 @@
 
 import re
 from datetime import date
-from typing import Self
+from typing import Any, ClassVar, Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
+from django.http import HttpRequest
 from django.utils import timezone
 from wagtail.admin.panels import FieldRowPanel, MultiFieldPanel
 from wagtail.models import PageManager
@@ -49,7 +50,7 @@ class EventIndexPage(IntroducedPage):
     class Meta:
         verbose_name = "page de l’agenda"
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         themes = list(Theme.objects.all())
         filters = AgendaFilters(request.GET, themes)
         agenda_entries = get_entries(filters.search(timezone.now()), request)
@@ -68,14 +69,15 @@ class EventQuerySet(PageQuerySet):
             "translation_key", "title", "url_path", "last_published_at", "audience", "starts_at", "ends_at",
             "all_day", "summary", "place", "address", "organiser", "cancelled",
         )  # fmt: skip
-        events = (
-            events.filter(ends_at__lt=search.now) if search.past else events.filter(ends_at__gte=search.now)
-        )
+        if search.past:
+            events = events.filter(ends_at__lt=search.now).order_by("-starts_at")
+        else:
+            events = events.filter(ends_at__gte=search.now).order_by("starts_at")
         if search.audiences:
             events = events.filter(audience__in=search.audiences)
         if search.theme:
             events = events.filter(themes=search.theme)
-        return events.order_by("-starts_at" if search.past else "starts_at")[: search.limit]
+        return events[: search.limit]
 
 
 class EventPage(ThemedPage):
@@ -105,7 +107,7 @@ class EventPage(ThemedPage):
     )
     body = BodyField(verbose_name="texte", blank=True)
 
-    objects = PageManager.from_queryset(EventQuerySet)()
+    objects: ClassVar = PageManager.from_queryset(EventQuerySet)()
 
     search_kind = search_kinds.EVENT_SEARCH_KIND
     searched_fields = (*DEFAULT_SEARCHED_FIELDS, "place", "address", "organiser", "cancelled_note")
@@ -146,14 +148,14 @@ class EventPage(ThemedPage):
             )
         ]
 
-    def clean(self):
+    def clean(self) -> None:
         super().clean()
         if self.all_day and self.ends_at:
             self.ends_at = timezone.localtime(self.ends_at).replace(hour=23, minute=59, second=59)
         if self.starts_at and self.ends_at and self.ends_at < self.starts_at:
             raise ValidationError({"ends_at": "La fin ne peut pas précéder le début."})
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         return super().get_context(request, *args, **kwargs) | {
             "entry": event_to_agenda_entry(self, request),
             "is_over": self.ends_at < timezone.now(),

@@ -6,15 +6,15 @@ Submissions are stored for a limited time and read in the back office.
 from __future__ import annotations
 
 import secrets
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.db import models, transaction
-from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
+from django.http import HttpRequest, HttpResponse, HttpResponseRedirect, QueryDict
 from django.template.response import TemplateResponse
 from django.utils.cache import add_never_cache_headers
 from modelcluster.fields import ParentalKey
 from wagtail.admin.panels import InlinePanel
-from wagtail.contrib.forms.models import FORM_FIELD_CHOICES, AbstractFormField, FormMixin
+from wagtail.contrib.forms.models import FORM_FIELD_CHOICES, AbstractFormField, FormMixin, FormSubmission
 
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 from cms.site.pages.fields import BodyField
@@ -31,10 +31,15 @@ from cms.site.pages.public_forms.form_notification import notify_network, send_c
 
 if TYPE_CHECKING:
     from django.forms import Form
+    from django_stubs_ext import StrOrPromise
+
+    from cms.site.pages.public_forms.form_totals import SubmissionsView
 
 
 #: Wagtail's field types without "hidden", which asks the visitor nothing.
-FIELD_TYPE_CHOICES = [choice for choice in FORM_FIELD_CHOICES if choice[0] != "hidden"]
+FIELD_TYPE_CHOICES: list[tuple[str, StrOrPromise]] = [
+    (name, label) for name, label in FORM_FIELD_CHOICES if name != "hidden"
+]
 FIELD_TYPE_CHOICES.append(("scale", "Note de 1 à 5"))
 RESUBMIT_MESSAGE = (
     "Le formulaire est resté ouvert trop longtemps ou a été envoyé trop vite : envoyez-le de nouveau."
@@ -103,7 +108,7 @@ class FormPage(FormMixin, IntroducedPage):
     class Meta:
         verbose_name = "formulaire"
 
-    def serve(self, request, *args, **kwargs):
+    def serve(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if request.method == "POST":
             response = self.handle_post(request)
         elif "merci" in request.GET:
@@ -115,7 +120,7 @@ class FormPage(FormMixin, IntroducedPage):
         add_never_cache_headers(response)
         return response
 
-    def guard(self, *data, **options) -> SpamGuardForm:
+    def guard(self, *data: QueryDict, **options: Any) -> SpamGuardForm:
         """Build this page's anti-spam form (honeypot field and signed timestamp)."""
         return SpamGuardForm(*data, page_key=self.pk, **options)
 
@@ -167,20 +172,21 @@ class FormPage(FormMixin, IntroducedPage):
         """Save the submission and queue its e-mails atomically. After a failure, it can be sent again."""
         try:
             with transaction.atomic():
-                notify_network(page=self, submission=self.process_form_submission(form))
+                submission = self.process_form_submission(form)
+                notify_network(page=self, submission=submission)
                 send_confirmation(page=self, form=form)
         except BaseException:
             guard.give_back()
             raise
 
-    def process_form_submission(self, form):
+    def process_form_submission(self, form: Form) -> FormSubmission:
         """Store each answer under the text of its question, so that editing the form never relabels it."""
         answers = {question: form.cleaned_data[name] for name, question in self.get_questions().items()}
         return self.get_submission_class().objects.create(page=self, form_data=answers)
 
     def get_questions(self) -> dict[str, str]:
         """Map the name of each field to its label, numbered if several fields have the same one."""
-        questions = {}
+        questions: dict[str, str] = {}
         for field in self.get_form_fields():
             label = field.label
             number = 1
@@ -190,7 +196,7 @@ class FormPage(FormMixin, IntroducedPage):
             questions[field.clean_name] = label
         return questions
 
-    def get_data_fields(self):
+    def get_data_fields(self) -> list[tuple[str, str]]:
         """List the columns of the submissions: the current questions, then former ones that have answers."""
         columns = {question: question for question in self.get_questions().values()}
         for answers in self.get_submissions().order_by("pk").values_list("form_data", flat=True).iterator():
@@ -198,7 +204,7 @@ class FormPage(FormMixin, IntroducedPage):
                 columns.setdefault(question, f"{question} (ancienne question)")
         return [("submit_time", "Date d’envoi"), *columns.items()]
 
-    def get_submissions_list_view_class(self):
+    def get_submissions_list_view_class(self) -> type[SubmissionsView]:
         from cms.site.pages.public_forms.form_totals import (
             SubmissionsView,  # Wagtail's views need all the models loaded.
         )
@@ -208,5 +214,5 @@ class FormPage(FormMixin, IntroducedPage):
     def redirect_to_confirmation(self) -> HttpResponseRedirect:
         return HttpResponseRedirect(f"{self.get_url()}?merci")
 
-    def get_preview_context(self, request, mode_name):
+    def get_preview_context(self, request: HttpRequest, mode_name: str) -> dict[str, Any]:
         return super().get_preview_context(request, mode_name) | {"guard": self.guard(), "error_message": ""}

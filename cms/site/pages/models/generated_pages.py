@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
+
+from django.http import HttpRequest
 
 from cms.privacy import table_policies
 from cms.site.pages.fields import BodyField
@@ -24,7 +26,7 @@ class SiteMapPage(IntroducedPage):
     class Meta:
         verbose_name = "plan du site"
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         return super().get_context(request, *args, **kwargs) | {"branches": get_site_map_tree(request)}
 
 
@@ -41,7 +43,7 @@ class PersonalDataPage(IntroducedPage):
     class Meta:
         verbose_name = "page des données personnelles"
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         return super().get_context(request, *args, **kwargs) | {
             "sections": privacy_sections.get_sections(),
             "policies_by_purpose": self.get_policies_by_purpose(),
@@ -50,7 +52,7 @@ class PersonalDataPage(IntroducedPage):
     @staticmethod
     def get_policies_by_purpose() -> list[tuple[str, list[TablePolicy]]]:
         """Return the personal-data declarations of all tables, grouped by purpose."""
-        purposes = {}
+        purposes: dict[str, list[TablePolicy]] = {}
         for declaration in table_policies.get_table_policies():
             purposes.setdefault(declaration.purpose, []).append(declaration)
         return list(purposes.items())

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from itertools import groupby
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.http import HttpRequest
 
@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 
 
 def make_body_field(default: Callable[[], list[dict]]) -> BodyField:
+    """Return the `body` of a composed page. `default` returns its first blocks, in their stored form."""
     return BodyField(
         COMPOSED_PAGE_BLOCKS,
         verbose_name="blocs",
@@ -34,7 +35,9 @@ def get_default_home_blocks() -> list[dict]:
     return [
         {"type": "hero", "value": {"show_search": True}},
         {"type": "audiences", "value": {"audiences": audiences}},
-        *({"type": name, "value": {}} for name in ("news", "agenda", "map")),
+        {"type": "news", "value": {}},
+        {"type": "agenda", "value": {}},
+        {"type": "map", "value": {}},
     ]
 
 
@@ -45,18 +48,22 @@ def get_default_landing_blocks() -> list[dict]:
 class ComposedPage(BasePage):
     """The abstract base of a page whose `body` is made of sections. Its hero describes it when shared."""
 
+    body: BodyField
+    max_count: int | None  # type: ignore[assignment]  # mypy only trusts the direct parent of a page type.
+
     api_fields = ["body"]
     content_panels = [*BasePage.content_panels, "body"]
 
     class Meta:
         abstract = True
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         runs = groupby(load_blocks(self.body), key=lambda block: isinstance(block.block, SectionBlock))
+        sign_up_blocks = self.body.blocks_by_name("sign_up")
         return super().get_context(request, *args, **kwargs) | {
             "block_runs": [(is_section, list(run)) for is_section, run in runs],
             "block_types": {block.block_type for block in self.body},
-            "has_sign_up": any(block.value["course"] for block in self.body.blocks_by_name("sign_up")),
+            "has_sign_up": any(block.value["course"] for block in sign_up_blocks),
         }
 
     @property
@@ -75,7 +82,8 @@ class ComposedPage(BasePage):
     @property
     def metadata_image(self) -> Image | None:
         hero = self.body.first_block_by_name("hero")
-        return self.share_image or (hero and hero.value["image"])
+        hero_image = hero.value["image"] if hero else None
+        return self.share_image or hero_image
 
 
 class HomePage(ComposedPage):

@@ -22,7 +22,7 @@ class ImageCredit(models.Model):
         verbose_name_plural = "crédits des images"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return ", ".join(part for part in (self.author, self.get_licence_display()) if part)
 
     @property

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
 
 from django.db import models
 from django.db.models import prefetch_related_objects
+from django.http import HttpRequest
 from django.utils.text import slugify
 from wagtail.admin.panels import MultiFieldPanel
 
@@ -16,6 +18,7 @@ from cms.site.pages.models.base import IntroducedPage
 
 if TYPE_CHECKING:
     from wagtail.images.models import Image
+    from wagtail.rich_text import RichText
 
 
 class ListingPage(IntroducedPage):
@@ -25,6 +28,20 @@ class ListingPage(IntroducedPage):
 
     class Meta:
         abstract = True
+
+
+@dataclass(frozen=True)
+class FaqEntry:
+    question: str
+    answer: RichText
+    anchor: str
+
+
+@dataclass(frozen=True)
+class QuestionGroup:
+    title: str
+    anchor: str
+    questions: list[FaqEntry]
 
 
 class FaqPage(ListingPage):
@@ -40,27 +57,22 @@ class FaqPage(ListingPage):
     class Meta:
         verbose_name = "page de questions fréquentes"
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         return super().get_context(request, *args, **kwargs) | {"groups": self.get_question_groups()}
 
-    def get_question_groups(self) -> list[dict]:
+    def get_question_groups(self) -> list[QuestionGroup]:
         """Return the subjects and their questions, each with an anchor that is unique on the page."""
-        used_anchors = set()
-        return [
-            {
-                "title": block.value["title"],
-                "anchor": make_unique_anchor(block.value["title"], used_anchors),
-                "questions": [
-                    {
-                        "question": item["question"],
-                        "answer": item["answer"],
-                        "anchor": make_unique_anchor(item["question"], used_anchors),
-                    }
-                    for item in block.value["questions"]
-                ],
-            }
-            for block in self.subjects
-        ]
+        used_anchors: set[str] = set()
+        groups = []
+        for block in self.subjects:
+            title = block.value["title"]
+            group_anchor = make_unique_anchor(title, used_anchors)
+            questions = []
+            for item in block.value["questions"]:
+                anchor = make_unique_anchor(item["question"], used_anchors)
+                questions.append(FaqEntry(item["question"], item["answer"], anchor))
+            groups.append(QuestionGroup(title, group_anchor, questions))
+        return groups
 
 
 def make_unique_anchor(text: str, used_anchors: set[str]) -> str:
@@ -98,7 +110,7 @@ class TeamPage(ListingPage):
     class Meta:
         verbose_name = "page d’équipe"
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         photos = self.photos()
         if photos:  # Load all the renditions in one query.
             prefetch_related_objects(photos, "renditions")
@@ -133,13 +145,13 @@ class PressPage(ListingPage):
     class Meta:
         verbose_name = "page de presse"
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         releases = sorted(
             (block.value for block in self.releases), key=lambda release: release["date"], reverse=True
         )
+        has_contact = any((self.contact_name, self.contact_role, self.contact_email, self.contact_phone))
         return super().get_context(request, *args, **kwargs) | {
             "latest_releases": releases,
-            "has_contact": any(
-                (self.contact_name, self.contact_role, self.contact_email, self.contact_phone)
-            ),
+            "has_contact": has_contact,
+            "is_empty": not (releases or self.kits or has_contact),
         }

@@ -1,6 +1,6 @@
 """Settings of the main menu, the footer and the social networks."""
 
-from typing import Self
+from typing import Any, Self
 
 from django.db import models
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
@@ -18,7 +18,7 @@ class LayoutSettings(BaseGenericSetting):
     class Meta:
         abstract = True
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         if self.network_id is None:
             self.network = NetworkSettings.load()
         super().save(*args, **kwargs)

@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import Self
+from typing import Any, ClassVar, Self
 
 from django.db import models
 from django.db.models import Q
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.utils import timezone
 from wagtail.admin.panels import FieldRowPanel, MultiFieldPanel
 from wagtail.models import PageManager
 from wagtail.query import PageQuerySet
+from wagtail.url_routing import RouteResult
 
 from cms.site.pages.editing.forms import NewsForm
 from cms.site.pages.fields import BodyField, optional_foreign_key
@@ -22,8 +23,8 @@ from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.models.base import IntroducedPage
 from cms.site.pages.models.news_category import NewsCategory
 from cms.site.pages.models.theme import ThemedPage
-from cms.site.pages.serving.page_lookup import HAS_VERSIONS
-from cms.site.pages.syndication.news_archive import NewsArchive
+from cms.site.pages.serving.page_lookup import HAS_VERSIONS, record_walked_page
+from cms.site.pages.syndication.news_archive import NewsArchive, NewsCount
 
 PER_PAGE = 12
 MAX_RELATED_NEWS = 3
@@ -58,11 +59,11 @@ class NewsIndexPage(IntroducedPage):
     class Meta:
         verbose_name = "rubrique des actualités"
 
-    def route(self, request, path_components):
+    def route(self, request: HttpRequest, path_components: list[str]) -> RouteResult:
         """Load a news page with its image and category, which Wagtail's routing would load one by one."""
         if not path_components:
             return super().route(request, path_components)
-        request.pages_walked = (*getattr(request, "pages_walked", ()), self)
+        record_walked_page(request, self)
         pages = NewsPage.objects.select_related("image__credit", "category").annotate(
             has_versions=HAS_VERSIONS
         )
@@ -72,7 +73,7 @@ class NewsIndexPage(IntroducedPage):
         )
         return page.route(request, rest)
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         archive = NewsArchive(self.counts(), request.GET.get("annee", ""), request.GET.get("categorie", ""))
         items = self.items().filter(**archive.conditions())
         return super().get_context(request, *args, **kwargs) | {
@@ -84,17 +85,14 @@ class NewsIndexPage(IntroducedPage):
         """Return the public news under this page, latest first."""
         return NewsPage.objects.child_of(self).for_listing()
 
-    def counts(self) -> list[tuple[int, str | None, str | None, int]]:
-        """Count the public news, as (year, category slug, category name, count) tuples.
-
-        The slug and the name are None for news without a category.
-        """
+    def counts(self) -> list[NewsCount]:
+        """Count the public news by year and category, in the order of the categories."""
         items = filter_public_pages(NewsPage.objects.child_of(self))
         group_by = ("published_on__year", "category__order", "category__name", "category__slug")
         rows = (
             items.order_by().values_list(*group_by).annotate(models.Count("pk")).order_by("category__order")
         )
-        return [(year, slug, name, count) for year, _, name, slug, count in rows]
+        return [NewsCount(year, slug, name, count) for year, _, name, slug, count in rows]
 
 
 class NewsPage(ThemedPage):
@@ -109,7 +107,7 @@ class NewsPage(ThemedPage):
     image_caption = models.CharField("légende", max_length=250, blank=True)
     body = BodyField(verbose_name="texte", blank=True)
 
-    objects = PageManager.from_queryset(NewsQuerySet)()
+    objects: ClassVar = PageManager.from_queryset(NewsQuerySet)()
 
     search_kind = search_kinds.NEWS_SEARCH_KIND
 
@@ -139,12 +137,12 @@ class NewsPage(ThemedPage):
         verbose_name = "actualité"
         verbose_name_plural = "actualités"
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         if self.live:
             self.set_default_date()
         super().save(*args, **kwargs)
 
-    def serve_preview(self, request, mode_name):
+    def serve_preview(self, request: HttpRequest, mode_name: str) -> HttpResponse:
         self.set_default_date()
         return super().serve_preview(request, mode_name)
 
@@ -152,7 +150,7 @@ class NewsPage(ThemedPage):
         """Default published_on to the date of first publication, or to today if it was never published."""
         self.published_on = self.published_on or timezone.localdate(self.first_published_at)
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         return super().get_context(request, *args, **kwargs) | {"related_news": self.related()}
 
     def related(self) -> list[NewsPage]:
@@ -166,7 +164,8 @@ class NewsPage(ThemedPage):
 
     def index_url(self, request: HttpRequest) -> str:
         """Return the URL of the news index, derived from this page's URL to avoid a query."""
-        return f"{self.get_url(request).rstrip('/').rpartition('/')[0]}/"
+        parent_url, _, _slug = self.get_url(request).rstrip("/").rpartition("/")
+        return f"{parent_url}/"
 
     @property
     def search_date(self) -> date | None:
@@ -175,4 +174,7 @@ class NewsPage(ThemedPage):
     @property
     def updated_on(self) -> date | None:
         """The date of the last update, or None unless it is later than published_on."""
-        return self.changed_on if self.changed_on and self.changed_on > self.published_on else None
+        changed_on = self.changed_on
+        if changed_on is None or self.published_on is None:  # A draft may have no date.
+            return None
+        return changed_on if changed_on > self.published_on else None

@@ -13,5 +13,5 @@ class NewsCategory(models.Model):
         verbose_name_plural = "catégories d’actualités"
         ordering = ["order", "name"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name

@@ -13,6 +13,7 @@ from cms.core.fields import CleanedField
 from cms.site.pages import rules
 from cms.site.pages.fields import optional_foreign_key
 
+DEFAULT_SHORT_NAME = "Réseau"
 #: The relations that the header and footer of every page need, loaded with select_related().
 LAYOUT_RELATIONS = ("logo", "menuandfootersettings", "alertbanner__link_page")
 
@@ -26,7 +27,7 @@ class SiteTheme(models.TextChoices):
 
 
 #: The files of static/fonts/ that each theme needs for its first paint.
-THEME_FONTS = {
+THEME_FONTS: dict[str, tuple[str, ...]] = {
     SiteTheme.MESH: ("atkinson-hyperlegible-next",),
     SiteTheme.JOURNAL: ("source-sans-3", "source-serif-4-semibold"),
     SiteTheme.PEBBLE: ("nunito",),
@@ -36,7 +37,7 @@ THEME_FONTS = {
 @register_setting(icon="home")
 class NetworkSettings(BaseGenericSetting):
     name = models.CharField("nom du réseau", max_length=120, default="Réseau régional de cancérologie")
-    short_name = models.CharField("nom court", max_length=40, default="Réseau")
+    short_name = models.CharField("nom court", max_length=40, default=DEFAULT_SHORT_NAME)
     structure_label = models.CharField(
         "appellation de la structure",
         max_length=120,
@@ -122,7 +123,7 @@ class NetworkSettings(BaseGenericSetting):
     class Meta:
         verbose_name = "identité du réseau"
 
-    def clean(self):
+    def clean(self) -> None:
         super().clean()
         if bool(self.header_button_label) != bool(self.header_button_url):
             missing = "header_button_url" if self.header_button_label else "header_button_label"
@@ -152,13 +153,16 @@ class NetworkSettings(BaseGenericSetting):
     @property
     def compact_name(self) -> str:
         """The name for small screens: the short name, or the full name while the short one is the default."""
-        default_short_name = self._meta.get_field("short_name").default
-        return self.name if self.short_name == default_short_name else self.short_name
+        return self.name if self.short_name == DEFAULT_SHORT_NAME else self.short_name
 
     def legal_line(self) -> str:
         """Return the association's legal form and its RNA and SIREN numbers on one line."""
-        numbers = (("RNA", self.rna), ("SIREN", self.siren))
-        return ", ".join([self.legal_form, *(f"{label} {number}" for label, number in numbers if number)])
+        parts = [self.legal_form]
+        if self.rna:
+            parts.append(f"RNA {self.rna}")
+        if self.siren:
+            parts.append(f"SIREN {self.siren}")
+        return ", ".join(parts)
 
     def get_footer_page_ids(self) -> list[int]:
         """Return the primary keys of the pages linked in the footer, published or not, in display order."""

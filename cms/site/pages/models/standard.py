@@ -1,5 +1,7 @@
 """The standard text page, with a menu of its section."""
 
+from typing import Any
+
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.http import HttpRequest
@@ -39,7 +41,7 @@ class StandardPage(IntroducedPage):
     class Meta:
         verbose_name = "page de texte"
 
-    def clean(self):
+    def clean(self) -> None:
         super().clean()
         self.language = self.language or Language.FRENCH
         if self.original_id and self.language == Language.FRENCH:
@@ -50,7 +52,7 @@ class StandardPage(IntroducedPage):
             sources = StandardPage.objects.filter(pk=self.original_id).exclude(original=self.pk or 0)
             self.original_id = sources.values_list("original", flat=True).first() or self.original_id
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         return super().get_context(request, *args, **kwargs) | {
             "section_menu": self.get_section_menu(request)
         }

@@ -23,7 +23,7 @@ class Theme(models.Model):
         verbose_name_plural = "thèmes"
         ordering = ["kind", "order", "name"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
 

@@ -6,6 +6,7 @@ Wagtail runs two queries per level: one for the Page row and one for its specifi
 import re
 from collections.abc import Sequence
 from itertools import accumulate
+from typing import TypeVar
 
 from django.db.models.expressions import RawSQL
 from django.http import Http404, HttpRequest
@@ -21,7 +22,16 @@ MAX_PREFETCHED_LEVELS = 6
 HAS_VERSIONS = RawSQL("EXISTS (SELECT 1 FROM pages_standardpage WHERE original_id = wagtailcore_page.id)", ())
 
 
-def find_child(request: HttpRequest | None, page: Page, slugs: Sequence[str]) -> Page | None:
+PageT = TypeVar("PageT", bound=Page)
+
+
+def record_walked_page(request: HttpRequest, page: Page) -> None:
+    """Add a page to those that routing went through, from which the breadcrumbs are made."""
+    walked = getattr(request, "pages_walked", ())
+    request.pages_walked = (*walked, page)  # type: ignore[attr-defined]
+
+
+def find_child(request: HttpRequest, page: Page, slugs: Sequence[str]) -> Page | None:
     """Return the child page that has the first slug, or None if there is none or the path is too deep.
 
     The pages for all the slugs are fetched together and cached on the request. The specific fields of an
@@ -54,16 +64,15 @@ def _fetch_pages_along_path(page: Page, slugs: Sequence[str]) -> dict[str, Page]
 PAGE_PATH_PATTERN = re.compile(r"[\w\-/]+")
 
 
-def get_public_page_or_404(request: HttpRequest, path: str, *models: type[Page]) -> Page:
+def get_public_page_or_404(request: HttpRequest, path: str, *models: type[PageT]) -> PageT:
     """Return the live, unrestricted page of one of these types at a path, or raise Http404.
 
     Wagtail's URL pattern does not match dots, so files such as flux.rss have Django views that call this.
     """
     route = Page.route_for_request(request, path) if PAGE_PATH_PATTERN.fullmatch(path) else None
     page = route.page if route else None
-    if (
-        not isinstance(page, models)
-        or not filter_public_pages(type(page).objects.filter(pk=page.pk)).exists()
-    ):
+    if not isinstance(page, models):
+        raise Http404
+    if not filter_public_pages(type(page).objects.filter(pk=page.pk)).exists():
         raise Http404
     return page

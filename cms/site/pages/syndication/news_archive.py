@@ -9,6 +9,16 @@ from cms.core.query_filters import get_chosen
 
 
 @dataclass(frozen=True)
+class NewsCount:
+    """The number of news pages in a year and a category, which is None for those that have none."""
+
+    year: int
+    category_slug: str | None
+    category_name: str | None
+    count: int
+
+
+@dataclass(frozen=True)
 class ArchiveChoice:
     """A year or category to filter by, with the number of news pages that it would show."""
 
@@ -22,24 +32,21 @@ class NewsArchive:
     """The available filters, the selected ones, and the number of matching news pages.
 
     Args:
-        rows: Tuples of (year, category slug or None, category name, number of news pages).
         year: The year from the query string. Some news page must have it.
         category: The category slug from the query string. Some news page must have it.
     """
 
-    def __init__(
-        self, rows: Iterable[tuple[int, str | None, str | None, int]], year: str = "", category: str = ""
-    ) -> None:
+    def __init__(self, rows: Iterable[NewsCount], year: str = "", category: str = "") -> None:
         self.rows = list(rows)
-        names_by_slug = {slug: name for _, slug, name, _ in self.rows if slug}
-        self.year = get_chosen("Année", year, [row_year for row_year, *_ in self.rows])
+        names_by_slug = {row.category_slug: row.category_name for row in self.rows if row.category_slug}
+        self.year = get_chosen("Année", year, [row.year for row in self.rows])
         self.category = get_chosen("Catégorie", category, names_by_slug)
         self.category_name = names_by_slug.get(category, "")
         self._names = names_by_slug
 
     def conditions(self) -> dict[str, int | str]:
         """Return the QuerySet.filter() arguments for the selected year and category."""
-        lookups = {}
+        lookups: dict[str, int | str] = {}
         if self.year:
             lookups["published_on__year"] = self.year
         if self.category:
@@ -52,7 +59,7 @@ class NewsArchive:
 
     def years(self) -> list[ArchiveChoice]:
         """Return the selected year and those that have news in the selected category, latest first."""
-        all_years = sorted({year for year, *_ in self.rows}, reverse=True)
+        all_years = sorted({row.year for row in self.rows}, reverse=True)
         choices = [
             ArchiveChoice(str(y), str(y), self._count(y, self.category), y == self.year) for y in all_years
         ]
@@ -67,8 +74,9 @@ class NewsArchive:
         return [choice for choice in choices if choice.count or choice.chosen]
 
     def _count(self, year: int | None, category: str | None) -> int:
-        return sum(
-            number
-            for row_year, slug, _, number in self.rows
-            if (year is None or row_year == year) and (category is None or slug == category)
-        )
+        rows = self.rows
+        if year is not None:
+            rows = [row for row in rows if row.year == year]
+        if category is not None:
+            rows = [row for row in rows if row.category_slug == category]
+        return sum(row.count for row in rows)

@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from cms.site.pages.models import NewsCategory, NewsPage, Theme
-from cms.site.pages.syndication.news_archive import NewsArchive
+from cms.site.pages.syndication.news_archive import NewsArchive, NewsCount
 from tests.public_site import add_news, publish, reserve
 from tests.shared_fixtures import shared_fixture
 
@@ -75,8 +75,10 @@ def test_unknown_filter_shows_no_news_but_odd_paging_does(client, site, life):
 def test_counts_of_the_archive_add_up(rows, year, category):
     year = year if year in [str(row[0]) for row in rows] else ""
     category = category if category and category in [row[1] for row in rows] else ""
-    rows = [(row_year, slug, slug and slug.upper(), count) for row_year, slug, count in rows]
-    total = sum(row[3] for row in rows)
+    rows = [
+        NewsCount(row_year, slug, slug.upper() if slug else None, count) for row_year, slug, count in rows
+    ]
+    total = sum(row.count for row in rows)
     archive = NewsArchive(rows, year, category)
     assert 0 <= archive.count <= total
     assert NewsArchive(rows).count == total

@@ -255,7 +255,7 @@ class TestNewsAndEvents:
         add_hidden_pages(site.news, NewsPage, category=category)
         request = make_request()
         assert list(site.news.items()) == latest_news({"request": request})["pages"] == [latest, filed]
-        assert {slug: count for _, slug, _, count in site.news.counts()} == {"essai": 1, None: 1}
+        assert {row.category_slug: row.count for row in site.news.counts()} == {"essai": 1, None: 1}
         assert titles(feed_items.get_news_feed_items(request, site.news)) == ["Dernière", "Classée"]
         assert titles(feed_items.get_news_feed_items(make_request(categorie="essai"), site.news)) == [
             "Classée"
