@@ -61,6 +61,8 @@ def _parse_json_entries(content: bytes) -> list[tuple] | None:
     if not isinstance(feed, dict) or "jsonfeed.org" not in str(feed.get("version")):
         return None
     entries = feed.get("items")
+    if not isinstance(entries, list):
+        return []
     return [
         (
             entry.get("url"),
@@ -68,7 +70,7 @@ def _parse_json_entries(content: bytes) -> list[tuple] | None:
             entry.get("summary") or entry.get("content_text") or entry.get("content_html"),
             parse_iso_date(entry.get("date_published")),
         )
-        for entry in (entries if isinstance(entries, list) else [])
+        for entry in entries
         if isinstance(entry, dict)
     ]
 
@@ -95,7 +97,10 @@ def _parse_xml_entries(content: bytes) -> list[tuple] | None:
 def _get_date(entry: dict) -> date | None:
     """Return the day of publication of an entry in the network's time zone, or None."""
     utc_time = entry.get("published_parsed") or dict(entry).get("updated_parsed")
+    if not utc_time:
+        return None
     try:
-        return timezone.localdate(datetime(*utc_time[:5], tzinfo=UTC)) if utc_time else None
+        year, month, day, hour, minute = utc_time[:5]
+        return timezone.localdate(datetime(year, month, day, hour, minute, tzinfo=UTC))
     except (ValueError, OverflowError):
         return None

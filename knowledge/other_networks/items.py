@@ -9,7 +9,7 @@ from django.core.exceptions import SuspiciousOperation
 from django.utils.encoding import iri_to_uri
 from django.utils.text import Truncator
 
-from cms.core.cleaners import normalize_line
+from cms.core.cleaners import MAX_URL_LENGTH, normalize_line
 from cms.core.rich_text import html_to_text
 from knowledge.other_networks.models import MAX_SUMMARY_LENGTH, SharedItem
 
@@ -40,8 +40,10 @@ class FetchedItem:
 
 def to_plain_line(html: object) -> str:
     """Convert HTML to a single line of plain text, or return "" if the value is not a string."""
+    if not isinstance(html, str):
+        return ""
     try:
-        return normalize_line(html_to_text(html[:MAX_INPUT_LENGTH])) if isinstance(html, str) else ""
+        return normalize_line(html_to_text(html[:MAX_INPUT_LENGTH]))
     except SuspiciousOperation:  # Django's strip_tags() rejects tags that are nested too deeply.
         return ""
 
@@ -61,16 +63,13 @@ def parse_iso_date(text: object) -> date | None:
 
 def resolve_http_url(base_url: str, link: object) -> str:
     """Return a link as an absolute, encoded URL, or "" if it is not HTTP(S) or is too long to store."""
+    if not isinstance(link, str) or not link.strip():
+        return ""
     try:
-        url = iri_to_uri(urljoin(base_url, link.strip())) if isinstance(link, str) and link.strip() else ""
+        url = iri_to_uri(urljoin(base_url, link.strip()))
         parts = urlsplit(url)
     except ValueError:
         return ""
-    max_length = SharedItem._meta.get_field("url").max_length
-    return (
-        url
-        if parts.scheme in ("http", "https")
-        and parts.hostname
-        and len(url.encode(errors="replace")) <= max_length
-        else ""
-    )
+    if parts.scheme not in ("http", "https") or not parts.hostname:
+        return ""
+    return url if len(url.encode(errors="replace")) <= MAX_URL_LENGTH else ""

@@ -92,7 +92,9 @@ def test_new_version_keeps_typed_descriptions_and_added_pictures(user):
     def get_draft():
         return GuidelinePage.objects.get().get_latest_revision_as_object()
 
-    lifecycle, _ = import_word_file(file=upload(picture(), CHART, picture("JPEG"), picture()), user=user)
+    lifecycle = import_word_file(
+        file=upload(picture(), CHART, picture("JPEG"), picture()), user=user
+    ).lifecycle
     draft = get_draft()
     body = list(draft.body.raw_data)
     body[0]["value"]["image"]["alt_text"] = "Coupe"

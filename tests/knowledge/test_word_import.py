@@ -107,7 +107,7 @@ def word_file(*parts, note=""):
 
 def values(*parts, **options):
     """Return the value of each block. A text has plain spaces."""
-    blocks = convert(word_file(*parts, **options))[0]
+    blocks = convert(word_file(*parts, **options)).blocks
     return [b["value"].replace("\u00a0", " ") if isinstance(b["value"], str) else b["value"] for b in blocks]
 
 
@@ -204,13 +204,14 @@ def test_text_keeps_its_meaning(runs, html):
     ],
 )
 def test_deleted_and_hidden_text_is_left_out_and_quoted(removed):
-    blocks, _, [remark] = convert(word_file(paragraph(f"{removed}<w:ins>{run('85')}</w:ins>{run(' mg')}")))
-    assert blocks == [{"type": "paragraph", "value": "<p>85 mg</p>"}]
+    document = convert(word_file(paragraph(f"{removed}<w:ins>{run('85')}</w:ins>{run(' mg')}")))
+    [remark] = document.remarks
+    assert document.blocks == [{"type": "paragraph", "value": "<p>85 mg</p>"}]
     assert remark.endswith("n’a pas été repris : « 100 ».")
 
 
 def test_lost_colour_is_quoted():
-    [remark] = convert(word_file(paragraph(run("Hors AMM", '<w:color w:val="FF0000"/>'))))[2]
+    [remark] = convert(word_file(paragraph(run("Hors AMM", '<w:color w:val="FF0000"/>')))).remarks
     assert remark == "La couleur, le surlignage ou le soulignement a été retiré : « Hors AMM »."
 
 
@@ -320,7 +321,7 @@ def test_table_too_wide_to_be_kept_gets_a_mark():
 )
 def test_summary_is_a_box_only_if_whole_and_always_replaces_the_former_one(end, kinds):
     former = {"type": "callout", "value": {"title": "L'Essentiel", "text": "<p>85 mg</p>"}, "id": "a"}
-    blocks = convert(word_file(paragraph("L’essentiel", "Heading1"), paragraph("Donner 65 mg") + end))[0]
+    blocks = convert(word_file(paragraph("L’essentiel", "Heading1"), paragraph("Donner 65 mg") + end)).blocks
     merged = word_import.merge_blocks(blocks, [former])
     assert [block["type"] for block in merged] == kinds
     assert "85" not in str(merged)
@@ -370,7 +371,7 @@ def test_zip_bomb_is_stopped(monkeypatch):
 
 def test_import_creates_one_draft_whose_marks_block_validation(user):
     parts = paragraph("<m:oMath/>"), picture(), picture()
-    lifecycle, _ = word_import.import_word_file(file=upload(*parts), user=user)
+    lifecycle = word_import.import_word_file(file=upload(*parts), user=user).lifecycle
     with pytest.raises(BusinessRuleError, match="existe déjà"):
         word_import.import_word_file(file=upload(*parts), user=user)
     page = GuidelinePage.objects.get()
@@ -388,12 +389,14 @@ def test_new_version_keeps_block_ids_pictures_and_what_word_cannot_give(user):
 
     summary = chapter("L’essentiel", "Opérer.")
     drugs = chapter("Traitement", "Donner 85 mg le matin.")
-    lifecycle, _ = word_import.import_word_file(file=upload(summary, drugs, picture()), user=user)
+    lifecycle = word_import.import_word_file(file=upload(summary, drugs, picture()), user=user).lifecycle
     before = GuidelinePage.objects.get().get_latest_revision_as_object()
     before.body.insert(2, ("callout", {"tone": "warning", "title": "Vigilance", "text": "<p>Peser.</p>"}))
     before = before.save_revision().as_object()
     parts = summary.replace("Opérer", "Surveiller"), chapter("Bilan", "Scanner."), drugs.replace("85", "65")
-    _, [remark] = word_import.import_word_file(file=upload(*parts, picture()), user=user, lifecycle=lifecycle)
+    [remark] = word_import.import_word_file(
+        file=upload(*parts, picture()), user=user, lifecycle=lifecycle
+    ).remarks
     assert "relisez-les" in remark
     after = GuidelinePage.objects.get().get_latest_revision_as_object()
     old_ids = [block.id for block in before.body]
@@ -423,7 +426,9 @@ def test_text_under_review_or_locked_by_someone_else_is_not_replaced(site, user,
 
 @pytest.mark.parametrize(("title", "slug"), [("Œil", "oeil"), ("???", "referentiel"), ("é" * 255, "e" * 200)])
 def test_any_title_gets_an_address(user, title, slug):
-    lifecycle, _ = word_import.import_word_file(file=upload(paragraph("Texte")), user=user, title=title)
+    lifecycle = word_import.import_word_file(
+        file=upload(paragraph("Texte")), user=user, title=title
+    ).lifecycle
     assert lifecycle.page.slug == slug
     assert GuidelineIndexPage.objects.get().add_guideline(title).slug == f"{slug}-2"
 

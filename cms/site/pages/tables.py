@@ -47,8 +47,22 @@ class Cell:
         return "".join(f' {name}="{span}"' for name, span in spans.items() if span > 1)
 
 
-def read_table(source: str, format_text: Callable[[str], str] = str) -> tuple[list[list[Cell]], int]:
-    """Return the rows of a table, with the short ones padded, and the number of header rows.
+@dataclass(frozen=True)
+class Table:
+    rows: list[list[Cell]]
+    header_row_count: int
+
+    @property
+    def head(self) -> list[list[Cell]]:
+        return self.rows[: self.header_row_count]
+
+    @property
+    def body(self) -> list[list[Cell]]:
+        return self.rows[self.header_row_count :]
+
+
+def read_table(source: str, format_text: Callable[[str], str] = str) -> Table:
+    """Read a table, and pad its short rows.
 
     The header is the first rows that are in a <thead> or hold only <th>, and those merged with them.
 
@@ -58,35 +72,60 @@ def read_table(source: str, format_text: Callable[[str], str] = str) -> tuple[li
     from lxml import etree, html
 
     if not source.lstrip().lower().startswith("<table"):
-        lines = parse_table(source)
-        texts = [[escape(format_text(text), quote=False) for text in line] for line in lines]
-        return [[Cell(text, left) for left, text in enumerate(line)] for line in texts], 1
+        return _read_text_table(source, format_text)
     parser = html.HTMLParser(encoding="utf-8", remove_comments=True, remove_pis=True)
     root = html.document_fromstring(source.encode(), parser=parser)
     etree.strip_elements(root, "script", "style", with_tail=False)
     elements = root.xpath("//tr[count(ancestor::table) = 1]")
+    rows = _read_rows(elements, format_text)
+    return Table(rows, _count_header_rows(elements, rows))
+
+
+def _read_text_table(source: str, format_text: Callable[[str], str]) -> Table:
+    rows = []
+    for line in parse_table(source):
+        texts = [escape(format_text(text), quote=False) for text in line]
+        rows.append([Cell(text, column) for column, text in enumerate(texts)])
+    return Table(rows, header_row_count=1)
+
+
+def _read_rows(elements: list[HtmlElement], format_text: Callable[[str], str]) -> list[list[Cell]]:
+    """Place the cells of each <tr> in the columns that the merged cells above leave free."""
     rows: list[list[Cell]] = [[] for _ in elements]
     free_from: dict[int, int] = {}  # For each column, the first row that no cell covers yet.
     holes = []
-    header_rows = 0
     for top, element in enumerate(elements):
         left = 0
         for child in element.iterchildren("td", "th"):
             while left <= MAX_COLUMNS and free_from.get(left, 0) > top:
                 left += 1
-            room = next((n for n in range(MAX_COLUMNS) if free_from.get(left + n, 0) > top), MAX_COLUMNS)
-            spans = _get_span(child, "colspan", room), _get_span(child, "rowspan", len(rows) - top)
-            cell = Cell(_read_cell(child, format_text), left, *spans)
+            covered_offsets = (
+                offset for offset in range(MAX_COLUMNS) if free_from.get(left + offset, 0) > top
+            )
+            free_width = next(covered_offsets, MAX_COLUMNS)
+            colspan = _get_span(child, "colspan", free_width)
+            rowspan = _get_span(child, "rowspan", len(rows) - top)
+            cell = Cell(_read_cell(child, format_text), left, colspan, rowspan)
             rows[top].append(cell)
             left += cell.colspan
             free_from |= dict.fromkeys(range(cell.column, left), top + cell.rowspan)
         holes += [(top, column) for column in range(left, MAX_COLUMNS) if free_from.get(column, 0) <= top]
-        if top < header_rows or (top == header_rows and element.xpath("parent::thead or not(td)")):
-            header_rows = max([header_rows, top + 1, *(top + cell.rowspan for cell in rows[top])])
     for top, column in holes:
         if column in free_from:
             rows[top].append(Cell("", column))
-    return rows, header_rows if header_rows < len(rows) else 0
+    return rows
+
+
+def _count_header_rows(elements: list[HtmlElement], rows: list[list[Cell]]) -> int:
+    """Return the number of header rows, or 0 if they would leave the table without a body."""
+    count = 0
+    for top, element in enumerate(elements):
+        is_merged_with_header = top < count
+        if not is_merged_with_header and not element.xpath("parent::thead or not(td)"):
+            break
+        height = max((cell.rowspan for cell in rows[top]), default=1)
+        count = max(count, top + height)
+    return count if count < len(rows) else 0
 
 
 def _get_span(cell: HtmlElement, name: str, limit: int) -> int:
@@ -113,7 +152,7 @@ def _flatten(element: HtmlElement) -> None:
     if element.tag in BLOCK_TAGS:
         element.text = f"\n{element.text}"
         element.tail = f"\n{element.tail}"
-    is_link = element.tag == "a" and check_url(element.get("href", ""))
+    is_link = element.tag == "a" and bool(check_url(element.get("href", "")))
     if element.tag in INLINE_TAGS and element.text_content().strip():
         element.tag = INLINE_TAGS[element.tag]
     elif not is_link:
@@ -128,7 +167,10 @@ def _add_list_marker(item: HtmlElement) -> None:
         marker = "◦" if item.xpath("ancestor::li") else "•"
     # The first words stay on the line of the marker, even if they are in a paragraph.
     for text in item.xpath(".//text()"):
-        setattr(text.getparent(), "tail" if text.is_tail else "text", text.lstrip())
+        if text.is_tail:
+            text.getparent().tail = text.lstrip()
+        else:
+            text.getparent().text = text.lstrip()
         if text.strip():
             break
     item.text = f"{marker} {item.text}"
@@ -140,11 +182,11 @@ def clean_table(source: str) -> str:
     It keeps merged cells, header rows, bold, italics, superscripts, subscripts and links. The paragraphs,
     list items and nested cells of a cell become its lines. Pictures and the caption are left out.
     """
-    rows, header_rows = read_table(source)
-    if not any(cell.html for row in rows for cell in row):
+    table = read_table(source)
+    if not any(cell.html for row in table.rows for cell in row):
         return ""
-    head = f"<thead>{_write_rows(rows[:header_rows], 'th')}</thead>" if header_rows else ""
-    return f"<table>{head}<tbody>{_write_rows(rows[header_rows:], 'td')}</tbody></table>"
+    head = f"<thead>{_write_rows(table.head, 'th')}</thead>" if table.head else ""
+    return f"<table>{head}<tbody>{_write_rows(table.body, 'td')}</tbody></table>"
 
 
 def _write_rows(rows: list[list[Cell]], tag: str) -> str:
@@ -159,9 +201,10 @@ def get_width(rows: list[list[Cell]]) -> int:
 
 def table_to_text(source: str, separator: str) -> str:
     """Return a table as plain text: a line for each row, with `separator` between its cells."""
-    rows, _ = read_table(source)
-    texts = [
-        {cell.column: html_to_text(cell.html.replace("<br>", "\u00a0; ")) for cell in row} for row in rows
-    ]
+    rows = read_table(source).rows
     columns = range(min(get_width(rows), MAX_COLUMNS))
-    return "\n".join(separator.join(row.get(column, MERGED_CELL) for column in columns) for row in texts)
+    lines = []
+    for row in rows:
+        texts = {cell.column: html_to_text(cell.html.replace("<br>", "\u00a0; ")) for cell in row}
+        lines.append(separator.join(texts.get(column, MERGED_CELL) for column in columns))
+    return "\n".join(lines)

@@ -29,12 +29,12 @@ class WordImportView(ActionView):
     success_message = "le brouillon est enregistré. Comparez-le au document Word."
 
     def perform(self, data):
-        lifecycle, remarks = word_import.import_word_file(
+        result = word_import.import_word_file(
             lifecycle=getattr(self, "object", None), user=self.request.user, **data
         )
-        for remark in remarks:
+        for remark in result.remarks:
             messages.warning(self.request, remark)
-        return lifecycle
+        return result.lifecycle
 
 
 class WordVersionImportView(WordImportView, TransitionView):

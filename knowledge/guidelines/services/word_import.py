@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Container
+from dataclasses import dataclass
 from hashlib import sha1
 from io import BytesIO
-from itertools import product
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -31,6 +31,7 @@ from knowledge.models import GuidelineIndexPage
 if TYPE_CHECKING:
     from association.people.models import User
     from knowledge.guidelines.models.versions import GuidelineLifecycle
+    from knowledge.guidelines.word.conversion import ConvertedDocument
 
 WORD_LIMITS = ResourceLimits(
     unzipped=0,
@@ -44,7 +45,15 @@ IMPORTED_BLOCKS = ("paragraph", "table", "picture", "references", "notes")
 MIN_SIMILARITY = 0.25
 
 
-def read_word_file(file: File) -> tuple[list[dict], list[bytes], list[str]]:
+@dataclass(frozen=True)
+class WordImportResult:
+    """The guideline that received the draft, and French remarks on what was left out."""
+
+    lifecycle: GuidelineLifecycle
+    remarks: list[str]
+
+
+def read_word_file(file: File) -> ConvertedDocument:
     """Return the result of `conversion.convert` for a file, computed in the bounded reader.
 
     Raises:
@@ -54,10 +63,12 @@ def read_word_file(file: File) -> tuple[list[dict], list[bytes], list[str]]:
 
     content = file.read()
     if content.startswith(OLE_SIGNATURE):
+        if "EncryptedPackage".encode("utf-16-le") in content:
+            raise BusinessRuleError(
+                "Ce document est protégé par un mot de passe : dans Word, enregistrez-le sans mot de passe."
+            )
         raise BusinessRuleError(
-            "Ce document est protégé par un mot de passe : dans Word, enregistrez-le sans mot de passe."
-            if "EncryptedPackage".encode("utf-16-le") in content
-            else "Ce document est à l’ancien format .doc : dans Word, enregistrez-le au format .docx."
+            "Ce document est à l’ancien format .doc : dans Word, enregistrez-le au format .docx."
         )
     try:
         return read_with_limits(WORD_LIMITS, lambda: convert(content))
@@ -78,8 +89,8 @@ def check_can_import(lifecycle: GuidelineLifecycle) -> None:
 
 def import_word_file(
     *, file: File, user: User, title: str = "", lifecycle: GuidelineLifecycle | None = None
-) -> tuple[GuidelineLifecycle, list[str]]:
-    """Save a .docx file as a draft. Return the guideline, and French remarks on what was left out.
+) -> WordImportResult:
+    """Save a .docx file as a draft.
 
     Args:
         title: The title of a new guideline. It defaults to the name of the file.
@@ -88,26 +99,35 @@ def import_word_file(
     Raises:
         BusinessRuleError: The file cannot be read, the title is taken, or the user may not write this text.
     """
-    blocks, pictures, remarks = read_word_file(file)
+    document = read_word_file(file)
+    blocks = document.blocks
+    remarks = list(document.remarks)
     if not blocks:
         raise BusinessRuleError("Ce document est vide.")
     with transaction.atomic():
-        lifecycle = lock_guideline(lifecycle or _create_guideline(title or Path(file.name or "").stem, user))
+        if lifecycle is None:
+            lifecycle = _create_guideline(title or Path(file.name or "").stem, user)
+        lifecycle = lock_guideline(lifecycle)
         check_can_import(lifecycle)
         page = lifecycle.page.get_latest_revision_as_object()
         lock = lifecycle.page.get_lock()
         if not page.permissions_for_user(user).can_edit() or (lock and lock.for_user(user)):
             raise BusinessRuleError("Cette page est verrouillée, ou vous n’avez pas le droit de la modifier.")
-        for picture in (block["value"] for block in blocks if block["type"] == "picture"):
-            content = pictures[picture["image"]["image"]]
+        for picture in _get_pictures(blocks):
+            content = document.pictures[picture["image"]["image"]]
             picture["image"]["image"] = _store_image(content, picture["caption"] or page.title, user)
         previous = list(page.body.raw_data)
-        page.body = merge_blocks(blocks, previous, _keep_settled_pictures(blocks, previous))
+        kept_ids = _keep_settled_pictures(blocks, previous)
+        page.body = merge_blocks(blocks, previous, kept_ids)
         if len(page.body) > len(blocks):
             remarks.append("Les arbres, encadrés et images ajoutés sur le site sont conservés : relisez-les.")
         page.save_revision(user=user, log_action=True, clean=False)
         audit.record(lifecycle, "knowledge.import_word", user=user)
-    return lifecycle, remarks
+    return WordImportResult(lifecycle, remarks)
+
+
+def _get_pictures(blocks: list[dict]) -> list[dict]:
+    return [block["value"] for block in blocks if block["type"] == "picture"]
 
 
 def _create_guideline(title: str, user: User) -> GuidelineLifecycle:
@@ -123,13 +143,14 @@ def _store_image(content: bytes, title: str, user: User) -> int:
     """Return the ID of the library's image that has this content, which is added if there is none."""
     digest = sha1(content, usedforsecurity=False).hexdigest()
     images = get_image_model().objects.filter(collection=Collection.get_first_root_node(), file_hash=digest)
-    upload = ImageFile(BytesIO(content), f"{digest}.{Image.open(BytesIO(content)).format}".lower())
-    return (
-        images.first()
-        or images.create(
+    image_format = Image.open(BytesIO(content)).format
+    upload = ImageFile(BytesIO(content), f"{digest}.{image_format}".lower())
+    image = images.first()
+    if image is None:
+        image = images.create(
             title=title[:255], file=upload, file_hash=digest, file_size=len(content), uploaded_by_user=user
         )
-    ).pk
+    return image.pk
 
 
 def _keep_settled_pictures(imported: list[dict], previous: list[dict]) -> set[str]:
@@ -138,18 +159,18 @@ def _keep_settled_pictures(imported: list[dict], previous: list[dict]) -> set[st
     Returns:
         The IDs of the previous picture blocks that were added on the site, such as for a drawing.
     """
-    blocks = [block for block in previous if block["type"] == "picture" and block["value"]["image"]]
-    uses = {
-        pk: [block for block in blocks if block["value"]["image"]["image"] == pk]
-        for pk in {block["value"]["image"]["image"] for block in blocks}
-    }
-    for new in (block["value"] for block in imported if block["type"] == "picture"):
+    uses: dict[int, list[dict]] = {}
+    for block in previous:
+        if block["type"] == "picture" and block["value"]["image"]:
+            image_id = block["value"]["image"]["image"]
+            uses.setdefault(image_id, []).append(block)
+    for new in _get_pictures(imported):
+        remaining_uses = uses.get(new["image"]["image"])
+        if not remaining_uses:
+            continue
         # A picture that is used twice has two descriptions, which are given back in order.
-        if (
-            (left := uses.get(new["image"]["image"]))
-            and _is_described(old := left.pop(0)["value"])
-            and not _is_described(new)
-        ):
+        old = remaining_uses.pop(0)["value"]
+        if _is_described(old) and not _is_described(new):
             new["image"] = old["image"]
     # An imported file is named after its hash.
     added = get_image_model().objects.filter(pk__in=uses).exclude(file__regex="[0-9a-f]{40}")
@@ -158,11 +179,12 @@ def _keep_settled_pictures(imported: list[dict], previous: list[dict]) -> set[st
 
 def _is_described(picture: dict) -> bool:
     """Return whether a raw picture is decorative, or described otherwise than by its caption or a mark."""
+    if picture["image"]["decorative"]:
+        return True
     text = picture["image"]["alt_text"] or ""
-    return picture["image"]["decorative"] or not (
-        text.split() == (picture.get("caption") or "")[:255].split()
-        or UNFILLED_PLACEHOLDER_PATTERN.search(text)
-    )
+    caption = picture.get("caption") or ""
+    repeats_caption = text.split() == caption[:255].split()
+    return not repeats_caption and not UNFILLED_PLACEHOLDER_PATTERN.search(text)
 
 
 def merge_blocks(imported: list[dict], previous: list[dict], kept_ids: Container[str] = ()) -> list[dict]:
@@ -174,29 +196,44 @@ def merge_blocks(imported: list[dict], previous: list[dict], kept_ids: Container
     Args:
         kept_ids: The previous blocks to keep although Word can give their type.
     """
-    old, new = (
-        [{*re.findall(r"\w+", str(block["value"]))} for block in blocks] for blocks in (previous, imported)
-    )
-    pairs = sorted(
-        (-len(old[before] & new[after]) / (len(old[before] | new[after]) or 1), before, after)
-        for before, after in product(range(len(old)), range(len(new)))
-        if previous[before]["type"] == imported[after]["type"]
-        and previous[before]["id"] not in kept_ids
-        and is_summary(previous[before]) == is_summary(imported[after])
-    )
     blocks = [dict(block) for block in imported]
-    for score, before, after in pairs:
-        if -score >= MIN_SIMILARITY and all(previous[before]["id"] != block.get("id") for block in blocks):
-            blocks[after].setdefault("id", previous[before]["id"])
+    _reuse_ids(blocks, [block for block in previous if block["id"] not in kept_ids])
     # The former « L’essentiel » would stay on top of the page even if the new one is a plain section.
     has_summary = any(map(is_summary, imported)) or any(
         section.anchor == "s-lessentiel" for section in get_sections(imported)
     )
     for rank, block in enumerate(previous):
-        if block["id"] in kept_ids or (
-            block["type"] not in IMPORTED_BLOCKS and not (has_summary and is_summary(block))
-        ):
+        is_replaced = block["type"] in IMPORTED_BLOCKS or (has_summary and is_summary(block))
+        if block["id"] in kept_ids or not is_replaced:
             earlier = {other["id"] for other in previous[:rank]}
             places = [place for place, other in enumerate(blocks, start=1) if other.get("id") in earlier]
             blocks.insert(max(places, default=0), block)
     return blocks
+
+
+def _reuse_ids(blocks: list[dict], previous: list[dict]) -> None:
+    """Give blocks the IDs of the previous ones that they resemble, starting with the closest pairs."""
+    old_words = [_get_words(block) for block in previous]
+    new_words = [_get_words(block) for block in blocks]
+    similarities = {}
+    for old_rank, old in enumerate(previous):
+        for new_rank, new in enumerate(blocks):
+            if old["type"] == new["type"] and is_summary(old) == is_summary(new):
+                similarities[old_rank, new_rank] = _get_similarity(old_words[old_rank], new_words[new_rank])
+    pairs = [pair for pair, similarity in similarities.items() if similarity >= MIN_SIMILARITY]
+    pairs.sort(key=lambda pair: similarities[pair], reverse=True)
+    for old_rank, new_rank in pairs:
+        old_id = previous[old_rank]["id"]
+        is_taken = any(block.get("id") == old_id for block in blocks)
+        if not is_taken:
+            blocks[new_rank].setdefault("id", old_id)
+
+
+def _get_words(block: dict) -> set[str]:
+    return set(re.findall(r"\w+", str(block["value"])))
+
+
+def _get_similarity(first: set[str], second: set[str]) -> float:
+    """Return the share of their words that two blocks have in common, from 0 to 1."""
+    all_words = first | second
+    return len(first & second) / len(all_words) if all_words else 0

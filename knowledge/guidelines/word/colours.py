@@ -65,7 +65,9 @@ def name_colour(code: str, min_chroma: int = MIN_FILL_CHROMA) -> str:
 def _read_text(runs: list[Element]) -> str:
     text = ""
     for run in runs:
-        letters = "".join(find(run, "w:t/text()")) or "(symbole)" * len(find(run, "w:sym"))
+        letters = "".join(find(run, "w:t/text()"))
+        if not letters:
+            letters = "(symbole)" * len(find(run, "w:sym"))
         if find(run, "w:rPr/w:vertAlign/@w:val = 'superscript'"):
             letters = format_script(letters, "sup")
         text += f" {letters}" if find(run, "w:br | w:tab") else letters
@@ -78,7 +80,8 @@ def _quote(passages: list[str]) -> str:
         is_long = len(passage) > MAX_QUOTE_LENGTH
         text = passage[:MAX_QUOTE_LENGTH].rsplit(" ", 1)[0] + "…" if is_long else passage
         quotes.append(f"« {text} »")
-    return ", ".join(quotes[:MAX_QUOTES]) + ("…" if quotes[MAX_QUOTES:] else "")
+    ellipsis = "…" if len(quotes) > MAX_QUOTES else ""
+    return ", ".join(quotes[:MAX_QUOTES]) + ellipsis
 
 
 def _add_mark(paragraph: Element, loss: str) -> None:
@@ -178,17 +181,21 @@ def mark_coloured_cells(root: Element) -> None:
 
 def _read_row(row: Element) -> list[Cell]:
     """Return the cells of a row, without those that continue a cell of the row above."""
-    return [
-        Cell(
+    cells = []
+    for column, element in enumerate(find(row, "w:tc | w:sdt/*/w:tc")):
+        paragraphs = find(element, ".//w:p")
+        if not paragraphs or find(element, "w:tcPr/w:vMerge[not(@w:val = 'restart')]"):
+            continue
+        texts = [_read_text(find(paragraph, ".//w:r")) for paragraph in paragraphs]
+        cell = Cell(
             paragraph=paragraphs[-1],
-            text=" ".join(_read_text(find(paragraph, ".//w:r")) for paragraph in paragraphs).strip(),
-            fill=_read_fill(cell),
+            text=" ".join(texts).strip(),
+            fill=_read_fill(element),
             is_first=column == 0,
-            is_bold=not find(cell, ".//w:r[normalize-space(w:t)][not(w:rPr/w:b)]"),
+            is_bold=not find(element, ".//w:r[normalize-space(w:t)][not(w:rPr/w:b)]"),
         )
-        for column, cell in enumerate(find(row, "w:tc | w:sdt/*/w:tc"))
-        if (paragraphs := find(cell, ".//w:p")) and not find(cell, "w:tcPr/w:vMerge[not(@w:val = 'restart')]")
-    ]
+        cells.append(cell)
+    return cells
 
 
 def _read_fill(cell: Element) -> str:
@@ -208,26 +215,37 @@ def _get_fills(cells: list[Cell]) -> set[str]:
 
 def _find_meaningful_cells(table: Element) -> list[Cell]:
     """Return the filled cells of a table, except headers, stripes, and columns of text in one colour."""
-    rows = [cells for row in find(table, "w:tr | w:sdt/*/w:tr") if (cells := _read_row(row))]
+    rows = [_read_row(row) for row in find(table, "w:tr | w:sdt/*/w:tr")]
+    rows = [row for row in rows if row]
     header = rows.pop(0) if rows and not _has_swatch(rows[0]) else []
     has_columns = any(len(row) > 1 for row in rows)
-    sections = [
-        list(section)
-        for is_title, section in groupby(rows, lambda row: has_columns and _is_title_row(row, header))
-        if not is_title
-    ]
+    groups = groupby(rows, lambda row: has_columns and _is_title_row(row, header))
+    sections = [list(section) for is_title, section in groups if not is_title]
     body = [row for section in sections for row in section]
     has_bar = any(map(_is_bar, body))
     patterns = {tuple(cell.fill for cell in row) for row in body}
-    if len(body) > 1 and len(patterns) == 1 and not has_bar and not any(map(_has_swatch, body)):
+    has_identical_rows = len(body) > 1 and len(patterns) == 1
+    if has_identical_rows and not has_bar and not any(map(_has_swatch, body)):
         return []
-    labels = [[[cell for cell in row if cell.is_first] for row in section] for section in sections]
-    data = [[[cell for cell in row if not cell.is_first] for row in section] for section in sections]
+    labels = [[_get_label_cells(row) for row in section] for section in sections]
+    data = [[_get_data_cells(row) for row in section] for section in sections]
     marks_labels = not _is_plain_or_striped(labels)
     marks_data = not _is_plain_or_striped(data) or has_bar
-    return [
-        cell for row in body for cell in row if cell.fill and (marks_labels if cell.is_first else marks_data)
-    ]
+    cells = []
+    for row in body:
+        if marks_labels:
+            cells += _get_label_cells(row)
+        if marks_data:
+            cells += _get_data_cells(row)
+    return [cell for cell in cells if cell.fill]
+
+
+def _get_label_cells(row: list[Cell]) -> list[Cell]:
+    return [cell for cell in row if cell.is_first]
+
+
+def _get_data_cells(row: list[Cell]) -> list[Cell]:
+    return [cell for cell in row if not cell.is_first]
 
 
 def _has_swatch(row: list[Cell]) -> bool:
@@ -267,4 +285,5 @@ def _is_plain_or_striped(sections: list[list[list[Cell]]]) -> bool:
         for section in sections
         for above, below in pairwise(filter(None, section))
     )
-    return is_pale and alternates and len(set(map(name_colour, shades))) == 1
+    hues = {name_colour(shade) for shade in shades}
+    return is_pale and alternates and len(hues) == 1

@@ -4,6 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import dataclass
 
 import lxml.html
 import mammoth
@@ -86,20 +87,33 @@ CITATION_PATTERN = re.compile(rf"<a .*?</a>|\[{NUMBERS}\]|(?<=[^\W\d]{{4}})[.,;]
 #: « L’essentiel » becomes a box, unless the box would lack part of it: a heading, a table or a picture.
 SUMMARY_PATTERN = re.compile(r"<h2>[\W\d]*l.essentiel\W*</h2>((?!.*<h\d).+)", re.IGNORECASE)
 CONTINUATION_XPATH = "following-sibling::*[self::h2 or self::table or self::img][1][not(self::h2)]"
+MAX_REMARK_QUOTES = 8
+MAX_QUOTE_LENGTH = 80
 
 
-def convert(content: bytes) -> tuple[list[dict], list[bytes], list[str]]:
+@dataclass(frozen=True)
+class ConvertedDocument:
+    """The content of a Word document.
+
+    Attributes:
+        blocks: Raw blocks without IDs. The image of a picture block is an index in `pictures`.
+        pictures: The content of the picture files.
+        remarks: French sentences on what was left out.
+    """
+
+    blocks: list[dict]
+    pictures: list[bytes]
+    remarks: list[str]
+
+
+def convert(content: bytes) -> ConvertedDocument:
     """Convert a .docx file. Call it through `read_with_limits`: its cost has no bound of its own.
-
-    Returns:
-        Raw blocks without IDs, the files of the pictures, and French remarks on what was left out. The image
-        of a picture block is the index of its file.
 
     Raises:
         Exception: Any error, if the file is not a sound Word document.
     """
     document = Preparation(content)
-    pictures = list[bytes]()
+    pictures: list[bytes] = []
     html = mammoth.convert_to_html(
         document.file,
         style_map=STYLE_MAP,
@@ -115,12 +129,21 @@ def convert(content: bytes) -> tuple[list[dict], list[bytes], list[str]]:
             link.drop_tag()
     _arrange_lists(root)
     _arrange_pictures(root)
-    remarks = [
-        f"{remark} : « {' », « '.join(quotes[:8])} »{'…' if quotes[8:] else '.'}"
-        for remark, passages in document.remarks.items()
-        if (quotes := [text[:80] for text in dict.fromkeys(map(str.strip, passages)) if text]) and remark
-    ]
-    return list(_make_blocks(root)), pictures, remarks
+    blocks = list(_make_blocks(root))
+    return ConvertedDocument(blocks, pictures, _format_remarks(document.remarks))
+
+
+def _format_remarks(passages_by_remark: dict[str, list[str]]) -> list[str]:
+    """Return each remark that concerns some text, followed by the start of its first passages."""
+    remarks = []
+    for remark, passages in passages_by_remark.items():
+        distinct_passages = dict.fromkeys(passage.strip() for passage in passages)
+        quotes = [passage[:MAX_QUOTE_LENGTH] for passage in distinct_passages if passage]
+        if remark and quotes:
+            quoted = " », « ".join(quotes[:MAX_REMARK_QUOTES])
+            ending = "…" if len(quotes) > MAX_REMARK_QUOTES else "."
+            remarks.append(f"{remark} : « {quoted} »{ending}")
+    return remarks
 
 
 def _add_picture(image: Image, pictures: list[bytes]) -> str:
@@ -142,9 +165,8 @@ def _arrange_lists(root: HtmlElement) -> None:
         line = re.sub(r"</?(?!(a|b|i|sup|sub|img)\b)\w[^>]*>", " ", _to_html(note))
         root.append(lxml.html.fromstring(f'<p class="notes">{number}. {line.strip()}</p>'))
     etree.strip_elements(root, "ol")
-    for element in root.xpath(
-        ".//li[not(text() or *[not(self::ul)])]/ul | .//li[not(text() or *[not(self::ul)])]"
-    ):
+    textless_item = ".//li[not(text() or *[not(self::ul)])]"
+    for element in root.xpath(f"{textless_item}/ul | {textless_item}"):
         element.drop_tag()
 
 
@@ -154,14 +176,15 @@ def _arrange_pictures(root: HtmlElement) -> None:
         outer = picture.xpath("ancestor-or-self::*[parent::div]")[0]
         copy = etree.Element("img", picture.attrib)
         picture.tag = "span"
-        picture.text = make_mark("image placée sous le tableau") * (outer.tag == "table")
+        picture.text = make_mark("image placée sous le tableau") if outer.tag == "table" else ""
         outer.addnext(copy)
     etree.strip_tags(root, "span")
     for empty in root.xpath("*[not(self::img)][not(normalize-space())]"):
         root.remove(empty)
     # A caption that has a link, or could belong to both its neighbours, stays where it is. In a series, the
     # first caption settles the others if they are above, and the last one if they are below.
-    for paragraph in (paragraphs := root.xpath("p[not(.//a)]")) + paragraphs[::-1]:
+    paragraphs = root.xpath("p[not(.//a)]")
+    for paragraph in [*paragraphs, *reversed(paragraphs)]:
         if caption := CAPTION_PATTERN.fullmatch(html_to_text(_to_html(paragraph))):
             neighbours = paragraph.xpath(CAPTIONED_XPATH, tag=caption.lastgroup)
             if [neighbour.tag for neighbour in neighbours] == [caption.lastgroup]:
@@ -172,31 +195,51 @@ def _arrange_pictures(root: HtmlElement) -> None:
 def _link_citations(html: str, references: Counter[str]) -> str:
     """Link each cited number to its reference, unless none or several have that number."""
 
-    def link_number(number: re.Match) -> str:
-        return f'<a href="#ref-{number[0]}">{number[0]}</a>' if references[number[0]] == 1 else number[0]
+    def link_number(match: re.Match[str]) -> str:
+        number = match[0]
+        return f'<a href="#ref-{number}">{number}</a>' if references[number] == 1 else number
 
-    return CITATION_PATTERN.sub(
-        lambda match: match[0] if match[0].startswith("<a ") else re.sub(r"\d+", link_number, match[0]), html
-    )
+    def link_citation(match: re.Match[str]) -> str:
+        citation = match[0]
+        if citation.startswith("<a "):
+            return citation
+        return re.sub(r"\d+", link_number, citation)
+
+    return CITATION_PATTERN.sub(link_citation, html)
+
+
+def _count_references(root: HtmlElement) -> Counter[str]:
+    """Count the references that have each number."""
+    references: Counter[str] = Counter()
+    for entry in root.find_class("references"):
+        if number := re.search(r"\d+", entry.text_content()):
+            references[number[0]] += 1
+    return references
+
+
+def _group_elements(root: HtmlElement) -> list[tuple[str, list[HtmlElement]]]:
+    """Return the kind and the elements of each block. The class that gave an element its kind is removed."""
+    groups = []
+    elements: list[HtmlElement] = []
+    previous_kind = None
+    for element in root:
+        default_kind = element.tag if element.tag in ("table", "img") else "paragraph"
+        kind = element.attrib.pop("class", default_kind)
+        if kind != previous_kind or element.tag in ("h2", "table", "img"):
+            elements = []
+            groups.append((kind, elements))
+        elements.append(element)
+        previous_kind = kind
+    return groups
 
 
 def _make_blocks(root: HtmlElement) -> Iterator[dict]:
     """Yield the blocks. The text is cut before each main heading, for a readable comparison of versions."""
-    references = Counter(
-        number
-        for entry in root.find_class("references")
-        for number in re.findall(r"\d+", entry.text_content())[:1]
-    )
-    runs: list[tuple[str, list[HtmlElement]]] = []
-    for element in root:
-        kind = element.attrib.pop("class", element.tag if element.tag in ("table", "img") else "paragraph")
-        if not runs or runs[-1][0] != kind or element.tag in ("h2", "table", "img"):
-            runs.append((kind, []))
-        runs[-1][1].append(element)
-    for kind, elements in runs:
+    references = _count_references(root)
+    for kind, elements in _group_elements(root):
         html = "".join(map(_to_html, elements))
         first = elements[0]
-        caption = elements[0].get("title", "")
+        caption = first.get("title", "")
         if kind == "img":
             alt = first.get("alt") or caption or make_mark("description de l’image")
             image = {"image": int(first.get("src")), "alt_text": alt[:255], "decorative": False}
@@ -210,9 +253,8 @@ def _make_blocks(root: HtmlElement) -> Iterator[dict]:
         elif (summary := SUMMARY_PATTERN.fullmatch(html)) and not first.xpath(CONTINUATION_XPATH):
             text = _link_citations(summary[1], references)
             yield {"type": "callout", "value": {"tone": "info", "title": "L’essentiel", "text": text}}
+        elif kind == "references":
+            yield {"type": kind, "value": html}
         else:
             title = "<h2>Notes</h2>" if kind == "notes" else ""
-            yield {
-                "type": kind,
-                "value": html if kind == "references" else title + _link_citations(html, references),
-            }
+            yield {"type": kind, "value": title + _link_citations(html, references)}

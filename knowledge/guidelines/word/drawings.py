@@ -44,7 +44,9 @@ def gather_drawings(root: Element) -> None:
             mark = make_mark("le passage qui suit était dans une zone de texte, vérifiez sa place")
             content = [_make_paragraph(mark), *boxes]
         else:
-            content = [element for box in boxes for element in (_make_paragraph(BOX_START), box)]
+            content = []
+            for box in boxes:
+                content += [_make_paragraph(BOX_START), box]
             content.append(_make_paragraph(DRAWING_END))
         for element in reversed(content):
             anchor.addnext(element)

@@ -2,6 +2,7 @@
 
 import re
 from collections import defaultdict
+from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
@@ -32,11 +33,18 @@ def find(element: Element, path: str, **variables: object) -> Any:
 
 def read_properties(element: Element) -> Properties:
     """Return the properties that an element sets itself. One that has no attribute is switched on."""
-    return {
-        etree.QName(child).localname: value
-        for child in find(element, "w:name | w:pPr/* | w:pPr/w:numPr/* | w:rPr/* | self::w:lvl/*")
-        if (value := next(filter(None, map(child.get, VALUE_ATTRIBUTES)), "" if child.attrib else "1"))
-    }
+    properties = {}
+    for child in find(element, "w:name | w:pPr/* | w:pPr/w:numPr/* | w:rPr/* | self::w:lvl/*"):
+        if value := _read_value(child):
+            properties[etree.QName(child).localname] = value
+    return properties
+
+
+def _read_value(element: Element) -> str:
+    for attribute in VALUE_ATTRIBUTES:
+        if value := element.get(attribute):
+            return value
+    return "" if element.attrib else "1"
 
 
 def is_on(properties: Properties, *names: str) -> bool:
@@ -45,14 +53,29 @@ def is_on(properties: Properties, *names: str) -> bool:
 
 def format_number(number: int, kind: str) -> str:
     """Write the number of a list item in a format of Word. An unknown format gives digits."""
-    tens = ROMAN_DIGITS[number // 10 % 10].translate(str.maketrans("ivx", "xlc"))
-    text = {
-        "Roman": tens + ROMAN_DIGITS[number % 10],
-        "Letter": chr(ord("a") + (number - 1) % 26) * ((number + 25) // 26),
-        "decimalZero": f"{number:02}",
-        "none": "",
-    }.get(re.sub("^(upper|lower)", "", kind), str(number))
+    notation = re.sub("^(upper|lower)", "", kind)
+    if notation == "Roman":
+        tens = ROMAN_DIGITS[number // 10 % 10].translate(str.maketrans("ivx", "xlc"))
+        text = tens + ROMAN_DIGITS[number % 10]
+    elif notation == "Letter":  # After z come aa, bb, cc.
+        rounds, position = divmod(number - 1, 26)
+        text = chr(ord("a") + position) * (rounds + 1)
+    elif notation == "decimalZero":
+        text = f"{number:02}"
+    elif notation == "none":
+        text = ""
+    else:
+        text = str(number)
     return text.upper() if kind.startswith("upper") else text
+
+
+@dataclass(frozen=True)
+class ListMarker:
+    """The number of a list item as Word shows it, or its bullet. It is empty outside a list."""
+
+    text: str = ""
+    font: str = ""
+    is_bullet: bool = False
 
 
 class Formats:
@@ -66,15 +89,17 @@ class Formats:
 
     def get_style(self, style_id: str | None) -> Properties:
         """Return the properties of a style, with those that it inherits."""
-        if (style := self.styles.get(style_id)) is None:
+        style = self.styles.get(style_id)
+        if style is None:
             return {}
         own = read_properties(style)
         if heading := re.fullmatch(r"heading (\d)", own.get("name", "").lower()):
             own["outlineLvl"] = str(int(heading[1]) - 1)
-        return self.get_style(find(style, "string(w:basedOn/@w:val)")) | own
+        parent_id = find(style, "string(w:basedOn/@w:val)")
+        return self.get_style(parent_id) | own
 
-    def count_item(self, list_id: str, depth: int) -> tuple[str, Properties]:
-        """Count an item of a list. Return its number as Word shows it, or its bullet, and its level."""
+    def count_item(self, list_id: str, depth: int) -> ListMarker:
+        """Count an item of a list, and return its marker."""
         definitions = find(
             self.root,
             "w:numbering/*[@w:numId = $id or @w:abstractNumId = $shared or w:styleLink/@w:val"
@@ -88,18 +113,21 @@ class Formats:
             for level in definition.iter(qn("w:lvl"))
         }
         if depth not in levels:
-            return "", {}
+            return ListMarker()
+        own_level = levels[depth]
         # Lists that share a definition share their count, but each may restart it once.
         counters = self.counters[definitions[0]]
         for restart in find(definitions[-1], "w:lvlOverride[@w:ilvl = $depth]/w:startOverride", depth=depth):
             counters[depth] = int(restart.get(qn("w:val"))) - 1
             restart.getparent().remove(restart)
-        counters[depth] = counters.get(depth, int(levels[depth].get("start", 0)) - 1) + 1
-        marker = levels[depth].get("lvlText", "")
+        start = int(own_level.get("start", 0))
+        counters[depth] = counters[depth] + 1 if depth in counters else start
+        marker = own_level.get("lvlText", "")
         for rank, level in levels.items():
             if rank <= depth:
                 number = counters.setdefault(rank, int(level.get("start", 0)))
                 marker = marker.replace(f"%{rank + 1}", format_number(number, level.get("numFmt", "")))
             elif level.get("lvlRestart") != "0":
                 counters.pop(rank, None)
-        return marker, levels[depth]
+        is_bullet = own_level.get("numFmt") == "bullet"
+        return ListMarker(marker, own_level.get("rFonts", ""), is_bullet)

@@ -19,7 +19,7 @@ from cms.core.symbol_fonts import PRIVATE_USE_OFFSET, SYMBOL_FONT_TO_UNICODE, WI
 from cms.site.pages.tables import MAX_COLUMNS, MAX_ROWS
 from knowledge.guidelines.word.colours import TextColours, mark_coloured_cells
 from knowledge.guidelines.word.drawings import gather_drawings
-from knowledge.guidelines.word.formats import Formats, Properties, find, is_on, read_properties
+from knowledge.guidelines.word.formats import Formats, ListMarker, Properties, find, is_on, read_properties
 from knowledge.guidelines.word.marks import make_mark, make_run
 
 PART_PATTERN = re.compile(r"word/(document|styles|numbering|footnotes|endnotes)\d*\.xml")
@@ -83,19 +83,34 @@ REFERENCES_TITLE_PATTERN = re.compile(
     r"[\W\dIVX]*(r[ée]f[ée]rences?( bibliographiques?)?|bibliograph(ie|y))\W*", re.IGNORECASE
 )
 SIGN_FONT_PATTERN = re.compile(r"symbol(mt)?$|wingdings|webdings|.*dingbats|marlett|mtextra|monotypesorts")
-SIGN_FONTS = dict.fromkeys(("symbol", "symbolmt"), SYMBOL_FONT_TO_UNICODE) | {
-    "wingdings": WINGDINGS_TO_UNICODE
+SIGN_FONTS = {
+    "symbol": SYMBOL_FONT_TO_UNICODE,
+    "symbolmt": SYMBOL_FONT_TO_UNICODE,
+    "wingdings": WINGDINGS_TO_UNICODE,
 }
+MEANINGFUL_BULLETS = frozenset("✗✓☒☑☐↑↓↗↘+±")
+#: The outline level of what is not a heading. Those of headings start at 0.
+BODY_TEXT_LEVEL = 9
+#: A paragraph that has this many characters is not a heading, whatever its style.
+LONG_PARAGRAPH_LENGTH = 250
+REFERENCE_NUMBER_PATTERN = re.compile(r"\[?\d{1,3}(?![\w-])")
+#: The default colour, or one whose three channels are equal.
+NEUTRAL_COLOUR_PATTERN = re.compile(r"auto|(..)\1\1")
+#: Text that is raised or lowered by this many half-points is a superscript or a subscript.
+MIN_SCRIPT_OFFSET = 4
 
 
 def translate_signs(text: str, font: str) -> str:
     """Translate the characters of Symbol and Wingdings, written as letters or as private-use characters."""
     font = font.lower().replace(" ", "")
-    return re.sub(
-        r"[!-\x9f\xa1-\xff\ue000-\uf8ff]" if SIGN_FONT_PATTERN.match(font) else r"[\ue000-\uf8ff]",
-        lambda sign: SIGN_FONTS.get(font, {}).get(ord(sign[0]) % PRIVATE_USE_OFFSET, make_mark("symbole")),
-        text,
-    )
+    pattern = r"[!-\x9f\xa1-\xff\ue000-\uf8ff]" if SIGN_FONT_PATTERN.match(font) else r"[\ue000-\uf8ff]"
+    signs = SIGN_FONTS.get(font, {})
+
+    def translate(match: re.Match[str]) -> str:
+        code = ord(match[0]) % PRIVATE_USE_OFFSET
+        return signs.get(code, make_mark("symbole"))
+
+    return re.sub(pattern, translate, text)
 
 
 class Preparation:
@@ -117,7 +132,8 @@ class Preparation:
         self.colours = TextColours()
         self.rewrite_structure(root)
         # A document in another dialect, such as Strict Open XML, has no such body.
-        for paragraph in find(find(root, "w:document/w:body")[0], "//w:p"):
+        body = find(root, "w:document/w:body")[0]
+        for paragraph in find(body, "//w:p"):
             self.rewrite_paragraph(paragraph)
         mark_coloured_cells(root)
         self.colours.add_marks()
@@ -159,7 +175,8 @@ class Preparation:
         for row in find(root, HEADER_ROW_XPATH):
             row.get_or_add_trPr().append(OxmlElement("w:tblHeader"))
         for row in find(root, "//w:tr[w:trPr/w:gridBefore/@w:val > 0]"):  # Its cells would move to the left.
-            row.insert(0, cell := OxmlElement("w:tc"))
+            cell = OxmlElement("w:tc")
+            row.insert(0, cell)
             cell.grid_span = row.grid_before
 
     def rewrite_paragraph(self, paragraph: Element) -> None:
@@ -167,33 +184,39 @@ class Preparation:
         properties = self.formats.get_style(own.get("pStyle")) | own
         runs = {run: self.rewrite_run(run, properties) for run in list(paragraph.iter(qn("w:r")))}
         text = "".join(find(paragraph, ".//w:t/text()")).strip()
-        depth = int(properties.get("ilvl", 0))
-        marker, level = (
-            self.formats.count_item(properties["numId"], depth) if "numId" in properties else ("", {})
-        )
-        marker = translate_signs(marker, level.get("rFonts", ""))
-        is_bullet = level.get("numFmt") == "bullet"
-        paragraph.style = f"bullet{depth}" if is_bullet else "text"
-        # Some bullets have a meaning. In a table, an empty numbered paragraph is the number of its row.
-        if (
-            marker in tuple("✗✓☒☑☐↑↓↗↘+±")
-            if is_bullet
-            else marker and (text or find(paragraph, "parent::w:tc"))
-        ):
-            paragraph.insert(1, make_run(marker + ("\t" if text[:3].isdecimal() else "\u00a0")))
-        outline = int(properties.get("outlineLvl", 9))
-        # In many guidelines, a « Référence » that recurs without a heading style is the standard treatment.
-        is_title = REFERENCES_TITLE_PATTERN.fullmatch(text) and (
-            outline < 9 or find(paragraph, "count(//w:p[normalize-space() = $text]) < 2", text=text)
-        )
-        if (is_title or (outline < 9 and 0 < len(text) < 250)) and not find(paragraph, "parent::w:tc"):
-            paragraph.style = f"level{outline % 9}"
-            self.is_in_references = bool(is_title)
-        elif re.match(r"\[?\d{1,3}(?![\w-])", f"{marker} {text}".strip()) and (
-            self.is_in_references or "bibliograph" in properties.get("name", "").lower()
-        ):
-            paragraph.style = "reference"
+        marker = self.rewrite_list_item(paragraph, properties, text)
+        outline = int(properties.get("outlineLvl", BODY_TEXT_LEVEL))
+        has_heading_style = outline < BODY_TEXT_LEVEL
+        is_heading = has_heading_style and 0 < len(text) < LONG_PARAGRAPH_LENGTH
+        is_references_title = _is_references_title(paragraph, text, has_heading_style)
+        if (is_heading or is_references_title) and not _is_in_cell(paragraph):
+            # A title of references in body text becomes a heading of level 0.
+            paragraph.style = f"level{outline % BODY_TEXT_LEVEL}"
+            self.is_in_references = is_references_title
+        elif REFERENCE_NUMBER_PATTERN.match(f"{marker} {text}".strip()):
+            has_reference_style = "bibliograph" in properties.get("name", "").lower()
+            if self.is_in_references or has_reference_style:
+                paragraph.style = "reference"
         self.colours.read(paragraph, runs)
+
+    def rewrite_list_item(self, paragraph: Element, properties: Properties, text: str) -> str:
+        """Style a paragraph as a bullet or as text, and write its number. Return its marker, or ""."""
+        depth = int(properties.get("ilvl", 0))
+        marker = ListMarker()
+        if "numId" in properties:
+            marker = self.formats.count_item(properties["numId"], depth)
+        label = translate_signs(marker.text, marker.font)
+        if marker.is_bullet:
+            paragraph.style = f"bullet{depth}"
+            is_written = label in MEANINGFUL_BULLETS
+        else:
+            paragraph.style = "text"
+            # In a table, an empty numbered paragraph is the number of its row.
+            is_written = bool(label) and (bool(text) or _is_in_cell(paragraph))
+        if is_written:
+            separator = "\t" if text[:3].isdecimal() else "\u00a0"
+            paragraph.insert(1, make_run(label + separator))
+        return label
 
     def rewrite_run(self, run: Element, inherited: Properties) -> Properties:
         """Rewrite a run, and return its properties with those that it inherits."""
@@ -205,22 +228,42 @@ class Preparation:
             separator.tag = qn("w:br")
             separator.attrib.clear()
         text = "".join(find(run, "w:t/text()"))
-        is_white = (properties.get("color"), properties.get("highlight"), properties.get("shd", "auto")) == (
-            "FFFFFF",
-            None,
-            "auto",
-        )
-        if is_on(properties, "vanish", "strike", "dstrike") or (
-            text and is_white and find(run, "ancestor::w:p/parent::w:body")
-        ):
+        if _is_hidden(run, properties, text):
             self.remarks["Le texte masqué, barré ou écrit en blanc n’a pas été repris"].append(text)
             run[:] = find(run, "w:fldChar | w:instrText")
-        elif is_on(own, "highlight", "u") or not re.fullmatch(r"auto|(..)\1\1", own.get("color", "auto")):
+        elif is_on(own, "highlight", "u") or not NEUTRAL_COLOUR_PATTERN.fullmatch(own.get("color", "auto")):
             self.remarks["La couleur, le surlignage ou le soulignement a été retiré"].append(text)
-        raised = float(properties.get("position", "0").removesuffix("pt"))  # In half-points.
-        script = (
-            "superscript" if raised >= 4 else "subscript" if raised <= -4 else properties.get("vertAlign")
-        )
+        script = _get_vertical_alignment(properties)
         if script in ("superscript", "subscript") and text:
             setattr(Font(run), script, True)
         return properties
+
+
+def _is_in_cell(paragraph: Element) -> bool:
+    return bool(find(paragraph, "parent::w:tc"))
+
+
+def _is_references_title(paragraph: Element, text: str, has_heading_style: bool) -> bool:
+    if not REFERENCES_TITLE_PATTERN.fullmatch(text):
+        return False
+    # In many guidelines, a « Référence » that recurs without a heading style is the standard treatment.
+    return has_heading_style or find(paragraph, "count(//w:p[normalize-space() = $text]) < 2", text=text)
+
+
+def _is_hidden(run: Element, properties: Properties, text: str) -> bool:
+    """Return whether a run is hidden, struck out, or written in white on the white page."""
+    if is_on(properties, "vanish", "strike", "dstrike"):
+        return True
+    if not text or properties.get("color") != "FFFFFF":
+        return False
+    has_background = "highlight" in properties or properties.get("shd", "auto") != "auto"
+    return not has_background and bool(find(run, "ancestor::w:p/parent::w:body"))
+
+
+def _get_vertical_alignment(properties: Properties) -> str | None:
+    offset = float(properties.get("position", "0").removesuffix("pt"))
+    if offset >= MIN_SCRIPT_OFFSET:
+        return "superscript"
+    if offset <= -MIN_SCRIPT_OFFSET:
+        return "subscript"
+    return properties.get("vertAlign")

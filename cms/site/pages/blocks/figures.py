@@ -124,7 +124,7 @@ class TableBlock(blocks.StructBlock):
 
     def clean(self, value):
         value = super().clean(value)
-        rows, _ = tables.read_table(value["cells"])
+        rows = tables.read_table(value["cells"]).rows
         if len(rows) > tables.MAX_ROWS or tables.get_width(rows) > tables.MAX_COLUMNS:
             raise make_block_error(
                 cells=f"Pas plus de {tables.MAX_ROWS} lignes et {tables.MAX_COLUMNS} colonnes : "
@@ -140,17 +140,18 @@ class TableBlock(blocks.StructBlock):
         }
 
     def get_context(self, value, parent_context=None):
-        rows, header_rows = tables.read_table(
-            value["cells"] or "", lambda text: typographic(text, autoescape=False)
-        )
-        cells = [cell for row in rows[header_rows:] for cell in row if cell.html and cell.colspan == 1]
+        table = tables.read_table(value["cells"] or "", lambda text: typographic(text, autoescape=False))
+        cells = [cell for row in table.body for cell in row if cell.html and cell.colspan == 1]
         text_columns = {cell.column for cell in cells if rules.parse_number(cell.html) is None}
+        head_length = 0
+        for row in table.head:
+            head_length += max((len(cell.html) for cell in row), default=0)
+        has_merged_cells = any(cell.colspan > 1 or cell.rowspan > 1 for row in table.rows for cell in row)
         return super().get_context(value, parent_context) | {
-            "head": rows[:header_rows],
+            "head": table.head,
             # On a telephone, a tall header that stayed in place would hide every row.
-            "has_short_head": sum(max((len(c.html) for c in row), default=0) for row in rows[:header_rows])
-            < 150,
-            "body": rows[header_rows:],
+            "has_short_head": head_length < 150,
+            "body": table.body,
             "numeric_columns": {cell.column for cell in cells} - text_columns,
-            "has_merged_cells": any(cell.colspan * cell.rowspan > 1 for row in rows for cell in row),
+            "has_merged_cells": has_merged_cells,
         }

@@ -36,16 +36,16 @@ def test_cell_is_reduced_to_lines_of_safe_text(cell, kept):
 
 
 def test_header_takes_the_rows_merged_with_it_and_short_rows_are_padded():
-    rows, header_rows = read_table("<table><tr><th rowspan=2>a<th>b<tr><td>c<tr><td>d")
-    assert header_rows == 2
-    assert [[(cell.html, cell.column) for cell in row] for row in rows[1:]] == [
+    table = read_table("<table><tr><th rowspan=2>a<th>b<tr><td>c<tr><td>d")
+    assert table.header_row_count == 2
+    assert [[(cell.html, cell.column) for cell in row] for row in table.rows[1:]] == [
         [("c", 1)],
         [("d", 0), ("", 1)],
     ]
 
 
 def test_merged_cells_never_overlap():
-    rows, _ = read_table("<table><tr><td>a<td rowspan=2>b<tr><td colspan=3>c")
+    rows = read_table("<table><tr><td>a<td rowspan=2>b<tr><td colspan=3>c").rows
     assert [cell.colspan for cell in rows[1]] == [1]
 
 
