@@ -25,8 +25,9 @@ def merge_authors(sides):
         )
         for row in duplicates
     ]
-    steps = [*(DropStep(row) for row in duplicates), *([MoveStep(moved)] if moved else []), *collisions]
-    return [*steps, *_update_json_contents(sides)]
+    drops = [DropStep(row) for row in duplicates]
+    moves = [MoveStep(moved)] if moved else []
+    return [*drops, *moves, *collisions, *_update_json_contents(sides)]
 
 
 def _update_json_contents(sides):
@@ -81,7 +82,7 @@ def merge_reviews(sides):
         elif same.withdrawn_on and not row.withdrawn_on:
             request_values = {name: getattr(row, name) for name in EMAIL_REQUEST_FIELDS}
             steps.append(ChangeStep(same, request_values | {"asked_on": row.asked_on, "withdrawn_on": None}))
-    return [*steps, *([MoveStep(moved)] if moved else [])]
+    return [*steps, MoveStep(moved)] if moved else steps
 
 
 registry.register_relations(

@@ -72,5 +72,6 @@ def redirect_withdrawn_pdf(document, request):
     """Lead old links to a PDF that is no longer in force to its guideline's page, which says why."""
     if document.title.endswith(WITHDRAWN_SUFFIX) and "archive" not in request.GET:
         version = GuidelineVersion.objects.filter(pdf=document, page__live=True).first()
-        return version and redirect(version.page.get_url(request))
+        if version:
+            return redirect(version.page.get_url(request))
     return None

@@ -15,10 +15,8 @@ def build_coverage_map(coverage: RegionalCoverage, measure: CoverageMeasure) -> 
     the share of its inhabitants who are in the farthest zone.
     """
     rings = [ring for department in coverage.departments for ring in get_department_rings(department)]
-    project, height = make_projection(
-        [point for ring in rings for point in ring] or [(0, 0)], WIDTH, MAP_MARGIN
-    )
-    dots = [project((town.longitude, town.latitude)) for town in coverage.towns]
+    projection = make_projection([point for ring in rings for point in ring] or [(0, 0)], WIDTH, MAP_MARGIN)
+    dots = [projection.project((town.longitude, town.latitude)) for town in coverage.towns]
     near = measure.reached[NEAR_KM]
     within_reach = measure.reached[FAR_KM]
     beyond = set(range(len(dots))) - within_reach
@@ -34,8 +32,8 @@ def build_coverage_map(coverage: RegionalCoverage, measure: CoverageMeasure) -> 
     )
     return {
         "measure": measure,
-        "view_box": f"0 0 {WIDTH} {height:.0f}",
-        "outlines": "".join(to_svg_path(ring, project) for ring in rings),
+        "view_box": f"0 0 {WIDTH} {projection.height:.0f}",
+        "outlines": "".join(to_svg_path(ring, projection.project) for ring in rings),
         "zones": [
             {
                 "code": code,
@@ -47,7 +45,7 @@ def build_coverage_map(coverage: RegionalCoverage, measure: CoverageMeasure) -> 
             for code, label, indexes in zones
         ],
         "places": "".join(
-            "M{:.0f} {:.0f}h0".format(*project(place[::-1])) for place in sorted(measure.places)
+            "M{:.0f} {:.0f}h0".format(*projection.project(place[::-1])) for place in sorted(measure.places)
         ),
         "departments": [
             {

@@ -48,15 +48,17 @@ class DrugSearch:
         self.text = normalize_text(query.get("q", ""))[:100]
         rows, self._localisations = _load_rows(sheets)
         words = fold_text(self.text).split()
+        matching_rows = [row for row in rows if all(word in row.search_text for word in words)]
+        chosen = {name: query.get(name, "") for name in (ROUTE, LOCALISATION, PUBLIC, INITIAL)}
         self._facets = FacetedFilter(
-            [row for row in rows if all(word in row.search_text for word in words)],
+            matching_rows,
             {
                 ROUTE: lambda row: (row.route,),
                 LOCALISATION: lambda row: row.localisations,
                 PUBLIC: lambda row: row.audiences,
                 INITIAL: lambda row: (row.search_text[:1].upper(),),
             },
-            {name: query.get(name, "") for name in (ROUTE, LOCALISATION, PUBLIC, INITIAL)},
+            chosen,
         )
         self.matching_ids = [row.pk for row in self._facets.filter_rows()]
         self.total_sheet_count = sum(len(row.audiences) for row in rows)
@@ -101,19 +103,19 @@ class DrugSearch:
 def _load_rows(sheets: DrugSheetQuerySet) -> tuple[list[DrugSearchRow], dict[str, str]]:
     """Return the drugs that have a public sheet, sorted by name, and their cancer sites as {slug: name}."""
     public_sheets = filter_public_pages(sheets).filter(drug__isnull=False)
-    rows = {}
+    rows: dict[int, DrugSearchRow] = {}
     columns = ("drug", "drug__search_text", "drug__route", "variant")
-    for drug_id, text, route, variant in public_sheets.order_by("drug__search_text", "drug").values_list(
-        *columns
-    ):
+    sorted_sheets = public_sheets.order_by("drug__search_text", "drug")
+    for drug_id, text, route, variant in sorted_sheets.values_list(*columns):
         rows.setdefault(drug_id, DrugSearchRow(drug_id, text, route)).audiences.add(variant)
     drug_localisations = Drug.localisations.through.objects.filter(
         drug__in=public_sheets.order_by().values("drug")
     )
     names = {}
-    for drug_id, slug, name in drug_localisations.order_by("theme__order").values_list(
+    localisations = drug_localisations.order_by("theme__order").values_list(
         "drug", "theme__slug", "theme__name"
-    ):
+    )
+    for drug_id, slug, name in localisations:
         rows[drug_id].localisations.add(slug)
         names[slug] = name
     return list(rows.values()), names

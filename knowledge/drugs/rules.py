@@ -30,15 +30,20 @@ def check_publishable(
         phones: The phone numbers of the contacts. Some may be empty.
         on: The date of the check.
     """
-    errors = {
-        "drug": "" if drug else DRUG_REQUIRED,
-        "sections": "" if text else TEXT_REQUIRED,
-        "contacts": "" if any(phone.strip() for phone in phones) else PHONE_REQUIRED,
-        "validator": "" if validator.strip() else VALIDATOR_REQUIRED,
-        "validated_on": _check_validation_date(validated_on, on),
-        "review_due": "" if review_due and review_due > (validated_on or on) else REVIEW_DATE_REQUIRED,
-    }
-    return {name: message for name, message in errors.items() if message}
+    errors = {}
+    if not drug:
+        errors["drug"] = DRUG_REQUIRED
+    if not text:
+        errors["sections"] = TEXT_REQUIRED
+    if not any(phone.strip() for phone in phones):
+        errors["contacts"] = PHONE_REQUIRED
+    if not validator.strip():
+        errors["validator"] = VALIDATOR_REQUIRED
+    if date_error := _check_validation_date(validated_on, on):
+        errors["validated_on"] = date_error
+    if not review_due or review_due <= (validated_on or on):
+        errors["review_due"] = REVIEW_DATE_REQUIRED
+    return errors
 
 
 def _check_validation_date(validated_on: date | None, on: date) -> str:

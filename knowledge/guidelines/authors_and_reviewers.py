@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -43,6 +43,22 @@ class Version:
     validated_on: date
 
 
+@dataclass(frozen=True)
+class VersionCredits:
+    """Who wrote and who reviewed a version of a guideline.
+
+    Attributes:
+        reviews: The reviews of this version that were answered.
+        versions: All the versions of the guideline, newest first.
+        groups_page: The public page that presents the working group, if any.
+    """
+
+    authors: list[Author]
+    reviews: list[Review]
+    versions: list[Version]
+    groups_page: GroupsPage | None
+
+
 NULL_DATE = Cast(Value(None), DateField())
 EMPTY_TEXT = Value("", output_field=CharField())
 
@@ -58,18 +74,12 @@ def _union_branch(rows, kind, order, first, last, code, note, more, day):
     )
 
 
-def load_current_version_credits(
-    page: GuidelinePage, number: int, group_id: int | None
-) -> tuple[list[Author], list[Review], list[Version], GroupsPage | None]:
+def load_current_version_credits(page: GuidelinePage, number: int, group_id: int | None) -> VersionCredits:
     """Load who wrote and who reviewed the current version of a guideline, in one query.
 
     Args:
         number: The number of the current version.
         group_id: The working group that wrote the guideline.
-
-    Returns:
-        The authors; the reviews of this version that were answered; all versions, newest first; and the
-        public page that presents the working group, or None.
     """
     author_rows = _union_branch(
         GuidelineAuthor.objects.filter(page=page.pk),
@@ -82,15 +92,12 @@ def load_current_version_credits(
         _as_text("function"),
         NULL_DATE,
     )
-    return _run_union_query(page, number, group_id, author_rows)[:4]
+    credits, _ = _run_union_query(page, number, group_id, author_rows)
+    return credits
 
 
-def load_earlier_version_credits(
-    page: GuidelinePage, number: int, text: GuidelinePage
-) -> tuple[list[Author], list[Review], list[Version], GroupsPage | None]:
+def load_earlier_version_credits(page: GuidelinePage, number: int, text: GuidelinePage) -> VersionCredits:
     """Load who wrote and who reviewed an earlier version of a guideline.
-
-    The result has the same shape as that of load_current_version_credits().
 
     Args:
         text: The page as it was in that version. The authors are read from it, because their rows may no
@@ -109,8 +116,8 @@ def load_earlier_version_credits(
         EMPTY_TEXT,
         NULL_DATE,
     )
-    _, reviews, versions, groups_page, names = _run_union_query(page, number, text.group_id, person_rows)
-    return _build_authors(author_rows, names), reviews, versions, groups_page
+    credits, names = _run_union_query(page, number, text.group_id, person_rows)
+    return replace(credits, authors=_build_authors(author_rows, names))
 
 
 def _run_union_query(page, number, group, author_rows):
@@ -120,7 +127,7 @@ def _run_union_query(page, number, group, author_rows):
         author_rows: The branch of the UNION that selects the authors, or only their names.
 
     Returns:
-        (authors, reviews, versions, GroupsPage or None, {person id: name}).
+        The VersionCredits, and {person id: name}.
     """
     answered_reviews = GuidelineReview.objects.filter(page=page.pk, version=number).exclude(answered_on=None)
     rows = _union_branch(
@@ -157,7 +164,7 @@ def _run_union_query(page, number, group, author_rows):
             versions.append(Version(order, day))
         else:
             groups_page = GroupsPage(url_path=first)
-    return authors, reviews, versions[::-1], groups_page, names
+    return VersionCredits(authors, reviews, versions[::-1], groups_page), names
 
 
 def load_draft_authors(text: GuidelinePage) -> list[Author]:

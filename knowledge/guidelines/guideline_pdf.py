@@ -56,10 +56,13 @@ def build_pdf(displayed: DisplayedText, request: HttpRequest, *, brief: bool) ->
     context = {"displayed": displayed, "page": text, "callouts": callouts, "printed_images": images}
     name = "summary" if brief else "full_text"
     html = render_to_string(f"knowledge/guidelines/pdf/{name}.html", context, request)
+    reference = f"{text.get_family_display()}, version {version.number}"
+
+    if brief:
+        reference += ", résumé pour la ville"
     data = {
         "title": text.title,
-        "reference": f"{text.get_family_display()}, version {version.number}"
-        + (", résumé pour la ville" if brief else ""),
+        "reference": reference,
         "warning": _get_warning(displayed),
         "facts": f"Texte validé le {french_date(version.validated_on)}. À réviser "
         f"avant le {french_date(version.review_due)}.",

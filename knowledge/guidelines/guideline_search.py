@@ -63,11 +63,9 @@ def filter_guidelines(
     wanted = [(FACETS[name][1], value) for name, value in filters.items() if name != ignored_facet]
     matching = [row for row in rows if all(value in values(row) for values, value in wanted)]
     # Withdrawn guidelines are only listed when the visitor filters by status.
-    return (
-        matching
-        if "etat" in filters
-        else [row for row in matching if ignored_facet == "etat" or not is_withdrawn(row)]
-    )
+    if "etat" in filters or ignored_facet == "etat":
+        return matching
+    return [row for row in matching if not is_withdrawn(row)]
 
 
 def is_withdrawn(row: GuidelinePage) -> bool:

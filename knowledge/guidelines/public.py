@@ -119,12 +119,15 @@ class ReviewerForm(forms.Form):
         return data
 
 
+def _get_section_texts(page: GuidelinePage) -> dict[str, str]:
+    sections = get_sections(page.body.raw_data)
+    return {section.anchor: f"{section.title}\n{section.text}" for section in sections}
+
+
 def get_changes(before: GuidelinePage, after: GuidelinePage) -> list[SafeString]:
     """Return each section of the recommendations that differs, with its added and deleted words marked."""
-    old, new = (
-        {section.anchor: f"{section.title}\n{section.text}" for section in get_sections(page.body.raw_data)}
-        for page in (before, after)
-    )
+    old = _get_section_texts(before)
+    new = _get_section_texts(after)
     return [
         diff_text(old.get(anchor, ""), new.get(anchor, "")).to_html()
         for anchor in new | old
@@ -157,13 +160,14 @@ class ReviewGuidelineView(PersonalLinkMixin, TemplateView):
     def get_context_data(self, **kwargs):
         guideline_context = public_page.page_context(self.draft, preview=True)
         form = None if self.review.answered_on else ReviewerForm()
+        published = self.review.page.lifecycle.current_version
         return {
             **super().get_context_data(**kwargs),
             **guideline_context,
             "review": self.review,
             "form": form,
-            "published": (published := self.review.page.lifecycle.current_version),
-            "changes": published and get_changes(published.as_page(), self.draft),
+            "published": published,
+            "changes": get_changes(published.as_page(), self.draft) if published else None,
             **kwargs,
         }
 

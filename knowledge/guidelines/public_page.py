@@ -16,6 +16,8 @@ from knowledge.guidelines.rules import PublicStatus
 from knowledge.guidelines.sections import add_anchors, get_headings, is_summary
 
 if TYPE_CHECKING:
+    from datetime import date
+
     from wagtail.blocks import StructValue
 
     from knowledge.guidelines.models.guidelines import GuidelinePage
@@ -57,11 +59,11 @@ class DisplayedText:
         latest: The currently published version.
     """
 
-    text: object
-    public_status: object = None
-    version: object = None
-    latest: object = None
-    withdrawn_on: object = None
+    text: GuidelinePage
+    public_status: PublicStatus | None = None
+    version: GuidelineVersion | None = None
+    latest: GuidelineVersion | None = None
+    withdrawn_on: date | None = None
     withdrawal_reason: str = ""
     people: AuthorsAndReviewers | None = None
     #: The headings of the text, the box « L’essentiel » if it has exactly one, and its other blocks.
@@ -104,7 +106,7 @@ def get_guideline_status(page: GuidelinePage) -> GuidelineLifecycle | None:
 def page_context(page: GuidelinePage, *, preview: bool = False) -> dict[str, DisplayedText]:
     """Return the template context of the published page, or of a previewed draft."""
     lifecycle = get_guideline_status(page)
-    if preview or lifecycle is None or not lifecycle.is_published:
+    if preview or lifecycle is None or lifecycle.current_version is None:
         people = AuthorsAndReviewers(authors_and_reviewers.load_draft_authors(page), [])
         groups_page = public_pages.get_pages_showing_group(page.group_id).first()
         return {
@@ -112,16 +114,9 @@ def page_context(page: GuidelinePage, *, preview: bool = False) -> dict[str, Dis
                 text=page, people=people, groups_page=groups_page, **load_stream_fields(page)
             )
         }
-    details = authors_and_reviewers.load_current_version_credits(
-        page, lifecycle.current_version.number, page.group_id
-    )
-    authors, reviews, versions, groups_page = details
-    people = AuthorsAndReviewers(authors, reviews)
-    return {
-        "displayed": _build_displayed_text(
-            page, lifecycle, lifecycle.current_version, people, versions, groups_page
-        )
-    }
+    version = lifecycle.current_version
+    credits = authors_and_reviewers.load_current_version_credits(page, version.number, page.group_id)
+    return {"displayed": _build_displayed_text(page, lifecycle, version, credits)}
 
 
 def version_context(
@@ -130,14 +125,11 @@ def version_context(
     """Return the template context of an earlier version, which has its own URL."""
     version.page = page
     text = version.as_page()
-    authors, reviews, versions, groups_page = authors_and_reviewers.load_earlier_version_credits(
-        page, version.number, text
-    )
-    people = AuthorsAndReviewers(authors, reviews)
-    return {"displayed": _build_displayed_text(text, lifecycle, version, people, versions, groups_page)}
+    credits = authors_and_reviewers.load_earlier_version_credits(page, version.number, text)
+    return {"displayed": _build_displayed_text(text, lifecycle, version, credits)}
 
 
-def _build_displayed_text(text, lifecycle, version, people, versions, groups_page):
+def _build_displayed_text(text, lifecycle, version, credits):
     return DisplayedText(
         text=text,
         public_status=lifecycle.public_status_on(timezone.localdate()),
@@ -145,9 +137,9 @@ def _build_displayed_text(text, lifecycle, version, people, versions, groups_pag
         latest=lifecycle.current_version,
         withdrawn_on=lifecycle.withdrawn_on,
         withdrawal_reason=lifecycle.withdrawal_reason,
-        people=people,
-        groups_page=groups_page,
-        versions=[other for other in versions if other.number != version.number],
+        people=AuthorsAndReviewers(credits.authors, credits.reviews),
+        groups_page=credits.groups_page,
+        versions=[other for other in credits.versions if other.number != version.number],
         **load_stream_fields(text),
     )
 

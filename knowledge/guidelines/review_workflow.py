@@ -34,7 +34,8 @@ def on_task_rejected(sender, instance, user=None, **kwargs):
 
 
 def on_workflow_cancelled(sender, instance, user=None, **kwargs):
-    if (page := get_guideline_page(instance)) is not None:
+    page = get_guideline_page(instance)
+    if page is not None:
         reviews.handle_review_stopped(page=page, user=user)
 
 

@@ -274,11 +274,9 @@ class Author:
     def represented_practices(self) -> set[PracticeSetting]:
         """Return the practices implied by the workplaces, or else the one entered in the guideline."""
         known = {post.practice for post in self.workplaces if post.practice}
-        return known or (
-            {PracticeSetting(self.entered_practice)}
-            if self.entered_practice in set(PracticeSetting)
-            else set()
-        )
+        if not known and self.entered_practice in set(PracticeSetting):
+            return {PracticeSetting(self.entered_practice)}
+        return known
 
 
 def get_missing_practices(authors: Sequence[Author]) -> list[PracticeSetting]:

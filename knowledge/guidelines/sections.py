@@ -84,7 +84,8 @@ def _set_anchors(sections: list[Section]) -> None:
         parents = {level: anchor for level, anchor in parents.items() if level < section.level}
         anchor = f"{parents[max(parents)] if uses[slug] > 1 else 's'}-{slug}"
         taken[anchor] += 1
-        section.anchor = parents[section.level] = anchor + (f".{taken[anchor]}" if taken[anchor] > 1 else "")
+        section.anchor = f"{anchor}.{taken[anchor]}" if taken[anchor] > 1 else anchor
+        parents[section.level] = section.anchor
 
 
 def add_anchors(blocks: Iterable[dict], sections: list[Section]) -> list[dict]:

@@ -17,13 +17,12 @@ def get_rights_by_document(document_ids: Iterable[int], network: str) -> dict[in
     """
     resources = Resource.objects.filter(document__in=document_ids)
     rows = resources.values_list("document", "publisher", "co_publishers", "licence")
-    return {
-        document_id: rights.ReuseTerms(
-            credit=", ".join(name for name in (publisher, co_publishers) if name),
-            licence=licence or (settings.CONTENT_LICENCE if publisher == network else ""),
-        )
-        for document_id, publisher, co_publishers, licence in rows
-    }
+    terms = {}
+    for document_id, publisher, co_publishers, licence in rows:
+        credit = ", ".join(name for name in (publisher, co_publishers) if name)
+        default_licence = settings.CONTENT_LICENCE if publisher == network else ""
+        terms[document_id] = rights.ReuseTerms(credit=credit, licence=licence or default_licence)
+    return terms
 
 
 rights.register_rights(get_document_model(), get_rights_by_document)

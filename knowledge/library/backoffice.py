@@ -81,7 +81,8 @@ class VersionViewSet(RecordViewSet):
     name = "document_versions"
     icon = "history"
 
-    add_enabled = edit_enabled = False
+    add_enabled = False
+    edit_enabled = False
     form_fields = []
     filterset_class = VersionFilterSet
     select_related = ("document", "replaced_by")
@@ -146,7 +147,8 @@ class VersionFileView(PermissionCheckedMixin, View):
         if version is None:
             raise Http404
         # An earlier file has the same access restrictions as the current document.
-        if (denial := check_view_restrictions(version.document, request)) is not None:
+        denial = check_view_restrictions(version.document, request)
+        if denial is not None:
             return denial
         content_type = mimetypes.guess_type(version.filename)[0] or "application/octet-stream"
         return stored_file_response(
@@ -158,14 +160,17 @@ class VersionFileView(PermissionCheckedMixin, View):
 
 
 def document_download_link(resource: Resource) -> str:
-    if not (document := resource.document):
+    document = resource.document
+    if not document:
         return format_html('<a href="{0}">{0}</a>', resource.url)
     return format_html('<a href="{}">{}</a>', document.url, document.filename)
 
 
 def document_edit_link(resource: Resource) -> str:
-    url = resource.document_id and reverse("wagtaildocs:edit", args=[resource.document_id])
-    return format_html('<a href="{}">Collection et étiquettes du document</a>', url) if url else ""
+    if not resource.document_id:
+        return ""
+    url = reverse("wagtaildocs:edit", args=[resource.document_id])
+    return format_html('<a href="{}">Collection et étiquettes du document</a>', url)
 
 
 class ResourceInspectView(RecordInspectView):

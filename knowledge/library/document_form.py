@@ -100,6 +100,7 @@ class DocumentForm(ValidatedFileFormMixin, BaseDocumentForm):
         if "file" in self.changed_data:
             self.original_file = current.file
         else:
-            self.instance.file = self.original_file = current.file
+            self.instance.file = current.file
+            self.original_file = current.file
             self.instance.file_size = current.file_size
             self.instance.file_hash = current.file_hash

@@ -47,15 +47,17 @@ class LibrarySearch:
         rows, self._themes = _load_search_rows()
         self._rows = {row.pk: row for row in rows}
         words = fold_text(self.text).split()
+        matching_rows = [row for row in rows if all(word in row.text for word in words)]
+        chosen = {name: query.get(name, "") for name in (KIND, THEME, PUBLIC, PUBLISHER)}
         self._facets = FacetedFilter(
-            [row for row in rows if all(word in row.text for word in words)],
+            matching_rows,
             {
                 KIND: lambda row: (row.kind,),
                 THEME: lambda row: row.themes,
                 PUBLIC: lambda row: row.audiences,
                 PUBLISHER: lambda row: row.publishers,
             },
-            {name: query.get(name, "") for name in (KIND, THEME, PUBLIC, PUBLISHER)},
+            chosen,
         )
         self.matching_ids = [row.pk for row in self._facets.filter_rows()]
         self.total_count = len(rows)

@@ -47,7 +47,8 @@ def parse_api_response(kind: SharedItem.Kind, content: bytes, base_url: str) -> 
     """Return the items in a response body, or None if it is not a Maillage API response."""
     try:
         entries = json.loads(content)["items"][:API_PAGE_SIZE]
-        return [item for entry in entries if (item := _parse_item(kind, entry, base_url)).url and item.title]
+        items = [_parse_item(kind, entry, base_url) for entry in entries]
+        return [item for item in items if item.url and item.title]
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError):
         return None
 

@@ -79,15 +79,15 @@ def fetch_items(url: str) -> list[FetchedItem]:
     """Return a site's items, trying the URL as a feed, then the Maillage API, then a declared feed.
 
     Raises:
-        Unreachable: The site cannot be fetched or offers none of these.
+        UnreachableURLError: The site cannot be fetched or offers none of these.
     """
-    url, content = external_links.fetch_content(url, MAX_RESPONSE_BYTES)
-    items = feeds.parse_feed(content, url)
+    page = external_links.fetch_content(url, MAX_RESPONSE_BYTES)
+    items = feeds.parse_feed(page.content, page.final_url)
     if items is None:
-        items = _fetch_from_api(url)
-    if items is None and (feed := feeds.discover_feed_url(content, url)):
-        url, content = external_links.fetch_content(feed, MAX_RESPONSE_BYTES)
-        items = feeds.parse_feed(content, url)
+        items = _fetch_from_api(page.final_url)
+    if items is None and (feed_url := feeds.discover_feed_url(page.content, page.final_url)):
+        feed = external_links.fetch_content(feed_url, MAX_RESPONSE_BYTES)
+        items = feeds.parse_feed(feed.content, feed.final_url)
     if items is None:
         raise UnreachableURLError(NO_FEED_MESSAGE)
     return items
@@ -105,8 +105,8 @@ def _fetch_from_api(url: str) -> list[FetchedItem] | None:
 def _fetch_api_listing(kind: SharedItem.Kind, url: str) -> list[FetchedItem]:
     items = []
     for listing_url in maillage_api.get_listing_urls(kind):
-        _, content = external_links.fetch_content(urljoin(url, listing_url), MAX_RESPONSE_BYTES)
-        batch = maillage_api.parse_api_response(kind, content, url)
+        listing = external_links.fetch_content(urljoin(url, listing_url), MAX_RESPONSE_BYTES)
+        batch = maillage_api.parse_api_response(kind, listing.content, url)
         if batch is None:
             raise UnreachableURLError("La réponse du site ne contient pas de publications lisibles.")
         items += batch
@@ -223,7 +223,8 @@ def _build_body(item: SharedItem) -> list[tuple[str, str]]:
 
     The text is left out if its licence is unknown, because its authors must then be asked for permission.
     """
-    text, terms = (item.text, f" ({item.licence})") if item.licence else ("", "")
+    text = item.text if item.licence else ""
+    terms = f" ({item.licence})" if item.licence else ""
     credit = format_html('<p><i>{}, <a href="{}">{}</a>{}</i></p>', item.credit, item.url, item.title, terms)
     return [("paragraph", text + credit)]
 

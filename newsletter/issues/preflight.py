@@ -161,10 +161,10 @@ def _check_links(issue: IssuePage) -> Iterator[PreflightProblem]:
     }
     for link in sorted(links, key=str):
         if link.target not in external_urls:
-            label, problem = site.check_link(link.kind, link.target)
-            if problem:
+            check = site.check_link(link.kind, link.target)
+            if problem := check.problem:
                 yield PreflightProblem(
-                    f"Le lien vers « {label} » ne fonctionne pas : {problem[:1].lower()}{problem[1:]}"
+                    f"Le lien vers « {check.label} » ne fonctionne pas : {problem[:1].lower()}{problem[1:]}"
                 )
     for dead in ExternalURL.objects.filter(digest__in=map(hash_url, external_urls), is_dead=True):
         yield PreflightProblem(f"Le lien vers {dead.url} ne répond plus.", is_blocking=False)

@@ -51,7 +51,7 @@ def other_sites(monkeypatch, settings):
     def fetch_content(url, max_bytes):
         if url not in sites:
             raise external_links.UnreachableURLError("La page n’existe plus (réponse 404).")
-        return url, sites[url]
+        return external_links.Download(url, sites[url])
 
     monkeypatch.setattr(external_links, "fetch_content", fetch_content)
     return sites
@@ -66,7 +66,7 @@ def other_maillage(monkeypatch, settings):
         parts = urlsplit(url)
         response = Client().get(f"{parts.path}?{parts.query}")
         assert response.status_code == 200, response.content
-        return url, response.getvalue()
+        return external_links.Download(url, response.getvalue())
 
     monkeypatch.setattr(external_links, "fetch_content", fetch_content)
 

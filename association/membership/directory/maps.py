@@ -110,7 +110,8 @@ def render_svg_map(places: Sequence[tuple[float, float]], highlight: str | None 
     corners = [
         point for department in departments for ring in get_department_rings(department) for point in ring
     ]
-    project, height = make_projection(corners or places or [(0, 0)], WIDTH, MAP_MARGIN)
+    projection = make_projection(corners or places or [(0, 0)], WIDTH, MAP_MARGIN)
+    project = projection.project
     paths = "".join(
         f'<path d="{"".join(to_svg_path(ring, project) for ring in get_department_rings(department))}"'
         f' fill="{highlight_colour if department.code == highlight else LAND_COLOUR}"/>'
@@ -122,7 +123,7 @@ def render_svg_map(places: Sequence[tuple[float, float]], highlight: str | None 
     )
     return (
         f'<svg xmlns="http://www.w3.org/2000/svg" width="{WIDTH}" height="{HEIGHT}"'
-        f' viewBox="0 0 {WIDTH} {height:.0f}">'
+        f' viewBox="0 0 {WIDTH} {projection.height:.0f}">'
         f'<g stroke="{BORDER_COLOUR}" stroke-width="1.2" stroke-linejoin="round">{paths}</g>'
         f'<g fill="{dot_colour}" stroke="#FFFFFF" stroke-width="1">{dots}</g></svg>'
     )

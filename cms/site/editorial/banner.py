@@ -52,4 +52,8 @@ def _load_started_crises() -> list[tuple[Crisis, str]]:
     page = filter_public_pages(Page.objects.filter(pk=OuterRef("page")))
     crises = Crisis.objects.exclude(begun_at=None).annotate(page_is_open=Exists(page)).order_by("-begun_at")
     crises = crises.select_related("page").defer("page__contacts", "page__introduction", "page__text")
-    return [(crisis, (crisis.page.get_url() or "") if crisis.page_is_open else "") for crisis in crises]
+    started: list[tuple[Crisis, str]] = []
+    for crisis in crises:
+        url = crisis.page.get_url() if crisis.page and crisis.page_is_open else None
+        started.append((crisis, url or ""))
+    return started

@@ -88,13 +88,12 @@ class CrisisItemListing:
         """Return the filtered items, latest first. Items meant for everyone match every audience."""
         source, theme, audience = (choice.chosen for choice in self.choices)
         audiences = Audience(audience).includes if audience else list(Audience)
-        return [
-            item
-            for item in self.all_items
-            if (not source or item.source == source)
-            and (not theme or (item.theme and item.theme.slug == theme))
-            and item.audience in audiences
-        ]
+        items = [item for item in self.all_items if item.audience in audiences]
+        if source:
+            items = [item for item in items if item.source == source]
+        if theme:
+            items = [item for item in items if item.theme and item.theme.slug == theme]
+        return items
 
     @cached_property
     def page_obj(self):

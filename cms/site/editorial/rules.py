@@ -1,5 +1,6 @@
 """Rules that decide when an external link is dead and when to check it again."""
 
+from dataclasses import dataclass
 from datetime import timedelta
 
 #: A link is dead after this many consecutive daily failures, because a site may be down for one night.
@@ -25,10 +26,20 @@ def describe_http_failure(status: int) -> str:
     return f"Le site répond par une erreur ({status})."
 
 
-def plan_next_check(failures: int, failed: bool) -> tuple[int, bool, timedelta]:
-    """Return (consecutive failures, whether the link is dead, delay until the next check) after a check."""
+@dataclass(frozen=True)
+class CheckPlan:
+    """The state of a link after a check: its consecutive failures, and the delay until the next check."""
+
+    failures: int
+    is_dead: bool
+    delay: timedelta
+
+
+def plan_next_check(failures: int, failed: bool) -> CheckPlan:
+    """Take a check into account. `failures` is the number of consecutive failures before it."""
     if not failed:
-        return 0, False, RECHECK_INTERVAL
+        return CheckPlan(failures=0, is_dead=False, delay=RECHECK_INTERVAL)
     failures += 1
-    dead = failures >= FAILURES_BEFORE_DEAD
-    return failures, dead, RECHECK_INTERVAL if dead else RETRY_INTERVAL
+    is_dead = failures >= FAILURES_BEFORE_DEAD
+    delay = RECHECK_INTERVAL if is_dead else RETRY_INTERVAL
+    return CheckPlan(failures, is_dead, delay)

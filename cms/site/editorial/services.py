@@ -205,13 +205,10 @@ MAX_RUN_SECONDS = 45.0
 CRASH_RETRY_DELAY = timedelta(days=1)
 
 
-def collect_page_links() -> tuple[int, int]:
+def collect_page_links() -> None:
     """Rebuild the list of links from every live page.
 
     The check history of an external URL is preserved. A URL that no page links to any more is deleted.
-
-    Returns:
-        The number of external links and the number of broken internal links.
     """
     checker = InternalLinkChecker()
     external: set[tuple[int, str]] = set()
@@ -220,16 +217,16 @@ def collect_page_links() -> tuple[int, int]:
         for link in extract_links(page):
             if link.kind == "image":
                 continue
-            if link.kind == "url" and not checker.is_internal(url := str(link.target)):
+            url = str(link.target)
+            if link.kind == "url" and not checker.is_internal(url):
                 if _is_checkable_url(url):
                     external.add((page.pk, url))
                 continue
-            target_label, problem = checker.check_link(link.kind, link.target)
-            if problem:
+            check = checker.check_link(link.kind, link.target)
+            if check.problem:
                 kind = PageLink.Kind.DOCUMENT if link.kind == "document" else PageLink.Kind.PAGE
-                broken.add((page.pk, kind, target_label[:MAX_URL_LENGTH], problem))
+                broken.add((page.pk, kind, check.label[:MAX_URL_LENGTH], check.problem))
     _sync_link_tables(external, broken)
-    return len(external), len(broken)
 
 
 def _iter_live_pages() -> Iterator[Page]:
@@ -321,13 +318,14 @@ def _check_url(address: ExternalURL) -> None:
         reason = describe_http_failure(external_links.fetch_status(address.url))
     except external_links.UnreachableURLError as failure:
         reason = str(failure)
-    failures, dead, delay = plan_next_check(address.failures, bool(reason))
+    plan = plan_next_check(address.failures, bool(reason))
     now = timezone.now()
     ExternalURL.objects.filter(pk=address.pk).update(
         checked_at=now,
-        due_at=now + delay - timedelta(minutes=1),  # One minute less keeps the time of day from drifting.
-        failures=failures,
-        is_dead=dead,
+        # One minute less keeps the time of day from drifting.
+        due_at=now + plan.delay - timedelta(minutes=1),
+        failures=plan.failures,
+        is_dead=plan.is_dead,
         reason=reason,
     )
 

@@ -17,10 +17,13 @@ class Dependencies:
 
     def is_current(self, snapshot: Snapshot) -> bool:
         """Return whether none of the tables has been written since, or was being written then or now."""
-        return UNTRACKED not in self.tables and all(
-            (version := snapshot.get(table, "")) is not None and version == self.snapshot.get(table, "")
-            for table in self.tables
-        )
+        if UNTRACKED in self.tables:
+            return False
+        for table in self.tables:
+            version = snapshot.get(table, "")
+            if version is None or version != self.snapshot.get(table, ""):
+                return False
+        return True
 
 
 _current: ContextVar[Dependencies | None] = ContextVar("page_cache_dependencies", default=None)

@@ -87,11 +87,11 @@ def get_page_headers(*, secure: bool, host: str) -> dict[str, str]:
         return response
 
     handler = page
-    for name in reversed(
-        [dotted_path for dotted_path in settings.MIDDLEWARE if dotted_path not in SKIPPED_MIDDLEWARE]
-    ):
+    middleware = [dotted_path for dotted_path in settings.MIDDLEWARE if dotted_path not in SKIPPED_MIDDLEWARE]
+    for name in reversed(middleware):
         handler = import_string(name)(handler)
-    return dict(handler(RequestFactory().get("/", secure=secure, HTTP_HOST=host)).items())
+    request = RequestFactory().get("/", secure=secure, HTTP_HOST=host)
+    return dict(handler(request).items())
 
 
 def _format_add_header_lines(headers: Iterable[tuple[str, str]]) -> str:

@@ -118,7 +118,8 @@ def _get_table_of_write(sql: str, params: object) -> str | None:
     # A rendition is inserted while its page is rendered. Deleting one invalidates the pages that use it.
     if table in UNTRACKED_TABLES or (table, verb) == ("wagtailimages_rendition", "INSERT"):
         return None
-    if (update := SINGLE_COLUMN_UPDATE_PATTERN.match(sql)) and update["column"] == BUSY_COLUMNS.get(table):
+    update = SINGLE_COLUMN_UPDATE_PATTERN.match(sql)
+    if update and update["column"] == BUSY_COLUMNS.get(table):
         return f"{table}.{update['column']}"
     return table if table in get_tracked_names() else EVERYTHING
 

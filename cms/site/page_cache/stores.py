@@ -163,7 +163,8 @@ class FolderStore:
                 self._finish(state, name, saved.writes[name])
             yield state
             state.tables.update({table: None for tables in state.writes.values() for table in tables})
-            if (version := state.tables[EVERYTHING]) != saved.tables.get(EVERYTHING):
+            version = state.tables[EVERYTHING]
+            if version != saved.tables.get(EVERYTHING):
                 self._set_link(version or CLOSED)
             line = json.dumps(state).encode()
             # It is written in place, because replacing a file makes some file systems wait for the disk.
@@ -230,7 +231,8 @@ class SharedStore:
         return self._try(self._read_versions) or {EVERYTHING: None}
 
     def begin(self, tables: Collection[str]) -> tuple[str, Collection[str]]:
-        return self._try(self._add_marker, tables) or "", tables
+        marker = self._try(self._add_marker, tables) or ""
+        return marker, tables
 
     def end(self, marker: tuple[str, Collection[str]]) -> None:
         self._try(self._remove_marker, *marker)

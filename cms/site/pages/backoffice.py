@@ -112,7 +112,9 @@ def pages_to_review_panel(user: AbstractUser) -> dashboard.DashboardPanel:
 def get_add_news_url() -> str | None:
     """Return the URL of the form that adds a news page, or None if the site has no news index."""
     index = NewsIndexPage.objects.only("pk").first()
-    return index and reverse("wagtailadmin_pages:add", args=["pages", "newspage", index.pk])
+    if index is None:
+        return None
+    return reverse("wagtailadmin_pages:add", args=["pages", "newspage", index.pk])
 
 
 dashboard.register_quick_link(
@@ -132,7 +134,7 @@ dashboard.register_quick_link(
 def can_create_sections(user: AbstractUser) -> bool:
     """Return whether the user may add pages directly under the home page."""
     home = site_sections.get_home_page()
-    return bool(home) and home.permissions_for_user(user).can_add_subpage()
+    return home is not None and home.permissions_for_user(user).can_add_subpage()
 
 
 class SiteSectionsForm(forms.Form):

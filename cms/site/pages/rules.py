@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Collection, Iterable
+from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
 from math import ceil, cos, floor, radians
@@ -50,13 +51,11 @@ def get_colour_tokens(colour: str) -> dict[str, str]:
     A colour that is too light is darkened just enough to reach MIN_CONTRAST_RATIO. Since that turns
     orange into brown, buttons and bands keep the chosen colour (`brand`), with dark text on it (`on-brand`).
     """
-    accent = chosen = _parse_hex(colour)
+    chosen = _parse_hex(colour)
+    accent = chosen
     while (
-        min(
-            get_contrast_ratio(accent, DARKEST_BACKGROUND_RGB),
-            get_contrast_ratio(accent, _mix(accent, WHITE, 0.9)),
-        )
-        < MIN_CONTRAST_RATIO
+        get_contrast_ratio(accent, DARKEST_BACKGROUND_RGB) < MIN_CONTRAST_RATIO
+        or get_contrast_ratio(accent, _mix(accent, WHITE, 0.9)) < MIN_CONTRAST_RATIO
     ):
         accent = _mix(accent, BLACK, 0.04)
     is_bright = get_contrast_ratio(chosen, BRIGHT_LABEL_RGB) >= MIN_CONTRAST_RATIO and accent != chosen
@@ -129,18 +128,21 @@ def is_file_name(title: str) -> bool:
 MIN_MAP_SPAN_DEGREES = 0.2
 
 
-def make_projection(
-    points: Collection[tuple[float, float]], width: float, margin: float
-) -> tuple[Callable[[tuple[float, float]], tuple[float, float]], float]:
+@dataclass(frozen=True)
+class Projection:
+    """A function that maps (longitude, latitude) to (x, y) in an SVG, and the height of that SVG."""
+
+    project: Callable[[tuple[float, float]], tuple[float, float]]
+    height: float
+
+
+def make_projection(points: Collection[tuple[float, float]], width: float, margin: float) -> Projection:
     """Build a projection that fits points into an SVG of the given width, no taller than it is wide.
 
     The projection is equirectangular and exact at the middle latitude, which is enough for a region.
 
     Args:
         points: (longitude, latitude) pairs, in degrees.
-
-    Returns:
-        A function that maps (longitude, latitude) to (x, y), and the height of the SVG.
     """
     west, east = _widen_to_min_span(min(x for x, _ in points), max(x for x, _ in points))
     south, north = _widen_to_min_span(min(y for _, y in points), max(y for _, y in points))
@@ -152,9 +154,11 @@ def make_projection(
 
     def project(point: tuple[float, float]) -> tuple[float, float]:
         longitude, latitude = point
-        return left + (longitude - west) * longitude_scale * scale, margin + (north - latitude) * scale
+        x = left + (longitude - west) * longitude_scale * scale
+        y = margin + (north - latitude) * scale
+        return x, y
 
-    return project, span_y * scale + 2 * margin
+    return Projection(project, height=span_y * scale + 2 * margin)
 
 
 def to_svg_path(

@@ -76,10 +76,11 @@ class EditableWhenScheduledMixin:
 
     def save_revision(self, *args, overwrite_revision=None, **kwargs):
         """Save a revision. Autosave never overwrites a scheduled, submitted or once-published one."""
-        previous = overwrite_revision
-        must_preserve = previous and (
-            previous.approved_go_live_at
-            or previous.task_states.exists()
-            or PageLogEntry.objects.filter(page=self, revision=previous, action="wagtail.publish").exists()
-        )
-        return super().save_revision(*args, overwrite_revision=None if must_preserve else previous, **kwargs)
+        if overwrite_revision and self._must_preserve(overwrite_revision):
+            overwrite_revision = None
+        return super().save_revision(*args, overwrite_revision=overwrite_revision, **kwargs)
+
+    def _must_preserve(self, revision):
+        if revision.approved_go_live_at or revision.task_states.exists():
+            return True
+        return PageLogEntry.objects.filter(page=self, revision=revision, action="wagtail.publish").exists()

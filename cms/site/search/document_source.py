@@ -9,7 +9,7 @@ the metadata that apps provide through a function registered when Django starts:
 from __future__ import annotations
 
 import datetime
-from collections import ChainMap
+from collections import ChainMap, abc
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import PurePath
@@ -65,7 +65,7 @@ def _refresh_used_documents(document_ids: Iterable[int], **kwargs: object) -> No
     refresh_document_entries(document_ids)
 
 
-def get_document_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
+def get_document_entries(ids: abc.Collection[int]) -> Iterator[registry.Entry]:
     """Yield an entry for each of these documents that the site shows, and delete their obsolete texts."""
     delete_obsolete_texts(ids)
     documents = (

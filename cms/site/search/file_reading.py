@@ -56,7 +56,8 @@ def read_file(content: bytes, *, is_pdf: bool) -> dict[str, str]:
         raise BusinessRuleError("Ce fichier est illisible.") from None
     text = PAGE_BREAK.join(" ".join(normalize_text(page).split()) for page in pages)[:MAX_TEXT_LENGTH]
     counts = Counter(tokenize_text(text)).most_common(MAX_DISTINCT_WORDS)
-    is_scanned = 2 * sum(len(page) < MIN_PAGE_LENGTH for page in pages) > len(pages)
+    blank_pages = [page for page in pages if len(page) < MIN_PAGE_LENGTH]
+    is_scanned = len(blank_pages) > len(pages) / 2
     return {
         "text": text,
         # A word is repeated once each time its count doubles: enough for ranking, in a third of the space.
@@ -104,4 +105,6 @@ def _get_node_text(node: Any) -> str:
     name = node.tag.rpartition("}")[2]
     if name == "sym":  # normalize_text() translates the Symbol font, whose « m » is « µ ».
         return chr(0xF000 | int(node.get(node.tag.replace("}sym", "}char")), 16))
-    return (name == "t" and node.text) or WORD_NODE_TEXTS.get(name, " ")
+    if name == "t" and node.text:
+        return node.text
+    return WORD_NODE_TEXTS.get(name, " ")

@@ -47,7 +47,7 @@ def refresh_entries(source: Source, ids: Iterable[int]) -> Counter[str]:
         The numbers of entries "added", "changed" and "removed".
     """
     ids = sorted(set(ids))
-    counts = Counter()
+    counts: Counter[str] = Counter()
     for start in range(0, len(ids), BATCH_SIZE):
         counts += _refresh_or_remove(source, ids[start : start + BATCH_SIZE])
     return counts
@@ -141,6 +141,7 @@ def _build_search_entry(source: Source, entry: Entry, themes: Mapping[int, Theme
     theme_names = {themes[pk].slug: themes[pk].name for pk in entry.themes if pk in themes}
     title_words = tokenize_text(title)
     other_words = tokenize_text(" ".join([text, entry.keywords, *theme_names.values()]))
+    file_words = [entry.file_text.words] if entry.file_text else []
     row = SearchEntry(
         source=source.name,
         record_id=entry.record_id,
@@ -148,7 +149,7 @@ def _build_search_entry(source: Source, entry: Entry, themes: Mapping[int, Theme
         title=title,
         folded_title=" ".join(title_words)[:300],
         text=text,
-        words=" ".join([*title_words, *other_words, *([entry.file_text.words] if entry.file_text else [])]),
+        words=" ".join([*title_words, *other_words, *file_words]),
         url=entry.url[:MAX_URL_LENGTH],
         audience=entry.audience,
         themes=theme_names,

@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import pairwise, product
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from django.db.models.functions import Length
 from wagtail.search.query import Or, SearchQuery
@@ -31,6 +31,19 @@ MAX_MATCHES_FOR_SUGGESTION = 2
 RANKING_COLUMNS = ("pk", "kind", "audience", "themes", "folded_title", "date", "notice", Length("words"))
 #: A text of more characters than this (some five pages) holds most words, whatever its subject.
 LONG_TEXT_LENGTH = 10_000
+
+
+class RankingRow(NamedTuple):
+    """The RANKING_COLUMNS of an entry."""
+
+    pk: int
+    kind: str
+    audience: str
+    themes: dict[str, str]
+    folded_title: str
+    day: date | None
+    notice: str
+    length: int
 
 
 @dataclass(frozen=True)
@@ -57,7 +70,7 @@ class SearchResults:
         unfiltered: The number of matches before the filters are applied, at most MAX_MATCHES.
     """
 
-    parameters: object
+    parameters: SearchParameters
     interpretation: spelling.QueryInterpretation = field(default_factory=spelling.QueryInterpretation)
     ids: tuple = ()
     kinds: tuple[FacetChoice, ...] = ()
@@ -117,7 +130,9 @@ def run_search(parameters: SearchParameters, *, persons: bool = True) -> SearchR
     return _apply_facets(results, rows)
 
 
-def _drop_loose_matches(rows: list[tuple], interpretation: spelling.QueryInterpretation) -> list[tuple]:
+def _drop_loose_matches(
+    rows: list[RankingRow], interpretation: spelling.QueryInterpretation
+) -> list[RankingRow]:
     """Remove the rows that match through a one-way synonym which their title does not have.
 
     « pancréas » leads to « Cancers digestifs », but not to every text that has the word « digestif ».
@@ -126,11 +141,15 @@ def _drop_loose_matches(rows: list[tuple], interpretation: spelling.QueryInterpr
     if not (rows and loose):
         return rows
     exact = set(search_entries(interpretation.query(exact=True)).order_by().values_list("pk", flat=True))
-    return [row for row in rows if row[0] in exact or any(group.get_score(row[4].split()) for group in loose)]
+    return [
+        row
+        for row in rows
+        if row.pk in exact or any(group.get_score(row.folded_title.split()) for group in loose)
+    ]
 
 
 def _get_spelling_suggestion(
-    parameters: SearchParameters, interpretation: spelling.QueryInterpretation, rows: list[tuple]
+    parameters: SearchParameters, interpretation: spelling.QueryInterpretation, rows: list[RankingRow]
 ) -> str:
     if not 0 < len(rows) <= MAX_MATCHES_FOR_SUGGESTION or interpretation.is_corrected:
         return ""
@@ -138,38 +157,39 @@ def _get_spelling_suggestion(
     return spelling.apply_corrections(parameters.text, corrections) if corrections else ""
 
 
-def _fetch_rows(query: SearchQuery | None, *, include_persons: bool) -> list[tuple]:
+def _fetch_rows(query: SearchQuery | None, *, include_persons: bool) -> list[RankingRow]:
     """Return the RANKING_COLUMNS of the matching entries (all entries without a query)."""
     entries = SearchEntry.objects.order_by("-pk") if query is None else search_entries(query)
-    return list(
-        (entries if include_persons else exclude_persons(entries)).values_list(*RANKING_COLUMNS)[:MAX_MATCHES]
-    )
+    if not include_persons:
+        entries = exclude_persons(entries)
+    return [RankingRow(*values) for values in entries.values_list(*RANKING_COLUMNS)[:MAX_MATCHES]]
 
 
-def _apply_facets(results: SearchResults, rows: list[tuple]) -> SearchResults:
+def _apply_facets(results: SearchResults, rows: list[RankingRow]) -> SearchResults:
     """Rank the rows that pass all the filters, and count each facet over those that pass the other ones."""
     parameters = results.parameters
-    theme_names = {slug: name for row in rows for slug, name in row[3].items()}
+    theme_names = {slug: name for row in rows for slug, name in row.themes.items()}
     audiences = Audience(parameters.audience).includes if parameters.audience else None
     matches = []
-    kind_counts = Counter()
-    audience_counts = Counter()
-    theme_counts = Counter()
+    kind_counts: Counter[str] = Counter()
+    audience_counts: Counter[str] = Counter()
+    theme_counts: Counter[str] = Counter()
     for row in rows:
-        matches_kind = not parameters.kinds or row[1] in parameters.kinds
-        matches_audience = audiences is None or row[2] in audiences
-        matches_theme = not parameters.themes or not row[3].keys().isdisjoint(parameters.themes)
+        matches_kind = not parameters.kinds or row.kind in parameters.kinds
+        matches_audience = audiences is None or row.audience in audiences
+        matches_theme = not parameters.themes or not row.themes.keys().isdisjoint(parameters.themes)
         if matches_audience and matches_theme:
-            kind_counts[row[1]] += 1
+            kind_counts[row.kind] += 1
         if matches_kind and matches_theme:
-            audience_counts[row[2]] += 1
+            audience_counts[row.audience] += 1
         if matches_kind and matches_audience:
-            theme_counts.update(row[3].keys())
+            theme_counts.update(row.themes.keys())
         if matches_kind and matches_audience and matches_theme:
             matches.append(row)
+    matches.sort(key=_make_sort_key(results.interpretation))
     return replace(
         results,
-        ids=tuple(row[0] for row in sorted(matches, key=_make_sort_key(results.interpretation))),
+        ids=tuple(row.pk for row in matches),
         kinds=_kind_choices(parameters, kind_counts),
         audiences=_audience_choices(parameters, audience_counts),
         themes=_theme_choices(parameters, theme_counts, theme_names),
@@ -177,7 +197,7 @@ def _apply_facets(results: SearchResults, rows: list[tuple]) -> SearchResults:
     )
 
 
-def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tuple], tuple]:
+def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[RankingRow], tuple]:
     """Return the sort key that ranks rows.
 
     Featured types come first and archives last. The other criteria are, in order: terms in the title, a title
@@ -194,25 +214,32 @@ def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tu
     expected_words = interpretation.words | spelling.OPTIONAL_WORDS
     word_pairs = {pair for left, right in pairwise(groups) for pair in product(left.words, right.words)}
 
-    def rank(row):
-        _, kind, audience, _, title, day, notice, length = row
-        words = [word for word in title.split() if word not in STOP_WORDS]
+    def rank(row: RankingRow) -> tuple:
+        words = [word for word in row.folded_title.split() if word not in STOP_WORDS]
         title_words = set(words)
         scores = [group.get_score(title_words) for group in groups]
-        score = sum(scores)
+        title_matches = any(scores)
+        is_featured = row.kind in featured and all(scores)
+        has_exact_title = title_matches and title_words <= expected_words
+        has_optional_term = title_matches and not title_words.isdisjoint(interpretation.optional)
+        has_adjacent_terms = not word_pairs.isdisjoint(pairwise(words))
+        is_long = row.kind == DOCUMENT_SEARCH_KIND.slug or row.length > LONG_TEXT_LENGTH
+        recency = (row.day or date.min).toordinal() if title_matches else 0
+        starts_with_term = not interpretation.words.isdisjoint(words[:1])
+        # False sorts before True.
         return (
-            not (kind in featured and all(scores)),
-            kind in archives,
-            -score,
-            not (score and title_words <= expected_words),
-            not score or title_words.isdisjoint(interpretation.optional),
-            word_pairs.isdisjoint(pairwise(words)),
-            not score and (kind == DOCUMENT_SEARCH_KIND.slug or length > LONG_TEXT_LENGTH),
-            kind_order.get(kind, len(kind_order)),
-            bool(notice),
-            audience == Audience.PROFESSIONALS,
-            -(day or date.min).toordinal() if score else 0,
-            interpretation.words.isdisjoint(words[:1]),
+            not is_featured,
+            row.kind in archives,
+            -sum(scores),
+            not has_exact_title,
+            not has_optional_term,
+            not has_adjacent_terms,
+            is_long and not title_matches,
+            kind_order.get(row.kind, len(kind_order)),
+            bool(row.notice),
+            row.audience == Audience.PROFESSIONALS,
+            -recency,
+            not starts_with_term,
         )
 
     return rank

@@ -51,21 +51,24 @@ class TermExpansion:
 
     def get_score(self, words: Collection[str]) -> int:
         """Return 2 if the words include the term or an equivalent, 1 for another synonym, and 0 otherwise."""
-        scores = (
-            2 if is_equivalent else 1
-            for expression, is_equivalent in [((self.words,), True), *self.synonyms.items()]
-            if all(any(form in words for form in forms) for forms in expression)
-        )
-        return max(scores, default=0)
+        if any(form in words for form in self.words):
+            return 2
+        score = 0
+        for expression, is_equivalent in self.synonyms.items():
+            if all(any(form in words for form in forms) for forms in expression):
+                if is_equivalent:
+                    return 2
+                score = 1
+        return score
 
     def query(self, *, exact: bool) -> SearchQuery:
         """Return the query for the term or its synonyms, without the one-way ones if `exact` is true."""
-        synonyms = [
-            _combine(And, [_combine(Or, [PlainText(word) for word in forms]) for forms in expression])
-            for expression, is_equivalent in self.synonyms.items()
-            if is_equivalent or not exact
-        ]
-        return _combine(Or, [*map(PlainText, self.words or [self.term]), *synonyms])
+        alternatives: list[SearchQuery] = [PlainText(word) for word in self.words or [self.term]]
+        for expression, is_equivalent in self.synonyms.items():
+            if is_equivalent or not exact:
+                terms = [_combine(Or, [PlainText(word) for word in forms]) for forms in expression]
+                alternatives.append(_combine(And, terms))
+        return _combine(Or, alternatives)
 
 
 def _combine(operator: type[And] | type[Or], queries: list[SearchQuery]) -> SearchQuery:
@@ -148,11 +151,10 @@ def interpret_terms(terms: Sequence[str]) -> QueryInterpretation:
     groups = []
     unknown = []
     for term in terms:
-        group = (
-            _complete_or_correct(term, similar_words)
-            if term in missing
-            else TermExpansion(term, present[term], synonyms[term])
-        )
+        if term in missing:
+            group = _complete_or_correct(term, similar_words)
+        else:
+            group = TermExpansion(term, present[term], synonyms[term])
         if group:
             groups.append(group)
         else:

@@ -33,12 +33,14 @@ def get_default_table() -> str:
     return Path(__file__).with_name("default_synonyms.txt").read_text("utf-8").strip()
 
 
+def _parse_expressions(text: str) -> list[tuple[str, ...]]:
+    expressions = (get_search_terms(part) for part in re.split("[,;=]", text))
+    return [tuple(terms) for terms in expressions if terms]
+
+
 def parse_line(line: str) -> list[Synonym]:
     """Return the synonyms that one line declares, or none if it is malformed."""
-    sides = [
-        [tuple(terms) for expression in re.split("[,;=]", side) if (terms := get_search_terms(expression))]
-        for side in line.split(">")
-    ]
+    sides = [_parse_expressions(side) for side in line.split(">")]
     if sum(map(len, sides)) > MAX_EXPRESSIONS_PER_LINE:
         return []
     if len(sides) == 1 and "=" in line:

@@ -18,6 +18,7 @@ from cms.core.cleaners import normalize_text
 from cms.core.query_filters import get_chosen
 from cms.core.words import WORD_PATTERN, get_search_terms, normalize_word
 from cms.site.pages.audiences import Audience
+from cms.site.pages.indexing.search_text import Passage
 from cms.site.pages.layout.pagination import paginate
 from cms.site.pages.serving.cacheable import cacheable
 from cms.site.search import registry
@@ -44,11 +45,18 @@ def search(request: HttpRequest) -> HttpResponse:
     persons_hidden = is_person_search_limited(request, results_context["results"])
     if persons_hidden:
         results_context = _get_results_context(request, run_search(parameters, persons=False))
+    persons_unnamed = not parameters.terms and not registry.get_person_kind_slugs().isdisjoint(
+        parameters.kinds
+    )
+    is_narrowed = persons_hidden or parameters.is_filtered
+    is_first_page = results_context["page_obj"].number == 1
     context = {
         "parameters": parameters,
         "persons_hidden": persons_hidden,
-        "persons_unnamed": not parameters.terms
-        and not registry.get_person_kind_slugs().isdisjoint(parameters.kinds),
+        "persons_unnamed": persons_unnamed,
+        "counts_as_failed": results_context["search_results"].has_failed
+        and is_first_page
+        and not is_narrowed,
         "breadcrumbs": [("Accueil", "/"), ("Recherche", request.path)],
     }
     return render(request, "cms/site/search/search.html", context | results_context)
@@ -74,19 +82,30 @@ def build_result_items(ids: Sequence[int], interpretation: QueryInterpretation) 
     rows = SearchEntry.objects.select_related("file_text__document")
     entries = rows.defer("words", "fingerprint", "file_text__words").in_bulk(ids)
     kinds = registry.get_kinds()
-    return [
-        {
+    items = []
+    for pk in ids:
+        entry = entries.get(pk)
+        if entry is None or entry.kind not in kinds:
+            continue
+        passage = find_passage(entry, interpretation)
+        text = passage.text if passage else entry.text
+        item = {
             "entry": entry,
             "kind": kinds[entry.kind],
             "title": highlight_words(entry.title, interpretation.words),
-            "passage": (passage := find_passage(entry, interpretation)),
-            "excerpt": make_excerpt(
-                (passage or entry).text, interpretation.words, interpretation.rarest_words
-            ),
+            "url": _get_result_url(entry, passage),
+            "passage": passage,
+            "excerpt": make_excerpt(text, interpretation.words, interpretation.rarest_words),
         }
-        for entry in (entries[pk] for pk in ids if pk in entries)
-        if entry.kind in kinds
-    ]
+        items.append(item)
+    return items
+
+
+def _get_result_url(entry: SearchEntry, passage: Passage | None) -> str:
+    """Link to the passage, unless it is in another file or the reader would miss the entry's notice."""
+    if passage and not entry.notice and entry.url in passage.url:
+        return passage.url
+    return entry.url
 
 
 # Autocomplete suggestions. People are never suggested (see cms.site.search.persons).
@@ -152,11 +171,9 @@ def make_excerpt(text: str, words: frozenset[str], rarest: frozenset[str] = froz
     """
     first_match = _find_first_word(text, rarest) or _find_first_word(text, words - rarest)
     start = _find_excerpt_start(text, first_match.start() - EXCERPT_LEAD_LENGTH) if first_match else 0
-    end = (
-        len(text)
-        if len(text) - start <= EXCERPT_LENGTH
-        else text.rfind(" ", start + 1, start + EXCERPT_LENGTH)
-    )
+    end = len(text)
+    if end - start > EXCERPT_LENGTH:
+        end = text.rfind(" ", start + 1, start + EXCERPT_LENGTH)
     if end <= (first_match.start() if first_match else start):  # There is no space to cut at.
         end = start + EXCERPT_LENGTH
     passage = " ".join(text[start:end].split())

@@ -118,16 +118,19 @@ class TrafficReport(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
             "annees": self.years_table,
         }
 
+    def make_absolute_url(self, url):
+        return self.request.build_absolute_uri(url) if url else ""
+
     def pages_table(self):
         rows = [
-            [line.title, line.url and self.request.build_absolute_uri(line.url), line.count]
+            [line.title, self.make_absolute_url(line.url), line.count]
             for line in figures.get_most_visited(self.form.period, self.request)
         ]
         return f"pages - {self.form.period.label}", ["Page", "Adresse", "Visites"], rows
 
     def downloads_table(self):
         rows = [
-            [line.kind, line.title, line.url and self.request.build_absolute_uri(line.url), line.count]
+            [line.kind, line.title, self.make_absolute_url(line.url), line.count]
             for line in figures.get_most_downloaded(self.form.period)
         ]
         return (
@@ -162,6 +165,7 @@ class TrafficReport(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
         months = figures.get_monthly_totals(period)
         pages = figures.get_most_visited(period, self.request)
         downloads = figures.get_most_downloaded(period)
+        months_with_visitors = [month for month in months[:-1] if month.visitors]
         return context | {
             "period": period,
             "months": months,
@@ -174,7 +178,7 @@ class TrafficReport(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
             "downloads": downloads[:MAX_ROWS_SHOWN],
             "downloads_left": len(downloads[MAX_ROWS_SHOWN:]),
             "downloaded": sum(month.downloads for month in months),
-            "visitors": next((month for month in reversed(months[:-1]) if month.visitors), None),
+            "visitors": months_with_visitors[-1] if months_with_visitors else None,
             "series": get_yearly_series(),
             "formats": EXPORT_FORMATS,
             "chosen": self.form.cleaned_data["periode"],
@@ -187,9 +191,12 @@ def count_visits(today: date) -> overview.Figure:
     """Compare the last full month with the same month a year earlier."""
     one_month = relativedelta(months=1)
     month = today.replace(day=1) - one_month
-    value, previous = (
-        figures.get_monthly_totals(figures.MonthRange("", start, start + one_month))[0].visits
-        for start in (month, month - overview.ONE_YEAR)
-    )
+
+    def count_visits(start):
+        months = figures.get_monthly_totals(figures.MonthRange("", start, start + one_month))
+        return months[0].visits
+
+    value = count_visits(month)
+    previous = count_visits(month - overview.ONE_YEAR)
     period = f"en {french_date(month, 'F Y')}"
     return overview.Figure("Visites du site", period, value, previous, reverse("traffic_report"))

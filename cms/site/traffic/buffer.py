@@ -85,4 +85,5 @@ def _close_file() -> None:
     """Close the current file. After a fork, the parent's descriptor stays open."""
     if _current_file["file"] is not None:
         os.close(_current_file["file"])
-    _current_file["key"] = _current_file["file"] = None
+    _current_file["key"] = None
+    _current_file["file"] = None

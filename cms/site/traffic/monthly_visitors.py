@@ -38,7 +38,8 @@ def count_visitor(ip_address: str, user_agent: str) -> None:
     try:
         month = f"{timezone.localdate():%Y-%m}"
         hashed = hashlib.blake2b(f"{network}|{user_agent}".encode(), key=_get_salt(month), digest_size=8)
-        _raise_register(month, *rules.get_register_and_value(int.from_bytes(hashed.digest())))
+        update = rules.get_register_and_value(int.from_bytes(hashed.digest()))
+        _raise_register(month, update.register, update.value)
     except OSError as error:
         logger.warning("A visitor could not be counted: %s", type(error).__name__)
 
@@ -116,5 +117,6 @@ def _merge(month: date, sketch: bytes, *, is_over: bool) -> None:
         sketch[: rules.REGISTER_COUNT].ljust(rules.REGISTER_COUNT, b"\0"),
     )
     row.estimate = rules.estimate_visitors(merged)
-    row.sketch, row.is_closed = (b"", True) if is_over else (merged, False)
+    row.sketch = b"" if is_over else merged
+    row.is_closed = is_over
     row.save()

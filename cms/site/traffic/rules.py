@@ -4,6 +4,7 @@ import ipaddress
 import math
 import re
 from collections.abc import Mapping
+from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 
 # Which requests count as a visit or a download. Robots and partial downloads do not.
@@ -88,7 +89,12 @@ def format_percent_change(percent: Decimal | None) -> str:
     """Format a change as « +389,1 % » or « −3,0 % ». None gives an empty string."""
     if percent is None:
         return ""
-    sign = "+" if percent > 0 else "\u2212" if percent < 0 else ""
+    if percent > 0:
+        sign = "+"
+    elif percent < 0:
+        sign = "\u2212"
+    else:
+        sign = ""
     return f"{sign}{abs(percent)}".replace(".", ",") + " %"
 
 
@@ -106,10 +112,17 @@ EMPTY_SKETCH = bytes(REGISTER_COUNT)
 _HYPERLOGLOG_ALPHA = 0.7213 / (1 + 1.079 / REGISTER_COUNT)
 
 
-def get_register_and_value(hashed: int) -> tuple[int, int]:
+@dataclass(frozen=True)
+class RegisterUpdate:
+    register: int
+    value: int
+
+
+def get_register_and_value(hashed: int) -> RegisterUpdate:
     """Return the register that a 64-bit hash selects, and the minimum value that it must then hold."""
     rest = hashed >> REGISTER_INDEX_BITS
-    return hashed & (REGISTER_COUNT - 1), (HASH_BITS - REGISTER_INDEX_BITS) - rest.bit_length() + 1
+    leading_zeros = HASH_BITS - REGISTER_INDEX_BITS - rest.bit_length()
+    return RegisterUpdate(register=hashed & (REGISTER_COUNT - 1), value=leading_zeros + 1)
 
 
 def merge_sketches(first: bytes, second: bytes) -> bytes:

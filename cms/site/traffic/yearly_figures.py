@@ -96,7 +96,7 @@ def get_entered_years() -> dict[str, dict[int, tuple[int, str, str]]]:
 
     A whole-year figure is used if there is one. Otherwise the months are summed or averaged.
     """
-    years = defaultdict(dict)
+    years: dict[str, dict[int, tuple[int, str, str]]] = defaultdict(dict)
     months = defaultdict(list)
     for figure in HistoricalFigure.objects.all():
         if figure.month:
@@ -116,20 +116,17 @@ def get_entered_years() -> dict[str, dict[int, tuple[int, str, str]]]:
 
 def _build_years(figures: dict[int, tuple[int, str, str]]) -> list[YearFigure]:
     baseline = None
-    complete_years = {}
+    complete_years: dict[int, int] = {}
     years = []
     for year in sorted(figures):
         count, source, partial_note = figures[year]
-        changes = (
-            (None, None)
-            if partial_note
-            else (
-                get_percent_change(complete_years.get(year - 1), count),
-                get_percent_change(baseline, count),
-            )
-        )
-        years.append(YearFigure(year, count, source, partial_note, *changes))
+        since_previous = None
+        since_first = None
         if not partial_note:
-            baseline = count if baseline is None else baseline
+            since_previous = get_percent_change(complete_years.get(year - 1), count)
+            since_first = get_percent_change(baseline, count)
             complete_years[year] = count
+            if baseline is None:
+                baseline = count
+        years.append(YearFigure(year, count, source, partial_note, since_previous, since_first))
     return years

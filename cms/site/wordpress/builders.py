@@ -8,6 +8,7 @@ import re
 from collections import defaultdict
 from collections.abc import Callable
 from contextlib import suppress
+from dataclasses import dataclass
 from html import escape
 from urllib.parse import unquote
 
@@ -30,42 +31,46 @@ ROLE_PATTERN = re.compile(
 SETTING_VALUE_PATTERN = re.compile(r"|left|right|center|top|bottom|on|off|yes|no|#|data:.*|@ET-DC@.*")
 #: How Divi, then WPBakery, write the characters that would end an attribute.
 ESCAPES = {"%22": '"', "%91": "[", "%93": "]", "`{`": "[", "`}`": "]", "``": '"'}
+ESCAPE_PATTERN = re.compile("|".join(re.escape(code) for code in ESCAPES))
+SENTENCE_PATTERN = re.compile(r"[^\W\d]{2},? [^\W\d]{2}")
 
 
-def render_module(
-    name: str, attributes: dict, export: Export, warn: Callable[[str], None]
-) -> tuple[str, str]:
-    """Return the HTML that goes before the content of a module, and the link that goes after it.
+@dataclass(frozen=True)
+class ModuleHTML:
+    """The HTML that goes before the content of a module, and the link that goes after it."""
+
+    before: str = ""
+    after: str = ""
+
+
+def render_module(name: str, attributes: dict, export: Export, warn: Callable[[str], None]) -> ModuleHTML:
+    """Render what the attributes of a module hold.
 
     `warn` is called for each attribute that looks like a sentence and is left out.
     """
     values = defaultdict(list)
     items = []
     for key, raw in attributes.items():
-        value = re.sub(
-            "|".join(re.escape(code) for code in ESCAPES), lambda match: ESCAPES[str(match[0])], str(raw)
-        )
+        value = ESCAPE_PATTERN.sub(lambda match: ESCAPES[match[0]], str(raw))
         if str(raw).startswith("%5B%7B"):  # WPBakery writes slides and rows as URL-encoded JSON.
             with suppress(AttributeError, ValueError):
-                items += [
-                    "".join(render_module(name, item, export, warn)) for item in json.loads(unquote(raw))
-                ]
+                modules = [render_module(name, item, export, warn) for item in json.loads(unquote(raw))]
+                items += [module.before + module.after for module in modules]
         elif not SETTING_VALUE_PATTERN.fullmatch(value) and (role := ROLE_PATTERN.fullmatch(f"{name} {key}")):
             values["url" if value.startswith("url:") else role.lastgroup].append(value)
-    for text in filter(re.compile(r"[^\W\d]{2},? [^\W\d]{2}").search, values["other"]):
+    for text in filter(SENTENCE_PATTERN.search, values["other"]):
         warn(f"Le texte « {text[:150]} » du module « {name} » n’est pas repris.")
     # Divi's counters are percentages unless they say otherwise.
     is_percentage = re.fullmatch(r"et_pb_\w*counter", name) and attributes.get("percent_sign") != "off"
-    parts = [
-        *(
-            _render_pictures(value, str(attributes.get("alt", "")), export, warn)
-            for value in values["pictures"]
-        ),
-        *(f"<h3>{text}</h3>" for text in values["heading"]),
-        *(f"<p>{text} %</p>" if is_percentage else f"<p>{text}</p>" for text in values["text"]),
-        *(f'<embed src="{escape(url)}"></embed>' for url in values["video"]),
-    ]
-    return "".join(parts + items), _render_link("".join(values["url"][:1]), "".join(values["label"][:1]))
+    unit = " %" if is_percentage else ""
+    alt = str(attributes.get("alt", ""))
+    parts = [_render_pictures(value, alt, export, warn) for value in values["pictures"]]
+    parts += [f"<h3>{text}</h3>" for text in values["heading"]]
+    parts += [f"<p>{text}{unit}</p>" for text in values["text"]]
+    parts += [f'<embed src="{escape(url)}"></embed>' for url in values["video"]]
+    link = values["url"][0] if values["url"] else ""
+    label = values["label"][0] if values["label"] else ""
+    return ModuleHTML(before="".join(parts + items), after=_render_link(link, label))
 
 
 def _render_link(value: str, label: str) -> str:
@@ -74,7 +79,7 @@ def _render_link(value: str, label: str) -> str:
     url = parts.get("url", "" if "|" in value else value)
     label = label or parts.get("title", "")
     link = f'<a href="{escape(url)}">{label or "En savoir plus"}</a>' if url.strip("#") else label
-    return link and f'<div class="wp-block-button">{link}</div>'
+    return f'<div class="wp-block-button">{link}</div>' if link else ""
 
 
 def _render_pictures(value: str, alt: str, export: Export, warn: Callable[[str], None]) -> str:

@@ -74,7 +74,8 @@ class Converter:
         blocks = []
         for kind, run in groupby(self.convert_children(root), key=lambda block: block[0]):
             values = [value for _, value in run]
-            values = ["".join(values)] if kind == "paragraph" else values
+            if kind == "paragraph":
+                values = ["".join(values)]
             blocks += [{"type": kind, "value": value} for value in values]
         return blocks
 
@@ -110,7 +111,8 @@ class Converter:
             title = abridge(_pop_text(element, "summary"), 160, self.warn) or "En savoir plus"
             blocks = list(self.convert_children(element))
             text = "".join(value for kind, value in blocks if kind == "paragraph")
-            yield "accordion", {"folds": [{"title": title, "text": re.sub(r"<(/?)h[23]>", r"<\1p>", text)}]}
+            text_without_headings = re.sub(r"<(/?)h[23]>", r"<\1p>", text)
+            yield "accordion", {"folds": [{"title": title, "text": text_without_headings}]}
             yield from (block for block in blocks if block[0] != "paragraph")
         elif "wp-block-file" in classes and link is not None:
             yield self.make_media(link.get("href", ""), _get_text(link))
@@ -124,9 +126,8 @@ class Converter:
     def convert_container(self, element: HtmlElement) -> Iterator[Block]:
         if element.tag == "table":
             self.warn("Un tableau mal formé devient une suite de paragraphes.")
-        if element.tag == "a" and element.get("href", "").strip(
-            "# "
-        ):  # A link around several paragraphs goes before them.
+        # A link around several paragraphs goes before them.
+        if _is_link(element):
             yield self.make_link(element.get("href"), "En savoir plus")
         yield from self.convert_children(element)
 
@@ -135,9 +136,11 @@ class Converter:
         blocks = list(self.convert_children(figure))
         pictures = [value for kind, value in blocks if kind == "picture"]
         text = "".join(value for kind, value in blocks if kind == "paragraph")
-        if pictures and "<a " not in text and len(caption := html_to_text(text)) <= 250:
-            pictures[0]["caption"] = caption
-            blocks = [block for block in blocks if block[0] != "paragraph"]
+        if pictures and "<a " not in text:
+            caption = html_to_text(text)
+            if len(caption) <= 250:
+                pictures[0]["caption"] = caption
+                blocks = [block for block in blocks if block[0] != "paragraph"]
         yield from blocks
 
     def convert_table(self, table: HtmlElement) -> Iterator[Block]:
@@ -149,9 +152,8 @@ class Converter:
         for link in table.iterfind(".//a[@href]"):
             target = self.resolve(link.get("href"))
             link.set("href", target.url)
-            link.text = (
-                link.text if _get_text(link) or target.kind == "image" else target.description or target.url
-            )
+            if not _get_text(link) and target.kind != "image":
+                link.text = target.description or target.url
         if cells := clean_table(lxml.html.tostring(table, encoding="unicode", with_tail=False)):
             yield "table", {"caption": caption, "cells": cells, "row_titles": False}
         yield from self.make_paragraph("")
@@ -173,9 +175,10 @@ class Converter:
             self.warn("La numérotation d’une liste repart de 1.")
         items = [escape(element.text or "").strip()]
         for child in element:
-            items += [self.render_children(child) if child.tag == "li" else self.render_inline(child)]
-            items += [escape(child.tail or "").strip()]
-        return f"<{element.tag}>{''.join(f'<li>{item}</li>' for item in items if item)}</{element.tag}>"
+            items.append(self.render_children(child) if child.tag == "li" else self.render_inline(child))
+            items.append(escape(child.tail or "").strip())
+        html = "".join(f"<li>{item}</li>" for item in items if item)
+        return f"<{element.tag}>{html}</{element.tag}>"
 
     def render_children(self, element: HtmlElement) -> str:
         parts = (self.render_inline(child) + _escape_text(child.tail) for child in element)
@@ -195,7 +198,7 @@ class Converter:
             return self.render_list(element)
         html = _escape_text(element.text)
         html += "".join(self.render_inline(child) + _escape_text(child.tail) for child in element)
-        if tag == "a" and element.get("href", "").strip("# "):
+        if _is_link(element):
             return self.render_link(self.resolve(element.get("href")), html)
         if tag in INLINE_TAGS and html.strip():
             return f"<{INLINE_TAGS[tag]}>{html}</{INLINE_TAGS[tag]}>"
@@ -259,6 +262,10 @@ def abridge(text: str, width: int, warn: Callable[[str], None]) -> str:
     if len(text) > width:
         warn(f"Une légende, un titre ou un résumé est abrégé à {width} caractères.")
     return shorten(text, width, placeholder="…")
+
+
+def _is_link(element: HtmlElement) -> bool:
+    return element.tag == "a" and element.get("href", "").strip("# ") != ""
 
 
 def _escape_text(text: str | None) -> str:

@@ -11,8 +11,9 @@ import logging
 import re
 import zipfile
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
+from math import ceil
 from pathlib import PurePosixPath
 from urllib.parse import urlencode, urljoin, urlsplit
 
@@ -51,7 +52,7 @@ from cms.site.pages.sections.site_sections import get_home_page
 from cms.site.wordpress.content import abridge
 from cms.site.wordpress.menus import build_menu
 from cms.site.wordpress.models import MENU_KEY, ImportedItem, WordPressImport
-from cms.site.wordpress.plan import EVENT_TYPE, LIST_SLUGS, File, Plan, Section, format_counts
+from cms.site.wordpress.plan import EVENT_TYPE, LIST_SLUGS, File, Location, Plan, Section, format_counts
 from cms.site.wordpress.wxr import UNTITLED, Post, read_date
 
 logger = logging.getLogger(__name__)
@@ -87,12 +88,11 @@ class Importer:
 
     def run(self) -> None:
         """Import the files, then create every page before any text, because texts link to pages."""
-        steps = [
-            *((self.import_file, file) for file in self.plan.files.values() if file.member),
-            *((self.create_page, post) for post in self.plan.posts),
-            *((self.fill_page, post) for post in self.plan.posts),
-            *((self.redirect_post, post) for post in self.plan.export.posts.values()),
-        ]
+        steps: list[tuple[Callable[..., None], File | Post]] = []
+        steps += [(self.import_file, file) for file in self.plan.files.values() if file.member]
+        steps += [(self.create_page, post) for post in self.plan.posts]
+        steps += [(self.fill_page, post) for post in self.plan.posts]
+        steps += [(self.redirect_post, post) for post in self.plan.export.posts.values()]
         for done, (step, source) in enumerate(steps):
             if done % 10 == 0:
                 WordPressImport.objects.filter(pk=self.batch.pk).update(
@@ -117,7 +117,10 @@ class Importer:
 
     def remember(self, key: str, record: Model, post: Post | None = None) -> None:
         self.items[key] = self.batch.items.create(
-            key=key, record=record, post_id=post and post.id, post_modified_at=post and post.modified
+            key=key,
+            record=record,
+            post_id=post.id if post else None,
+            post_modified_at=post.modified if post else None,
         )
 
     def get_record(self, key: str) -> Model | None:
@@ -183,22 +186,20 @@ class Importer:
 
     def replace_legal_page(self, post: Post) -> bool:
         """Put an empty page in place of the untouched legal draft that a post stands for, if there is one."""
+        if post.type != "page" or not post.is_public:
+            return False
         for name, pattern in LEGAL_SLUGS.items():
-            draft = (
-                post.type == "page"
-                and post.is_public
-                and re.fullmatch(pattern, post.slug)
-                and getattr(NetworkSettings.load(), name)
-            )
+            if not re.fullmatch(pattern, post.slug):
+                continue
+            draft = getattr(NetworkSettings.load(), name)
             # A prefilled page has no owner, unlike one that was imported.
             if draft and not (draft.live or draft.latest_revision_id or draft.owner_id or draft.numchild):
                 page = draft.specific_class(
                     title=post.title, slug=draft.slug, owner=self.batch.created_by, live=False
                 )
                 draft.delete()
-                NetworkSettings.objects.update(
-                    **{name: Page.objects.get(pk=self.home.pk).add_child(instance=page)}
-                )
+                Page.objects.get(pk=self.home.pk).add_child(instance=page)
+                NetworkSettings.objects.update(**{name: page})
                 self.plan.warn(
                     post, "Ce texte remplace le modèle : vérifiez l’hébergeur et les cookies qu’il cite."
                 )
@@ -206,29 +207,35 @@ class Importer:
                 return True
         return False
 
+    def get_public_related(self, post: Post, name: str) -> Post | None:
+        related = self.plan.export.get_related(post, name)
+        return related if related and related.is_public else None
+
     def make_event(self, post: Post) -> EventPage:
         """Return an event of The Events Calendar, at the hours that the old site displayed."""
-        related = (
-            self.plan.export.get_related(post, name) for name in ("_EventVenueID", "_EventOrganizerID")
-        )
-        venue, organiser = (record if record and record.is_public else None for record in related)
+        venue = self.get_public_related(post, "_EventVenueID")
+        organiser = self.get_public_related(post, "_EventOrganizerID")
         starts_at = read_date(post.get_meta("_EventStartDate"))
+        ends_at = read_date(post.get_meta("_EventEndDate")) or starts_at
         url = post.get_meta("_EventURL")
-        address = (
-            "{}\n{} {}".format(*map(venue.get_meta, ("_VenueAddress", "_VenueZip", "_VenueCity")))
-            if venue
-            else ""
-        )
+        if not re.match("https?://", url) or len(url) > MAX_URL_LENGTH:
+            url = ""
+        place = ""
+        address = ""
+        if venue:
+            place = venue.title
+            town = f"{venue.get_meta('_VenueZip')} {venue.get_meta('_VenueCity')}"
+            address = f"{venue.get_meta('_VenueAddress')}\n{town}"
         return EventPage(
-            place=venue.title[:200] if venue else "",
+            place=place[:200],
             address=address.strip()[:300],
             starts_at=starts_at,
-            ends_at=max(starts_at, read_date(post.get_meta("_EventEndDate")) or starts_at),
+            ends_at=max(starts_at, ends_at),
             all_day=post.get_meta("_EventAllDay") in ("yes", "1"),
             cancelled=post.get_meta("_tribe_events_status") in ("canceled", "postponed"),
             cancelled_note=post.get_meta("_tribe_events_status_reason")[:200],
             organiser=organiser.title[:160] if organiser else "",
-            external_url=url if re.match("https?://", url) and len(url) <= MAX_URL_LENGTH else "",
+            external_url=url,
         )
 
     @transaction.atomic
@@ -246,9 +253,8 @@ class Importer:
                 NewsPage(category=self.get_category(post)) if post.type == "post" else self.make_event(post)
             )
         parent = Page.objects.select_for_update(of=("self",)).get(pk=parent.pk)
-        page.slug = find_free_slug(
-            parent, slugify(fold_text(post.slug or post.title))[:200] or f"page-{post.id}"
-        )
+        slug = slugify(fold_text(post.slug or post.title))[:200] or f"page-{post.id}"
+        page.slug = find_free_slug(parent, slug)
         page.title = post.title
         page.owner = self.batch.created_by
         page.live = False
@@ -266,17 +272,16 @@ class Importer:
                 return category
         return None
 
-    def locate(self, source: Post | File) -> tuple[int, str] | None:
+    def locate(self, source: Post | File) -> Location | None:
         record = self.get_record(source.key)
-        return record and (record.pk, getattr(record, "url", ""))
+        return Location(record.pk, getattr(record, "url", "")) if record else None
 
     def fill_page(self, post: Post) -> None:
         if post.key in self.items and post.key not in self.plan.imported_keys:
             self.save_text(post, self.items[post.key], self.plan.convert(post, self.locate))
         elif post.restriction and getattr(self.get_record(post.key), "live", False):
-            self.plan.notes[
-                Section.TO_COMPLETE, post.key, post.title, f"Déjà en ligne ici. {post.restriction}"
-            ] = None
+            message = f"Déjà en ligne ici. {post.restriction}"
+            self.plan.notes[Section.TO_COMPLETE, post.key, post.title, message] = None
 
     @transaction.atomic
     def save_text(self, post: Post, item: ImportedItem, body: list[dict]) -> None:
@@ -284,7 +289,9 @@ class Importer:
 
         This does not call publish(), which would date the page from today and resize all its images.
         """
-        page = item.record and type(item.record).objects.filter(pk=item.object_id).first()
+        if item.record is None:
+            return
+        page = type(item.record).objects.filter(pk=item.object_id).first()
         if page is None or page.latest_revision_id:
             return
         file = self.plan.get_thumbnail(post)
@@ -324,13 +331,11 @@ class Importer:
     def redirect_post(self, post: Post) -> None:
         """Redirect the permalink of a post, and its former ones. The middleware redirects "?p=" and files."""
         link = urlsplit(post.link)
-        if link.query or not (old_path := link.path.rstrip("/")):
+        old_path = link.path.rstrip("/")
+        if link.query or not old_path:
             return
-        if (
-            post.type == "attachment"
-            and (file := self.plan.files_by_id.get(post.id))
-            and file.key in self.items
-        ):
+        file = self.plan.files_by_id.get(post.id)
+        if post.type == "attachment" and file and file.key in self.items:
             self.add_redirect(old_path, f"/?attachment_id={post.id}")
         elif page := self.get_record(post.key):
             is_moved = post.type == "page" and post.is_public and _get_path(page) == f"{old_path}-2/"
@@ -363,19 +368,21 @@ class Importer:
         source = source or self.plan.find(url)
         slug = url.strip("/").rpartition("/")[2]
         page = self.get_record(source.key) if isinstance(source, Post) and source.is_public else None
-        list_type = ARCHIVE_TYPES.get((kind, item.get_meta("_menu_item_object"))) or (
-            url[:1] == "/" and LIST_SLUGS.get(slug)
-        )
+        list_type = ARCHIVE_TYPES.get((kind, item.get_meta("_menu_item_object")))
+        if not list_type and url.startswith("/"):
+            list_type = LIST_SLUGS.get(slug)
         if url and url.rstrip("/") == urlsplit(export.url).path:
             page = self.home
         # The old URL of a file stays valid once the domain name leads to this site.
-        is_url = isinstance(source, File) or (not source and re.match("https?://", url))
-        page = page or self.indexes.get(list_type)
+        is_url = isinstance(source, File) if source else url.startswith(("http://", "https://"))
+        if not page and list_type:
+            page = self.indexes.get(list_type)
+        label = item.title
+        if label == UNTITLED:
+            label = getattr(source or page, "title", UNTITLED)
         return {
-            "label": (getattr(source or page, "title", item.title) if item.title == UNTITLED else item.title)[
-                :80
-            ],
-            "page": page and page.pk,
+            "label": label[:80],
+            "page": page.pk if page else None,
             "url": urljoin(export.url, url) if is_url and not page else "",
         }
 
@@ -396,7 +403,8 @@ class Importer:
         used = NewsCategory.objects.filter(pk__in=NewsPage.objects.live().values("category"))
         slugs = {name: slug for slug, name in used.values_list("slug", "name")}
         yield f"{root}/feed", f"{index}flux.rss"
-        yield from ((f"{root}/page/{n + 2}", index) for n in range((len(posts) - 1) // POSTS_PER_PAGE))
+        page_count = ceil(len(posts) / POSTS_PER_PAGE)
+        yield from ((f"{root}/page/{number}", index) for number in range(2, page_count + 1))
         for post in posts:
             for slug, name in post.categories.items():
                 link = f"{index}?{urlencode({'categorie': slugs[name]})}" if name in slugs else index
@@ -431,4 +439,5 @@ class Importer:
 
 
 def _get_path(page: Page) -> str:
-    return page.get_url_parts()[2]
+    _site_id, _root_url, path = page.get_url_parts()
+    return path

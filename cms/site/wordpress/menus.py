@@ -32,7 +32,8 @@ def build_menu(plan: Plan, get_link: Callable[[Post], dict], lists: Collection[P
             LinkBlock().child_blocks["url"].clean(link["url"])
         except ValidationError:  # WordPress accepts any address, but the form of the menu does not.
             link["url"] = ""
-        branch = branches[str(item.id)] = branches.get(parent, [])
+        branch = branches.get(parent, [])
+        branches[str(item.id)] = branch
         if parent not in branches:
             entries.append({"label": link["label"][:40], "page": link["page"], "links": branch})
         if parent in branches or link["url"]:  # An entry cannot lead to another site, but its submenu can.
@@ -52,15 +53,15 @@ def build_menu(plan: Plan, get_link: Callable[[Post], dict], lists: Collection[P
 
 def _drop_repeats(entries: list[dict]) -> list[dict]:
     """Leave out the entries without a submenu whose page, or label, an earlier link has."""
-    return [
-        entry
-        for rank, entry in enumerate(entries)
-        if entry["links"]
-        or not any(
-            other["page"] and (other["page"] == entry["page"] or other["label"] == entry["label"])
-            for other in entries[:rank]
+    kept = []
+    for rank, entry in enumerate(entries):
+        earlier = [other for other in entries[:rank] if other["page"]]
+        is_repeat = any(
+            other["page"] == entry["page"] or other["label"] == entry["label"] for other in earlier
         )
-    ]
+        if entry["links"] or not is_repeat:
+            kept.append(entry)
+    return kept
 
 
 def _select_items(plan: Plan) -> list[Post]:
@@ -78,9 +79,9 @@ def _select_items(plan: Plan) -> list[Post]:
     )
     for name in sorted(menus.keys() - names[:1]):
         plan.warn(name or "Sans nom", "Menus autres que le menu principal.", Section.LEFT_OUT)
-    return (
-        menus[names[0]] if names else [post for post in plan.posts if post.type == "page" and post.is_public]
-    )
+    if names:
+        return menus[names[0]]
+    return [post for post in plan.posts if post.type == "page" and post.is_public]
 
 
 def _make_blocks(plan: Plan, kind: str, links: list[dict], limit: int) -> list[dict]:

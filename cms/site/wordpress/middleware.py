@@ -6,7 +6,8 @@ from http import HTTPStatus
 
 from django.http import HttpRequest, HttpResponse, HttpResponsePermanentRedirect
 from django.utils.deprecation import MiddlewareMixin
-from wagtail.images.models import AbstractImage
+from wagtail.documents.models import Document
+from wagtail.images.models import AbstractImage, Image
 from wagtail.models import Page
 
 from cms.security.middleware import follow_redirect, lacks_final_slash
@@ -63,14 +64,16 @@ def _redirect_to(request: HttpRequest, items: Iterable[ImportedItem]) -> HttpRes
     host = request.get_host().removeprefix("www.")
     items = [item for item in items if item.batch.site.partition("/")[0] == host] or items
     record = next((item.record for item in items if item.record), None)
-    if isinstance(record, Page):
-        url = record.live and record.url
-    elif isinstance(record, AbstractImage):
-        url = (
-            is_unrestricted_image(record)
-            and can_read_file(request, record)
-            and record.get_rendition(LINKED_IMAGE_SPEC).url
-        )
-    else:
-        url = get_document_if_unrestricted(record) and can_read_file(request, record) and record.url
+    url = _get_public_url(request, record) if record else None
     return HttpResponsePermanentRedirect(url) if url else None
+
+
+def _get_public_url(request: HttpRequest, record: Page | Image | Document) -> str | None:
+    if isinstance(record, Page):
+        return record.url if record.live else None
+    if isinstance(record, AbstractImage):
+        if is_unrestricted_image(record) and can_read_file(request, record):
+            return record.get_rendition(LINKED_IMAGE_SPEC).url
+    elif get_document_if_unrestricted(record) and can_read_file(request, record):
+        return record.url
+    return None

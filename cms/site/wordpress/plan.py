@@ -92,6 +92,20 @@ class Section(StrEnum):
 Note = tuple[Section, str, str, str]
 
 
+@dataclass(frozen=True)
+class Location:
+    """The primary key of what a post or a file became, and its URL if it has one."""
+
+    pk: int
+    url: str | None
+
+
+@dataclass(frozen=True)
+class Preview:
+    counts: list[str]
+    notes: list[Note]
+
+
 @dataclass
 class File:
     """A file to import. `path` is relative to the uploads folder, and `member` is its name in the archive."""
@@ -132,11 +146,12 @@ class File:
         stem = PurePosixPath(self.path).stem
         labels = (label for label in self.labels if not VAGUE_LABEL_PATTERN.search(label))
         titles = [self.attachment.title if self.attachment else "", self.description, *labels]
+        for title in titles:
+            if title not in ("", stem) and not is_file_name(title):
+                return title[:255]
         words = normalize_line(re.sub("[-_]", " ", stem))
-        default = words[:1].upper() + words[1:] or "Sans titre"
-        return next(
-            (title for title in titles if title not in ("", stem) and not is_file_name(title)), default
-        )[:255]
+        capitalized = words[:1].upper() + words[1:]
+        return capitalized[:255] or "Sans titre"
 
     @property
     def is_private(self) -> bool:
@@ -148,11 +163,14 @@ def get_upload_paths(url_path: str) -> list[str]:
     """Return the paths in the uploads folder that a decoded URL path may stand for, the exact one first."""
     is_file = UPLOADS_PATH in url_path or _get_extension(url_path) in EXTENSIONS
     path = normalize_unicode("NFC", UPLOADS_PREFIX_PATTERN.sub("", url_path, count=1)) if is_file else ""
-    paths = [path] if path else []
+    if not path:
+        return []
+    paths = [path]
     while (original := VARIANT_PATTERN.sub("", path)) != path:
-        paths.append(path := original)
+        path = original
+        paths.append(path)
     # WordPress registers the reduced copy of a large photo, but names its thumbnails after the original.
-    paths += [re.sub(r"(\.\w+)$", r"-scaled\1", path)] if paths else []
+    paths.append(re.sub(r"(\.\w+)$", r"-scaled\1", path))
     # In a network of sites, the archive may hold the folder of one site only.
     return paths + [path.split("/", 2)[2] for path in paths if re.match(r"sites/\d+/", path)]
 
@@ -163,6 +181,10 @@ def format_counts(counts: Counter[str]) -> list[str]:
 
 def _get_extension(path: str) -> str:
     return PurePosixPath(path).suffix[1:].lower()
+
+
+def _is_dated_event(post: Post) -> bool:
+    return post.type == EVENT_TYPE and read_date(post.get_meta("_EventStartDate")) is not None
 
 
 class Plan:
@@ -211,9 +233,7 @@ class Plan:
                 continue
             elif post.status == "trash":
                 self.warn(post, "Les contenus de la corbeille ne sont pas repris.", Section.MINOR)
-            elif post.type not in ("post", "page") and not (
-                post.type == EVENT_TYPE and read_date(post.get_meta("_EventStartDate"))
-            ):
+            elif post.type not in ("post", "page") and not _is_dated_event(post):
                 self.warn(
                     post,
                     f"Contenus du thème ou d’une extension de WordPress ({post.type}).",
@@ -289,22 +309,25 @@ class Plan:
         restricted_ids = {post.id for post in self.posts if post.restriction}
         for post in self.posts:
             ancestors = self._get_ancestors(post)
-            reasons = {
-                HIDDEN_PASSAGE_NOTE: restrictions.HIDDEN_START in self.html[post.id],
-                "Elementor en masquait une partie.": restrictions.HIDDEN_ELEMENTOR_PATTERN.search(
-                    post.get_meta("_elementor_data")
-                ),
-                "Leur page parente était réservée.": any(parent.id in restricted_ids for parent in ancestors),
-                "Cette déclaration décrit l’ancien site.": re.fullmatch(
-                    "(declaration-d-?)?accessibilite", post.slug
-                ),
-                external_rules: external_rules,
-            }
-            post.restriction = post.restriction or next(filter(reasons.get, reasons), "")
+            if not post.restriction:
+                has_restricted_parent = any(parent.id in restricted_ids for parent in ancestors)
+                post.restriction = self._find_restriction(post, has_restricted_parent) or external_rules
             if post.restriction:
                 self.warn(post, post.restriction, Section.HIDDEN)
             elif post.is_public and post.type == "page" and not all(p.is_public for p in ancestors):
                 self.warn(post, "Son adresse contient le nom d’une page parente non publiée : déplacez-la.")
+
+    def _find_restriction(self, post: Post, has_restricted_parent: bool) -> str:
+        """Return the French reason why a post must stay a draft, or ""."""
+        if restrictions.HIDDEN_START in self.html[post.id]:
+            return HIDDEN_PASSAGE_NOTE
+        if restrictions.HIDDEN_ELEMENTOR_PATTERN.search(post.get_meta("_elementor_data")):
+            return "Elementor en masquait une partie."
+        if has_restricted_parent:
+            return "Leur page parente était réservée."
+        if re.fullmatch("(declaration-d-?)?accessibilite", post.slug):
+            return "Cette déclaration décrit l’ancien site."
+        return ""
 
     def _get_ancestors(self, post: Post) -> list[Post]:
         ancestors: dict[int, Post] = {}
@@ -322,9 +345,8 @@ class Plan:
         for member in members:
             if not re.search(r"(^|/)(\.|__MACOSX|index\.(php|html)$)|/$", member):
                 name = normalize_unicode("NFC", member).replace("\\", "/")
-                members_by_path[re.sub(r"^(.*?/)??uploads/|^[^/]+/(?=\d{4}/\d\d/)", "", name, count=1)] = (
-                    member
-                )
+                path = re.sub(r"^(.*?/)??uploads/|^[^/]+/(?=\d{4}/\d\d/)", "", name, count=1)
+                members_by_path[path] = member
         for post in self.export.posts.values():
             if post.type == "attachment":
                 url_path = unquote(post.file_url)
@@ -336,8 +358,10 @@ class Plan:
                 ]
                 paths = [normalize_unicode("NFC", path) for path in paths if path] or [post.title]
                 member = next(filter(None, map(members_by_path.get, paths)), "")
-                self.files[paths[0]] = self.files_by_id[post.id] = File(paths[0], member, post)
-                self.files_by_url |= dict.fromkeys(paths, self.files[paths[0]])
+                file = File(paths[0], member, post)
+                self.files[file.path] = file
+                self.files_by_id[post.id] = file
+                self.files_by_url |= dict.fromkeys(paths, file)
         for post in self.export.posts.values():
             if post.id in self.html or post.type == "nav_menu_item":
                 self._record_file_uses(
@@ -368,16 +392,21 @@ class Plan:
 
     def _record_file_uses(self, post: Post, html: str, members_by_path: dict[str, str]) -> None:
         labels = {url: html_to_text(label) for url, label in reversed(LINK_PATTERN.findall(html))}
-        used = [thumbnail] if (thumbnail := self.get_thumbnail(post)) else []
+        thumbnail = self.get_thumbnail(post)
+        used = [thumbnail] if thumbnail else []
         for url in map("".join, URL_ATTRIBUTE_PATTERN.findall(f">{html}")):
             local_url = self.localize(unescape(url), post)
             file = self.find(local_url)
             paths = self._get_upload_paths(local_url)
-            if not file and (path := next((path for path in paths[::-1] if path in members_by_path), None)):
-                file = self.files[path] = self.files_by_url[path] = File(path, members_by_path[path])
+            path = next((path for path in reversed(paths) if path in members_by_path), None)
+            if path and not file:
+                file = File(path, members_by_path[path])
+                self.files[path] = file
+                self.files_by_url[path] = file
             if isinstance(file, File):
                 file.public_uses.append(post.is_public)
-                file.labels += [labels[url]] if url in labels and post.is_public else []
+                if url in labels and post.is_public:
+                    file.labels.append(labels[url])
                 used.append(file)
         if post.key in self.imported_keys and any(f.member and f.key not in self.imported_keys for f in used):
             self.notes[Section.TO_COMPLETE, post.key, post.title, LATE_FILE_NOTE] = None
@@ -417,11 +446,9 @@ class Plan:
         parts = urlsplit(local_url)
         path = unquote(parts.path).rstrip("/")
         for name, value in parse_qsl(parts.query):
-            if (
-                name in ID_PARAMETERS
-                and value.isdecimal()
-                and (post := self.export.posts.get(int(value[:18])))
-            ):
+            if name not in ID_PARAMETERS or not value.isdecimal():
+                continue
+            if post := self.export.posts.get(int(value[:18])):
                 return self.files_by_id.get(post.id) or post
         return self.posts_by_path.get(path) if path else None
 
@@ -431,32 +458,37 @@ class Plan:
         file = self.files_by_id.get(attachment.id) if attachment else None
         return file if file and file.kind == "image" else None
 
-    def convert(self, post: Post, locate: Callable[[Post | File], tuple[int, str] | None]) -> list[dict]:
+    def convert(self, post: Post, locate: Callable[[Post | File], Location | None]) -> list[dict]:
         """Return the body of a post. `locate` gives the primary key and the URL of what a source became."""
 
         def resolve(url: str) -> Target:
             url = self.localize(url, post)
             source = self.find(url)
-            if not (location := source and locate(source)):
+            location = locate(source) if source else None
+            if source is None or location is None:
                 if UPLOADS_PATH in url and self._is_own(url):
                     self.warn(post, MISSING_FILE_NOTE.format(unquote(url)[:200]))
                 return Target(url)
-            kind = "page" if isinstance(source, Post) else source.kind
-            return Target(
-                location[1] or url, kind, location[0], source.description if kind == "image" else source.title
-            )
+            url = location.url or url
+            if isinstance(source, Post):
+                return Target(url, "page", location.pk, source.title)
+            description = source.description if source.kind == "image" else source.title
+            return Target(url, source.kind, location.pk, description)
 
         file = self.get_thumbnail(post)
         if post.get_meta("_thumbnail_id") not in ("", "0", "-1") and not (file and locate(file)):
             self.warn(post, "Son image mise en avant est manquante.")
         return Converter(resolve, partial(self.warn, post)).convert(self.html[post.id])
 
-    def preview(self) -> tuple[list[str], list[Note]]:
+    def preview(self) -> Preview:
         """Return the counts and the notes that the import should give, before the files are checked."""
         posts = [post for post in self.posts if post.key not in self.imported_keys]
         files = [file for file in self.files.values() if file.member and file.key not in self.imported_keys]
-        keys = {*self.imported_keys, *(source.key for source in (*posts, *files))}
+        keys = set(self.imported_keys)
+        keys.update(post.key for post in posts)
+        keys.update(file.key for file in files)
         for post in posts:
-            self.convert(post, lambda source: (1, "") if source.key in keys else None)
+            self.convert(post, lambda source: Location(1, "") if source.key in keys else None)
         counts = Counter(post.type if post.is_public else "draft" for post in posts)
-        return format_counts(counts + Counter(file.kind for file in files)), list(self.notes)
+        counts.update(file.kind for file in files)
+        return Preview(format_counts(counts), list(self.notes))

@@ -51,10 +51,9 @@ HIDDEN_END = "[à vérifier : fin de ce passage]"
 
 def find_restricting_key(settings: Mapping[str, str]) -> str:
     """Return the first of these custom fields or shortcode attributes that restricts access, or ""."""
-    keys = (
-        key
-        for key, value in settings.items()
-        if DISABLING_ATTRIBUTES.get(key) == value
-        or (WORD_PATTERN.search(key) and not OPEN_VALUE_PATTERN.fullmatch(value))
-    )
-    return next(keys, "")
+    for key, value in settings.items():
+        if DISABLING_ATTRIBUTES.get(key) == value:
+            return key
+        if WORD_PATTERN.search(key) and not OPEN_VALUE_PATTERN.fullmatch(value):
+            return key
+    return ""

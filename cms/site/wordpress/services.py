@@ -60,14 +60,15 @@ def create_import(*, export: File, archive: File | None, user: User) -> WordPres
         BusinessRuleError: One of the files cannot be read.
     """
     if archive is None:
-        zipfile.ZipFile(empty := BytesIO(), "w").close()
+        empty = BytesIO()
+        zipfile.ZipFile(empty, "w").close()
         archive = ContentFile(empty.getvalue())
     members = _open_archive(archive).namelist()
     source = read_with_limits(IMPORT_LIMITS, partial(read_export, export.read()))
     keys = _get_imported_keys(ImportedItem.objects.filter(batch__site=source.site))
-    counts, notes = read_with_limits(IMPORT_LIMITS, lambda: Plan(source, members, keys).preview())
+    preview = read_with_limits(IMPORT_LIMITS, lambda: Plan(source, members, keys).preview())
     batch = WordPressImport.objects.create(
-        site=source.site, counts=counts, notes=_group_notes(notes), created_by=user
+        site=source.site, counts=preview.counts, notes=_group_notes(preview.notes), created_by=user
     )
     for name, file in zip(batch.file_names, (export, archive), strict=True):
         storages["private"].delete(name)
@@ -142,7 +143,8 @@ def start_undo(*, batch: WordPressImport, user: User) -> None:
 
 def _begin(batch: WordPressImport, user: User, allowed: list[WordPressImport.Status], status: str) -> None:
     """Change the status of an import. All imports are locked, because only one may be in progress."""
-    if (home := get_home_page()) is None:
+    home = get_home_page()
+    if home is None:
         raise BusinessRuleError(NO_HOME_PAGE_MESSAGE)
     if not home.permissions_for_user(user).can_publish_subpage():
         raise BusinessRuleError("Il faut avoir le droit de publier des pages sur tout le site.")
@@ -219,11 +221,13 @@ def _undo(batch: WordPressImport) -> None:
         with transaction.atomic():
             WordPressImport.objects.filter(pk=batch.pk).update(steps_done=done, steps_total=len(items))
             record = item.record
-            if not (reason := record and _delete_unless_needed(record, item, used)):
+            reason = _delete_unless_needed(record, item, used) if record else ""
+            if not reason:
                 item.delete()
             elif not isinstance(record, Redirect):
                 notes.append((Section.TO_COMPLETE, item.key, str(record), reason))
-                page_ids |= {item.key: record.pk} if isinstance(record, Page) else {}
+                if isinstance(record, Page):
+                    page_ids[item.key] = record.pk
     if NetworkSettings.load().get_footer_page_ids() != legal_page_ids and (home := get_home_page()):
         create_legal_pages(home)  # The prefilled drafts that the import had replaced come back.
     batch.status = Status.UNDONE

@@ -8,7 +8,7 @@ from html import escape
 from urllib.parse import unquote
 
 from cms.site.wordpress import restrictions
-from cms.site.wordpress.builders import render_module
+from cms.site.wordpress.builders import ModuleHTML, render_module
 from cms.site.wordpress.wxr import Export, Post
 
 #: A shortcode, or else an HTML tag, whose brackets are not shortcodes.
@@ -73,28 +73,22 @@ def _expand_shortcodes(html: str, post: Post, export: Export, warn: Callable[[st
     opened = defaultdict(list)
     closings = {}
     for match in SHORTCODE_PATTERN.finditer(html):
-        if not match[1]:
-            opened[match[2]].append(match)
-        elif opened[match[2]]:
-            closings[opened[match[2]].pop().start()] = match.start()
+        slash, name, _ = match.groups()
+        if not slash:
+            opened[name].append(match)
+        elif opened[name]:
+            opening = opened[name].pop()
+            closings[opening.start()] = match.start()
     endings: dict[int, str] = {}
 
     def expand(match: re.Match[str]) -> str:
         name = match[2]
         closing = closings.get(match.start())
         attributes = {key: "".join(values) for key, *values in ATTRIBUTE_PATTERN.findall(match[3] or "")}
-        is_shortcode = (
-            name
-            and name.islower()
-            and (
-                attributes
-                or re.search("[a-z][_-][a-z]", name)
-                or name == "gallery"
-                or name in MEDIA_SHORTCODES
-            )
-        )
-        if match.start() in endings or not (closing or is_shortcode):
-            return endings.get(match.start(), match[0])  # Ordinary text, such as "[sic]", is unchanged.
+        if match.start() in endings:
+            return endings[match.start()]
+        if not closing and not _looks_like_shortcode(name, attributes):
+            return match[0]  # Ordinary text, such as "[sic]", is unchanged.
         content = re.sub("<input[^<>]*>", "", html[match.end() : closing]).strip() if closing else ""
         before, after = _render_shortcode(name, attributes, content, post, export, warn)
         if restrictions.find_restricting_key(attributes) or (content and _may_restrict(name, attributes)):
@@ -106,13 +100,23 @@ def _expand_shortcodes(html: str, post: Post, export: Export, warn: Callable[[st
     return SHORTCODE_PATTERN.sub(expand, html)
 
 
+def _looks_like_shortcode(name: str | None, attributes: dict[str, str]) -> bool:
+    if not name or not name.islower():
+        return False
+    if name == "gallery" or name in MEDIA_SHORTCODES:
+        return True
+    return bool(attributes or re.search("[a-z][_-][a-z]", name))
+
+
 def _may_restrict(name: str, attributes: dict[str, str]) -> bool:
     """Tell whether a module may have kept from visitors what it encloses."""
     is_known = DISPLAY_PATTERN.search(name) or LAYOUT_PATTERN.fullmatch(name) or name in MEDIA_SHORTCODES
     # A module with a picture presents somebody or something, even if it is named "member".
-    return "image" not in attributes and bool(
-        restrictions.WORD_PATTERN.search(name) or not (is_known or "title" in attributes)
-    )
+    if "image" in attributes:
+        return False
+    if restrictions.WORD_PATTERN.search(name):
+        return True
+    return not is_known and "title" not in attributes
 
 
 def _render_shortcode(
@@ -133,14 +137,15 @@ def _render_shortcode(
         )
         attributes = {"images": attributes.get("ids") or attributes.get("include") or ",".join(attached)}
     if name in MEDIA_SHORTCODES and (urls or content):
-        return f'<embed src="{escape(urls[0])}"></embed>' if urls else "<hr>", "<hr>"
+        opening = f'<embed src="{escape(urls[0])}"></embed>' if urls else "<hr>"
+        return opening, "<hr>"
     if INLINE_PATTERN.search(name) and content:
         return "", ""
     if name.endswith("button") and urls and content:
         return f'<a href="{escape(urls[0])}">', "</a>"
     if is_layout := LAYOUT_PATTERN.fullmatch(name):
         attributes = {key: value for key, value in attributes.items() if "background" not in key}
-    before, after = ("", "") if FORM_PATTERN.search(name) else render_module(name, attributes, export, warn)
-    if not (before or after or content or is_layout):
+    module = ModuleHTML() if FORM_PATTERN.search(name) else render_module(name, attributes, export, warn)
+    if not (module.before or module.after or content or is_layout):
         warn(f"Le module « {name} » n’a pas d’équivalent : il n’est pas repris.")
-    return f"<hr>{before}", f"{after}<hr>"
+    return f"<hr>{module.before}", f"{module.after}<hr>"

@@ -107,7 +107,8 @@ def read_export(content: bytes) -> Export:
         root = etree.fromstring(content, etree.XMLParser(resolve_entities=False, huge_tree=True))
         namespaces = {prefix: uri for prefix, uri in root.nsmap.items() if prefix}
         channel = root.find("channel[wp:wxr_version]", namespaces)
-        if channel is None or not urlsplit(url := channel.findtext("link", "").strip()).hostname:
+        url = "" if channel is None else channel.findtext("link", "").strip()
+        if not urlsplit(url).hostname:
             raise BusinessRuleError(NOT_AN_EXPORT_MESSAGE)
         closed = {
             unquote(term.findtext("{*}category_nicename") or term.findtext("{*}tag_slug", ""))
@@ -116,10 +117,8 @@ def read_export(content: bytes) -> Export:
         }
         posts = [_read_post(item, closed) for item in channel.iterfind("item")]
         urls = [url, channel.findtext("{*}base_site_url", ""), *(post.file_url for post in posts)]
-        hosts = {(urlsplit(link).hostname or "").removeprefix("www.") for link in urls} - {
-            "",
-            "wordpress.com",
-        }
+        hosts = {(urlsplit(link).hostname or "").removeprefix("www.") for link in urls}
+        hosts -= {"", "wordpress.com"}
     except (SyntaxError, ValueError):
         raise BusinessRuleError(NOT_AN_EXPORT_MESSAGE) from None
     parents = {
@@ -131,9 +130,9 @@ def read_export(content: bytes) -> Export:
 
 def _repair_character(match: re.Match[str]) -> str:
     """Read a stray byte as Windows wrote it. Anything else becomes a space, which keeps two figures apart."""
-    return REPAIR_MARK + (
-        match[1].encode(errors="surrogateescape").decode("cp1252", "replace") if match[1] else " "
-    )
+    if stray_byte := match[1]:
+        return REPAIR_MARK + stray_byte.encode(errors="surrogateescape").decode("cp1252", "replace")
+    return REPAIR_MARK + " "
 
 
 def _find_restriction(element: etree._Element) -> str:
@@ -150,7 +149,7 @@ def _read_post(item: etree._Element, restricted_terms: set[str]) -> Post:
         element.text = element.text.replace(REPAIR_MARK, "")
     fields = defaultdict(str)
     meta = defaultdict(list)
-    terms = defaultdict(dict)
+    terms: dict[str, dict[str, str]] = defaultdict(dict)
     for child in item.iterchildren(etree.Element):
         name = etree.QName(child).localname
         if name == "postmeta":
@@ -159,9 +158,11 @@ def _read_post(item: etree._Element, restricted_terms: set[str]) -> Post:
             terms[child.get("domain")][unquote(child.get("nicename"))] = unescape(child.text or "")
         else:
             fields[child.prefix if name == "encoded" else name] = (child.text or "").strip()
-    rule = _find_restriction(item) or ", ".join(
-        sorted(restricted_terms & {*terms["category"], *terms["post_tag"]})
-    )
+    closed_terms = restricted_terms & {*terms["category"], *terms["post_tag"]}
+    rule = _find_restriction(item) or ", ".join(sorted(closed_terms))
+    restriction = ""
+    if rule:
+        restriction = f"Une extension de WordPress semblait en limiter l’accès (réglage « {rule[:100]} »)."
     return Post(
         id=int(fields["post_id"][:18]),
         type=fields["post_type"],
@@ -184,8 +185,7 @@ def _read_post(item: etree._Element, restricted_terms: set[str]) -> Post:
         author=fields["creator"],
         menu=next(iter(terms["nav_menu"].values()), ""),
         is_repaired=bool(repaired),
-        restriction=rule
-        and f"Une extension de WordPress semblait en limiter l’accès (réglage « {rule[:100]} »).",
+        restriction=restriction,
     )
 
 

@@ -25,4 +25,7 @@ def block_guideline_deletion(request: HttpRequest, page: Page) -> HttpResponse |
 def block_guideline_bulk_deletion(request, action_type, objects, action):
     if action_type != "delete" or not issubclass(action.model, Page):
         return None
-    return next((response for page in objects if (response := block_guideline_deletion(request, page))), None)
+    for page in objects:
+        if response := block_guideline_deletion(request, page):
+            return response
+    return None

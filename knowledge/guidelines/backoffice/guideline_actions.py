@@ -300,17 +300,13 @@ class DispatchRecipientsView(GuidelineTransition):
     def get_context_data(self, **kwargs):
         version = self.object.current_version
         sent = GuidelineDispatch.objects.filter(version=version).first()
-        audiences = (
-            [[sent.Audience(audience).label, count] for audience, count in sent.audiences.items()]
-            if sent
-            else []
-        )
+        audiences = []
+        if sent:
+            audiences = [[sent.Audience(audience).label, count] for audience, count in sent.audiences.items()]
+
         rows = defaultdict(list)
-        for message in (
-            dispatch.get_dispatch_messages(version)
-            .only("key", "address", "state", "created_at")
-            .order_by("-state", "address")
-        ):
+        emails = dispatch.get_dispatch_messages(version).only("key", "address", "state", "created_at")
+        for message in emails.order_by("-state", "address"):
             rows[dispatch.get_message_audience(message)].append(
                 [
                     status_tag(message.get_state_display(), get_message_tone(message)),

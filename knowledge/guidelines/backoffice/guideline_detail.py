@@ -50,7 +50,8 @@ def describe_review_emails(review: GuidelineReview) -> str:
 
 def describe_review_outcome(review: GuidelineReview) -> str:
     if review.answered_on:
-        return french_date(review.answered_on) + (", par le lien" if review.answered_online else "")
+        suffix = ", par le lien" if review.answered_online else ""
+        return french_date(review.answered_on) + suffix
     return f"demande retirée le {french_date(review.withdrawn_on)}" if review.withdrawn_on else "en attente"
 
 
@@ -74,7 +75,8 @@ class GuidelineInspectView(RecordInspectView):
     @property
     def header_more_buttons(self):
         buttons = list(super().header_more_buttons)
-        if page_url := self.object.is_published and self.object.page.url:
+        page_url = self.object.page.url if self.object.is_published else None
+        if page_url:
             buttons.append(Button("Voir sur le site", url=page_url, icon_name="view", priority=5))
         return buttons
 
@@ -160,15 +162,10 @@ class GuidelineInspectView(RecordInspectView):
         """Follow a sentence of `get_draft_marks` with a link that opens the editor at the place it names."""
         page = self.object.page
         query = {"mention": sentence.partition("» – ")[0].strip("«\u00a0 ")}
-        return (
-            format_html(
-                '{} <a href="{}">Ouvrir ce passage</a>',
-                sentence,
-                reverse("wagtailadmin_pages:edit", args=[page.pk], query=query),
-            )
-            if page.permissions_for_user(self.request.user).can_edit()
-            else sentence
-        )
+        if not page.permissions_for_user(self.request.user).can_edit():
+            return sentence
+        url = reverse("wagtailadmin_pages:edit", args=[page.pk], query=query)
+        return format_html('{} <a href="{}">Ouvrir ce passage</a>', sentence, url)
 
     def get_published_version_section(self) -> FieldsSection:
         lifecycle = self.object
@@ -179,9 +176,10 @@ class GuidelineInspectView(RecordInspectView):
             ("Version", str(version.number)),
             ("Validée par", version.validating_body),
             ("Validée le", french_date(version.validated_on)),
-            *([("Hors du site", version.outside_reason or "PDF")] if version.is_validated_outside else []),
-            ("À réviser avant le", french_date(version.review_due)),
         ]
+        if version.is_validated_outside:
+            rows.append(("Hors du site", version.outside_reason or "PDF"))
+        rows.append(("À réviser avant le", french_date(version.review_due)))
         if lifecycle.withdrawn_on:
             rows += [
                 ("Retiré le", french_date(lifecycle.withdrawn_on)),

@@ -84,7 +84,8 @@ class GuidelineFilterSet(WagtailFilterSet):
 class GuidelineIndexView(RecordIndexView):
     @property
     def header_buttons(self):
-        if not (url := get_add_page_url(GuidelinePage, self.request.user)):
+        url = get_add_page_url(GuidelinePage, self.request.user)
+        if not url:
             return []
         return [
             HeaderButton(WordImportView.label, url=reverse("guideline:importer"), icon_name="upload"),

@@ -103,11 +103,9 @@ class PublishPdfsBulkAction(DocumentBulkAction):
         self.forms = {
             row["item"]: row["form"] for row in map(self.object_context, objects) if not row["refusal"]
         }
-        return (
-            None
-            if all(form.is_valid() for form in self.forms.values())
-            else self.form_invalid(self.cleaned_form)
-        )
+        if all(form.is_valid() for form in self.forms.values()):
+            return None
+        return self.form_invalid(self.cleaned_form)
 
     def execute_action(self, objects):
         common = {"user": self.request.user, **self.cleaned_form.cleaned_data}

@@ -75,7 +75,8 @@ def dispatch(
         address.lower() for address in get_dispatch_messages(version).values_list("address", flat=True)
     }
     for audience in audiences:
-        if not (recipients := dispatch_recipients(audience)):
+        recipients = dispatch_recipients(audience)
+        if not recipients:
             raise BusinessRuleError(f"{Audience(audience).label} : aucun destinataire.")
         for rank, address in enumerate(sorted(recipients.keys() - already_sent)):
             queue_email(

@@ -29,7 +29,8 @@ def check_pdf(document: Document, corrected: GuidelineVersion | None = None) -> 
     """Raise BusinessRuleError unless the document is a public PDF that no version but `corrected` has."""
     if not get_unrestricted_documents().filter(pk=document.pk, file__iendswith=".pdf").exists():
         raise BusinessRuleError("Ce document n’est pas un PDF, ou il est dans une collection réservée.")
-    if (version := GuidelineVersion.objects.filter(pdf=document).first()) and version != corrected:
+    version = GuidelineVersion.objects.filter(pdf=document).first()
+    if version and version != corrected:
         raise BusinessRuleError(f"Ce PDF est déjà la version {version.number} de « {version.page} ».")
 
 

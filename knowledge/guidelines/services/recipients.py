@@ -35,8 +35,10 @@ def reminder_recipients(page: GuidelinePage, on: date | None = None) -> dict[str
         for role in leads.select_related("person").prefetch_related("person__emails"):
             if email := role.person.preferred_email:
                 names_by_email.setdefault(email.lower(), role.person.formal_name)
-    if not names_by_email and (network := NetworkSettings.current()).email:
-        names_by_email[network.email.lower()] = network.name
+    if not names_by_email:
+        network = NetworkSettings.current()
+        if network.email:
+            names_by_email[network.email.lower()] = network.name
     return names_by_email
 
 

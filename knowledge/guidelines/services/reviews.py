@@ -99,10 +99,10 @@ def request_review(
     """
     lifecycle = lock_guideline(lifecycle)
     check_in_preparation(lifecycle)
-    if stage == Stage.EXTERNAL and person.pk in get_author_ids(
-        get_latest_contents([lifecycle])[lifecycle.pk]
-    ):
-        raise BusinessRuleError(f"{person} est auteur de ce référentiel : choisissez quelqu’un d’autre.")
+    if stage == Stage.EXTERNAL:
+        content = get_latest_contents([lifecycle])[lifecycle.pk]
+        if person.pk in get_author_ids(content):
+            raise BusinessRuleError(f"{person} est auteur de ce référentiel : choisissez quelqu’un d’autre.")
     if is_requested_by_email and not person.preferred_email:
         raise BusinessRuleError(
             f"{person} n’a pas d’adresse e-mail : ajoutez-en une, ou décochez « Lui envoyer un e-mail »."

@@ -83,7 +83,9 @@ def apply_guideline_action(
 
 def reset_validation(lifecycle: GuidelineLifecycle) -> None:
     """Clear the review and validation fields of the version in preparation, without saving."""
-    lifecycle.reviews_closed_on = lifecycle.validated_on = lifecycle.review_due = None
+    lifecycle.reviews_closed_on = None
+    lifecycle.validated_on = None
+    lifecycle.review_due = None
     lifecycle.validating_body = ""
     lifecycle.validated_revision = None
 

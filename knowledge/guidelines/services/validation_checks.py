@@ -57,12 +57,11 @@ def get_latest_contents(lifecycles: Collection[GuidelineLifecycle]) -> dict[int,
     revisions = Revision.objects.in_bulk(
         {lifecycle.page.latest_revision_id for lifecycle in lifecycles} - {None}
     )
-    return {
-        lifecycle.pk: revisions[lifecycle.page.latest_revision_id].content
-        if lifecycle.page.latest_revision_id in revisions
-        else lifecycle.page.serializable_data()
-        for lifecycle in lifecycles
-    }
+    contents = {}
+    for lifecycle in lifecycles:
+        revision = revisions.get(lifecycle.page.latest_revision_id)
+        contents[lifecycle.pk] = revision.content if revision else lifecycle.page.serializable_data()
+    return contents
 
 
 def get_authors_with_status(
@@ -94,28 +93,25 @@ def get_validation_errors(
     """
     authors = get_authors_with_status([content], on) if authors is None else authors
     own_authors = [authors[pk] for pk in get_author_ids(content) if pk in authors]
-    unmet = get_unmet_requirements(
-        ContentSummary(
-            procedure=content.get("family") == "procedure",
-            derivation=content.get("derivation", ""),
-            source_text=bool(content.get("source_title", "").strip() and content.get("source_url")),
-            text=bool(get_block_values(content, "body")),
-            levels=tuple(source["level"] for source in get_block_values(content, "sources")),
-            method=bool(get_plain_text(content.get("method", ""))),
-            trees=tuple(
-                (
-                    block["value"]["title"],
-                    block["value"].get("outline") or get_plain_text(block["value"]["text"]),
-                )
-                for block in json.loads(content.get("body") or "[]")
-                if block["type"] == "tree"
-            ),
-            declarations=tuple((str(person), status) for person, status in own_authors),
-        )
+    trees = []
+    for block in json.loads(content.get("body") or "[]"):
+        if block["type"] == "tree":
+            tree = block["value"]
+            description = tree.get("outline") or get_plain_text(tree["text"])
+            trees.append((tree["title"], description))
+    summary = ContentSummary(
+        procedure=content.get("family") == "procedure",
+        derivation=content.get("derivation", ""),
+        source_text=bool(content.get("source_title", "").strip() and content.get("source_url")),
+        text=bool(get_block_values(content, "body")),
+        levels=tuple(source["level"] for source in get_block_values(content, "sources")),
+        method=bool(get_plain_text(content.get("method", ""))),
+        trees=tuple(trees),
+        declarations=tuple((str(person), status) for person, status in own_authors),
     )
-    return [
-        REQUIREMENT_MESSAGES[item.requirement].format(subject=item.subject) for item in unmet
-    ] + get_draft_marks(content)
+    unmet = get_unmet_requirements(summary)
+    errors = [REQUIREMENT_MESSAGES[item.requirement].format(subject=item.subject) for item in unmet]
+    return errors + get_draft_marks(content)
 
 
 def get_draft_marks(content: dict) -> list[str]:

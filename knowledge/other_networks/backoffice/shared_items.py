@@ -180,7 +180,7 @@ class SharedItemViewSet(RecordViewSet):
                 ("Repris dans", draft_link),
             ],
         ),
-        ("Contenu", ["summary", ("Texte", lambda item: item.text and RichText(item.text))]),
+        ("Contenu", ["summary", ("Texte", lambda item: RichText(item.text) if item.text else "")]),
     ]
 
 
@@ -191,12 +191,11 @@ shared_item_viewset = SharedItemViewSet()
 def from_other_networks(user: User) -> dashboard.DashboardPanel:
     """Return the dashboard panel of other networks' publications that are not marked as seen."""
     new = SharedItem.objects.filter(is_seen=False)
-    lines = [
-        (
-            f"{item.network} : {item}" + (f". {item.warning}" if item.warning else ""),
-            reverse("shareditem:inspect", args=[item.pk]),
-        )
-        for item in new.select_related("network")[:MAX_PANEL_ROWS]
-    ]
+    lines = []
+    for item in new.select_related("network")[:MAX_PANEL_ROWS]:
+        label = f"{item.network} : {item}"
+        if item.warning:
+            label += f". {item.warning}"
+        lines.append((label, reverse("shareditem:inspect", args=[item.pk])))
     url = reverse("shareditem:index", query={"new": "yes"})
     return dashboard.DashboardPanel("Nouveautés des autres réseaux", new.count(), url, lines)

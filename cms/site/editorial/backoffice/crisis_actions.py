@@ -99,11 +99,9 @@ class AnnouncementMixin:
         return self.object or Crisis(title=self.announcement.title, message=self.announcement.message)
 
     def get_consequences(self):
-        return (
-            crisis_kit.collect_from_parts("describe_announcement", self.get_crisis(), self.announcement)
-            if self.announcement
-            else []
-        )
+        if not self.announcement:
+            return []
+        return crisis_kit.collect_from_parts("describe_announcement", self.get_crisis(), self.announcement)
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs) | {"announcement": self.announcement}

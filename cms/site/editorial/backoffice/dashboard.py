@@ -68,12 +68,10 @@ def my_pages_to_review_panel(user: AbstractUser) -> dashboard.DashboardPanel:
 
 
 def describe_due_date(due_on: date) -> str:
-    late = due_on < timezone.localdate()
-    return (
-        f"en retard depuis le {format_report_date(due_on)}"
-        if late
-        else f"avant le {format_report_date(due_on)}"
-    )
+    if due_on < timezone.localdate():
+        return f"en retard depuis le {format_report_date(due_on)}"
+
+    return f"avant le {format_report_date(due_on)}"
 
 
 @dashboard.register(permission="wagtailcore.publish_page")

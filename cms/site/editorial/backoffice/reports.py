@@ -196,9 +196,8 @@ class DeadLinksReport(EditorsReport):
 
 def describe_review_date(page: Page) -> str:
     days = (timezone.localdate() - page.due_on).days if page.due_on and page.live else 0
-    return format_report_date(page.due_on) + (
-        f" ({format_count(days, 'jour')} de retard)" if days > 0 else ""
-    )
+    delay = f" ({format_count(days, 'jour')} de retard)" if days > 0 else ""
+    return format_report_date(page.due_on) + delay
 
 
 class FollowUpFilterSet(WagtailFilterSet):

@@ -61,8 +61,14 @@ def fetch_status(url: str) -> int:
     return _follow_redirects(url, ask)[1].status
 
 
-def fetch_content(url: str, max_bytes: int) -> tuple[str, bytes]:
-    """Download a URL, following redirects, and return the final URL and the response body.
+@dataclass(frozen=True)
+class Download:
+    final_url: str
+    content: bytes
+
+
+def fetch_content(url: str, max_bytes: int) -> Download:
+    """Download a URL, following redirects.
 
     Raises:
         UnreachableURLError: The request fails, the status is an error, or the body exceeds max_bytes.
@@ -73,7 +79,7 @@ def fetch_content(url: str, max_bytes: int) -> tuple[str, bytes]:
         raise UnreachableURLError(describe_http_failure(response.status) or blocked_message)
     if len(response.content) > max_bytes:
         raise UnreachableURLError("La réponse du site est trop volumineuse.")
-    return url, response.content
+    return Download(url, response.content)
 
 
 @dataclass(frozen=True)
@@ -134,7 +140,8 @@ def _split_url(url: str) -> tuple[str, str, int, str]:
     """Return (scheme, host, port, path and query). Raise UnreachableURLError unless the URL is HTTP(S)."""
     try:
         parts = urlsplit(url)
-        scheme, port = parts.scheme.lower(), parts.port
+        scheme = parts.scheme.lower()
+        port = parts.port
         host = (parts.hostname or "").encode("idna").decode()
         target = quote(parts.path or "/", safe="/%:@!$&'()*+,;=~")
         query = quote(parts.query, safe="/%:@!$&()*+,;=?~")
@@ -142,7 +149,9 @@ def _split_url(url: str) -> tuple[str, str, int, str]:
         raise UnreachableURLError(INVALID_URL_MESSAGE) from None
     if not host or scheme not in DEFAULT_PORTS:
         raise UnreachableURLError(INVALID_URL_MESSAGE)
-    return scheme, host, port or DEFAULT_PORTS[scheme], f"{target}?{query}" if query else target
+    if query:
+        target = f"{target}?{query}"
+    return scheme, host, port or DEFAULT_PORTS[scheme], target
 
 
 def resolve_public_ip(host: str, port: int) -> str:

@@ -1,6 +1,7 @@
 """A checker for internal links that reads the database and makes no HTTP request."""
 
 import re
+from dataclasses import dataclass
 from urllib.parse import unquote, urlsplit
 
 from django.apps import apps
@@ -26,6 +27,14 @@ UNKNOWN_URL = "Aucune page du site n’est à cette adresse."
 DOCUMENT_PATH_PATTERN = re.compile(r"/documents/(\d+)/")
 
 
+@dataclass(frozen=True)
+class LinkCheck:
+    """The name of a link's target, and a French error message, which is "" if the link works."""
+
+    label: str
+    problem: str = ""
+
+
 class InternalLinkChecker:
     """A checker that loads the site's pages, documents and redirects once, in seven queries."""
 
@@ -41,12 +50,15 @@ class InternalLinkChecker:
         root = site.root_page.url_path if site else "/"
         content_types = ContentType.objects.get_for_models(*_get_routable_models())
         routable_type_ids = {content_type.pk for content_type in content_types.values()}
-        live = [(path[len(root) - 1 :], content_type) for _, _, is_live, path, content_type in rows
-                if is_live and path.startswith(root)]  # fmt: skip
-        self.paths = {path for path, _ in live}
-        self.routed = tuple(
-            path for path, content_type in live if content_type in routable_type_ids and path != "/"
-        )
+        self.paths = set()
+        routed = []
+        for _, _, is_live, url_path, content_type_id in rows:
+            if is_live and url_path.startswith(root):
+                path = "/" + url_path.removeprefix(root)
+                self.paths.add(path)
+                if content_type_id in routable_type_ids and path != "/":
+                    routed.append(path)
+        self.routed = tuple(routed)
         self.redirected = {path.rstrip("/") for path in Redirect.objects.values_list("old_path", flat=True)}
 
     def is_internal(self, url: str) -> bool:
@@ -59,20 +71,24 @@ class InternalLinkChecker:
             return False
         return parts.hostname in self.hosts if parts.netloc else url.startswith("/")
 
-    def check_link(self, kind: str, target: str | int) -> tuple[str, str]:
-        """Return a label for the link's target and a French error message, which is "" if the link works."""
+    def check_link(self, kind: str, target: str | int) -> LinkCheck:
+        """Check a link to a "page", a "form" or a "document", given by its ID, or else to a URL."""
         if kind in ("page", "form"):
             if target not in self.pages:
                 titles = PageLogEntry.objects.filter(page_id=target).values_list("label", flat=True)
-                return titles.first() or f"Page n° {target}", DELETED_PAGE
+                return LinkCheck(titles.first() or f"Page n° {target}", DELETED_PAGE)
             title, live = self.pages[target]
-            problem = RESTRICTED_FORM if kind == "form" and target not in self.open_forms else ""
-            return title, problem if live else UNPUBLISHED_PAGE_MESSAGE
+            if not live:
+                return LinkCheck(title, UNPUBLISHED_PAGE_MESSAGE)
+            if kind == "form" and target not in self.open_forms:
+                return LinkCheck(title, RESTRICTED_FORM)
+            return LinkCheck(title)
         if kind == "document":
             if target not in self.documents:
-                return f"Document n° {target}", DELETED_DOCUMENT
-            return self.documents[target], ""
-        return target, self._check_url(target)
+                return LinkCheck(f"Document n° {target}", DELETED_DOCUMENT)
+            return LinkCheck(self.documents[int(target)])
+        url = str(target)
+        return LinkCheck(url, self._check_url(url))
 
     def _check_url(self, url: str) -> str:
         path = unquote(urlsplit(url).path) or "/"

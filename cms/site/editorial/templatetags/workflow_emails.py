@@ -15,6 +15,7 @@ def workflow_email(context: template.Context, name: str, part: str) -> str:
     """Render one part ("subject", "text" or "html") of cms/site/editorial/emails/<name>.html."""
     page = context["page"]
     state = page.current_workflow_state
+    requester = state.requested_by if state else None
     rendered = render_email(
         f"cms/site/editorial/emails/{name}.html",
         {
@@ -22,7 +23,7 @@ def workflow_email(context: template.Context, name: str, part: str) -> str:
             "title": page.get_admin_display_title(),
             "kind": page._meta.verbose_name,
             "comment": context.get("comment", ""),
-            "by": state and state.requested_by and state.requested_by.get_full_name(),
+            "by": requester.get_full_name() if requester else None,
             "go_live_at": page.go_live_at if not page.live else None,
             "published_url": page.full_url if page.live else "",
             "address": f"{settings.SITE_URL}{reverse('wagtailadmin_pages:edit', args=[page.pk])}",

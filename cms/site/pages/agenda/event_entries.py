@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 
 def event_to_agenda_entry(event: EventPage, request: HttpRequest | None = None) -> AgendaEntry:
     """Build the agenda entry of an event. Its UID stays the same if the page's URL or title changes."""
+    address = " ".join(event.address.split())
     return AgendaEntry(
         uid=f"{event.translation_key}@{get_original_host()}",
         title=event.title,
@@ -23,7 +24,7 @@ def event_to_agenda_entry(event: EventPage, request: HttpRequest | None = None) 
         url=event.get_url(request) or "",
         kind="Ailleurs" if event.organiser else "Événement",
         summary=event.summary,
-        place=", ".join(part for part in (event.place, " ".join(event.address.split())) if part),
+        place=", ".join(part for part in (event.place, address) if part),
         audience=event.audience,
         organiser=event.organiser,
         all_day=event.all_day,

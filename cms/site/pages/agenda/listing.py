@@ -44,10 +44,11 @@ class AgendaFilters:
 
     def search(self, now: datetime) -> AgendaQuery:
         """Build the agenda query for these filters."""
+        audiences = self.audience.includes if self.audience else ()
         return AgendaQuery(
             now,
             past=self.past,
-            audiences=tuple(audience.value for audience in self.audience.includes) if self.audience else (),
+            audiences=tuple(audience.value for audience in audiences),
             theme=self.theme.pk if self.theme else None,
         )
 

@@ -71,6 +71,8 @@ class AgendaEntry:
 
     def split_by_sitting(self) -> list[Self]:
         """Return one entry per sitting, or else this entry, so that calendars leave the nights free."""
+        if not self.sittings:
+            return [self]
         return [
             replace(
                 self,
@@ -81,7 +83,7 @@ class AgendaEntry:
                 sittings=(),
             )
             for index, sitting in enumerate(self.sittings)
-        ] or [self]
+        ]
 
 
 @dataclass(frozen=True)

@@ -65,12 +65,15 @@ class FormBlock(blocks.StructBlock):
 
     def get_context(self, value, parent_context=None):
         """Build the context, silently omitting a form that is unpublished, restricted or deleted."""
-        form = value.get("form") and self.child_blocks["form"].ensure_annotated(value["form"])
+        form = value.get("form")
+        if form:
+            form = self.child_blocks["form"].ensure_annotated(form)
         public_form = form if form and form.live and form.is_unrestricted else None
         fields = list(public_form.form_fields.all()) if public_form else []
+        default_title = public_form.title if public_form else ""
         return super().get_context(value, parent_context) | {
             "form_page": public_form,
-            "title": value.get("title") or (public_form.title if public_form else ""),
+            "title": value.get("title") or default_title,
             "required": ", ".join(field.label for field in fields if field.required),
             "optional": ", ".join(field.label for field in fields if not field.required),
         }

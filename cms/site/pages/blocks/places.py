@@ -70,13 +70,14 @@ class PlacesBlock(blocks.StructBlock):
             if None not in (place["longitude"], place["latitude"])
         ]
         rings = map_outlines.get_outline_rings()
-        points = [*(point for ring in rings for point in ring), *((x, y) for _, x, y in markers)] or [(0, 0)]
-        project, height = rules.make_projection(points, WIDTH, MARGIN)
+        points = [point for ring in rings for point in ring]
+        points += [(longitude, latitude) for _, longitude, latitude in markers]
+        projection = rules.make_projection(points or [(0, 0)], WIDTH, MARGIN)
         return super().get_context(value, parent_context) | {
             "width": WIDTH,
-            "height": f"{height:.0f}",
-            "ground": " ".join(rules.to_svg_path(ring, project) for ring in rings),
-            "dots": [_make_marker(number, *project((x, y))) for number, x, y in markers],
+            "height": f"{projection.height:.0f}",
+            "ground": " ".join(rules.to_svg_path(ring, projection.project) for ring in rings),
+            "dots": [_make_marker(number, *projection.project((x, y))) for number, x, y in markers],
         }
 
 

@@ -32,9 +32,8 @@ def validate_bulk_publish(
     pages = [page.get_latest_revision_as_object() for page in pages]
     if locked := [page for page in pages if page.locked and page.get_lock().for_user(request.user)]:
         return _redirect_with_error(request, action, "Pages à déverrouiller", locked)
-    if unfinished := [
-        page for page in pages if isinstance(page, BasePage) and page.get_publication_blockers()
-    ]:
+    unfinished = [page for page in pages if isinstance(page, BasePage) and page.get_publication_blockers()]
+    if unfinished:
         return _redirect_with_error(request, action, "Pages à compléter", unfinished)
     return None
 

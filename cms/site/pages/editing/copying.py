@@ -23,10 +23,10 @@ if TYPE_CHECKING:
 def copy_restrictions(source: Page, copy: Page, **kwargs) -> None:
     """Add to the copy each view restriction of the source, inherited or not, that it does not have yet."""
     existing = {_get_comparison_key(restriction) for restriction in get_page_restrictions(copy)}
-    for restriction_type, password, groups in {
-        _get_comparison_key(restriction) for restriction in get_page_restrictions(source)
-    } - existing:
-        copy.view_restrictions.create(restriction_type=restriction_type, password=password).groups.set(groups)
+    required = {_get_comparison_key(restriction) for restriction in get_page_restrictions(source)}
+    for restriction_type, password, groups in required - existing:
+        restriction = copy.view_restrictions.create(restriction_type=restriction_type, password=password)
+        restriction.groups.set(groups)
 
 
 def _get_comparison_key(restriction: PageViewRestriction) -> tuple[str, str, frozenset[Group]]:

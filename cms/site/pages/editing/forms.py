@@ -102,7 +102,7 @@ class NewsForm(PageForm):
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean()
         goes_live_now = not (self.is_deferred_validation or cleaned.get("go_live_at"))
-        is_online = self.instance.pk and self.instance.live
+        is_online = self.instance.pk is not None and self.instance.live
         day = cleaned.get("published_on")
         if goes_live_now and not is_online and day and day > today():
             self.add_error(

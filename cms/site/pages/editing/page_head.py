@@ -31,11 +31,9 @@ class PageHeadPanel(Panel):
         @cached_property
         def publication_blockers(self) -> list[str]:
             """The French messages that explain why the draft cannot be published yet."""
-            return (
-                self.instance.get_publication_blockers()
-                if self.instance.pk and not self.instance.live
-                else []
-            )
+            if not self.instance.pk or self.instance.live:
+                return []
+            return self.instance.get_publication_blockers()
 
         def is_shown(self):
             return bool(self.add_url or self.placeholders or self.publication_blockers)

@@ -57,18 +57,20 @@ def get_placeholder_errors(text: str) -> list[str]:
     These are the ones that editors must replace, and identity placeholders whose setting is empty.
     """
     errors = []
-    if unfilled_placeholders := [
-        f"{mark} ({count} fois)" if count > 1 else mark
-        for mark, count in Counter(UNFILLED_PLACEHOLDER_PATTERN.findall(text)).items()
-    ]:
+    counts = Counter(UNFILLED_PLACEHOLDER_PATTERN.findall(text))
+    if counts:
+        unfilled_placeholders = [
+            f"{mark} ({count} fois)" if count > 1 else mark for mark, count in counts.items()
+        ]
         errors.append(f"Avant de publier, complétez : {', '.join(unfilled_placeholders)}.")
     if identity_placeholders := dict.fromkeys(IDENTITY_PLACEHOLDER_PATTERN.findall(text)):
         network = identity.get_current_identity()
-        if missing := [
+        missing = [
             placeholder
             for placeholder in identity_placeholders
             if not getattr(network, IDENTITY_PLACEHOLDERS[placeholder])
-        ]:
+        ]
+        if missing:
             where = "Paramètres, « Identité du réseau »"
             errors.append(f"À renseigner d’abord dans {where} : {', '.join(missing)}.")
     return errors

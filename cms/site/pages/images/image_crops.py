@@ -42,7 +42,7 @@ class CropsWidget(forms.TextInput):
 
     def render(self, name, value, attrs=None, renderer=None):
         context = self.get_context(name, value, attrs) | {
-            "source": self.image and get_rendition_or_not_found(self.image, "max-800x600").url,
+            "source": get_rendition_or_not_found(self.image, "max-800x600").url if self.image else None,
             "share": FOCAL_AREA_SHARE,
             "portrait_y": PORTRAIT_POINT[1],
         }

@@ -78,9 +78,8 @@ class ImageForm(BaseImageForm):
             self.fields["file"] = SafeImageField(
                 label=original_field.label, required=original_field.required, widget=original_field.widget
             )
-        if title := self.fields.get(
-            "title"
-        ):  # static/cms/site/pages/image-crops.js warns before the file is sent.
+        if title := self.fields.get("title"):
+            # static/cms/site/pages/image-crops.js warns before the file is sent.
             title.widget.attrs["data-file-name-pattern"] = FILE_NAME_PATTERN.pattern
         if description := self.fields.get("description"):
             description.help_text = "Lue aux personnes qui ne voient pas l’image. Par défaut : le titre."

@@ -44,19 +44,16 @@ def connect_signals() -> None:
 
 def create_renditions(instance: Page, **kwargs) -> None:
     """Create the missing renditions of a page's images."""
-    image = isinstance(instance, BasePage) and (instance.metadata_image or instance.get_body_image())
-    if image:
-        image.get_renditions(NEWS_ITEM_SPEC, SHARE_IMAGE_SPEC)
-    main_image = getattr(instance, "image", None)
-    for picture in [
-        *([main_image] if main_image else []),
-        *(value["image"] for value in _get_block_values(instance, "picture")),
-    ]:
-        if picture:
-            picture.get_renditions(
-                *PICTURE_SPECS,
-                *([ENLARGED_SPEC] if picture is not main_image and picture.width > 960 else []),
-            )
+    if isinstance(instance, BasePage):
+        share_image = instance.metadata_image or instance.get_body_image()
+        if share_image:
+            share_image.get_renditions(NEWS_ITEM_SPEC, SHARE_IMAGE_SPEC)
+    if main_image := getattr(instance, "image", None):
+        main_image.get_renditions(*PICTURE_SPECS)
+    for value in _get_block_values(instance, "picture"):
+        if picture := value["image"]:
+            enlarged_specs = [ENLARGED_SPEC] if picture.width > 960 else []
+            picture.get_renditions(*PICTURE_SPECS, *enlarged_specs)
     for value in _get_block_values(instance, "video"):
         if value["poster"]:
             value["poster"].get_rendition(POSTER_SPECS["film" if value["film"] else "url"])

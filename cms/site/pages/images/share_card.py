@@ -68,8 +68,9 @@ def draw_share_card(network: NetworkSettings) -> bytes:
         logo.thumbnail((320, BAND_HEIGHT - 50))
         card.paste(logo, (left, band_middle - logo.height // 2), logo)
         left += logo.width + MARGIN // 2
+    name_size = 60 if len(network.name) > 50 else 88
     for text, position, size, fill in (
-        (network.name, (MARGIN, (HEIGHT - BAND_HEIGHT) // 2), 60 if network.name[50:] else 88, "white"),
+        (network.name, (MARGIN, (HEIGHT - BAND_HEIGHT) // 2), name_size, "white"),
         (network.structure_label, (left, band_middle), 34, colour),
     ):
         characters_per_line = int((WIDTH - MARGIN - position[0]) / (0.55 * size))

@@ -51,11 +51,13 @@ def describe_page(page: BasePage | None, network: NetworkSettings) -> dict | Non
 def _describe_event(event: EventPage, network: dict) -> dict:
     to_local = timezone.localdate if event.all_day else timezone.localtime
     place = {"@type": "Place", "name": event.place, "address": event.address or event.place}
+    status = "EventCancelled" if event.cancelled else "EventScheduled"
+    organizer = {"@type": "Organization", "name": event.organiser} if event.organiser else network
     return {
         "@type": "Event",
         "startDate": to_local(event.starts_at),
         "endDate": to_local(event.ends_at),
-        "eventStatus": f"https://schema.org/Event{'Cancelled' if event.cancelled else 'Scheduled'}",
+        "eventStatus": f"https://schema.org/{status}",
         "location": place if place["address"] else None,
-        "organizer": {"@type": "Organization", "name": event.organiser} if event.organiser else network,
+        "organizer": organizer,
     }

@@ -58,10 +58,9 @@ class SiteFrame:
 
     def __init__(self, request: HttpRequest, network: NetworkSettings) -> None:
         settings = MenuAndFooterSettings.for_network(network)
-        menu, footer, social = (
-            [block["value"] for block in getattr(settings, name).raw_data]
-            for name in ("menu", "footer", "social")
-        )
+        menu = [block["value"] for block in settings.menu.raw_data]
+        footer = [block["value"] for block in settings.footer.raw_data]
+        social = [block["value"] for block in settings.social.raw_data]
         root = None if menu else _get_root_page(request)
         page_ids = {
             *iter_chosen_ids([menu, footer], "page"),
@@ -73,9 +72,10 @@ class SiteFrame:
             page_id: MenuItem(page.title, page.get_url(request) or "")
             for page_id, page in self._pages.items()
         }
-        self.menu = [entry for raw_entry in menu if (entry := self._build_entry(raw_entry))] or list(
-            self._iter_default_menu(root)
-        )
+        entries = (self._build_entry(raw_entry) for raw_entry in menu)
+        self.menu = [entry for entry in entries if entry]
+        if not self.menu:
+            self.menu = list(self._iter_default_menu(root))
         columns = ((column["title"], self._build_links(column["links"])) for column in footer)
         self.footer = [(title, links) for title, links in columns if links]
         self.legal = [
@@ -128,7 +128,7 @@ class SiteFrame:
 
 def _get_root_page(request: HttpRequest) -> Page | None:
     site = Site.find_for_request(request)
-    return site and site.root_page
+    return site.root_page if site else None
 
 
 def _fetch_public_pages(page_ids: set[int], root: Page | None) -> dict[int, Page]:

@@ -154,11 +154,12 @@ def count_images_without_description() -> int:
 
 def count_pages_with_untranscribed_videos() -> int:
     """Count the live pages that link to an external video without a transcript."""
-    return sum(
-        any(_is_untranscribed_external_video(block) for block in body.raw_data)
-        for model, name in _get_video_fields()
-        for body in model.objects.live().values_list(name, flat=True).iterator()
-    )
+    count = 0
+    for model, name in _get_video_fields():
+        for body in model.objects.live().values_list(name, flat=True).iterator():
+            if any(_is_untranscribed_external_video(block) for block in body.raw_data):
+                count += 1
+    return count
 
 
 def _get_video_fields() -> list[tuple[type[Page], str]]:

@@ -76,9 +76,8 @@ def _build_draft_page(title: str, slug: str, text: str) -> StandardPage:
 
 
 def _create_contact_fields(page: FormPage) -> None:
-    for position, (label, field_type) in enumerate(
-        (("Nom", "singleline"), ("Adresse e-mail", "email"), ("Message", "multiline"))
-    ):
+    fields = (("Nom", "singleline"), ("Adresse e-mail", "email"), ("Message", "multiline"))
+    for position, (label, field_type) in enumerate(fields):
         FormField.objects.create(page=page, label=label, field_type=field_type, sort_order=position)
 
 

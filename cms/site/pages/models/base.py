@@ -33,7 +33,6 @@ from cms.site.pages.serving.page_lookup import find_child, record_walked_page
 if TYPE_CHECKING:
     from wagtail.images.models import Image
 
-    from cms.site.search.registry import SearchKind
 
 #: A narrower picture, such as a portrait or a logo, is blurred in a link preview.
 MIN_SHARE_IMAGE_WIDTH = 600
@@ -60,7 +59,7 @@ class BasePage(EditableWhenScheduledMixin, Page):
     )
 
     #: The result type under which the site search lists this page type. None excludes it from the search.
-    search_kind: SearchKind | None = search_kinds.PAGE_SEARCH_KIND
+    search_kind: search_kinds.SearchKind | None = search_kinds.PAGE_SEARCH_KIND
     #: The fields whose text is indexed by the site search. Never list a field that is not public.
     searched_fields: tuple[str, ...] = DEFAULT_SEARCHED_FIELDS
     #: The query parameters that a URL may have and still be stored in the page cache. None disables caching.

@@ -48,7 +48,8 @@ class QuestionTotals:
         if not self.numbers:
             return {}
         extremes = {"Total": sum(self.numbers), "Minimum": min(self.numbers), "Maximum": max(self.numbers)}
-        return {"Moyenne": mean(self.numbers)} | ({} if self.choices else extremes)
+        average = {"Moyenne": mean(self.numbers)}
+        return average if self.choices else average | extremes
 
 
 def count_answers(question: str, field: forms.Field, submissions: Sequence[Mapping]) -> QuestionTotals | None:

@@ -67,7 +67,8 @@ def publish_new_section(page: Page) -> None:
 
 def publish_section_of(instance: Page, **kwargs: object) -> None:
     """Publish the list that a page belongs to, such as the agenda, so that its breadcrumb leads somewhere."""
-    if getattr((parent := instance.get_parent()) and parent.specific_class, "add_label", ""):
+    parent = instance.get_parent()
+    if parent and getattr(parent.specific_class, "add_label", ""):
         publish_new_section(parent)
 
 

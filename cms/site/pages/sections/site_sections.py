@@ -96,9 +96,9 @@ def require_section_access(request: HttpRequest, *models: type[Page]) -> None:
     Call it in form views that reveal content from these pages.
     """
     for page in Page.objects.type(*models).exclude(IsUnrestricted("pk"), live=True):
-        if not page.live or not all(
-            restriction.accept_request(request) for restriction in get_page_restrictions(page)
-        ):
+        if not page.live:
+            raise Http404
+        if not all(restriction.accept_request(request) for restriction in get_page_restrictions(page)):
             raise Http404
 
 

@@ -102,6 +102,29 @@ def line_chart(
     series = [[rules.parse_number(row[column]) for row in points] for column in range(1, len(headers))]
     ticks = rules.get_axis_ticks([number for line in series for number in line if number is not None])
     xs = [_get_x(index, len(points)) for index in range(len(points))]
+    marks = [{"value": tick, "y": _get_y(tick, ticks), "is_zero": tick == 0} for tick in ticks]
+    labels = [
+        {"text": points[index][0], "x": xs[index], "anchor": _get_text_anchor(index, len(points))}
+        for index in _get_labelled_indexes([row[0] for row in points])
+    ]
+    lines = [
+        {
+            "number": index,
+            "name": headers[index],
+            "segments": _get_segments(xs, numbers, ticks),
+        }
+        for index, numbers in enumerate(series, start=1)
+    ]
+    table_rows = [
+        {
+            "label": row[0],
+            "numbers": [rules.parse_number(cell) for cell in row[1:]],
+            "provisional": index >= len(points) - provisional,
+        }
+        for index, row in enumerate(points)
+    ]
+    if latest_first:
+        table_rows.reverse()
     return {
         "key": key,
         "title": title,
@@ -109,29 +132,12 @@ def line_chart(
         "left": LEFT_MARGIN_PERCENT,
         "right": 100 - RIGHT_MARGIN_PERCENT,
         "labels_y": TOP_MARGIN + PLOT_HEIGHT + 24,
-        "marks": [{"value": tick, "y": _get_y(tick, ticks), "is_zero": tick == 0} for tick in ticks],
-        "labels": [
-            {"text": points[index][0], "x": xs[index], "anchor": _get_text_anchor(index, len(points))}
-            for index in _get_labelled_indexes([row[0] for row in points])
-        ],
-        "lines": [
-            {
-                "number": index,
-                "name": headers[index],
-                "segments": _get_segments(xs, numbers, ticks),
-            }
-            for index, numbers in enumerate(series, start=1)
-        ],
+        "marks": marks,
+        "labels": labels,
+        "lines": lines,
         "hatched": _get_hatched_area(provisional, len(points)),
         "heads": headers,
-        "points": [
-            {
-                "label": row[0],
-                "numbers": [rules.parse_number(cell) for cell in row[1:]],
-                "provisional": index >= len(points) - provisional,
-            }
-            for index, row in enumerate(points)
-        ][:: -1 if latest_first else 1],
+        "points": table_rows,
     }
 
 
@@ -144,10 +150,13 @@ def year_curve(curve: dict) -> dict:
             point have a "text" and a "number". A point also has a "year" and "is_comparable", without which
             the line that leads to it is dotted.
     """
-    marks = [*curve["points"], *filter(None, [curve["target"]])]
+    marks = list(curve["points"])
+    if curve["target"]:
+        marks.append(curve["target"])
     highest = max(float(mark["number"]) for mark in marks) or 1
     ys = [round(CURVE_ZERO - CURVE_HEIGHT * float(mark["number"]) / highest) for mark in marks]
-    first, last = (curve["points"][index]["year"] for index in (0, -1))
+    first = curve["points"][0]["year"]
+    last = curve["points"][-1]["year"]
     dots = [
         point | {"x": f"{100 * (point['year'] - first) / (last - first):.1f}", "y": y}
         for point, y in zip(curve["points"], ys, strict=False)
@@ -166,18 +175,12 @@ def pasted_chart(title: str, kind: str, rows: list[list[str]]) -> dict:
     """Render an editor's pasted table as a "bars" or "lines" chart, or nothing if it has no data yet."""
     drawable = len(rows) > 1 and len(rows[0]) > 1
     key = f"graphique-{crc32(repr((title, rows)).encode()):x}"
-    parts = (
-        [ChartBar(row[0], rules.parse_number(row[1]) or Decimal(0)) for row in rows[1:]] if drawable else []
-    )
-    return {
-        "key": key,
-        "title": title,
-        "kind": kind if drawable else "",
-        "rows": rows,
-        "parts": parts,
-        "head": rows[0][0] if drawable else "",
-        "unit": rows[0][1] if drawable else "",
-    }
+    context = {"key": key, "title": title, "rows": rows}
+    if not drawable:
+        return context | {"kind": "", "parts": [], "head": "", "unit": ""}
+    head, unit = rows[0][:2]
+    parts = [ChartBar(label, rules.parse_number(value) or Decimal(0)) for label, value, *_ in rows[1:]]
+    return context | {"kind": kind, "parts": parts, "head": head, "unit": unit}
 
 
 def _get_x(index: int, count: int) -> str:
@@ -214,8 +217,12 @@ def _get_segments(
     A missing value leaves a gap. An isolated point is a zero-length segment, drawn as a dot.
     """
     dots = [(x, _get_y(n, ticks) if n is not None else None) for x, n in zip(xs, numbers, strict=True)]
-    lines = [(*start, *end) for start, end in pairwise(dots) if None not in (start[1], end[1])]
-    joined = {x for line in lines for x in line[::2]}
+    lines = []
+    joined = set()
+    for (x1, y1), (x2, y2) in pairwise(dots):
+        if y1 is not None and y2 is not None:
+            lines.append((x1, y1, x2, y2))
+            joined.update([x1, x2])
     return lines + [(x, y, x, y) for x, y in dots if y is not None and x not in joined]
 
 
@@ -230,4 +237,8 @@ def _get_labelled_indexes(labels: Sequence[str]) -> list[int]:
 
 
 def _get_text_anchor(index: int, count: int) -> str:
-    return "start" if index == 0 and count > 1 else "end" if index == count - 1 and count > 1 else "middle"
+    if count > 1 and index == 0:
+        return "start"
+    if count > 1 and index == count - 1:
+        return "end"
+    return "middle"

@@ -19,7 +19,8 @@ def figure(number: int | float | Decimal | None) -> str:
     text = f"{number:,f}" if number % 1 else f"{int(number):,d}"
     whole, _, decimals = text.partition(".")
     decimals = decimals.rstrip("0")
-    return whole.replace(",", NARROW_NBSP).replace("-", "−") + (f",{decimals}" if decimals else "")
+    whole = whole.replace(",", NARROW_NBSP).replace("-", "−")
+    return f"{whole},{decimals}" if decimals else whole
 
 
 @register.filter

@@ -83,4 +83,5 @@ def tel(number: str) -> str:
     digits = _digits(str(number).partition(" poste ")[0])
     if len(digits) == 10 and digits.startswith("0"):
         return "+33" + digits[1:]
-    return ("+" if str(number).strip().startswith("+") or digits.startswith("33") else "") + digits
+    is_international = str(number).strip().startswith("+") or digits.startswith("33")
+    return f"+{digits}" if is_international else digits

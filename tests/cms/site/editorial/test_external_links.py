@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 
 from cms.site.editorial.links import external_links
 from cms.site.editorial.links.external_links import (
+    Download,
     UnreachableURLError,
     fetch_content,
     fetch_status,
@@ -117,7 +118,7 @@ def test_redirects_are_followed_up_to_a_limit(test_server_is_public):
 
 def test_response_body_size_is_limited(test_server_is_public):
     with serve_external_site(vieux="/flux", flux=b"<rss/>", ferme=403) as site:
-        assert fetch_content(f"{site.url}/vieux", 6) == (f"{site.url}/flux", b"<rss/>")
+        assert fetch_content(f"{site.url}/vieux", 6) == Download(f"{site.url}/flux", b"<rss/>")
         with pytest.raises(UnreachableURLError, match="trop volumineuse"):
             fetch_content(f"{site.url}/flux", 5)
         with pytest.raises(UnreachableURLError, match="403"):
@@ -167,8 +168,10 @@ def test_url_is_dead_after_three_consecutive_failures(answers):
     failures = 0
     dead = False
     for failed in answers:
-        failures, dead, next_check_delay = plan_next_check(failures, failed)
-        assert next_check_delay.days in (1, 7)
+        plan = plan_next_check(failures, failed)
+        failures = plan.failures
+        dead = plan.is_dead
+        assert plan.delay.days in (1, 7)
     consecutive_failures = 0
     for failed in reversed(answers):
         if not failed:

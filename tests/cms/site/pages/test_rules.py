@@ -80,10 +80,10 @@ def test_period_status_changes_exactly_at_next_boundary(now, starts_at, ends_at)
 
 @given(st.lists(st.tuples(st.floats(-5, 10), st.floats(41, 51)), min_size=1, max_size=20))
 def test_every_place_is_inside_the_map(points):
-    project, height = rules.make_projection(points, 640, 26)
-    for x, y in map(project, points):
+    projection = rules.make_projection(points, 640, 26)
+    for x, y in map(projection.project, points):
         assert 0 <= x <= 640.001
-        assert 0 <= y <= height + 0.001
+        assert 0 <= y <= projection.height + 0.001
 
 
 FILE_NAMES = (

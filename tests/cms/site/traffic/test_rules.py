@@ -22,8 +22,8 @@ hashes = st.lists(st.integers(0, 2**64 - 1), max_size=30)
 def seen(numbers):
     registers = bytearray(rules.EMPTY_SKETCH)
     for number in numbers:
-        register, value = rules.get_register_and_value(number)
-        registers[register] = max(registers[register], value)
+        update = rules.get_register_and_value(number)
+        registers[update.register] = max(registers[update.register], update.value)
     return bytes(registers)
 
 
@@ -41,9 +41,9 @@ def test_merged_sketches_equal_sketch_of_union(first, other):
 
 @given(st.integers(0, 2**64 - 1))
 def test_register_and_value_stay_within_bounds(hashed):
-    register, value = rules.get_register_and_value(hashed)
-    assert 0 <= register < rules.REGISTER_COUNT
-    assert 1 <= value <= 54
+    update = rules.get_register_and_value(hashed)
+    assert 0 <= update.register < rules.REGISTER_COUNT
+    assert 1 <= update.value <= 54
 
 
 @pytest.mark.parametrize("number", [0, 1, 10, 300, 2543, 5000, 12438, 60000])

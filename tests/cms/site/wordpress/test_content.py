@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from cms.core.errors import BusinessRuleError
 from cms.site.pages.editing.placeholders import UNFILLED_PLACEHOLDER_PATTERN
-from cms.site.wordpress.plan import Plan, Section
+from cms.site.wordpress.plan import Location, Plan, Section
 from cms.site.wordpress.wxr import read_export
 from tests.wordpress_export import SITE, UPLOADS, make_attachment, make_export, make_item, make_meta
 
@@ -23,7 +23,7 @@ def convert(content):
         ),
     ]
     plan = Plan(read_export(make_export(items).read()), ["a-scaled.png", "b.pdf"], {})
-    blocks = plan.convert(plan.posts[0], lambda source: (7, "/ici/"))
+    blocks = plan.convert(plan.posts[0], lambda source: Location(7, "/ici/"))
     return [(block["type"], block["value"]) for block in blocks], " ".join(note[3] for note in plan.notes)
 
 
