@@ -118,12 +118,14 @@ class CancerPage(IntroducedPage):
             guideline.public_status = guideline.lifecycle.public_status_on(timezone.localdate())
         in_force = [page for page in guidelines if page.public_status and not is_withdrawn(page)]
         sheets.sort(key=lambda sheet: (sheet.drug.search_text, sheet.variant))
+        has_own_guides = "cancer.fr/" in str(list(self.body.raw_data))
         return super().get_context(request, *args, **kwargs) | {
             "guidelines": in_force,
             "sheets": sheets,
             "drug_index": get_section_page(request, DrugIndexPage),
             "guides": PATIENT_GUIDES.get(self.localisation.slug, {}) if self.localisation else {},
-            "has_own_guides": "cancer.fr/" in str(list(self.body.raw_data)),
+            "has_own_guides": has_own_guides,
+            "has_patient_reading": bool(sheets) or not has_own_guides,
             "offer": get_care_offer(self.tumour_site, self.organ),
         }
 

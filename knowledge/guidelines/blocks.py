@@ -88,7 +88,8 @@ class DecisionTreeBlock(blocks.StructBlock):
 
     def get_context(self, value, parent_context=None):
         root = parse_outline(value["outline"]) if value["outline"] else None
-        return super().get_context(value, parent_context) | {"root": root}
+        is_image_only = bool(value["image"]) and not root
+        return super().get_context(value, parent_context) | {"root": root, "is_image_only": is_image_only}
 
     def get_searchable_content(self, value):
         return [hide_outline_syntax(text) for text in super().get_searchable_content(value)]

@@ -41,6 +41,10 @@ class Cell:
     rowspan: int = 1
 
     @property
+    def can_be_row_title(self) -> bool:
+        return self.column == 0 and self.html != ""
+
+    @property
     def spans(self) -> str:
         """The HTML attributes of a merged cell, each after a space."""
         spans = {"colspan": self.colspan, "rowspan": self.rowspan}

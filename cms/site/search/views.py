@@ -45,18 +45,17 @@ def search(request: HttpRequest) -> HttpResponse:
     persons_hidden = is_person_search_limited(request, results_context["results"])
     if persons_hidden:
         results_context = _get_results_context(request, run_search(parameters, persons=False))
-    persons_unnamed = not parameters.terms and not registry.get_person_kind_slugs().isdisjoint(
-        parameters.kinds
-    )
+    persons_unnamed = False
+    if not parameters.terms:
+        persons_unnamed = not registry.get_person_kind_slugs().isdisjoint(parameters.kinds)
+    has_failed = results_context["search_results"].has_failed
     is_narrowed = persons_hidden or parameters.is_filtered
     is_first_page = results_context["page_obj"].number == 1
     context = {
         "parameters": parameters,
         "persons_hidden": persons_hidden,
         "persons_unnamed": persons_unnamed,
-        "counts_as_failed": results_context["search_results"].has_failed
-        and is_first_page
-        and not is_narrowed,
+        "counts_as_failed": has_failed and is_first_page and not is_narrowed,
         "breadcrumbs": [("Accueil", "/"), ("Recherche", request.path)],
     }
     return render(request, "cms/site/search/search.html", context | results_context)

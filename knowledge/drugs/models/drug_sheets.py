@@ -288,8 +288,10 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
         return generated_file_response(content, f"{self.slug}.pdf")
 
     def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
+        pdf = self.public_pdf
         return super().get_context(request, *args, **kwargs) | {
-            "pdf": self.public_pdf,
+            "pdf": pdf,
+            "has_download": self.has_generated_pdf or pdf is not None,
             "other": self.other_variant,
             "localisations": list(self.drug.localisations.all()) if self.drug else [],
             "linked": self.linked_guidelines(),

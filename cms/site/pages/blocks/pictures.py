@@ -37,3 +37,8 @@ class PictureBlock(blocks.StructBlock):
         template = "cms/site/pages/blocks/picture.html"
         description = "Une image et sa légende."
         preview_template = "cms/site/pages/blocks/previews/picture.html"
+
+    def get_context(self, value, parent_context=None):
+        context = super().get_context(value, parent_context)
+        is_preview = getattr(context.get("request"), "is_preview", False)
+        return context | {"can_enlarge": not context.get("printed") and not is_preview}

@@ -12,6 +12,7 @@ from wagtail import blocks
 from wagtail.images import get_image_model
 from wagtail.models import Page
 
+from cms.site.pages.audiences import Audience
 from cms.site.pages.blocks import BODY_BLOCKS, INLINE_FEATURES
 from cms.site.pages.blocks.figures import KeyFiguresBlock
 from cms.site.pages.blocks.links import LinkBlock, make_block_error
@@ -80,7 +81,19 @@ class HeroBlock(SectionBlock):
         description = "Le grand titre de la page, avec une photo, la recherche ou des boutons."
 
     def get_context(self, value, parent_context=None):
-        return super().get_context(value, parent_context) | {"links": filter_visible_links(value["links"])}
+        context = super().get_context(value, parent_context)
+        return context | {
+            "links": filter_visible_links(value["links"]),
+            "shows_audience": self.shows_audience(value, context),
+        }
+
+    def shows_audience(self, value, context):
+        """Return whether a page other than the home page has an audience that its headline does not name."""
+        page = context.get("page")
+        if page is None or not context.get("breadcrumbs"):
+            return False
+        headline = value["title"] or page.title
+        return page.audience != Audience.EVERYONE and page.get_audience_display() != headline
 
 
 class AudienceBlock(blocks.StructBlock):

@@ -151,6 +151,14 @@ class NetworkSettings(BaseGenericSetting):
         return bool(self.address or self.phone or self.email)
 
     @property
+    def has_phone_or_email(self) -> bool:
+        return bool(self.phone or self.email)
+
+    @property
+    def has_header_links(self) -> bool:
+        return bool(self.header_button_url or self.helpline_number)
+
+    @property
     def compact_name(self) -> str:
         """The name for small screens: the short name, or the full name while the short one is the default."""
         return self.name if self.short_name == DEFAULT_SHORT_NAME else self.short_name

@@ -5,6 +5,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.http import HttpRequest
+from django.utils import timezone
 from wagtail.admin.panels import MultiFieldPanel
 
 from cms.site.pages.fields import BodyField
@@ -56,6 +57,16 @@ class StandardPage(IntroducedPage):
         return super().get_context(request, *args, **kwargs) | {
             "section_menu": self.get_section_menu(request)
         }
+
+    @property
+    def is_older_than_original(self) -> bool:
+        """Whether the page's original is public, and was last published on a later day than this version."""
+        original = self.other_versions[0].page if self.other_versions else None
+        if original is None or original.pk != self.original_id:
+            return False
+        if not (original.last_published_at and self.last_published_at):
+            return False
+        return timezone.localdate(original.last_published_at) > timezone.localdate(self.last_published_at)
 
     def get_section_menu(self, request: HttpRequest) -> list[MenuItem]:
         """Return the menu of the page's public siblings (itself included), or children for a section page."""
