@@ -29,7 +29,7 @@ def get_searchable_page_types() -> list[type[BasePage]]:
 
 
 def get_page_kinds() -> tuple[SearchKind, ...]:
-    return tuple({model.search_kind for model in get_searchable_page_types()})
+    return tuple({model.search_kind for model in get_searchable_page_types() if model.search_kind})
 
 
 def get_page_entries(ids: Collection[int]) -> Iterator[registry.Entry]:

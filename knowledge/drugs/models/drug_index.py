@@ -38,5 +38,5 @@ class DrugIndexPage(IntroducedPage):
         sheets = DrugSheetPage.objects.child_of(self)
         search = DrugSearch(sheets, request.GET)
         page_obj = paginate(search.matching_ids, request.GET.get("page"), PER_PAGE)
-        page_obj.object_list = search.with_sheets(page_obj.object_list, sheets)
+        page_obj.object_list = search.with_sheets(list(page_obj), sheets)
         return super().get_context(request, *args, **kwargs) | {"search": search, "page_obj": page_obj}

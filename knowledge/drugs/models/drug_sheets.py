@@ -210,7 +210,8 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
         user: AbstractUser | None = None,
         changed: bool = True,
         log_action: bool | str = True,
-        **kwargs: Any,
+        previous_revision: Revision | None = None,
+        skip_permission_checks: bool = False,
     ) -> None:
         """Publish a revision, unless it was scheduled and the drug has a live sheet for this audience.
 
@@ -221,7 +222,14 @@ class DrugSheetPage(RoutablePageMixin, ThemedPage):
             self.revisions.update(approved_go_live_at=None)
             notify_owner(sheet)
             return
-        super().publish(revision, user=user, changed=changed, log_action=log_action, **kwargs)
+        super().publish(
+            revision,
+            user=user,
+            changed=changed,
+            log_action=log_action,
+            previous_revision=previous_revision,
+            skip_permission_checks=skip_permission_checks,
+        )
 
     def get_publication_blockers(self) -> list[str]:
         """Return what prevents publishing the sheet, such as a missing phone number or validation."""

@@ -237,7 +237,8 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         user: AbstractUser | None = None,
         changed: bool = True,
         log_action: bool | str = True,
-        **kwargs: Any,
+        previous_revision: Revision | None = None,
+        skip_permission_checks: bool = False,
     ) -> None:
         """Block Wagtail's own publishing: only `services.publication.publish` publishes a guideline.
 

@@ -24,5 +24,5 @@ class LibraryPage(IntroducedPage):
     def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         search = LibrarySearch(request.GET)
         page_obj = paginate(search.matching_ids, request.GET.get("page"), PER_PAGE)
-        page_obj.object_list = search.load_resources(page_obj.object_list)
+        page_obj.object_list = search.load_resources(list(page_obj))
         return super().get_context(request, *args, **kwargs) | {"search": search, "page_obj": page_obj}

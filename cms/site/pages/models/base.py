@@ -138,8 +138,10 @@ class BasePage(EditableWhenScheduledMixin, Page):
         self,
         revision: Revision,
         user: AbstractUser | None = None,
+        changed: bool = True,
+        log_action: bool | str = True,
+        previous_revision: Revision | None = None,
         skip_permission_checks: bool = False,
-        **options: Any,
     ) -> None:
         """Publish a revision, unless a user requests it while its text has unresolved placeholders.
 
@@ -152,7 +154,14 @@ class BasePage(EditableWhenScheduledMixin, Page):
         """
         if user and not skip_permission_checks and revision.as_object().get_publication_blockers():
             raise PublishPagePermissionError("This page still has something to complete.")
-        return super().publish(revision, user=user, skip_permission_checks=skip_permission_checks, **options)
+        return super().publish(
+            revision,
+            user=user,
+            changed=changed,
+            log_action=log_action,
+            previous_revision=previous_revision,
+            skip_permission_checks=skip_permission_checks,
+        )
 
     @property
     def changed_on(self) -> date | None:
@@ -230,7 +239,7 @@ class IntroducedPage(BasePage):
 
     introduction = models.TextField("chapeau", blank=True, max_length=400)
 
-    max_count: int | None  # type: ignore[assignment]  # mypy only trusts the direct parent of a page type.
+    max_count: int | None  # mypy only trusts the direct parent of a page type.
     content_panels: list = [*BasePage.content_panels, "introduction"]
 
     class Meta:

@@ -49,7 +49,7 @@ class ComposedPage(BasePage):
     """The abstract base of a page whose `body` is made of sections. Its hero describes it when shared."""
 
     body: BodyField
-    max_count: int | None  # type: ignore[assignment]  # mypy only trusts the direct parent of a page type.
+    max_count: int | None  # mypy only trusts the direct parent of a page type.
 
     api_fields = ["body"]
     content_panels = [*BasePage.content_panels, "body"]
