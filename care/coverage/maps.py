@@ -16,10 +16,8 @@ def build_coverage_map(coverage: RegionalCoverage, measure: CoverageMeasure) -> 
     the share of its inhabitants who are in the farthest zone.
     """
     rings = [ring for department in coverage.departments for ring in get_department_rings(department)]
-    project, height = make_projection(
-        [point for ring in rings for point in ring] or [(0, 0)], WIDTH, MAP_MARGIN
-    )
-    dots = [project((town.longitude, town.latitude)) for town in coverage.towns]
+    projection = make_projection([point for ring in rings for point in ring] or [(0, 0)], WIDTH, MAP_MARGIN)
+    dots = [projection.project((town.longitude, town.latitude)) for town in coverage.towns]
     near = measure.reached[NEAR_KM]
     within_reach = measure.reached[FAR_KM]
     beyond = set(range(len(dots))) - within_reach
@@ -49,11 +47,11 @@ def build_coverage_map(coverage: RegionalCoverage, measure: CoverageMeasure) -> 
         centre_y = round(fmean(y for _, y in town_dots))
         departments.append({"name": department.name, "share": share, "x": centre_x, "y": centre_y})
 
-    places = [project((longitude, latitude)) for latitude, longitude in sorted(measure.places)]
+    places = [projection.project((longitude, latitude)) for latitude, longitude in sorted(measure.places)]
     return {
         "measure": measure,
-        "view_box": f"0 0 {WIDTH} {height:.0f}",
-        "outlines": "".join(to_svg_path(ring, project) for ring in rings),
+        "view_box": f"0 0 {WIDTH} {projection.height:.0f}",
+        "outlines": "".join(to_svg_path(ring, projection.project) for ring in rings),
         "zones": zones,
         "places": _to_dots_path(places),
         "departments": departments,

@@ -1,8 +1,11 @@
 """The standard text page, with a menu of its section."""
 
+from typing import Any
+
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.http import HttpRequest
+from django.utils import timezone
 from wagtail.admin.panels import MultiFieldPanel
 
 from cms.site.pages.fields import BodyField
@@ -39,7 +42,7 @@ class StandardPage(IntroducedPage):
     class Meta:
         verbose_name = "page de texte"
 
-    def clean(self):
+    def clean(self) -> None:
         super().clean()
         self.language = self.language or Language.FRENCH
         if self.original_id and self.language == Language.FRENCH:
@@ -50,10 +53,20 @@ class StandardPage(IntroducedPage):
             sources = StandardPage.objects.filter(pk=self.original_id).exclude(original=self.pk or 0)
             self.original_id = sources.values_list("original", flat=True).first() or self.original_id
 
-    def get_context(self, request, *args, **kwargs):
+    def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         return super().get_context(request, *args, **kwargs) | {
             "section_menu": self.get_section_menu(request)
         }
+
+    @property
+    def is_older_than_original(self) -> bool:
+        """Whether the page's original is public, and was last published on a later day than this version."""
+        original = self.other_versions[0].page if self.other_versions else None
+        if original is None or original.pk != self.original_id:
+            return False
+        if not (original.last_published_at and self.last_published_at):
+            return False
+        return timezone.localdate(original.last_published_at) > timezone.localdate(self.last_published_at)
 
     def get_section_menu(self, request: HttpRequest) -> list[MenuItem]:
         """Return the menu of the page's public siblings (itself included), or children for a section page."""
