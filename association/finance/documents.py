@@ -30,28 +30,31 @@ def render_invoice(invoice: Invoice) -> bytes:
     lines = list(invoice.lines.all())
     terms = NON_COMMERCIAL_TERMS if invoice.source == Source.DUES or invoice.person_id else PAYMENT_TERMS
     prepayment = _get_prepayment(invoice)
-    fields = (
-        "number",
-        "issued_on",
-        "due_on",
-        "seller",
-        "siret",
-        "service_code",
-        "order_number",
-        "subject",
-        "notes",
-    )
-    data = {name: getattr(invoice, name) for name in fields} | {
-        "title": f"{'Relevé de cotisation' if invoice.is_imported else invoice.title} n° {invoice.number}",
+    title = "Relevé de cotisation" if invoice.is_imported else invoice.title
+    correction = None
+    if original:
+        correction = f"Corrige : {original}, du {french_date(original.issued_on)}. Motif : {invoice.reason}"
+    prepaid = None
+    left_to_pay = invoice.total
+    if prepayment:
+        prepaid = {"amount": euros(prepayment.amount), "on": prepayment.payment.received_on}
+        left_to_pay -= prepayment.amount
+    data = {
+        "number": invoice.number,
+        "issued_on": invoice.issued_on,
+        "due_on": invoice.due_on,
+        "seller": invoice.seller,
+        "siret": invoice.siret,
+        "service_code": invoice.service_code,
+        "order_number": invoice.order_number,
+        "subject": invoice.subject,
+        "notes": invoice.notes,
+        "title": f"{title} n° {invoice.number}",
         "is_statement": invoice.is_imported,
         "customer": invoice.customer_lines,
-        "corrects": original
-        and f"Corrige : {original}, du {french_date(original.issued_on)}. Motif : {invoice.reason}",
-        "prepayment": prepayment
-        and {"amount": euros(prepayment.amount), "on": prepayment.payment.received_on},
-        "left_to_pay": euros(left)
-        if (left := invoice.total - (prepayment.amount if prepayment else 0))
-        else "",
+        "corrects": correction,
+        "prepayment": prepaid,
+        "left_to_pay": euros(left_to_pay) if left_to_pay else "",
         "how_to_pay": invoice.seller["how_to_pay"],
         "vat_notice": invoice.vat_notice,
         "terms": list(terms.values()),
@@ -61,17 +64,16 @@ def render_invoice(invoice: Invoice) -> bytes:
         get_amounts_data(lines, invoice.vat_regime) | data,
         standards=["a-3a"],
     )
-    return (
-        document if invoice.is_imported else embed_invoice_data(document, invoice, lines, terms, prepayment)
-    )
+    if invoice.is_imported:
+        return document
+    return embed_invoice_data(document, invoice, lines, terms, prepayment)
 
 
 def _get_prepayment(invoice: Invoice) -> Allocation | None:
     """Return the share of the card payment that came before the invoice, and for which it was issued."""
     by_card = invoice.allocations.filter(payment__checkout__isnull=False, payment__cancelled_on=None)
-    return (
-        by_card.exclude(payment__checkout__target_model="finance.invoice").select_related("payment").first()
-    )
+    prepaid = by_card.exclude(payment__checkout__target_model="finance.invoice")
+    return prepaid.select_related("payment").first()
 
 
 def get_amounts_data(lines: Collection, vat_regime: str) -> dict:

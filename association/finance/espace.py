@@ -22,12 +22,13 @@ class InvoiceListView(PersonalAreaMixin, TemplateView):
     def get_context_data(self, **kwargs):
         invoices = Invoice.objects.visible_to(self.request.user).with_balance()
         payments = Payment.objects.visible_to(self.request.user).filter(cancelled_on=None).with_credit()
+        unpaid = []
+        for invoice in invoices:
+            if invoice.outstanding:
+                card_url = InvoiceLink(invoice).path if helloasso.is_configured() else ""
+                unpaid.append((invoice, euros(invoice.outstanding), card_url))
         return super().get_context_data(**kwargs) | {
-            "unpaid": [
-                (invoice, euros(invoice.outstanding), helloasso.is_configured() and InvoiceLink(invoice).path)
-                for invoice in invoices
-                if invoice.outstanding
-            ],
+            "unpaid": unpaid,
             "others": [(invoice, euros(invoice.total)) for invoice in invoices if not invoice.outstanding],
             "payments": [(payment, euros(payment.amount), euros(payment.credit)) for payment in payments],
             "how_to_pay": FinanceSettings.current().payment_instructions,

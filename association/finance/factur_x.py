@@ -77,12 +77,14 @@ def embed_invoice_data(
 def _describe_invoice(invoice: Invoice, terms: Mapping[str, str]) -> dict:
     seller = invoice.seller
     original = invoice.corrected_invoice
-    seller_party = _describe_party(
-        [seller["name"], *seller["address"]], seller["siret"], seller["siren"]
-    ) | _describe_electronic_address(seller["siren"], DIRECTORY_SCHEME)
+    seller_party = _describe_party([seller["name"], *seller["address"]], seller["siret"], seller["siren"])
+    seller_party |= _describe_electronic_address(seller["siren"], DIRECTORY_SCHEME)
     if invoice.vat_regime != VatRegime.OUT_OF_SCOPE:  # Rule BR-O-02 forbids a VAT number outside the scope.
         seller_party["vat_identifier"] = seller["vat_number"].replace(" ", "")
         seller_party["tax_identifier"] = "" if seller["vat_number"] else seller["siren"]
+    buyer_party = _describe_party(invoice.customer_lines, invoice.siret, invoice.siret[:9])
+    buyer_party |= _describe_electronic_address(*_get_buyer_address(invoice))
+    preceding_invoices = [{"BT-25": original.number, "BT-26": original.issued_on}] if original else []
     notes = [("AAI", invoice.subject), ("AAI", invoice.notes), ("AAI", invoice.reason), *terms.items()]
     data = {
         "BT-1": invoice.number,
@@ -97,10 +99,9 @@ def _describe_invoice(invoice: Invoice, terms: Mapping[str, str]) -> dict:
         "BT-82": seller["how_to_pay"],
         "BT-83": invoice.number,
         "BG-1": [{"BT-21": code, "BT-22": text} for code, text in notes if text],
-        "BG-3": [{"BT-25": original.number, "BT-26": original.issued_on}] if original else [],
+        "BG-3": preceding_invoices,
         "BG-4": seller_party,
-        "BG-7": _describe_party(invoice.customer_lines, invoice.siret, invoice.siret[:9])
-        | _describe_electronic_address(*_get_buyer_address(invoice)),
+        "BG-7": buyer_party,
         "BG-13": {"name": invoice.customer_name, "country_code": "FR"},  # The schema requires a delivery.
     }
     if seller["iban"]:
@@ -128,14 +129,15 @@ def _get_buyer_address(invoice: Invoice) -> tuple[str, str]:
     """
     if not invoice.siret:
         recipient = get_invoice_recipient(invoice)
-        return recipient.address if recipient else "", EMAIL_SCHEME
-    buyer = invoice.organisation
-    is_public = (
-        buyer.sector == Organisation.Sector.PUBLIC
-        if buyer
-        else invoice.siret.startswith(PUBLIC_SIREN_PREFIXES)
-    )
-    return f"{invoice.siret[:9]}_{invoice.siret}" if is_public else invoice.siret[:9], DIRECTORY_SCHEME
+        email = recipient.address if recipient else ""
+        return email, EMAIL_SCHEME
+    if invoice.organisation:
+        is_public = invoice.organisation.sector == Organisation.Sector.PUBLIC
+    else:
+        is_public = invoice.siret.startswith(PUBLIC_SIREN_PREFIXES)
+    siren = invoice.siret[:9]
+    identifier = f"{siren}_{invoice.siret}" if is_public else siren
+    return identifier, DIRECTORY_SCHEME
 
 
 def _describe_electronic_address(address: str, scheme: str) -> dict:
@@ -147,7 +149,8 @@ def _describe_party(lines: Sequence[str], siret: str, siren: str) -> dict:
     name, *address = [line.strip() for line in lines if line.strip()]
     town = TOWN_PATTERN.fullmatch(address[-1]) if address else None
     street = address[:-1] if town else address
-    return (town.groupdict() if town else {}) | {
+    postcode_and_city = town.groupdict() if town else {}
+    return postcode_and_city | {
         "name": name,
         "identifiers": {SIRET_SCHEME: siret} if siret else {},
         "legal_identifier": siren,

@@ -1,6 +1,6 @@
 """Merge rules that give invoices and payments to the surviving record. What they print does not change."""
 
-from django.db.models import Q, QuerySet
+from django.db.models import QuerySet
 
 from association.finance.models import Allocation, Invoice, Payment
 from association.merging import registry
@@ -15,21 +15,22 @@ def get_undo_blocker(rows: QuerySet[Invoice], merge: Merge) -> str | None:
     invoice = Invoice._meta.label_lower
     payment = Payment._meta.label_lower
     allocations = Allocation.objects.filter(invoice__in=rows)
-    refunds = Payment.objects.filter(
-        Q(organisation=merge.survivor_id)
-        if merge.record_model is Organisation
-        else Q(person=merge.survivor_id)
-    ).exclude(refunded_payment=None)
+    if merge.record_model is Organisation:
+        payments = Payment.objects.filter(organisation=merge.survivor_id)
+    else:
+        payments = Payment.objects.filter(person=merge.survivor_id)
+    refunds = payments.exclude(refunded_payment=None)
     links = (
         (invoice, payment, allocations.values_list("invoice", "payment")),
         (invoice, invoice, rows.exclude(corrected_invoice=None).values_list("pk", "corrected_invoice")),
         (payment, payment, refunds.values_list("pk", "refunded_payment")),
     )
     for first_model, second_model, pairs in links:
-        if any(
-            ((first_model, first) in moved) != ((second_model, second) in moved) for first, second in pairs
-        ):
-            return "Depuis la fusion, un paiement ou un avoir relie les comptes des deux fiches."
+        for first, second in pairs:
+            is_first_moved = (first_model, first) in moved
+            is_second_moved = (second_model, second) in moved
+            if is_first_moved != is_second_moved:
+                return "Depuis la fusion, un paiement ou un avoir relie les comptes des deux fiches."
     return None
 
 

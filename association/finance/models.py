@@ -2,7 +2,7 @@
 
 from decimal import Decimal
 from functools import cached_property
-from typing import Self
+from typing import Any, Self
 
 from django.core.exceptions import ValidationError
 from django.core.validators import RegexValidator
@@ -34,7 +34,7 @@ from cms.security.bank_details import BankDetailsAlertMixin
 MAX_AMOUNT = Decimal("9999999.99")
 
 
-def euro_field(label: str, **options: object) -> models.DecimalField:
+def euro_field(label: str, **options: Any) -> models.DecimalField:
     """Return a model field for an amount in euros, to the cent."""
     return models.DecimalField(label, max_digits=9, decimal_places=2, **options)
 
@@ -52,7 +52,7 @@ class NumberSeries(models.Model):
         default_permissions = ()
         constraints = [models.UniqueConstraint(fields=["prefix", "year"], name="number_series_once_a_year")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.prefix}{self.year}"
 
 
@@ -79,7 +79,9 @@ class CustomerRecord(models.Model):
         """A value that is equal for the records of one customer, and only for them."""
         if self.organisation_id:
             return ("organisation", self.organisation_id)
-        return ("person", self.person_id) if self.person_id else ("name", self.customer_name)
+        if self.person_id:
+            return ("person", self.person_id)
+        return ("name", self.customer_name)
 
     @property
     def is_imported(self) -> bool:
@@ -145,7 +147,7 @@ class Invoice(CustomerRecord):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.title} {self.number}"
 
     @property
@@ -226,7 +228,7 @@ class InvoiceLine(models.Model):
         default_permissions = ()
         constraints = [models.CheckConstraint(condition=Q(total__gte=0), name="invoice_line_not_negative")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.label
 
     @property
@@ -281,7 +283,7 @@ class Payment(CustomerRecord):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{'Remboursement' if self.is_refund else 'Paiement'} {self.number}"
 
     @property
@@ -324,7 +326,7 @@ class Allocation(models.Model):
             models.CheckConstraint(condition=Q(amount__gt=0), name="allocation_positive"),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.payment}, {self.invoice}"
 
 
@@ -343,17 +345,19 @@ class WriteOff(models.Model):
         default_permissions = ()
         constraints = [models.CheckConstraint(condition=Q(amount__gt=0), name="write_off_positive")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.invoice}, perte"
 
 
 def clean_iban(text: str) -> str:
+    """Return an IBAN in groups of four characters. Raise ValueError, in French, if it is not valid."""
     if not iban.is_valid(text):
         raise ValueError("Cet IBAN n’est pas valide : vérifiez-le sur votre RIB.")
     return iban.format(text)
 
 
 def clean_bic(text: str) -> str:
+    """Return a BIC in capitals, without spaces. Raise ValueError, in French, if it is not valid."""
     if not bic.is_valid(text):
         raise ValueError("Ce BIC n’est pas valide : il compte 8 ou 11 caractères.")
     return bic.compact(text)
@@ -465,12 +469,10 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
         """Return the saved settings, or unsaved defaults. Unlike load(), this never writes."""
         return cls.objects.first() or cls()
 
-    def clean(self):
+    def clean(self) -> None:
         super().clean()
-        if (
-            VatRegime.FULL in (self.vat, self.get_vat_regime(is_training=False))
-            and not self.vat_number.strip()
-        ):
+        charges_vat = VatRegime.FULL in (self.vat, self.get_vat_regime(is_training=False))
+        if charges_vat and not self.vat_number.strip():
             raise ValidationError(
                 {"vat_number": "Le numéro de TVA du réseau est obligatoire pour facturer avec TVA."}
             )
@@ -478,12 +480,15 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
     @property
     def payment_instructions(self) -> str:
         """The ways to pay, one a line, as documents and e-mails print them. It is empty on a new site."""
-        lines = [
-            self.iban and f"Par virement : IBAN {self.iban}{self.bic and f', BIC {self.bic}'}",
-            self.payment_link and f"En ligne : {self.payment_link}",
-            self.how_to_pay.strip(),
-        ]
-        return "\n".join(filter(None, lines))
+        lines = []
+        if self.iban:
+            bic_suffix = f", BIC {self.bic}" if self.bic else ""
+            lines.append(f"Par virement : IBAN {self.iban}{bic_suffix}")
+        if self.payment_link:
+            lines.append(f"En ligne : {self.payment_link}")
+        if other_means := self.how_to_pay.strip():
+            lines.append(other_means)
+        return "\n".join(lines)
 
     def get_vat_regime(self, is_training: bool) -> str:
         """Return the regime of a course, or of an event, which the exemption of training does not cover."""

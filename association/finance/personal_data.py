@@ -130,7 +130,8 @@ def find_expired_entries(cutoff: date) -> QuerySet[JournalEntry]:
     while True:
         kept_items = JournalLine.objects.exclude(entry__in=expired).exclude(item="").values("item")
         ids = set(expired.values_list("pk", flat=True))
-        if not (needed := set(expired.filter(lines__item__in=kept_items).values_list("pk", flat=True))):
+        needed = set(expired.filter(lines__item__in=kept_items).values_list("pk", flat=True))
+        if not needed:
             return expired
         expired = JournalEntry.objects.filter(pk__in=ids - needed)
 

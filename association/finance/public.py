@@ -68,7 +68,8 @@ class PaymentPage(PersonalLinkMixin, TemplateView):
             return too_many_requests(request)
         try:
             read_checkouts(Checkout.objects.for_target(self.target).open()[:3])  # The job reads the others.
-            if "pay" in request.POST and (amount := self.get_amount_due()):
+            amount = self.get_amount_due() if "pay" in request.POST else None
+            if amount:
                 page_url = self.return_link_class(self.target).url
                 url = start_checkout(
                     target=self.target, amount=amount, label=self.get_label(), page_url=page_url
@@ -110,7 +111,8 @@ class InvoicePage(InvoiceReturnPage):
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if "pdf" in request.GET and not self.target.is_imported:
             return generated_file_response(get_invoice_pdf(self.target), f"{self.target.number}.pdf")
-        if (number := request.GET.get("recu", "")) and number.isprintable():
+        number = request.GET.get("recu", "")
+        if number and number.isprintable():
             return get_receipt_response(get_object_or_404(self.get_payments(), number=number))
         return super().get(request, payments=self.get_payments())
 
@@ -129,7 +131,8 @@ def receive_notification(request: HttpRequest) -> HttpResponse:
     checkouts = Checkout.objects.filter(reference=reference, payment=None)
     if checkouts and is_rate_limited(request, "card_payment", key=str(reference)):
         return too_many_requests(request)
-    return HttpResponse(status=503 if get_refusal(read_checkouts, checkouts) else 200)
+    refusal = get_refusal(read_checkouts, checkouts)
+    return HttpResponse(status=503 if refusal else 200)
 
 
 urlpatterns = [

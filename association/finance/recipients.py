@@ -11,6 +11,7 @@ def get_invoice_recipient(customer: Any) -> Recipient | None:
     The address given for the invoice comes first, then the organisation's billing contact, then the usual
     recipient: its representative, or the person.
     """
-    organisation = None if customer.person else customer.organisation
-    email = customer.email or (organisation.billing_email if organisation else "")
+    email = customer.email
+    if not customer.person and customer.organisation and not email:
+        email = customer.organisation.billing_email
     return get_billing_recipient(customer.organisation, customer.person, email)

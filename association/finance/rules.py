@@ -88,10 +88,12 @@ def compute_vat(prices: Sequence[Decimal], regime: str) -> VatBreakdown:
     which is the standard's rounding amount (BT-114).
     """
     rate = VAT_RATES[regime]
-    totals = list(accumulate(prices, initial=ZERO_EUROS))
-    nets = [(total / (1 + rate)).quantize(ONE_CENT, ROUND_HALF_UP) for total in totals]
-    vat = (nets[-1] * rate).quantize(ONE_CENT, ROUND_HALF_UP)
-    return VatBreakdown([after - before for before, after in pairwise(nets)], nets[-1], vat, totals[-1])
+    running_totals = list(accumulate(prices, initial=ZERO_EUROS))
+    running_nets = [(total / (1 + rate)).quantize(ONE_CENT, ROUND_HALF_UP) for total in running_totals]
+    line_nets = [after - before for before, after in pairwise(running_nets)]
+    net = running_nets[-1]
+    vat = (net * rate).quantize(ONE_CENT, ROUND_HALF_UP)
+    return VatBreakdown(line_nets=line_nets, net=net, vat=vat, total=running_totals[-1])
 
 
 def add_vat(nets: Sequence[Decimal], regime: str) -> list[Decimal]:

@@ -48,9 +48,14 @@ def build_account_section(
     for day, record, label, amount in sorted(entries, key=lambda entry: entry[0]):
         balance += amount
         rows.append([f"{day:%d/%m/%Y}", link_to_record(record), label, euros(amount), euros(balance)])
-    state = f"{euros(balance)} à recevoir" if balance > 0 else f"{euros(-balance)} de trop-perçu"
+    if balance > 0:
+        state = f"{euros(balance)} à recevoir"
+    elif balance < 0:
+        state = f"{euros(-balance)} de trop-perçu"
+    else:
+        state = "soldé"
     headings = ["Date", "Document", "Objet", "Montant", "Solde"]
-    return TableSection(f"Compte client : {state if balance else 'soldé'}", headings, rows[::-1], tab=tab)
+    return TableSection(f"Compte client : {state}", headings, rows[::-1], tab=tab)
 
 
 class AccountView(RecordInspectView):
@@ -71,19 +76,16 @@ class AccountView(RecordInspectView):
 
 @organisation_sections.register_section
 def organisation_account(organisation: Organisation, user: User) -> TableSection | None:
-    customer = Customer("", organisation=organisation)
-    return (
-        build_account_section(customer, user, ACCOUNT_TAB) if user.has_perm("finance.view_invoice") else None
-    )
+    if not user.has_perm("finance.view_invoice"):
+        return None
+    return build_account_section(Customer("", organisation=organisation), user, ACCOUNT_TAB)
 
 
 @person_sections.register_section
 def person_account(person: Person, user: User) -> TableSection | None:
-    return (
-        build_account_section(Customer("", person=person), user)
-        if user.has_perm("finance.view_invoice")
-        else None
-    )
+    if not user.has_perm("finance.view_invoice"):
+        return None
+    return build_account_section(Customer("", person=person), user)
 
 
 def link_to_customer(record: CustomerRecord) -> str:

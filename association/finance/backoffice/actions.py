@@ -2,6 +2,7 @@
 
 from datetime import date
 from itertools import takewhile
+from typing import Any
 
 from django import forms
 from django.db.models import QuerySet
@@ -17,7 +18,7 @@ from cms.core.dated import today
 from cms.core.french import euros
 
 
-def amount_field(label: str, **options: object) -> forms.DecimalField:
+def amount_field(label: str, **options: Any) -> forms.DecimalField:
     return forms.DecimalField(label=label, max_digits=9, decimal_places=2, localize=True, **options)
 
 
@@ -46,17 +47,16 @@ class QuestionedDateForm(forms.Form):
     def clean(self):
         day = self.cleaned_data.get(self.date_field)
         closed_year = FinancialYear.get_last_closed()
-        doubt = day and describe_date_doubt(
-            day, issued_on=self.issued_on, closed_year=closed_year, today=today()
-        )
+        if not day:
+            return
+        doubt = describe_date_doubt(day, issued_on=self.issued_on, closed_year=closed_year, today=today())
         if not doubt:
             return
         # The box is named after the date, so that it does not confirm another one.
         name = f"confirm_{day:%Y%m%d}"
         self.fields[name] = forms.BooleanField(label=f"Je confirme la date du {day:%d/%m/%Y}", required=False)
-        self.order_fields(
-            [*takewhile(lambda field: field != self.date_field, self.fields), self.date_field, name]
-        )
+        fields_before_date = takewhile(lambda field: field != self.date_field, self.fields)
+        self.order_fields([*fields_before_date, self.date_field, name])
         if not self.data.get(name):
             self.add_error(self.date_field, f"{doubt} Corrigez la date, ou confirmez-la ci-dessous.")
 
@@ -209,7 +209,8 @@ class IssueCreditNoteView(InvoiceTransition):
         ]
 
     def perform(self, data):
-        amounts = {int(name[5:]): data.pop(name) for name in list(data) if name.startswith("line_")}
+        line_fields = [name for name in data if name.startswith("line_")]
+        amounts = {int(name.removeprefix("line_")): data.pop(name) for name in line_fields}
         invoices.issue_credit_note(invoice=self.object, line_amounts=amounts, user=self.request.user, **data)
         return self.object
 
@@ -221,7 +222,8 @@ class WriteOffView(InvoiceTransition):
     service = staticmethod(invoices.write_off)
     guard = staticmethod(invoices.check_unpaid)
     form_class = ReasonForm
-    is_destructive = allows_bulk = True
+    is_destructive = True
+    allows_bulk = True
     success_message = "le solde est passé en perte."
 
     def get_consequences(self):

@@ -38,11 +38,12 @@ class DepositForm(forms.Form):
 
     def clean(self):
         """Question the documents that lack a reference. It may have been typed on the portal."""
-        lacking = {
-            invoice.number: ", ".join(missing)
-            for invoice in self.cleaned_data.get("invoices", ())
-            if not invoice.deposited_on and (missing := chorus_pro.get_missing_references(invoice))
-        }
+        lacking = {}
+        for invoice in self.cleaned_data.get("invoices", ()):
+            if invoice.deposited_on:
+                continue
+            if missing := chorus_pro.get_missing_references(invoice):
+                lacking[invoice.number] = ", ".join(missing)
         # The box is named after the documents, so that it does not confirm others.
         name = "_".join(["confirm", *lacking])
         if lacking and not self.data.get(name):
@@ -75,9 +76,9 @@ class DepositListView(ActionView):
         return [invoice for invoice in self.invoices if not chorus_pro.get_missing_references(invoice)]
 
     def get(self, request, *args, **kwargs):
-        return (
-            self.download_ready_invoices() if "zip" in request.GET else super().get(request, *args, **kwargs)
-        )
+        if "zip" in request.GET:
+            return self.download_ready_invoices()
+        return super().get(request, *args, **kwargs)
 
     def download_ready_invoices(self) -> HttpResponse:
         content = io.BytesIO()

@@ -4,7 +4,7 @@ from dataclasses import astuple
 from datetime import date
 
 from django.db.models import Sum
-from django.http import Http404
+from django.http import Http404, HttpRequest
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
@@ -31,6 +31,8 @@ YEARS_SHOWN = 10
 class YearMixin:
     """A mixin for views of the year in `?annee=`, which defaults to last year."""
 
+    request: HttpRequest
+
     @cached_property
     def year(self) -> int:
         requested = self.request.GET.get("annee", str(today().year - 1))
@@ -52,22 +54,18 @@ class YearMixin:
 
     def get_pending_work(self) -> list[tuple[str, str]]:
         """Return what should be done before closing, as (sentence, URL). Other apps add theirs by a hook."""
-        counts = [
-            (
-                "Lignes de relevé à rapprocher",
-                BankLine.objects.pending().filter(booked_on__lte=self.last_day).count(),
-                "bankline:reconciliation",
-            ),
-            (
-                "Écritures à exporter",
-                JournalEntry.objects.to_export(self.last_day).count(),
-                "finance_journal",
-            ),
-        ]
-        return [
-            *(work for hook in hooks.get_hooks("get_work_before_closing") for work in hook(self.year)),
-            *((f"{label} : {count}", reverse(url_name)) for label, count, url_name in counts if count),
-        ]
+        line_count = BankLine.objects.pending().filter(booked_on__lte=self.last_day).count()
+        entry_count = JournalEntry.objects.to_export(self.last_day).count()
+        work = []
+        for hook in hooks.get_hooks("get_work_before_closing"):
+            work.extend(hook(self.year))
+        for label, count, url_name in (
+            ("Lignes de relevé à rapprocher", line_count, "bankline:reconciliation"),
+            ("Écritures à exporter", entry_count, "finance_journal"),
+        ):
+            if count:
+                work.append((f"{label} : {count}", reverse(url_name)))
+        return work
 
 
 class ClosingView(YearMixin, ReportView):
@@ -85,11 +83,11 @@ class ClosingView(YearMixin, ReportView):
         return f"Balance âgée au {self.last_day}", headings, map(astuple, self.items)
 
     def build_debtor_sections(self) -> list[TableSection]:
-        ages = [
-            [age, euros(sum(amounts))]
-            for age in (*closing.AGES.values(), closing.OLDEST, closing.OWED_REFUND, closing.CREDIT)
-            if (amounts := [item.amount for item in self.items if item.age == age])
-        ]
+        ages = []
+        for age in (*closing.AGES.values(), closing.OLDEST, closing.OWED_REFUND, closing.CREDIT):
+            amounts = [item.amount for item in self.items if item.age == age]
+            if amounts:
+                ages.append([age, euros(sum(amounts))])
         rows = [[f"{item.customer_name}, {item.number}", item.age, euros(item.amount)] for item in self.items]
         return [
             TableSection(
@@ -136,10 +134,11 @@ class ClosingView(YearMixin, ReportView):
             "undeferred": lines.filter(role=Source.DUES, entry__reference__in=later_dues.values("number")),
             "imported": lines.exclude(role="customer").filter(entry__journal=Journal.HISTORY),
         }
-        sums = {
-            name: -rows.aggregate(sum=Sum("amount", default=0))["sum"] for name, rows in selections.items()
-        }
-        return {name: euros(total) if round(total, 2) else "" for name, total in sums.items()}
+        sums = {}
+        for name, rows in selections.items():
+            credit = -rows.aggregate(sum=Sum("amount", default=0))["sum"]
+            sums[name] = euros(credit) if round(credit, 2) else ""
+        return sums
 
     def get_context_data(self, **kwargs):
         entries = JournalEntry.objects.exportable().filter(

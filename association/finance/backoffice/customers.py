@@ -30,11 +30,9 @@ def describe_missing_details(organisation: Organisation) -> str:
 def get_billing_warnings(organisation: Organisation) -> list[str]:
     """Return the sentence that a preview shows if Chorus Pro could reject an organisation's invoice."""
     missing = describe_missing_details(organisation)
-    return (
-        [f"À compléter pour Chorus Pro, où les clients publics exigent le dépôt : {missing}."]
-        if missing
-        else []
-    )
+    if not missing:
+        return []
+    return [f"À compléter pour Chorus Pro, où les clients publics exigent le dépôt : {missing}."]
 
 
 def get_seller_warnings() -> list[str]:
@@ -43,19 +41,25 @@ def get_seller_warnings() -> list[str]:
         check_payment_instructions: ["finance", "financesettings"],
         check_seller: ["pages", "networksettings"],
     }
-    return [
-        link_if_allowed(reverse("wagtailsettings:edit", args=args), refusal)
-        for guard, args in guards.items()
-        if (refusal := get_refusal(guard))
-    ]
+    warnings = []
+    for guard, args in guards.items():
+        if refusal := get_refusal(guard):
+            settings_url = reverse("wagtailsettings:edit", args=args)
+            warnings.append(link_if_allowed(settings_url, refusal))
+    return warnings
 
 
 class BillingDetailsForm(forms.ModelForm):
     class Meta:
         model = Organisation
         fields = (
-            *("billing_email", "sector", "siret"),
-            *("service_code", "requires_service_code", "order_number", "requires_order_number"),
+            "billing_email",
+            "sector",
+            "siret",
+            "service_code",
+            "requires_service_code",
+            "order_number",
+            "requires_order_number",
         )
 
 

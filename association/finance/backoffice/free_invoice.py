@@ -86,7 +86,8 @@ class FreeInvoiceForm(forms.Form):
 
     def clean(self):
         if not self.errors:
-            self.customer, self.lines = self.build_customer(), self.build_lines()
+            self.customer = self.build_customer()
+            self.lines = self.build_lines()
 
     def build_customer(self) -> Customer:
         data = self.cleaned_data
@@ -100,17 +101,24 @@ class FreeInvoiceForm(forms.Form):
                 "Choisissez une organisation, ou saisissez le nom et l’adresse du client."
             )
         values = plain or vars(Customer.from_organisation(data["organisation"]))
-        return Customer(**values | {"order_number": data["order_number"] or values.get("order_number", "")})
+        order_number = data["order_number"] or values.get("order_number", "")
+        return Customer(**values | {"order_number": order_number})
 
     def build_lines(self) -> list[InvoiceLine]:
-        rows = [[self.cleaned_data[field.name] for field in fields] for fields in self.line_fields]
-        if any(any(row) and not all(row) for row in rows):
-            raise forms.ValidationError("Chaque ligne doit avoir une désignation et un montant.")
-        rows = [row for row in rows if all(row)]
-        totals = add_vat([net for _, net in rows], self.cleaned_data["vat_regime"])
+        labels = []
+        nets = []
+        for label_field, net_field in self.line_fields:
+            label = self.cleaned_data[label_field.name]
+            net = self.cleaned_data[net_field.name]
+            if label and net:
+                labels.append(label)
+                nets.append(net)
+            elif label or net:
+                raise forms.ValidationError("Chaque ligne doit avoir une désignation et un montant.")
+        totals = add_vat(nets, self.cleaned_data["vat_regime"])
         if sum(totals) > MAX_AMOUNT:
             raise forms.ValidationError("Le total est trop élevé : vérifiez les montants.")
-        return [InvoiceLine(label=label, total=total) for (label, _), total in zip(rows, totals, strict=True)]
+        return [InvoiceLine(label=label, total=total) for label, total in zip(labels, totals, strict=True)]
 
 
 class FreeInvoiceView(ActionView):
@@ -155,17 +163,20 @@ class FreeInvoiceView(ActionView):
 
     def build_preview(self, form: FreeInvoiceForm, digest: str) -> dict:
         customer = form.customer
-        recipient = get_invoice_recipient(form.customer)
+        recipient = get_invoice_recipient(customer)
+        consequences = [
+            "La facture sera numérotée. Ensuite, seul un avoir pourra la corriger.",
+            f"Elle sera envoyée à {recipient.address}." if recipient else NO_ADDRESS,
+        ]
+        if customer.organisation:
+            consequences += get_billing_warnings(customer.organisation)
+        if form.cleaned_data["siret"].startswith(PUBLIC_SIREN_PREFIXES):
+            consequences.append(PUBLIC_NOTICE)
         return {
             "digest": digest,
             "amounts": get_amounts_data(form.lines, form.cleaned_data["vat_regime"]),
             "button_label": "Établir la facture",
-            "consequences": [
-                "La facture sera numérotée. Ensuite, seul un avoir pourra la corriger.",
-                f"Elle sera envoyée à {recipient.address}." if recipient else NO_ADDRESS,
-                *(get_billing_warnings(customer.organisation) if customer.organisation else []),
-                *([PUBLIC_NOTICE] if form.cleaned_data["siret"].startswith(PUBLIC_SIREN_PREFIXES) else []),
-            ],
+            "consequences": consequences,
         }
 
     def perform(self, data):
@@ -175,5 +186,7 @@ class FreeInvoiceView(ActionView):
             lines=self.form.lines,
             source=Source.OTHER,
             user=self.request.user,
-            **{name: data[name] for name in ("subject", "vat_regime", "due_on")},
+            subject=data["subject"],
+            vat_regime=data["vat_regime"],
+            due_on=data["due_on"],
         )

@@ -85,22 +85,33 @@ class InvoiceInspectView(RecordInspectView):
 
     def get_sections(self):
         invoice = self.object
-        pdf_url, account_url = (reverse(f"invoice:{name}", args=[invoice.pk]) for name in ("pdf", "account"))
+        pdf_url = reverse("invoice:pdf", args=[invoice.pk])
+        account_url = reverse("invoice:account", args=[invoice.pk])
         origin = origin_finders[invoice.source](invoice.corrected_invoice or invoice)
+        subject = link_to_record(origin, invoice.subject) if origin else invoice.subject
+        outstanding = euros(invoice.outstanding) if invoice.outstanding else ""
+        former_files = [
+            (f"Remplacé le {former.replaced_on:%d/%m/%Y}", partial(link_to_former_file, former))
+            for former in invoice.files.exclude(replaced_on=None)
+        ]
         document = [
             ("Document", lambda _: link("Télécharger (PDF)", pdf_url)),
-            *(
-                (f"Remplacé le {former.replaced_on:%d/%m/%Y}", partial(link_to_former_file, former))
-                for former in invoice.files.exclude(replaced_on=None)
-            ),
-            ("Objet", lambda _: link_to_record(origin, invoice.subject) if origin else invoice.subject),
-            *("issued_on", "due_on"),
-            ("Reste dû", lambda _: euros(invoice.outstanding) if invoice.outstanding else ""),
-            *("reminded_on", "deposited_on", "corrected_invoice", "reason", "issued_by"),
+            *former_files,
+            ("Objet", lambda _: subject),
+            "issued_on",
+            "due_on",
+            ("Reste dû", lambda _: outstanding),
+            "reminded_on",
+            "deposited_on",
+            "corrected_invoice",
+            "reason",
+            "issued_by",
         ]
         customer = [
             ("Au nom de", lambda _: link_to_customer(invoice)),
-            *("customer_address", "siret", "service_code"),
+            "customer_address",
+            "siret",
+            "service_code",
             ("N° d’engagement ou de commande", "order_number"),
             "email",
             ("Compte", lambda _: link("Voir le compte du client", account_url)),
@@ -111,12 +122,14 @@ class InvoiceInspectView(RecordInspectView):
             )
             customer.append(("Facturation", lambda _: details))
         lines = [[line.label, euros(line.total)] for line in invoice.lines.all()]
-        return [
+        sections = [
             self.build_fields_section("Informations", document),
             self.build_fields_section("Client", customer),
             TableSection("Détail", ["Désignation", "Montant"], lines, tab=SUMMARY_TAB),
-            *([] if invoice.is_credit_note else [self.build_settlements_section()]),
         ]
+        if not invoice.is_credit_note:
+            sections.append(self.build_settlements_section())
+        return sections
 
     def build_settlements_section(self) -> TableSection:
         invoice = self.object
@@ -140,7 +153,7 @@ class InvoiceIndexView(RecordIndexView):
     @property
     def header_buttons(self):
         sources = Source if self.request.user.has_perm(WHOLE_LEDGER_PERMISSION) else [Source.TRAINING]
-        url = self.user_has_permission("manage") and get_reminder_url(*sources)
+        url = get_reminder_url(*sources) if self.user_has_permission("manage") else ""
         buttons = [HeaderButton("Relancer les impayés", url=url, icon_name="mail")] if url else []
         if self.user_has_permission(FreeInvoiceView.permission_required):
             buttons.append(HeaderButton(FreeInvoiceView.label, url=reverse("invoice:free"), icon_name="plus"))
@@ -167,7 +180,8 @@ class InvoiceViewSet(RecordViewSet):
 
     model = Invoice
     icon = "tag"
-    add_enabled = edit_enabled = False
+    add_enabled = False
+    edit_enabled = False
     form_fields = []
     index_view_class = InvoiceIndexView
     inspect_view_class = InvoiceInspectView

@@ -41,11 +41,16 @@ class PaymentInspectView(RecordInspectView):
         receipt = link("Télécharger (PDF)", reverse("payment:receipt", args=[payment.pk]))
         fields = [
             ("Client", link_to_customer),
-            *("received_on", "means", "reference", "refunded_payment"),
+            "received_on",
+            "means",
+            "reference",
+            "refunded_payment",
             ("Relevé bancaire", lambda _: describe_bank_lines(payment, self.request.user)),
             ("Reçu", lambda _: receipt if payment.has_receipt else ""),
             ("Écritures", describe_entries),
-            *("cancelled_on", "cancellation_reason", "recorded_by"),
+            "cancelled_on",
+            "cancellation_reason",
+            "recorded_by",
         ]
         uses = [
             [link_to_record(row.invoice), row.invoice.subject, euros(row.amount)]
@@ -56,8 +61,10 @@ class PaymentInspectView(RecordInspectView):
         ]
         if payment.credit:
             uses.append(["Trop-perçu", "À affecter ou à rembourser", euros(payment.credit)])
-        table = TableSection("Affectation", ["Document", "Objet", "Montant"], uses)
-        return [self.build_fields_section("Informations", fields), *([table] if uses else [])]
+        sections = [self.build_fields_section("Informations", fields)]
+        if uses:
+            sections.append(TableSection("Affectation", ["Document", "Objet", "Montant"], uses))
+        return sections
 
 
 def describe_entries(payment: Payment) -> str:
@@ -82,7 +89,8 @@ class PaymentViewSet(RecordViewSet):
 
     model = Payment
     icon = "tag"
-    add_enabled = edit_enabled = False
+    add_enabled = False
+    edit_enabled = False
     form_fields = []
     inspect_view_class = PaymentInspectView
     filterset_class = PaymentFilterSet

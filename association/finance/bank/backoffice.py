@@ -41,7 +41,8 @@ RETURN_CONSEQUENCES = [
 def describe_candidate(candidate: Candidate) -> str:
     if candidate.is_payment:
         state = f"{euros(candidate.amount)} déjà saisis le {candidate.on:%d/%m/%Y}"
-        state += ", puis revenus impayés" if candidate.returned_on else ""
+        if candidate.returned_on:
+            state += ", puis revenus impayés"
     else:
         state = f"reste {euros(candidate.amount)}" if candidate.amount else "déjà soldée"
     subject = f" ({Truncator(candidate.subject).chars(60)})" if candidate.subject else ""
@@ -85,7 +86,9 @@ class Row:
         """The name of the part of the page that lists the line."""
         if self.line.amount < 0:
             return "return_rows" if self.line.kind == Kind.RETURN else "fee_rows"
-        return "sure_rows" if self.match.is_sure else "named_rows" if self.match.is_exact else "other_rows"
+        if self.match.is_sure:
+            return "sure_rows"
+        return "named_rows" if self.match.is_exact else "other_rows"
 
     @property
     def amount(self) -> str:
@@ -103,8 +106,18 @@ class Row:
         if self.line.amount < 0:
             return describe_origin(suggestion[0])
         excess = self.line.remainder - get_total(suggestion)
-        note = f" (trop-perçu de {euros(excess)})" if excess > 0 else " (paiement partiel)" if excess else ""
-        return " + ".join(map(describe_candidate, suggestion)) + note
+        description = " + ".join(map(describe_candidate, suggestion))
+        if excess > 0:
+            description += f" (trop-perçu de {euros(excess)})"
+        elif excess < 0:
+            description += " (paiement partiel)"
+        return description
+
+
+def find_deposits(debit: BankLine, lines: list[BankLine]) -> list[BankLine]:
+    """Return the lines whose remainder may include the cheque that a debit returns."""
+    returned = debit.as_transaction()
+    return [line for line in lines if returns.may_include(line.as_transaction(line.remainder), returned)]
 
 
 class ReconciliationView(StatementUploadView):
@@ -118,19 +131,12 @@ class ReconciliationView(StatementUploadView):
     @cached_property
     def rows(self) -> list[Row]:
         lines = list(BankLine.objects.pending().order_by("booked_on", "pk"))
-        deposits = {
-            debit: [
-                line
-                for line in lines
-                if returns.may_include(line.as_transaction(line.remainder), debit.as_transaction())
-            ]
-            for debit in lines
-            if debit.kind == Kind.RETURN
-        }
-        return [
-            Row(line, match, deposits.get(line, []), any(line in found for found in deposits.values()))
-            for line, match in zip(lines, services.match_lines(lines), strict=True)
-        ]
+        deposits = {debit: find_deposits(debit, lines) for debit in lines if debit.kind == Kind.RETURN}
+        rows = []
+        for line, match in zip(lines, services.match_lines(lines), strict=True):
+            holds_return = any(line in candidates for candidates in deposits.values())
+            rows.append(Row(line, match, deposits.get(line, []), holds_return))
+        return rows
 
     def post(self, request, *args, **kwargs):
         if "confirm" not in request.POST:
@@ -265,13 +271,9 @@ def describe_outcome(line: BankLine) -> str:
         return f"Versement de HelloAsso : {euros(line.payout)}"
     if line.state == BankLineState.IGNORED:
         return line.status_display
-    return (
-        "Frais bancaires"
-        if line.fee == -line.amount
-        else "Annulé par un retour"
-        if line.amount > 0
-        else "Retour"
-    )
+    if line.fee == -line.amount:
+        return "Frais bancaires"
+    return "Annulé par un retour" if line.amount > 0 else "Retour"
 
 
 def build_processed_lines_section() -> CollapsedTableSection:

@@ -29,15 +29,13 @@ class BankLineQuerySet(models.QuerySet):
         returns = BankLine.objects.filter(returned_line=OuterRef("pk")).values("returned_line")
         taken_back = Subquery(returns.annotate(sum=Sum(F("amount") + F("fee"))).values("sum"), MONEY_FIELD)
         rest = F("amount") + F("fee") - Sign("amount") * Coalesce(recorded, ZERO) + Coalesce(taken_back, ZERO)
-        return self.annotate(
-            remainder_sum=Case(When(returned_line=None, then=round_sum(rest - F("payout"))), default=ZERO)
-        ).annotate(
-            state=Case(
-                When(remainder_sum=0, then=Value(BankLineState.RECONCILED.value)),
-                When(is_ignored=True, then=Value(BankLineState.IGNORED.value)),
-                default=Value(BankLineState.PENDING.value),
-            )
+        remainder = Case(When(returned_line=None, then=round_sum(rest - F("payout"))), default=ZERO)
+        state = Case(
+            When(remainder_sum=0, then=Value(BankLineState.RECONCILED.value)),
+            When(is_ignored=True, then=Value(BankLineState.IGNORED.value)),
+            default=Value(BankLineState.PENDING.value),
         )
+        return self.annotate(remainder_sum=remainder).annotate(state=state)
 
     def pending(self) -> Self:
         return self.with_state().filter(is_ignored=False).exclude(remainder_sum=0)
@@ -84,7 +82,7 @@ class BankLine(models.Model):
         permissions = [("manage_bankline", "Gérer encaissement")]
         constraints = [models.CheckConstraint(condition=~Q(amount=0), name="bank_line_not_zero")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{euros(self.amount)} le {self.booked_on:%d/%m/%Y}"
 
     def as_transaction(self, amount: Decimal | None = None) -> Transaction:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
+from datetime import date
 
 from association.finance.bank.rules import (
     COMMON_WORDS,
@@ -51,9 +52,11 @@ BANK_WORDS = COMMON_WORDS | get_words(
 
 def get_kind(line: Transaction) -> Kind:
     """Return what a transaction is, by the bank's codes or else by the words of its label."""
+    if line.kind:
+        return line.kind
     text = fold_text(line.label)
-    if line.kind or FEE_START_PATTERN.match(text):
-        return line.kind or Kind.FEE
+    if FEE_START_PATTERN.match(text):
+        return Kind.FEE
     if RETURN_PATTERN.search(text):
         return Kind.RETURN
     return Kind.FEE if FEE_PATTERN.search(text) else Kind.ORDINARY
@@ -62,18 +65,21 @@ def get_kind(line: Transaction) -> Kind:
 def describe_fee(line: Transaction) -> str:
     """Return the label of a fee in the journal."""
     text = fold_text(line.label)
-    nature = next(
-        (f" ({name})" for words, name in FEE_NATURES.items() if re.search(rf"\b({words})", text)), ""
-    )
-    return f"Frais bancaires du {line.booked_on:%d/%m/%Y}{nature}"
+    label = f"Frais bancaires du {line.booked_on:%d/%m/%Y}"
+    for words, nature in FEE_NATURES.items():
+        if re.search(rf"\b({words})", text):
+            return f"{label} ({nature})"
+    return label
 
 
 def classify_debit(debit: Transaction, origins: Sequence[Candidate], our_numbers: Collection[str]) -> Kind:
     """Return what a debit is. One that mirrors money received, or quotes one of our invoices, is a return."""
     if any(_is_mirror(debit, origin) for origin in find_origins(debit, origins)):
         return Kind.RETURN
+    if kind := get_kind(debit):
+        return kind
     is_quoting = any(number in our_numbers for number in find_invoice_numbers(debit.label))
-    return get_kind(debit) or (Kind.RETURN if is_quoting else Kind.ORDINARY)
+    return Kind.RETURN if is_quoting else Kind.ORDINARY
 
 
 def is_own_refund(debit: Transaction, refund: Candidate) -> bool:
@@ -97,24 +103,23 @@ def find_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Candi
     """
     words = get_words(debit.label) - BANK_WORDS
     numbers = find_invoice_numbers(debit.label)
-    same = [
-        item
-        for item in origins
-        if item.amount == -debit.amount
-        and item.on <= debit.booked_on
-        and (not numbers or not item.invoice_numbers or numbers & item.invoice_numbers)
-        and (numbers & item.invoice_numbers or _is_plausible(debit, item))
-    ]
-    same.sort(
-        key=lambda item: (
-            sum(len(word) > 1 for word in words & _get_origin_words(item)),
-            bool(item.means) and item.means == get_means(debit.label),
-            item.is_payment,
-            item.on,
-        ),
-        reverse=True,
-    )
-    return [item for item in same if _is_mirror(debit, item)] or same
+    means = get_means(debit.label)
+
+    def is_possible(origin: Candidate) -> bool:
+        if origin.amount != -debit.amount or origin.on > debit.booked_on:
+            return False
+        if numbers and origin.invoice_numbers:
+            return bool(numbers & origin.invoice_numbers)
+        return _is_plausible(debit, origin)
+
+    def get_rank(origin: Candidate) -> tuple[int, bool, bool, date]:
+        shared_words = [word for word in words & _get_origin_words(origin) if len(word) > 1]
+        has_same_means = bool(means) and origin.means == means
+        return len(shared_words), has_same_means, origin.is_payment, origin.on
+
+    possible = sorted(filter(is_possible, origins), key=get_rank, reverse=True)
+    mirrored = [origin for origin in possible if _is_mirror(debit, origin)]
+    return mirrored or possible
 
 
 def _is_plausible(debit: Transaction, origin: Candidate) -> bool:
@@ -145,13 +150,14 @@ def suggest_origins(debit: Transaction, origins: Sequence[Candidate]) -> list[Ca
 
     To undo such a credit alone would leave the invoice paid.
     """
-    found = find_origins(debit, origins)
-    days = [item.on for item in found if item.is_payment and not item.label]
-    return [
-        item
-        for item in found
-        if item.is_payment or all(abs((item.on - day).days) > MAX_PAYMENT_GAP_DAYS for day in days)
-    ]
+    possible = find_origins(debit, origins)
+    entered_days = [origin.on for origin in possible if origin.is_payment and not origin.label]
+    suggested = []
+    for origin in possible:
+        may_be_entered = any(abs((origin.on - day).days) <= MAX_PAYMENT_GAP_DAYS for day in entered_days)
+        if origin.is_payment or not may_be_entered:
+            suggested.append(origin)
+    return suggested
 
 
 def _is_mirror(debit: Transaction, origin: Candidate) -> bool:
@@ -164,7 +170,9 @@ def _is_mirror(debit: Transaction, origin: Candidate) -> bool:
     words = get_words(debit.label) - BANK_WORDS
     known = _get_origin_words(origin)
     names = {word for word in words if word.isalpha() and len(word) > 1}
-    return names <= known if names else any(len(word) > 4 for word in words & known)
+    if names:
+        return names <= known
+    return any(len(word) > 4 for word in words & known)
 
 
 def _get_origin_words(origin: Candidate) -> frozenset[str]:
@@ -178,7 +186,8 @@ def undo_cancelled(lines: Sequence[Transaction], stored: Sequence[Transaction]) 
     """
     booked = Counter((line.booked_on, line.amount) for line in lines if not line.is_cancelled)
     unconfirmed = Counter((line.booked_on, line.amount) for line in stored) - booked
-    for line in (line for line in lines if line.is_cancelled and line.amount > 0):
+    cancelled_credits = [line for line in lines if line.is_cancelled and line.amount > 0]
+    for line in cancelled_credits:
         for twin in stored:
             if (
                 twin.amount == line.amount
@@ -194,5 +203,7 @@ def undo_cancelled(lines: Sequence[Transaction], stored: Sequence[Transaction]) 
 
 def _name_same_payer(first: str, second: str) -> bool:
     """Return whether two labels quote the same invoice, or one says all that the other does."""
+    if find_invoice_numbers(first) & find_invoice_numbers(second):
+        return True
     shorter, longer = sorted((get_words(first) - BANK_WORDS, get_words(second) - BANK_WORDS), key=len)
-    return bool(find_invoice_numbers(first) & find_invoice_numbers(second) or (shorter and shorter <= longer))
+    return bool(shorter) and shorter <= longer

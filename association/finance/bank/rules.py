@@ -107,11 +107,13 @@ def get_new_transactions(
 
 def is_same_account(account: str, iban: str) -> bool:
     """Return whether an IBAN, or a number as a bank writes it in a file, is the account of this IBAN."""
-    account, iban = (re.sub("[^0-9A-Z]", "", text.upper()) for text in (account, iban))
+    account = re.sub("[^0-9A-Z]", "", account.upper())
+    iban = re.sub("[^0-9A-Z]", "", iban.upper())
     if not iban or re.match(r"[A-Z]{2}\d\d.{11}", account):
         return account == iban
     # In a French IBAN, the account's number follows those of the bank and the branch.
-    return iban[14:25].lstrip("0") in account or (len(account) > 6 and account in iban)
+    account_number = iban[14:25].lstrip("0")
+    return account_number in account or (len(account) > 6 and account in iban)
 
 
 def find_invoice_numbers(label: str) -> set[str]:
@@ -122,7 +124,10 @@ def find_invoice_numbers(label: str) -> set[str]:
 def get_means(label: str) -> str:
     """Return the means of payment that a label states, or ""."""
     text = " ".join(tokenize_text(label))
-    return next((means for means, words in MEANS_PATTERNS.items() if re.search(words, text)), "")
+    for means, pattern in MEANS_PATTERNS.items():
+        if re.search(pattern, text):
+            return means
+    return ""
 
 
 def get_words(text: str) -> frozenset[str]:
@@ -164,15 +169,20 @@ class Candidate:
 
     @cached_property
     def name_words(self) -> list[frozenset[str]]:
-        return [words for name in self.names if (words := get_words(name)) - COMMON_WORDS]
+        """The words of each name, except the names that are made only of common words."""
+        return [words for words in map(get_words, self.names) if words - COMMON_WORDS]
 
     def is_named_in(self, words: frozenset[str]) -> bool:
         return any(name <= words for name in self.name_words)
 
     def count_shared_words(self, words: frozenset[str]) -> int:
         """Return how many words of a name are among these. A number or a single letter names nobody."""
-        shared = ((name & words) - COMMON_WORDS for name in self.name_words)
-        return max((sum(len(word) > 1 and not word.isdigit() for word in name) for name in shared), default=0)
+        best_count = 0
+        for name in self.name_words:
+            shared = (name & words) - COMMON_WORDS
+            significant = [word for word in shared if len(word) > 1 and not word.isdigit()]
+            best_count = max(best_count, len(significant))
+        return best_count
 
 
 #: The invoices that one transaction pays together, or the payment that already records it.
@@ -219,54 +229,91 @@ def _match(line: Transaction, candidates: Sequence[Candidate]) -> Match:
     """Match by reference, then by amount and name. A payment already entered comes before any invoice."""
     numbers = find_invoice_numbers(line.label)
     words = get_words(line.label)
-    gaps = {
-        item: gap
-        for item in candidates
-        if item.is_payment
-        and item.amount == line.amount
-        and line.booked_on <= (item.returned_on or date.max)
-        and (gap := abs((item.on - line.booked_on).days)) <= MAX_PAYMENT_GAP_DAYS
-    }
+    payments = [item for item in candidates if _may_record(item, line)]
     invoices = [item for item in candidates if not item.is_payment]
     unpaid = [item for item in invoices if item.amount]
     quoted = tuple(item for item in invoices if item.number in numbers)
     named = tuple(item for item in unpaid if item.is_named_in(words))
-    entered: list[Suggestion] = [
-        (item,)
-        for item in gaps
-        if item.invoice_numbers & numbers or (not numbers and item.is_named_in(words))
-    ]
-    if entered:
-        best = entered
-        is_exact = gaps[entered[0][0]] <= MAX_SURE_PAYMENT_GAP_DAYS
-        # Without a number, the transfer may as well pay another invoice of the same amount.
-        is_exact = is_exact and bool(numbers or all(item.amount != line.amount for item in named))
-    elif quoted:
-        # A label that names only another customer probably has a mistyped number.
-        best = [quoted]
-        is_exact = len(quoted) == len(numbers) and (not named or any(item in named for item in quoted))
+    if numbers:
+        entered = [payment for payment in payments if payment.invoice_numbers & numbers]
     else:
-        best = [(item,) for item in named if item.amount == line.amount]
-        best = best or ([named] if get_total(named) == line.amount else [])
-        # Dues are the same every year: an old transfer must not settle a later call.
-        is_exact = not numbers and len({item.names for item in named}) == 1
-        is_exact = is_exact and all(item.on <= line.booked_on for group in best for item in group)
-    if not entered and any(
-        payment.names == item.names for payment in gaps for group in best for item in group
-    ):
-        is_exact = False  # The transfer may have been entered by hand on another invoice of this customer.
-    is_exact = is_exact and len(best) == 1 and get_total(best[0]) == line.amount
-    returned = [item for item in gaps if item.returned_on and (not numbers or (item,) in entered)]
-    others = returned + _rank_similar(line, words, [*gaps, *unpaid])
-    suggestions = list(dict.fromkeys([*best, *((item,) for item in others)]))[:MAX_SUGGESTIONS]
-    return Match(suggestions, is_exact and not returned and line.kind != Kind.RETURN, bool(numbers))
+        entered = [payment for payment in payments if payment.is_named_in(words)]
+
+    if entered:
+        best = _match_entered_payments(line, entered, named, numbers)
+    elif quoted:
+        best = _match_quoted_invoices(quoted, named, numbers)
+    else:
+        best = _match_named_invoices(line, named, numbers)
+
+    # The transfer may have been entered by hand on another invoice of this customer.
+    customers = {item.names for suggestion in best.suggestions for item in suggestion}
+    may_be_entered_elsewhere = not entered and any(payment.names in customers for payment in payments)
+    related_payments = entered if numbers else payments
+    returned = [payment for payment in related_payments if payment.returned_on]
+    is_exact = (
+        best.is_exact
+        and len(best.suggestions) == 1
+        and get_total(best.suggestions[0]) == line.amount
+        and not may_be_entered_elsewhere
+        and not returned
+        and line.kind != Kind.RETURN
+    )
+
+    others = returned + _rank_similar(line, words, payments + unpaid)
+    suggestions = best.suggestions + [(item,) for item in others]
+    distinct = list(dict.fromkeys(suggestions))
+    return Match(distinct[:MAX_SUGGESTIONS], is_exact=is_exact, has_number=bool(numbers))
+
+
+def _count_gap_days(payment: Candidate, line: Transaction) -> int:
+    return abs((payment.on - line.booked_on).days)
+
+
+def _may_record(candidate: Candidate, line: Transaction) -> bool:
+    """Return whether a candidate is a payment of a transaction's amount, received at about its date."""
+    return (
+        candidate.is_payment
+        and candidate.amount == line.amount
+        and line.booked_on <= (candidate.returned_on or date.max)
+        and _count_gap_days(candidate, line) <= MAX_PAYMENT_GAP_DAYS
+    )
+
+
+def _match_entered_payments(
+    line: Transaction, entered: Sequence[Candidate], named: Suggestion, numbers: set[str]
+) -> Match:
+    is_close = _count_gap_days(entered[0], line) <= MAX_SURE_PAYMENT_GAP_DAYS
+    # Without a number, the transfer may as well pay another invoice of the same amount.
+    is_ambiguous = not numbers and any(invoice.amount == line.amount for invoice in named)
+    return Match([(payment,) for payment in entered], is_exact=is_close and not is_ambiguous)
+
+
+def _match_quoted_invoices(quoted: Suggestion, named: Suggestion, numbers: set[str]) -> Match:
+    are_all_known = len(quoted) == len(numbers)
+    # A label that names only another customer probably has a mistyped number.
+    is_name_consistent = not named or any(invoice in named for invoice in quoted)
+    return Match([quoted], is_exact=are_all_known and is_name_consistent)
+
+
+def _match_named_invoices(line: Transaction, named: Suggestion, numbers: set[str]) -> Match:
+    suggestions: list[Suggestion] = [(invoice,) for invoice in named if invoice.amount == line.amount]
+    if not suggestions and get_total(named) == line.amount:
+        suggestions = [named]
+    has_one_customer = len({invoice.names for invoice in named}) == 1
+    # Dues are the same every year: an old transfer must not settle a later call.
+    are_earlier = all(invoice.on <= line.booked_on for suggestion in suggestions for invoice in suggestion)
+    return Match(suggestions, is_exact=not numbers and has_one_customer and are_earlier)
 
 
 def _rank_similar(line: Transaction, words: frozenset[str], candidates: list[Candidate]) -> list[Candidate]:
     """Return the candidates whose name resembles the label, then those of the same amount if they are few."""
-    scores = {item: score for item in candidates if (score := item.count_shared_words(words))}
-    similar = sorted(scores, key=lambda item: (-scores[item], item.amount != line.amount))
+    scores = {item: item.count_shared_words(words) for item in candidates}
+    similar = [item for item, score in scores.items() if score]
+    similar.sort(key=lambda item: (-scores[item], item.amount != line.amount))
     same_amount = [item for item in candidates if item.amount == line.amount]
     # A transfer many times larger than an invoice does not pay it.
     similar = [item for item in similar if line.amount <= MAX_OVERPAYMENT_FACTOR * item.amount]
-    return similar + (same_amount if len(same_amount) <= MAX_SUGGESTIONS else [])
+    if len(same_amount) > MAX_SUGGESTIONS:
+        return similar
+    return similar + same_amount

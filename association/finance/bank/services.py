@@ -38,7 +38,7 @@ def get_candidates(lines: Sequence[BankLine]) -> list[Candidate]:
     numbers = {number for line in lines for number in rules.find_invoice_numbers(line.label)}
     invoices = Invoice.objects.with_balance().filter(Q(outstanding_sum__gt=0) | Q(number__in=numbers))
     first_day = min(line.booked_on for line in lines) - timedelta(days=rules.MAX_PAYMENT_GAP_DAYS)
-    return [
+    invoice_candidates = [
         Candidate(
             pk=row.pk,
             number=row.number,
@@ -49,7 +49,9 @@ def get_candidates(lines: Sequence[BankLine]) -> list[Candidate]:
             subject=row.subject,
         )
         for row in invoices.select_related("organisation").order_by("customer_name", "due_on", "pk")
-    ] + _describe_payments(_get_payments_without_credit().filter(received_on__gte=first_day))
+    ]
+    payments = _get_payments_without_credit().filter(received_on__gte=first_day)
+    return invoice_candidates + _describe_payments(payments)
 
 
 def get_origins(**filters: object) -> list[Candidate]:
@@ -58,11 +60,11 @@ def get_origins(**filters: object) -> list[Candidate]:
     Args:
         filters: Lookups on `amount`.
     """
-    payments = (
-        Payment.objects.banked().received().filter(received_on__gte=today() - MAX_RETURN_DELAY, **filters)
-    )
+    first_day = today() - MAX_RETURN_DELAY
+    payments = Payment.objects.banked().received().filter(received_on__gte=first_day, **filters)
     remainders = {key.replace("amount", "remainder_sum"): value for key, value in filters.items()}
-    return _describe_payments(payments) + [
+    payment_origins = _describe_payments(payments)
+    credit_origins = [
         Candidate(
             pk=row.pk,
             number=_get_reference(row),
@@ -75,6 +77,7 @@ def get_origins(**filters: object) -> list[Candidate]:
         )
         for row in BankLine.objects.credits().pending().filter(**remainders)
     ]
+    return payment_origins + credit_origins
 
 
 def get_origin_choices(line: BankLine) -> list[Candidate]:
@@ -93,11 +96,10 @@ def get_refunds(amounts: Iterable[Decimal]) -> list[Candidate]:
 def _get_payments_without_credit() -> QuerySet[Payment]:
     """Return the payments that no credit accounts for. One that the bank took back had a credit too."""
     links = BankLine.payments.through.objects.values("payment")
-    return (
-        Payment.objects.banked()
-        .filter(Q(cancelled_on=None) | Q(pk__in=links.filter(bankline__amount__lt=0)), refunded_payment=None)
-        .exclude(pk__in=links.filter(bankline__amount__gt=0))
-    )
+    returned_ids = links.filter(bankline__amount__lt=0)
+    credited_ids = links.filter(bankline__amount__gt=0)
+    was_received = Q(cancelled_on=None) | Q(pk__in=returned_ids)
+    return Payment.objects.banked().filter(was_received, refunded_payment=None).exclude(pk__in=credited_ids)
 
 
 def _join_labels(payment: Payment) -> str:
@@ -105,6 +107,7 @@ def _join_labels(payment: Payment) -> str:
 
 
 def _describe_payments(payments: QuerySet[Payment]) -> list[Candidate]:
+    payments = payments.select_related("organisation").prefetch_related("allocations__invoice", "bank_lines")
     return [
         Candidate(
             pk=row.pk,
@@ -118,15 +121,15 @@ def _describe_payments(payments: QuerySet[Payment]) -> list[Candidate]:
             means=rules.get_means(_join_labels(row)) or row.means,
             returned_on=row.cancelled_on,
         )
-        for row in payments.select_related("organisation").prefetch_related(
-            "allocations__invoice", "bank_lines"
-        )
+        for row in payments
     ]
 
 
 def _get_names(record: Invoice | Payment) -> tuple[str, ...]:
     organisation = record.organisation
-    return (record.customer_name, *((str(organisation), organisation.name) if organisation else ()))
+    if organisation is None:
+        return (record.customer_name,)
+    return (record.customer_name, str(organisation), organisation.name)
 
 
 def _get_reference(line: BankLine) -> str:
@@ -137,10 +140,9 @@ def _get_reference(line: BankLine) -> str:
 def match_lines(lines: Sequence[BankLine]) -> list[Match]:
     """Return the match of what remains of each line. The lines need `with_state()`."""
     credits = [line for line in lines if line.amount > 0]
-    found = rules.match_transactions(
-        [line.as_transaction(line.remainder) for line in credits], get_candidates(credits)
-    )
-    matches = dict(zip(credits, found, strict=True))
+    remainders = [line.as_transaction(line.remainder) for line in credits]
+    credit_matches = rules.match_transactions(remainders, get_candidates(credits))
+    matches = dict(zip(credits, credit_matches, strict=True))
     debits = [line.as_transaction() for line in BankLine.objects.returns().pending()]
     origins = get_origins(amount__in={-debit.amount for debit in debits})
     suspects = {item.number for debit in debits for item in returns.find_origins(debit, origins)}
@@ -149,10 +151,10 @@ def match_lines(lines: Sequence[BankLine]) -> list[Match]:
     cancelled = Payment.objects.filter(bank_lines__in=credits, cancelled_on__isnull=False)
     doubtful_ids = set(cancelled.values_list("bank_lines", flat=True))
     for line, match in matches.items():
-        match.is_contested = _get_reference(line) in suspects or bool(
-            quoted & rules.find_invoice_numbers(line.label)
-        )
-        match.is_exact = match.is_exact and not match.is_contested and line.pk not in doubtful_ids
+        has_returned_invoice = bool(quoted & rules.find_invoice_numbers(line.label))
+        match.is_contested = _get_reference(line) in suspects or has_returned_invoice
+        if match.is_contested or line.pk in doubtful_ids:
+            match.is_exact = False
     for line in lines:
         if payout := get_payout(line):
             matches[line] = Match([], payout=payout)
@@ -213,7 +215,9 @@ def get_payout(line: BankLine) -> Decimal:
     # A later refund does not count: it may come after the money has left HelloAsso.
     received = amounts.filter(entry__dated_on__gt=line.booked_on, entry__reversed_entry=None, amount__gt=0)
     paid_out = BankLine.objects.filter(booked_on__gt=line.booked_on).values_list("payout", flat=True)
-    return max(min(held, held + sum(received) - sum(paid_out), line.remainder), ZERO_EUROS)
+    still_held = held + sum(received) - sum(paid_out)
+    payout = min(held, still_held, line.remainder)
+    return max(payout, ZERO_EUROS)
 
 
 @transaction.atomic
@@ -226,7 +230,8 @@ def reconcile_payout(*, line: BankLine, user: User | None = None) -> None:
     line = _lock_pending(line)
     check_not_future(line.booked_on)
     posting.lock_journal()
-    if not (amount := get_payout(line)):
+    amount = get_payout(line)
+    if not amount:
         raise BusinessRuleError("Aucun paiement par carte n’attendait de versement à cette date.")
     BankLine.objects.filter(pk=line.pk).update(payout=F("payout") + amount)
     posting.post_entry(
@@ -286,19 +291,21 @@ def _post_entries(line: BankLine, payments: Sequence[Payment], fee: Decimal) -> 
     or a fee, they are therefore moved together to the account of deposits, which the line then empties.
     """
     total = sum((payment.amount for payment in payments), ZERO_EUROS).copy_sign(line.amount)
-    entries = {}
+
+    def post(journal: str, label: str, debits: dict[str, Decimal]) -> None:
+        reference = _get_reference(line)
+        posting.post_entry(
+            journal=journal, on=line.booked_on, reference=reference, label=label, debits=debits
+        )
+
     if len(payments) > 1 or (payments and fee):
         numbers = ", ".join(payment.number for payment in payments)
         name = "Remise en banque" if total > 0 else "Impayé"
-        entries[f"{name}, regroupement de {numbers}"] = Journal.OTHER, {"deposit": total, "bank": -total}
+        post(Journal.OTHER, f"{name}, regroupement de {numbers}", {"deposit": total, "bank": -total})
         debits = {"bank": total - fee, "bank_fee": fee, "deposit": -total}
-        entries[f"{name}, selon le relevé"] = Journal.BANK, debits
+        post(Journal.BANK, f"{name}, selon le relevé", debits)
     elif fee:
-        entries[returns.describe_fee(line.as_transaction())] = Journal.BANK, {"bank_fee": fee, "bank": -fee}
-    for label, (journal, debits) in entries.items():
-        posting.post_entry(
-            journal=journal, on=line.booked_on, reference=_get_reference(line), label=label, debits=debits
-        )
+        post(Journal.BANK, returns.describe_fee(line.as_transaction()), {"bank_fee": fee, "bank": -fee})
 
 
 def _pay_invoices(
@@ -318,8 +325,12 @@ def _pay_invoices(
     if amount > MAX_AMOUNT and invoices:
         raise BusinessRuleError(f"Un paiement ne peut pas dépasser {euros(MAX_AMOUNT)}.")
     is_only_payer = not is_shared and amount == line.amount  # A receipt must not name other customers.
-    return [
-        record_payment(
+    payments = []
+    for group in by_customer.values():
+        share = _get_outstanding(group) if is_shared else amount
+        if not share:
+            continue
+        payment = record_payment(
             invoices=group,
             amount=share,
             received_on=line.booked_on,
@@ -327,9 +338,8 @@ def _pay_invoices(
             reference=line.label[:100] if is_only_payer else "",
             user=user,
         )
-        for group in by_customer.values()
-        if (share := _get_outstanding(group) if is_shared else amount)
-    ]
+        payments.append(payment)
+    return payments
 
 
 def _get_outstanding(invoices: Iterable[Invoice]) -> Decimal:
@@ -355,6 +365,7 @@ def reopen_line(*, line: BankLine, user: User | None = None) -> None:
 
 
 def check_pending(line: BankLine) -> None:
+    """Raise BusinessRuleError if a line is reconciled or ignored. It needs `with_state()`."""
     if line.state != BankLineState.PENDING:
         raise BusinessRuleError(f"Cette opération est déjà {line.status_display.lower()}e.")
 

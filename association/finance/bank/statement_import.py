@@ -49,10 +49,16 @@ class ImportCounts:
     unbooked: int = 0
 
 
-def examine_statement(
-    content: bytes, columns: Mapping[str, Any] | None = None
-) -> tuple[Statement, list[str]]:
-    """Read a statement, and return it with the French sentences that a person must read before its import.
+@dataclass(frozen=True)
+class ExaminedStatement:
+    """A statement, and the French sentences that a person must read before its import."""
+
+    statement: Statement
+    doubts: list[str]
+
+
+def examine_statement(content: bytes, columns: Mapping[str, Any] | None = None) -> ExaminedStatement:
+    """Read a statement, and check its lines, its columns, its account and its dates.
 
     If it covers the network's account and others, only the lines of the first are kept.
 
@@ -66,7 +72,9 @@ def examine_statement(
         doubts.append(f"En tout, {len(statement.problems)} lignes sont illisibles.")
     if statement.layout and statement.layout.is_guessed:
         doubts.append("Les colonnes de ce fichier n’ont pas été reconnues : vérifiez celles proposées.")
-    if not (statement.transactions or statement.pending_count or (statement.layout and (doubts or columns))):
+    is_empty = not statement.transactions and not statement.pending_count
+    may_have_wrong_columns = statement.layout is not None and bool(doubts or columns)
+    if is_empty and not may_have_wrong_columns:
         raise BusinessRuleError(" ".join(doubts[:3]) or "Ce relevé ne contient aucune opération.")
     accounts = {line.account for line in statement.transactions if line.account}
     others = {account for account in accounts if not rules.is_same_account(account, iban)}
@@ -79,7 +87,7 @@ def examine_statement(
     days = [line.booked_on for line in statement.transactions]
     if days and (min(days) < today() - MAX_AGE or max(days) > today() + MAX_ADVANCE):
         doubts.append(f"Ses dates sont inattendues : du {min(days):%d/%m/%Y} au {max(days):%d/%m/%Y}.")
-    return statement, doubts
+    return ExaminedStatement(statement, doubts)
 
 
 def import_statement(
@@ -98,10 +106,12 @@ def import_statement(
     Raises:
         BusinessRuleError: The file is not a statement, or its doubts are not confirmed. Nothing is stored.
     """
-    statement, doubts = examine_statement(content, columns)
-    if doubts and not is_confirmed:
-        raise BusinessRuleError(" ".join(doubts))
-    if not (lines := [line for line in statement.transactions if line.amount]):
+    examined = examine_statement(content, columns)
+    if examined.doubts and not is_confirmed:
+        raise BusinessRuleError(" ".join(examined.doubts))
+    statement = examined.statement
+    lines = [line for line in statement.transactions if line.amount]
+    if not lines:
         return ImportCounts(unbooked=statement.pending_count)
     days = [line.booked_on for line in lines]
     margin = timedelta(days=returns.MAX_CANCELLATION_GAP_DAYS)
@@ -139,9 +149,12 @@ def _classify(debits: Sequence[Transaction]) -> list[Transaction]:
     refunds = get_refunds(amounts)
     classified = []
     for line in debits:
-        if refund := next((item for item in refunds if returns.is_own_refund(line, item)), None):
+        refund = next((item for item in refunds if returns.is_own_refund(line, item)), None)
+        if refund:
             refunds.remove(refund)  # It explains one debit only.
-        kind = Kind.ORDINARY if refund else returns.classify_debit(line, origins, numbers)
+            kind = Kind.ORDINARY
+        else:
+            kind = returns.classify_debit(line, origins, numbers)
         classified.append(replace(line, kind=kind))
     return classified
 

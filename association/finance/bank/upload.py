@@ -49,23 +49,27 @@ class ColumnsForm(forms.Form):
     def __init__(self, data: Any, statement: Statement) -> None:
         super().__init__(data, initial=vars(statement.layout) if statement.layout else {})
         columns = [(str(index), f"{index + 1}. {name}") for index, name in enumerate(statement.columns)]
-        self.fields = self.fields if statement.layout else {}
+        if not statement.layout:
+            self.fields = {}
         for field in self.fields.values():
             if isinstance(field, forms.ChoiceField):
                 field.choices = columns if field.required else [("", "Aucune colonne"), *columns]
 
 
 def describe_import(counts: ImportCounts) -> str:
-    parts = {
-        f"{counts.known} déjà {agree(counts.known, 'connu', 'connus')}": counts.known,
-        f"{format_count(counts.returns, 'impayé')} ou {agree(counts.returns, 'retour', 'retours')} à "
-        "traiter": counts.returns,
-        f"{format_count(counts.fees, 'ligne')} de frais": counts.fees,
-        format_count(counts.debits, "débit ignoré"): counts.debits,
-        f"{format_count(counts.unbooked, 'opération ignorée')} (en cours ou annulation)": counts.unbooked,
-    }
-    others = "".join(f", {text}" for text, count in parts.items() if count)
-    return f"{format_count(counts.new, 'encaissement importé')}{others}."
+    parts = [format_count(counts.new, "encaissement importé")]
+    if counts.known:
+        parts.append(f"{counts.known} déjà {agree(counts.known, 'connu', 'connus')}")
+    if counts.returns:
+        noun = agree(counts.returns, "retour", "retours")
+        parts.append(f"{format_count(counts.returns, 'impayé')} ou {noun} à traiter")
+    if counts.fees:
+        parts.append(f"{format_count(counts.fees, 'ligne')} de frais")
+    if counts.debits:
+        parts.append(format_count(counts.debits, "débit ignoré"))
+    if counts.unbooked:
+        parts.append(f"{format_count(counts.unbooked, 'opération ignorée')} (en cours ou annulation)")
+    return ", ".join(parts) + "."
 
 
 def build_preview_section(statement: Statement) -> TableSection:
@@ -101,12 +105,16 @@ class StatementUploadView(ActionView):
     def import_or_preview(self, content: bytes, has_previewed: bool) -> HttpResponse:
         """Import a file if it raises no doubt, or if the user has seen it read with these very columns."""
         data: Any = self.request.POST
-        statement, doubts = examine_statement(content)
-        form = ColumnsForm(data if has_previewed else None, statement)
-        if columns := form.cleaned_data if form.is_valid() else None:
-            statement, doubts = examine_statement(content, columns)
+        examined = examine_statement(content)
+        form = ColumnsForm(data if has_previewed else None, examined.statement)
+        columns = form.cleaned_data if form.is_valid() else None
+        if columns:
+            examined = examine_statement(content, columns)
+        statement = examined.statement
+        doubts = list(examined.doubts)
         is_confirmed = form.is_valid() and data.get("layout") == repr(statement.layout)
-        if "preview" not in data and (is_confirmed or not (doubts or has_previewed)):
+        needs_confirmation = bool(doubts) or has_previewed
+        if "preview" not in data and (is_confirmed or not needs_confirmation):
             user: Any = self.request.user
             counts = import_statement(content=content, columns=columns, is_confirmed=is_confirmed, user=user)
             messages.success(self.request, describe_import(counts))
@@ -114,6 +122,7 @@ class StatementUploadView(ActionView):
         if form.is_valid() and "preview" not in data:
             doubts.insert(0, "Les colonnes ont changé : vérifiez le nouvel aperçu avant d’importer.")
         self.template_name = "association/finance/backoffice/statement_preview.html"
+        is_guessed = statement.layout is not None and statement.layout.is_guessed
         context = super().get_context_data(form=form) | {
             "label": "Vérifier le relevé",
             "subject": "Rien n’est encore importé.",
@@ -122,8 +131,6 @@ class StatementUploadView(ActionView):
             "has_problems": bool(statement.problems),
             "statement": signing.dumps(content.decode("latin-1"), salt=SALT, compress=True),
             "layout": repr(statement.layout),
-            "shows_columns": bool(
-                has_previewed or statement.problems or (statement.layout and statement.layout.is_guessed)
-            ),
+            "shows_columns": has_previewed or is_guessed or bool(statement.problems),
         }
         return self.render_to_response(context)

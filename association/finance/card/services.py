@@ -43,12 +43,15 @@ def start_checkout(*, target: Model, amount: Decimal, label: str, page_url: str)
     """
     recent = Checkout.objects.for_target(target).open().filter(created_at__gt=timezone.now() - MAX_REUSE_AGE)
     same = recent.filter(amount=amount).first()
-    if same and (url := helloasso.call_checkouts("GET", f"/{same.intent_id}").get("redirectUrl")):
-        return url
+    if same:
+        intent = helloasso.call_checkouts("GET", f"/{same.intent_id}")
+        if url := intent.get("redirectUrl"):
+            return url
     checkout = Checkout(target_model=target._meta.label_lower, target_id=target.pk, amount=amount)
+    cents = int(amount * 100)
     body = {
-        "totalAmount": int(amount * 100),
-        "initialAmount": int(amount * 100),
+        "totalAmount": cents,
+        "initialAmount": cents,
         "itemName": label,
         "backUrl": page_url,
         "errorUrl": f"{page_url}?retour=1",
@@ -75,7 +78,8 @@ def read_checkouts(checkouts: QuerySet[Checkout]) -> None:
     for checkout in checkouts:
         asked_at = timezone.now()
         try:
-            if paid := _find_payment(checkout, helloasso.call_checkouts("GET", f"/{checkout.intent_id}")):
+            intent = helloasso.call_checkouts("GET", f"/{checkout.intent_id}")
+            if paid := _find_payment(checkout, intent):
                 _record(checkout, paid)
             else:
                 Checkout.objects.filter(pk=checkout.pk).update(read_at=asked_at)
@@ -90,10 +94,12 @@ def read_checkouts(checkouts: QuerySet[Checkout]) -> None:
 def _find_payment(checkout: Checkout, intent: dict[str, Any]) -> dict[str, Any] | None:
     """Return the authorised payment of an intent, if it has our reference and our amount."""
     is_ours = intent.get("metadata") == {"reference": str(checkout.reference)}
-    for paid in (intent.get("order") or {}).get("payments") or ():
+    order = intent.get("order") or {}
+    for paid in order.get("payments") or ():
         if paid["state"] == "Authorized":
             # The description does not say whether `amount` includes the contribution to HelloAsso.
-            amounts = (paid["amount"], paid["amount"] - (paid.get("amountTip") or 0))
+            contribution = paid.get("amountTip") or 0
+            amounts = (paid["amount"], paid["amount"] - contribution)
             if is_ours and checkout.amount * 100 in amounts:
                 return paid
             logger.error(

@@ -45,18 +45,23 @@ def get_open_items(on: date) -> list[OpenItem]:
     lines = JournalLine.objects.filter(role="customer", entry__booked_on__lte=on)
     columns = ("customer_name", "customer_code", "item", "due_on")
     sums = lines.values(*columns).annotate(balance=round_sum(Sum("amount"))).exclude(balance=0)
+    rows = sums.order_by("customer_name", "item").values_list(*columns, "balance")
     return [
         OpenItem(name, code, number, due_on, _get_age(due_on, balance, on), round_to_cents(balance))
-        for name, code, number, due_on, balance in sums.order_by("customer_name", "item").values_list(
-            *columns, "balance"
-        )
+        for name, code, number, due_on, balance in rows
     ]
 
 
 def _get_age(due_on: date | None, balance: Decimal, on: date) -> str:
-    if balance < 0 or due_on is None:
-        return CREDIT if balance < 0 else OWED_REFUND
-    return next((age for days, age in AGES.items() if (on - due_on).days <= days), OLDEST)
+    if balance < 0:
+        return CREDIT
+    if due_on is None:
+        return OWED_REFUND
+    days_overdue = (on - due_on).days
+    for max_days, age in AGES.items():
+        if days_overdue <= max_days:
+            return age
+    return OLDEST
 
 
 def get_working_year(on: date | None = None, until_month: int = 1) -> int:
@@ -71,14 +76,16 @@ def get_working_year(on: date | None = None, until_month: int = 1) -> int:
         and FinancialYear.get_last_closed() < on.year - 1
         and JournalEntry.objects.filter(booked_on__year=on.year - 1).exists()
     )
-    return on.year - is_closing
+    return on.year - 1 if is_closing else on.year
 
 
 def get_export_day(on: date | None = None) -> date:
     """Return the day to export up to: today or, in January, the end of last year until it is exported."""
     on = on or today()
     year_end = date(on.year - 1, 12, 31)
-    return year_end if on.month == 1 and JournalEntry.objects.to_export(year_end).exists() else on
+    if on.month == 1 and JournalEntry.objects.to_export(year_end).exists():
+        return year_end
+    return on
 
 
 @transaction.atomic
@@ -92,7 +99,8 @@ def export_new_entries(*, until: date, user: User | None = None) -> list[Journal
     entries = JournalEntry.objects.to_export(until)
     exports = []
     for first_day in entries.dates("booked_on", "year"):
-        exports.append(export := JournalExport.objects.create())
+        export = JournalExport.objects.create()
+        exports.append(export)
         entries.filter(booked_on__year=first_day.year).update(export=export)
         audit.record(export, "finance.export", user=user)
     if not exports:
@@ -131,6 +139,7 @@ def reopen_year(*, year: int, reason: str, user: User | None = None) -> Financia
 
 
 def check_closable(year: int) -> None:
+    """Raise BusinessRuleError if a year is not over, or is already closed."""
     if year >= today().year:
         raise BusinessRuleError(f"L’exercice {year} n’est pas terminé.")
     if year <= FinancialYear.get_last_closed():
@@ -138,5 +147,6 @@ def check_closable(year: int) -> None:
 
 
 def check_reopenable(year: int) -> None:
+    """Raise BusinessRuleError unless a year is the latest closed one."""
     if year != FinancialYear.get_last_closed():
         raise BusinessRuleError("Seul le dernier exercice clôturé peut être rouvert.")

@@ -19,9 +19,24 @@ from cms.core.cleaners import normalize_line
 from cms.core.french import ZERO_EUROS
 
 FEC_COLUMNS = (
-    *("JournalCode", "JournalLib", "EcritureNum", "EcritureDate", "CompteNum", "CompteLib", "CompAuxNum"),
-    *("CompAuxLib", "PieceRef", "PieceDate", "EcritureLib", "Debit", "Credit", "EcritureLet", "DateLet"),
-    *("ValidDate", "Montantdevise", "Idevise"),
+    "JournalCode",
+    "JournalLib",
+    "EcritureNum",
+    "EcritureDate",
+    "CompteNum",
+    "CompteLib",
+    "CompAuxNum",
+    "CompAuxLib",
+    "PieceRef",
+    "PieceDate",
+    "EcritureLib",
+    "Debit",
+    "Credit",
+    "EcritureLet",
+    "DateLet",
+    "ValidDate",
+    "Montantdevise",
+    "Idevise",
 )
 #: Paheko refuses a longer label.
 MAX_LABEL_LENGTH = 200
@@ -30,7 +45,8 @@ MAX_LABEL_LENGTH = 200
 def format_letters(number: int) -> str:
     """Return the letters of a positive number, as a spreadsheet names its columns: A, B… Z, AA."""
     rest, index = divmod(number - 1, len(ascii_uppercase))
-    return (format_letters(rest) if rest else "") + ascii_uppercase[index]
+    prefix = format_letters(rest) if rest else ""
+    return prefix + ascii_uppercase[index]
 
 
 def match_lines(lines: Iterable[JournalLine]) -> dict[int, tuple[str, date]]:
@@ -43,9 +59,12 @@ def match_lines(lines: Iterable[JournalLine]) -> dict[int, tuple[str, date]]:
     for line in lines:
         group = groups[line.item]
         group.append(line)
-        if line.item and not sum(row.amount for row in group):
-            letter = format_letters(group[0].pk), max(row.entry.validated_on for row in group)
-            letters |= {row.pk: letter for row in groups.pop(line.item)}
+        if line.item and sum(row.amount for row in group) == 0:
+            letter = format_letters(group[0].pk)
+            matched_on = max(row.entry.validated_on for row in group)
+            for row in group:
+                letters[row.pk] = (letter, matched_on)
+            del groups[line.item]
     return letters
 
 
@@ -61,15 +80,27 @@ def iter_fec_rows(entries: QuerySet[JournalEntry]) -> Iterator[list[str | Decima
         entry = line.entry
         letter, matched_on = letters.get(line.pk, ("", None))
         label = entry.label if line.item in ("", entry.reference) else f"{entry.label} ({line.item})"
-        cells = [
-            *(entry.journal, entry.get_journal_display(), entry.number, entry.booked_on),
-            *(line.account, labels.setdefault(line.account, line.account_label)),
-            *(line.customer_code, names.setdefault(line.customer_code, line.customer_name)),
-            *(entry.reference, entry.dated_on, label[:MAX_LABEL_LENGTH]),
-            *(max(ZERO_EUROS, line.amount), max(ZERO_EUROS, -line.amount)),
-            *(letter, matched_on or "", entry.validated_on, "", ""),
-        ]
-        yield [_format_cell(cell) for cell in cells]
+        cells: dict[str, str | date | Decimal] = {
+            "JournalCode": entry.journal,
+            "JournalLib": entry.get_journal_display(),
+            "EcritureNum": entry.number,
+            "EcritureDate": entry.booked_on,
+            "CompteNum": line.account,
+            "CompteLib": labels.setdefault(line.account, line.account_label),
+            "CompAuxNum": line.customer_code,
+            "CompAuxLib": names.setdefault(line.customer_code, line.customer_name),
+            "PieceRef": entry.reference,
+            "PieceDate": entry.dated_on,
+            "EcritureLib": label[:MAX_LABEL_LENGTH],
+            "Debit": max(ZERO_EUROS, line.amount),
+            "Credit": max(ZERO_EUROS, -line.amount),
+            "EcritureLet": letter,
+            "DateLet": matched_on or "",
+            "ValidDate": entry.validated_on,
+            "Montantdevise": "",
+            "Idevise": "",
+        }
+        yield [_format_cell(cells[column]) for column in FEC_COLUMNS]
 
 
 def _format_cell(cell: str | date | Decimal) -> str | Decimal:

@@ -39,7 +39,8 @@ def post_entry(
         debits: Euros by `FinanceSettings` field, less "_account". Credits are negative, and the sum is zero:
             `{"bank_fee": fee, "bank": -fee}`.
     """
-    return _save(JournalEntry(journal=journal, dated_on=on, reference=reference, label=label), _lines(debits))
+    entry = JournalEntry(journal=journal, dated_on=on, reference=reference, label=label)
+    return _save(entry, _lines(debits))
 
 
 @transaction.atomic
@@ -53,6 +54,8 @@ def reverse_entry(
         history_journal: Where the opposite of imported history goes. The accountant never receives HI.
     """
     lock_journal()
+    if existing := JournalEntry.objects.filter(reversed_entry=entry).first():
+        return existing
     reversal = JournalEntry(
         journal=history_journal if entry.journal == Journal.HISTORY else entry.journal,
         dated_on=max(on or today(), entry.booked_on),
@@ -60,8 +63,7 @@ def reverse_entry(
         label=f"Annulation {entry.label}",
         reversed_entry=entry,
     )
-    existing = JournalEntry.objects.filter(reversed_entry=entry).first()
-    return existing or _save(reversal, [line.copy(-line.amount) for line in entry.lines.all()])
+    return _save(reversal, [line.copy(-line.amount) for line in entry.lines.all()])
 
 
 def reverse_documents(
@@ -88,7 +90,8 @@ def post_invoice(invoice: Invoice, income_year: int | None = None) -> None:
     is_deferred = not invoice.is_imported and (income_year or 0) > get_booking_date(invoice.issued_on).year
     net = invoice.sign(invoice.total - invoice.vat)
     vat = invoice.sign(invoice.vat)
-    lines = _lines({"deferred_income" if is_deferred else invoice.source: -net, "vat": -vat})
+    income_role = "deferred_income" if is_deferred else invoice.source
+    lines = _lines({income_role: -net, "vat": -vat})
     label = f"{invoice} ({invoice.subject})" if invoice.source == Source.DUES else str(invoice)
     journal = Journal.HISTORY if invoice.is_imported else Journal.SALES
     lines.append(_customer_line(invoice.corrected_invoice or invoice, net + vat))
@@ -102,15 +105,17 @@ def post_payment(payment: Payment, is_history: bool = False) -> None:
     """Post a new payment, with one line for each invoice that it settles, or a refund."""
     shares = {row.invoice: -row.amount for row in payment.allocations.select_related("invoice")}
     role = "card" if payment.means == Payment.Means.HELLOASSO else "bank"
-    lines = _lines({role: payment.signed_amount}) + _spread_lines(payment, shares, -payment.signed_amount)
-    _post_for(
-        payment, Journal.HISTORY if is_history else Journal.BANK, payment.received_on, str(payment), lines
-    )
+    lines = _lines({role: payment.signed_amount})
+    lines += _spread_lines(payment, shares, -payment.signed_amount)
+    journal = Journal.HISTORY if is_history else Journal.BANK
+    _post_for(payment, journal, payment.received_on, str(payment), lines)
 
 
 def post_reallocation(payment: Payment, changes: Mapping[Invoice, Decimal], on: date) -> None:
     """Post a move between a payment's credit and its invoices. `changes` is what each invoice gains."""
-    if lines := _spread_lines(payment, {invoice: -gain for invoice, gain in changes.items()}, ZERO_EUROS):
+    shares = {invoice: -gain for invoice, gain in changes.items()}
+    lines = _spread_lines(payment, shares, ZERO_EUROS)
+    if lines:
         _post_for(payment, Journal.OTHER, max(on, payment.received_on), f"Affectation {payment}", lines)
 
 
@@ -124,14 +129,17 @@ def post_write_off(loss: WriteOff) -> None:
     """Post a loss. VAT on services is only owed on what is paid, so it is not part of it."""
     invoice = loss.invoice
     vat = compute_vat([loss.amount], invoice.vat_regime).vat
-    lines = [*_lines({"write_off": loss.amount - vat, "vat": vat}), _customer_line(invoice, -loss.amount)]
+    lines = _lines({"write_off": loss.amount - vat, "vat": vat})
+    lines.append(_customer_line(invoice, -loss.amount))
     _post_for(invoice, Journal.OTHER, loss.written_off_on, f"Perte {invoice.number}", lines)
 
 
 def get_customer_code(record: Invoice | Payment) -> str:
     """Return the number of a customer's auxiliary account: O12 (organisation), P34 (person) or N… (name)."""
     kind, key = record.customer_key
-    return f"{kind[0].upper()}{crc32(key.encode()) if isinstance(key, str) else key}"
+    initial = kind[0].upper()
+    number = crc32(key.encode()) if isinstance(key, str) else key
+    return f"{initial}{number}"
 
 
 def _lines(debits: Mapping[str, Decimal]) -> list[JournalLine]:
@@ -162,7 +170,9 @@ def _spread_lines(payment: Payment, shares: Mapping[Invoice, Decimal], total: De
     """Return the lines of some invoices, and one on the payment's credit for the rest of a total."""
     lines = [_customer_line(invoice, amount) for invoice, amount in shares.items() if amount]
     rest = total - sum(shares.values())
-    return [*lines, _customer_line(payment.refunded_payment or payment, rest)] if rest else lines
+    if rest:
+        lines.append(_customer_line(payment.refunded_payment or payment, rest))
+    return lines
 
 
 def _post_for(
@@ -183,5 +193,6 @@ def _save(entry: JournalEntry, lines: list[JournalLine]) -> JournalEntry:
     entry.save()
     for line in lines:
         line.entry = entry
-    JournalLine.objects.bulk_create(sorted(lines, key=lambda line: line.amount < 0))
+    debits_first = sorted(lines, key=lambda line: line.amount < 0)
+    JournalLine.objects.bulk_create(debits_first)
     return entry

@@ -30,13 +30,16 @@ REFERENCES = ("siret", "service_code", "order_number")
 def get_missing_references(invoice: Invoice | Customer) -> list[str]:
     """Return the French names of the references without which the buyer would reject an invoice."""
     buyer = invoice.organisation
-    is_missing = {
-        "SIRET du réseau": isinstance(invoice, Invoice) and not invoice.seller["siret"],
-        "n° SIRET": not invoice.siret,
-        "code service": buyer and buyer.requires_service_code and not invoice.service_code,
-        "n° d’engagement": buyer and buyer.requires_order_number and not invoice.order_number,
-    }
-    return [name for name, missing in is_missing.items() if missing]
+    missing = []
+    if isinstance(invoice, Invoice) and not invoice.seller["siret"]:
+        missing.append("SIRET du réseau")
+    if not invoice.siret:
+        missing.append("n° SIRET")
+    if buyer and buyer.requires_service_code and not invoice.service_code:
+        missing.append("code service")
+    if buyer and buyer.requires_order_number and not invoice.order_number:
+        missing.append("n° d’engagement")
+    return missing
 
 
 def get_missing_details(organisation: Organisation) -> list[str]:
@@ -148,12 +151,14 @@ def correct_references(
 
 
 def check_not_for_person(invoice: Invoice) -> None:
+    """Raise BusinessRuleError if an invoice is made out to a person, who has no such references."""
     if invoice.person_id:
         raise BusinessRuleError("Une facture au nom d’une personne ne porte pas ces références.")
 
 
 def _update(invoice: Invoice, values: dict, user: User | None) -> None:
-    if (day := values.get("deposited_on")) and not invoice.issued_on <= day <= today():
+    day = values.get("deposited_on")
+    if day and not invoice.issued_on <= day <= today():
         raise BusinessRuleError(
             f"« {invoice} » : la date de dépôt doit être comprise entre le "
             f"{invoice.issued_on:%d/%m/%Y} et aujourd’hui."
@@ -179,5 +184,9 @@ def _replace_references(invoice: Invoice, references: Mapping[str, str], user: U
 
 def _get_changes(record: object, values: Mapping[str, object]) -> dict[str, list]:
     """Return {field name: [old value, new value]} for the values that differ."""
-    pairs = {name: [getattr(record, name), value] for name, value in values.items()}
-    return {name: pair for name, pair in pairs.items() if pair[0] != pair[1]}
+    changes = {}
+    for name, new_value in values.items():
+        old_value = getattr(record, name)
+        if old_value != new_value:
+            changes[name] = [old_value, new_value]
+    return changes

@@ -103,6 +103,8 @@ def issue_invoice(
     due_on = due_on or on + timedelta(days=settings.get_payment_days(source))
     if due_on < on:
         raise BusinessRuleError("L’échéance ne peut pas précéder la date d’émission.")
+    if not vat_regime:
+        vat_regime = VatRegime.OUT_OF_SCOPE if source == Source.DUES else settings.vat
     invoice = Invoice(
         **vars(customer),
         source=source,
@@ -111,7 +113,7 @@ def issue_invoice(
         reply_to=reply_to,
         issued_on=on,
         due_on=due_on,
-        vat_regime=vat_regime or (VatRegime.OUT_OF_SCOPE if source == Source.DUES else settings.vat),
+        vat_regime=vat_regime,
         seller=describe_invoice_seller(settings),
     )
     series = Series.IMPORTED if imported else Series.INVOICE
@@ -161,15 +163,17 @@ def _save_numbered(
     posting.post_invoice(invoice, income_year)
     audit.record(invoice, "finance.issue", user=user, changes={"total": [None, invoice.total]})
     # Nothing has settled it yet, and asking `with_balance()` would cost as much as issuing it.
-    invoice.paid_sum = invoice.credited_sum = invoice.written_off_sum = ZERO_EUROS
+    invoice.paid_sum = ZERO_EUROS
+    invoice.credited_sum = ZERO_EUROS
+    invoice.written_off_sum = ZERO_EUROS
     invoice.outstanding_sum = ZERO_EUROS if invoice.is_credit_note else invoice.total
     if invoice.is_imported:
         return invoice
     if send and in_background:
         send_invoice_later(invoice)
         return invoice
-    is_sent = send and send_invoice(invoice)
-    if user and not is_sent:  # They may download it at once. The worker stores what a program has issued.
+    message = send_invoice(invoice) if send else None
+    if user and not message:  # They may download it at once. The worker stores what a program has issued.
         store_invoice_pdf(invoice=invoice)
     return invoice
 
@@ -217,9 +221,11 @@ def issue_credit_note(
         if share:
             check_amount(share, line.remainder)
             credit_lines.append(InvoiceLine(label=line.label, total=share, credited_line=line))
-    check_amount(sum(shares, ZERO_EUROS))
+    credited = sum(shares, ZERO_EUROS)
+    check_amount(credited)
     on = max(on or today(), invoice.issued_on)
-    if (excess := sum(shares) - invoice.outstanding) > 0:
+    excess = credited - invoice.outstanding
+    if excess > 0:
         _release_payments(invoice, excess, on)
     credit_note = Invoice(
         **{name: getattr(invoice, name) for name in COPIED_FIELDS},
@@ -239,9 +245,8 @@ def _release_payments(invoice: Invoice, excess: Decimal, on: date) -> None:
     if invoice.written_off:
         raise BusinessRuleError(f"« {invoice} » : annulez d’abord le passage en perte.")
     allocations = list(invoice.allocations.filter(payment__cancelled_on=None).order_by("-pk"))
-    for allocation, share in zip(
-        allocations, spread(excess, (row.amount for row in allocations)), strict=True
-    ):
+    shares = spread(excess, (allocation.amount for allocation in allocations))
+    for allocation, share in zip(allocations, shares, strict=True):
         posting.post_reallocation(allocation.payment, {invoice: -share}, on)
         allocation.amount -= share
         if allocation.amount:
@@ -283,16 +288,19 @@ def reverse_write_off(*, invoice: Invoice, user: User | None = None) -> None:
 
 
 def check_creditable(invoice: Invoice) -> None:
+    """Raise BusinessRuleError for a credit note, or an invoice that credit notes cancel in full."""
     if invoice.is_credit_note or invoice.credited >= invoice.total:
         raise BusinessRuleError(f"« {invoice} » : il ne reste rien à annuler.")
 
 
 def check_unpaid(invoice: Invoice) -> None:
+    """Raise BusinessRuleError if nothing is outstanding. The invoice needs `with_balance()`."""
     if not invoice.outstanding:
         raise BusinessRuleError(f"« {invoice} » : il ne reste rien à payer.")
 
 
 def check_written_off(invoice: Invoice) -> None:
+    """Raise BusinessRuleError if nothing is written off. The invoice needs `with_balance()`."""
     if not invoice.written_off:
         raise BusinessRuleError(f"« {invoice} » : aucun montant n’est passé en perte.")
 

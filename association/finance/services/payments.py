@@ -87,7 +87,8 @@ def _recover_refunds(payment: Payment, user: User | None) -> None:
     """Move to a new payment the refunds that its customer owes back, if its credit covers them in full."""
     refunds = Payment.objects.for_customer(payment).filter(cancelled_on=None)
     for refund in refunds.filter(refunded_payment__cancelled_on__isnull=False):
-        if (returned := refund.refunded_payment) and refund.amount <= _lock_payment(payment).credit:
+        returned = refund.refunded_payment
+        if returned and refund.amount <= _lock_payment(payment).credit:
             posting.post_refund_transfer(refund, returned, payment)
             refunds.filter(pk=refund.pk).update(refunded_payment=payment)
             audit.record(refund, "finance.allocate", user=user, changes={"amount": [None, refund.amount]})
@@ -101,9 +102,8 @@ def _save_numbered(payment: Payment, customer: Invoice | Payment, series: Series
     payment.person_id = customer.person_id
     payment.customer_name = customer.customer_name
     payment.recorded_by = user
-    payment.number = take_number(
-        series, payment.received_on if series == Series.IMPORTED else payment.recorded_on
-    )
+    numbered_on = payment.received_on if series == Series.IMPORTED else payment.recorded_on
+    payment.number = take_number(series, numbered_on)
     payment.save()
     changes: dict[str, list] = {"amount": [None, payment.amount], "received_on": [None, payment.received_on]}
     audit.record(payment, "finance.record", user=user, changes=changes)
@@ -118,7 +118,8 @@ def _allocate(
     for invoice, share in zip(invoices, shares, strict=True):
         if share:
             allocation = payment.allocations.filter(invoice=invoice).first()
-            allocation = allocation or Allocation(payment=payment, invoice=invoice, amount=ZERO_EUROS)
+            if allocation is None:
+                allocation = Allocation(payment=payment, invoice=invoice, amount=ZERO_EUROS)
             allocation.amount += share
             allocation.save()
             audit.record(invoice, "finance.allocate", user=user, changes={"amount": [None, share]})
@@ -226,17 +227,20 @@ def check_payable(invoice: Invoice) -> None:
 
 
 def check_not_cancelled(payment: Payment) -> None:
+    """Raise BusinessRuleError if a payment or a refund is cancelled."""
     if payment.cancelled_on:
         raise BusinessRuleError(f"« {payment} » est déjà annulé.")
 
 
 def check_allocatable(payment: Payment) -> None:
+    """Raise BusinessRuleError for a cancelled payment or a refund."""
     check_not_cancelled(payment)
     if payment.is_refund:
         raise BusinessRuleError("Un remboursement ne règle pas de facture.")
 
 
 def check_refundable(payment: Payment) -> None:
+    """Raise BusinessRuleError if a payment has no credit. It needs `with_credit()`."""
     if not payment.credit:
         raise BusinessRuleError(f"« {payment} » : il n’y a pas de trop-perçu à rembourser.")
 

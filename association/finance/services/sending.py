@@ -40,7 +40,10 @@ def send_invoice(invoice: Invoice, template: str = "invoice", key: str | None = 
     recipient = get_invoice_recipient(invoice)
     if recipient is None:
         return None
-    documents = [] if invoice.is_imported else [store_invoice_pdf(invoice=invoice)]
+    attachments = []
+    if not invoice.is_imported:
+        content = store_invoice_pdf(invoice=invoice)
+        attachments.append(AttachmentFile(f"{invoice.number}.pdf", "application/pdf", content))
     return queue_email(
         kind=f"finance.{template}",
         key=key,
@@ -57,7 +60,7 @@ def send_invoice(invoice: Invoice, template: str = "invoice", key: str | None = 
         },
         recipient=recipient.record,
         related_record=invoice,
-        attachments=[AttachmentFile(f"{invoice.number}.pdf", "application/pdf", pdf) for pdf in documents],
+        attachments=attachments,
         reply_to=invoice.reply_to,
     )
 
@@ -136,6 +139,7 @@ def get_invoices_to_remind() -> list[Invoice]:
 
 
 def check_late(invoice: Invoice) -> None:
+    """Raise BusinessRuleError unless an invoice is overdue."""
     if invoice.state != InvoiceState.LATE:
         raise BusinessRuleError(f"« {invoice} » n’est pas en retard.")
 

@@ -83,7 +83,8 @@ def parse_date(text: str, patterns: tuple[str, ...] = ("%d/%m/%Y", "%d/%m/%y", "
     day = re.sub("[.-]", "/", re.split("[ T]", text)[0])
     for pattern in patterns:
         with suppress(ValueError):
-            if (parsed := datetime.strptime(day, pattern).date()).year >= 2000:  # noqa: DTZ007 (only a day)
+            parsed = datetime.strptime(day, pattern).date()  # noqa: DTZ007 (only a day)
+            if parsed.year >= 2000:
                 return parsed
     raise BusinessRuleError(f"La date « {text[:30]} » est illisible." if text else "La date manque.")
 
@@ -93,14 +94,16 @@ def parse_amount(text: str) -> Decimal:
     plain = re.sub(r"\s|€|EUR|\.(?=\d{3}.*,)|,(?=\d{3}.*\.)", "", text[:40].replace("\N{MINUS SIGN}", "-"))
     if not (match := AMOUNT_PATTERN.fullmatch(plain)):
         raise BusinessRuleError(f"Le montant « {text[:30]} » est illisible.")
-    return Decimal(f"{match[1]}.{match[2] or '':0<2}")
+    units, cents = match.groups(default="")
+    return Decimal(f"{units}.{cents:0<2}")
 
 
 def parse_decimal(text: str) -> Decimal:
     """Read an amount written for programs, such as "8.850". A fraction of a cent is refused."""
     if not (match := DECIMAL_PATTERN.fullmatch(text.replace(" ", ""))):
         raise BusinessRuleError(f"Le montant « {text[:30]} » est illisible.")
-    return Decimal(f"{match[1]}0{match[2]}.{match[3] or '':0<2}")
+    sign, units, cents = match.groups(default="")
+    return Decimal(f"{sign}0{units}.{cents:0<2}")
 
 
 def check_currency(currency: str) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import replace
+from decimal import Decimal
 from itertools import zip_longest
 from typing import Any
 
@@ -51,17 +52,19 @@ ACCOUNT_PATTERN = re.compile(r"\bFR\d\d(?: ?[\dA-Z]){23}\b|\b\d{6}[\dA-Z]{5,17}\
 def read_csv(content: bytes, columns: Mapping[str, Any] | None = None) -> Statement:
     """Read a CSV file by its headings, or else by guessing. The columns that a person chose prevail."""
     rows = [[cell.strip() for cell in row] for row in iter_csv_rows(content, MAX_TITLE_LINES)]
-    found = _find_layout(rows) or _guess_layout(rows)
-    layout = replace(found, **columns or {})
-    file_format = "csv" if layout.labels == found.labels else f"csv{layout.labels}"[:20]
+    detected = _find_layout(rows) or _guess_layout(rows)
+    layout = replace(detected, **columns) if columns else detected
+    file_format = "csv" if layout.labels == detected.labels else f"csv{layout.labels}"[:20]
     headings = rows[layout.start - 1] if layout.start else []
     sample = next(filter(any, rows[layout.start :]), [])
     names = [" : ".join(text[:30] for text in pair if text) for pair in zip_longest(headings, sample)]
     statement = Statement(file_format, layout=layout, columns=names)
-    account = ACCOUNT_PATTERN.search(" ; ".join(cell for row in rows[: layout.start] for cell in row))
+    title = " ; ".join(cell for row in rows[: layout.start] for cell in row)
+    account_match = ACCOUNT_PATTERN.search(title)
+    account = account_match[0] if account_match else ""
     for number, row in enumerate(rows[layout.start :], layout.start + 1):
         with statement.reading(f"Ligne {number}"):
-            _read_row(statement, layout, row, account[0] if account else "")
+            _read_row(statement, layout, row, account)
     return statement
 
 
@@ -77,8 +80,9 @@ def _read_row(statement: Statement, layout: CsvLayout, row: list[str], account: 
     if PENDING_PATTERN.match(status):
         statement.pending_count += 1
         return
-    if is_cancelled := bool(CANCELLED_PATTERN.match(status)):  # It may have no date of settlement.
-        day = day or next((cell for cell in row if not get_refusal(parse_date, cell)), "")
+    is_cancelled = bool(CANCELLED_PATTERN.match(status))
+    if is_cancelled and not day:  # It may have no date of settlement.
+        day = next((cell for cell in row if not get_refusal(parse_date, cell)), "")
     if len(row) < layout.min_cells or BALANCE_PATTERN.match(fold_text(label)):
         return
     if not day[:1].isdigit() and (
@@ -90,15 +94,24 @@ def _read_row(statement: Statement, layout: CsvLayout, row: list[str], account: 
     if not (is_cancelled or BOOKED_PATTERN.match(status)):
         raise BusinessRuleError(f"Le statut « {get(layout.status)[:30]} » est inconnu.")
     check_currency(get(layout.currency))
-    debit = abs(parse_amount(get(layout.debit) or "0"))
-    amount = parse_amount(get(layout.amount) or ("0" if get(layout.debit) else ""))
-    if amount and debit:
-        raise BusinessRuleError("Elle a à la fois un débit et un crédit.")
-    amount = -abs(amount) if get(layout.direction).upper().startswith(("D", "-")) else amount - debit
+    amount = _parse_signed_amount(get(layout.amount), get(layout.debit), get(layout.direction))
     account = get(layout.account) or account
     statement.transactions.append(
         Transaction(parse_date(day), amount, label, account=account, is_cancelled=is_cancelled)
     )
+
+
+def _parse_signed_amount(amount_cell: str, debit_cell: str, direction_cell: str) -> Decimal:
+    """Return the euros of a row, negative for a debit. Only a row with a debit may leave its amount empty."""
+    debit = abs(parse_amount(debit_cell or "0"))
+    if debit_cell and not amount_cell:
+        amount_cell = "0"
+    amount = parse_amount(amount_cell)
+    if amount and debit:
+        raise BusinessRuleError("Elle a à la fois un débit et un crédit.")
+    if direction_cell.upper().startswith(("D", "-")):
+        return -abs(amount)
+    return amount - debit
 
 
 def _find_layout(rows: list[list[str]]) -> CsvLayout | None:
@@ -128,7 +141,8 @@ def _guess_layout(rows: list[list[str]]) -> CsvLayout:
 
 
 def _find_column(headings: list[str], patterns: tuple[str, ...]) -> int | None:
-    indexes = (
-        index for pattern in patterns for index, text in enumerate(headings) if re.fullmatch(pattern, text)
-    )
-    return next(indexes, None)
+    for pattern in patterns:
+        for index, heading in enumerate(headings):
+            if re.fullmatch(pattern, heading):
+                return index
+    return None

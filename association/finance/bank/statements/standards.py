@@ -57,7 +57,8 @@ def read_ofx(text: str) -> Statement:
             current = header
         else:
             current[tag] = (verbatim or html.unescape(escaped)).strip()
-        statement.pending_count += tag == "STMTTRNP"
+        if tag == "STMTTRNP":
+            statement.pending_count += 1
     for number, entry in enumerate(entries, 1):
         label = join_label(entry["NAME"], entry["MEMO"], entry["REFNUM"])
         with statement.reading(f"Opération {number} ({label[:40]})"):
@@ -95,7 +96,8 @@ def _read_camt_entry(entry: Element, account: str) -> list[Transaction]:
     day = parse_date(_find_text(entry, "BookgDt/*", "ValDt/*")[:10])
     direction = _find_text(entry, "CdtDbtInd")
     details = _find_all(entry, ".//TxDtls")
-    if direction not in ("CRDT", "DBIT") or (total := _read_camt_amount(entry, direction)) is None:
+    total = _read_camt_amount(entry, direction) if direction in ("CRDT", "DBIT") else None
+    if total is None:
         raise BusinessRuleError("Le montant ou son sens manque.")
     for amount in _find_all(entry, "Amt"):
         check_currency(amount.get("Ccy", ""))
@@ -122,7 +124,9 @@ def _read_camt_entry(entry: Element, account: str) -> list[Transaction]:
 def _read_camt_amount(element: Element, direction: str) -> Decimal | None:
     if not (text := _find_text(element, "Amt", "AmtDtls/TxAmt/Amt")):
         return None
-    return parse_decimal(text) * (-1 if (_find_text(element, "CdtDbtInd") or direction) == "DBIT" else 1)
+    direction = _find_text(element, "CdtDbtInd") or direction
+    sign = -1 if direction == "DBIT" else 1
+    return parse_decimal(text) * sign
 
 
 def _find_all(element: Element, path: str) -> list[Element]:
@@ -146,13 +150,21 @@ def read_cfonb(text: str) -> Statement:
     statement = Statement("cfonb")
     movements: list[tuple[int, str, list[str]]] = []
     for number, record in enumerate(records, 1):
-        if record.startswith("04"):
-            movements.append((number, record, [record[48:79], record[104:120]]))
-        elif record.startswith("05") and movements and record[45:48] in CFONB_TEXT_QUALIFIERS:
-            # LC2 is the second half of the payer's text, which may be cut inside an invoice number.
-            texts = movements[-1][2]
-            texts.append((texts.pop() if record[45:48] == "LC2" else "") + record[48:118])
-        elif record[:2] not in ("01", "05", "07"):
+        record_type = record[:2]
+        qualifier = record[45:48]
+        if record_type == "04":
+            label = record[48:79]
+            reference = record[104:120]
+            movements.append((number, record, [label, reference]))
+        elif record_type == "05" and movements and qualifier in CFONB_TEXT_QUALIFIERS:
+            _, _, texts = movements[-1]
+            complement = record[48:118]
+            if qualifier == "LC2":
+                # This is the second half of the payer's text, which may be cut inside an invoice number.
+                texts[-1] += complement
+            else:
+                texts.append(complement)
+        elif record_type not in ("01", "05", "07"):
             statement.problems.append(f"Ligne {number}. Ce type d’enregistrement est inconnu.")
     for number, record, texts in movements:
         with statement.reading(f"Ligne {number}"):
@@ -160,13 +172,19 @@ def read_cfonb(text: str) -> Statement:
             day = parse_date(record[34:40], ("%d%m%y",))
             amount = _parse_cfonb_amount(record)
             kind = KINDS_BY_CFONB_CODE.get(record[32:34], Kind.ORDINARY)
-            statement.transactions.append(Transaction(day, amount, join_label(*texts), kind, record[21:32]))
+            account = record[21:32]
+            statement.transactions.append(Transaction(day, amount, join_label(*texts), kind, account))
     if not records[-1].startswith("07"):
         statement.problems.append("Le solde final manque : la fin du relevé a peut-être été coupée.")
     return statement
 
 
 def _parse_cfonb_amount(record: str) -> Decimal:
-    if record[19] not in "2 " or (rank := CFONB_LAST_DIGITS.find(record[103])) < 0:
+    decimal_places = record[19]
+    rank = CFONB_LAST_DIGITS.find(record[103])
+    if decimal_places not in "2 " or rank < 0:
         raise BusinessRuleError(f"Le montant « {record[90:104]} » est illisible.")
-    return parse_decimal(f"{'-' * (rank >= 10)}{record[90:102]}.{record[102]}{rank % 10}")
+    sign = "-" if rank >= 10 else ""
+    units = record[90:102]
+    cents = f"{record[102]}{rank % 10}"
+    return parse_decimal(f"{sign}{units}.{cents}")
