@@ -49,20 +49,18 @@ def render_certificate(organisation: Organisation) -> bytes:
     if membership is None:
         raise BusinessRuleError(f"« {organisation} » n’a pas d’adhésion active aujourd’hui.")
     day = today()
-    since = format_start_date(membership.active_from)
+    since = "" if membership.active_from == UNKNOWN_DATE else format_start_date(membership.active_from)
     paid = Due.objects.filter(membership=membership).in_state(DueState.PAID).order_by("year").last()
     numbers = {"SIRET": organisation.siret, "FINESS": organisation.finess}
+    number_lines = [f"N° {name} : {number}" for name, number in numbers.items() if number]
     return pdf.compile(
         "association/membership/documents/certificate.typ",
         {
             "title": "Attestation d’adhésion",
             "reference": f"Réf. {organisation.reference}",
             "name": str(organisation),
-            "details": [
-                *organisation.address_lines,
-                *(f"N° {name} : {number}" for name, number in numbers.items() if number),
-            ],
-            "since": "" if membership.active_from == UNKNOWN_DATE else since,
+            "details": [*organisation.address_lines, *number_lines],
+            "since": since,
             "until": french_date(membership.last_day),
             "college": membership.college_name or "",
             "paid_year": str(paid.year) if paid and is_enabled(Module.BILLING) else "",

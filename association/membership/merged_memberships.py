@@ -60,11 +60,10 @@ def get_comparison_values(organisation: Organisation) -> tuple:
 def describe_open_membership(organisation: Organisation) -> str:
     current = get_open_membership(organisation)
     first_event = current.events.first()
-    start = (
-        f"membre depuis : {format_start_date(current.active_from)}"
-        if current.active_from
-        else first_event and str(first_event)
-    )
+    if current.active_from:
+        start = f"membre depuis : {format_start_date(current.active_from)}"
+    else:
+        start = str(first_event) if first_event else ""
     return " · ".join(part for part in (current.get_status_display(), current.college_name, start) if part)
 
 
@@ -74,27 +73,28 @@ def plan_memberships_merge(sides: MergeSides) -> list:
     second = _find_open_membership(sides.absorbed_rows)
     if not (first and second):
         return move_all_rows(sides)
-    survivor, other = (second, first) if sides.compared["membership"].taken == "absorbed" else (first, second)
+    if sides.compared["membership"].taken == "absorbed":
+        survivor = second
+        other = first
+    else:
+        survivor = first
+        other = second
     if survivor.status == Status.CANDIDATE and other.status != Status.CANDIDATE:
         return [MergeObstacle("Une candidature ne remplace pas une adhésion : gardez celle du membre.")]
-    steps = [
-        step
-        for relation in Membership._meta.related_objects
-        for step in _plan_related_rows(relation, survivor, other)
-    ]
+    steps = []
+    for relation in Membership._meta.related_objects:
+        steps += _plan_related_rows(relation, survivor, other)
     collision = ConflictNotice(
         "Une seule adhésion est conservée, avec les cotisations et les signatures des deux."
     )
     moved = [row for row in sides.absorbed_rows if row not in (survivor, other)]
-    return [
-        *steps,
-        DropStep(other, into=survivor),
-        ChangeStep(
-            survivor, {"organisation_id": sides.survivor.pk} | _get_merged_status_fields(survivor, other)
-        ),
-        *([MoveStep(moved)] if moved else []),
-        collision,
-    ]
+    steps.append(DropStep(other, into=survivor))
+    changes = {"organisation_id": sides.survivor.pk} | _get_merged_status_fields(survivor, other)
+    steps.append(ChangeStep(survivor, changes))
+    if moved:
+        steps.append(MoveStep(moved))
+    steps.append(collision)
+    return steps
 
 
 def _plan_related_rows(relation: ForeignObjectRel, survivor: Membership, other: Membership) -> list:
@@ -114,7 +114,7 @@ def _plan_related_rows(relation: ForeignObjectRel, survivor: Membership, other: 
         return [ChangeStep.only(row, membership_id=None) for row in other_rows]
     get_key = UNIQUE_KEY_GETTERS.get(model, lambda row: relation.one_to_one or row.pk)
     rows_by_key = {get_key(row): row for row in rows if row.membership_id == survivor.pk}
-    steps = []
+    steps: list[DropStep | ChangeStep | MergeObstacle] = []
     for row in other_rows:
         duplicate = rows_by_key.get(get_key(row))
         if duplicate and _is_disposable(row):
@@ -127,10 +127,9 @@ def _plan_related_rows(relation: ForeignObjectRel, survivor: Membership, other: 
                 )
             )
         else:
-            steps += [
-                *([DropStep(duplicate, into=row)] if duplicate else []),
-                ChangeStep.only(row, **changes),
-            ]
+            if duplicate:
+                steps.append(DropStep(duplicate, into=row))
+            steps.append(ChangeStep.only(row, **changes))
     return steps
 
 

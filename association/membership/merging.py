@@ -140,7 +140,8 @@ def plan_confirmations_merge(sides: MergeSides) -> list:
     collisions = [
         ConflictNotice(f"« {drop.row} » est en double : une seule est conservée.") for drop in drops
     ]
-    return [*drops, *([MoveStep(moved)] if moved else []), *collisions]
+    moves = [MoveStep(moved)] if moved else []
+    return [*drops, *moves, *collisions]
 
 
 def plan_contacts_merge(sides: MergeSides) -> list:
@@ -151,7 +152,7 @@ def plan_contacts_merge(sides: MergeSides) -> list:
 
     known = {key(row) for row in sides.survivor_rows}
     rank = max((row.sort_order or 0 for row in sides.survivor_rows), default=-1)
-    steps = []
+    steps: list[DropStep | MoveStep] = []
     for row in sides.absorbed_rows:
         if key(row) in known:
             steps.append(DropStep(row))
@@ -299,12 +300,14 @@ def get_detail_url(organisation: Organisation) -> str:
 
 def get_summary_lines(organisation: Organisation, status: str | None) -> list[str]:
     numbers = ("FINESS", organisation.finess), ("SIRET", organisation.siret), ("RNA", organisation.rna)
+    identifiers = ", ".join(f"{name} {number}" for name, number in numbers if number)
+    category = " · ".join(str(part) for part in (organisation.get_kind_display(), organisation.type) if part)
     lines = [
         organisation.reference,
-        " · ".join(str(part) for part in (organisation.get_kind_display(), organisation.type) if part),
+        category,
         *organisation.address_lines,
         organisation.phone,
-        ", ".join(f"{name} {number}" for name, number in numbers if number) or "Sans identifiant",
+        identifiers or "Sans identifiant",
         f"Adhésion : {Status(status).label.lower()}" if status else "",
     ]
     return [line for line in lines if line]

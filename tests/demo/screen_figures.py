@@ -42,7 +42,7 @@ class Screens:
 
     def members_on(self, day):
         view = self.client.get("/admin/reports/adherents-par-college/", {"le": day}).context["view"]
-        return {member.organisation for member in view.comparison.member_lists[0]}
+        return {member.organisation for member in view.comparison.now}
 
     def moved(self):
         return self.members_on(today()), self.members_on(f"{self.year - 1}-12-31")

@@ -158,7 +158,8 @@ dashboard.register_quick_link(
 
 @overview.register_figure(permission="membership.view_membership", order=10)
 def count_members(today: date) -> overview.Figure:
-    value, previous = (Membership.objects.active(day).count() for day in (today, today - overview.ONE_YEAR))
+    value = Membership.objects.active(today).count()
+    previous = Membership.objects.active(today - overview.ONE_YEAR).count()
     url = reverse("membership:index", query={"status": Status.ACTIVE})
     return overview.Figure("Membres", "à ce jour", value, previous, url)
 
@@ -167,10 +168,8 @@ def count_members(today: date) -> overview.Figure:
 def count_paid_dues(today: date) -> overview.Figure:
     """Compare the paid dues of a year with those of the year before that were paid by the same date."""
     year = get_working_year(today)
-    value, previous = (
-        Due.objects.filter(year=dues_year).in_state(DueState.PAID, on=day).count()
-        for dues_year, day in ((year, today), (year - 1, today - overview.ONE_YEAR))
-    )
+    value = Due.objects.filter(year=year).in_state(DueState.PAID, on=today).count()
+    previous = Due.objects.filter(year=year - 1).in_state(DueState.PAID, on=today - overview.ONE_YEAR).count()
     query = {"year": year, "state": DueState.PAID}
     url = reverse("due:index", query=query)
     return overview.Figure("Cotisations payées", f"pour {year}, à ce jour", value, previous, url)

@@ -189,7 +189,8 @@ class WriteToMembersView(ListActionView):
             sentences.append(
                 f"Sans adresse e-mail, à prévenir autrement : {format_count(count, 'organisation')}."
             )
-        if count := sum(membership.status != Status.ACTIVE for membership in self.memberships):
+        inactive = [membership for membership in self.memberships if membership.status != Status.ACTIVE]
+        if count := len(inactive):
             sentences.append(
                 f"La liste comprend {format_count(count, 'organisation')} dont l’adhésion n’est pas active. "
                 "Pour n’écrire qu’aux membres, revenez à la liste et choisissez le statut « Actif »."

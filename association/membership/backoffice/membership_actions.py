@@ -30,7 +30,10 @@ class RecordApplicationView(ActionView):
 
     def get_initial(self):
         chosen = self.request.GET.get("organisation", "")
-        return super().get_initial() | ({"organisation": chosen} if chosen.isdecimal() else {})
+        initial = super().get_initial()
+        if chosen.isdecimal():
+            return initial | {"organisation": chosen}
+        return initial
 
     def get_consequences(self):
         needed = founding_texts.get_missing_requirements(
@@ -200,10 +203,15 @@ class ChangeCollegeView(MembershipTransition):
 
     def get_consequences(self):
         current_college = self.object.college_name
+        if current_college:
+            change = (
+                f"L’organisation quitte le collège « {current_college} » et rejoint le nouveau à la date "
+                "choisie."
+            )
+        else:
+            change = "L’organisation entre dans ce collège le jour choisi."
         return [
-            f"L’organisation quitte le collège « {current_college} » et rejoint le nouveau à la date choisie."
-            if current_college
-            else "L’organisation entre dans ce collège le jour choisi.",
+            change,
             "Les deux périodes restent dans l’historique de l’adhésion.",
         ]
 
@@ -241,9 +249,11 @@ class BaseEndMembershipView(MembershipEventView):
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
-        if self.request.user.has_perm("membership.manage_due") and (dues := get_unpaid_dues(self.object)):
-            form.fields["unpaid_dues"] = forms.UnpaidDuesField(dues, can_transfer="into" in form.fields)
-            form.order_fields(form.field_order)
+        if self.request.user.has_perm("membership.manage_due"):
+            dues = get_unpaid_dues(self.object)
+            if dues:
+                form.fields["unpaid_dues"] = forms.UnpaidDuesField(dues, can_transfer="into" in form.fields)
+                form.order_fields(form.field_order)
         return form
 
     @transaction.atomic

@@ -39,7 +39,8 @@ class MembershipRulesView(TopLevelPageMixin, ActionView):
     """
 
     model = MembershipRules
-    label = page_title = "Règles d’adhésion"
+    label = "Règles d’adhésion"
+    page_title = label
     header_icon = "group"
     permission_required = "change"
     form_class = MembershipRulesForm
@@ -88,14 +89,17 @@ class MembershipRulesView(TopLevelPageMixin, ActionView):
         return sentences
 
     def get_context_data(self, **kwargs):
-        is_preview = self.previewed is not None
         changes = (("Devient membre", self.effects.joining), ("N’est plus membre", self.effects.leaving))
+        rows = []
+        seen = ""
+        if self.previewed is not None:
+            for change, members in changes:
+                rows += [[str(member), change] for member in members]
+            seen = get_preview_marker(self.previewed)
         return super().get_context_data(**kwargs) | {
             "headings": ("Organisation", "Changement"),
-            "rows": [[str(member), change] for change, rows in changes for member in rows]
-            if is_preview
-            else [],
-            "seen": get_preview_marker(self.previewed) if is_preview else "",
+            "rows": rows,
+            "seen": seen,
         }
 
 

@@ -211,7 +211,8 @@ def build_membership_sections(
         ),
     ]
     for section in sections:
-        if (view := SECTION_ACTIONS.get(section.heading)) and view.is_available(user, latest):
+        view = SECTION_ACTIONS.get(section.heading)
+        if view and view.is_available(user, latest):
             section.add_link = (view.label, reverse(f"membership:{view.slug}", args=[latest.pk]))
     return [*sections, TimelineSection("Historique", timeline, tab=MEMBERSHIP_TAB, add_link=history_link)]
 

@@ -96,10 +96,11 @@ def build_people_section(organisation: Organisation) -> TableSection:
         for post in posts.order_by("person__search_text", "pk")[:MAX_PEOPLE_SHOWN]
     ]
     list_url = reverse("person:index", query={"organisation": organisation.pk})
+    heading = "Personnes en poste"
+    if len(rows) == MAX_PEOPLE_SHOWN:
+        heading += f" (les {MAX_PEOPLE_SHOWN} premières)"
     return TableSection(
-        f"Personnes en poste (les {MAX_PEOPLE_SHOWN} premières)"
-        if len(rows) == MAX_PEOPLE_SHOWN
-        else "Personnes en poste",
+        heading,
         ["Personne", "Fonction", "Adresse e-mail", "Téléphone", "Site"],
         rows,
         "Aucun poste en cours.",
@@ -160,11 +161,9 @@ class MemberOrganisationInspectView(OrganisationInspectView):
     @property
     def history_link(self) -> tuple[str, str] | None:
         url = reverse(self.history_url_name, args=[self.object.pk])
-        return (
-            ("Historique des modifications", url)
-            if self.user_has_any_permission(self.history_permissions)
-            else None
-        )
+        if self.user_has_any_permission(self.history_permissions):
+            return ("Historique des modifications", url)
+        return None
 
     @property
     def header_more_buttons(self):
@@ -210,6 +209,8 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         holder = next(
             (row.person for row in terms if row.kind == Representative.Kind.HOLDER and row.is_active()), None
         )
+        email = mailto(holder.preferred_email) if holder else ""
+        phone = holder.phone if holder and user.has_perm("people.view_person") else ""
         rows = [
             ("Statut", membership.get_status_display()),
             ("Collège", membership.college_name),
@@ -217,8 +218,8 @@ class MemberOrganisationInspectView(OrganisationInspectView):
             ("Jusqu’au", membership.last_day),
             ("Reste dû", self.link_to_amount_owed()),
             ("Représentant", holder),
-            ("E-mail du représentant", holder and mailto(holder.preferred_email)),
-            ("Téléphone du représentant", holder and user.has_perm("people.view_person") and holder.phone),
+            ("E-mail du représentant", email),
+            ("Téléphone du représentant", phone),
             ("Entrée par le réseau", membership.territorial_network),
             ("Fusionné dans", membership.merged_into),
         ]
@@ -232,13 +233,16 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         columns = ("pk", "outstanding_sum")
         if self.request.user.has_perm(WHOLE_LEDGER_PERMISSION):
             unpaid = dict(Invoice.objects.filter(organisation=self.object).unpaid().values_list(*columns))
-            url = unpaid and reverse("invoice:account", args=[next(iter(unpaid))])
+            url = reverse("invoice:account", args=[next(iter(unpaid))]) if unpaid else ""
         elif self.request.user.has_perm(VIEW_DUES_PERMISSION):
             unpaid = dict(Due.objects.filter(membership__in=self.memberships).owed().values_list(*columns))
             url = reverse("due:index", query={"unpaid": "yes", "q": str(self.object)})
         else:
             return ""
-        return link(euros(sum(map(round_to_cents, unpaid.values()))), url) if unpaid else "Rien"
+        if not unpaid:
+            return "Rien"
+        total = sum(round_to_cents(amount) for amount in unpaid.values())
+        return link(euros(total), url)
 
 
 class MemberHistoryView(RecordHistoryView):

@@ -29,7 +29,8 @@ class ReportDateForm(forms.Form):
 
     def day(self) -> date:
         """Return the requested date, or today if it is missing or invalid."""
-        return (self.cleaned_data.get("le") if self.is_valid() else None) or today()
+        chosen = self.cleaned_data.get("le") if self.is_valid() else None
+        return chosen or today()
 
 
 class DatedReportView(ReportView):
@@ -110,7 +111,9 @@ class TerritoryReport(DatedReportView):
         with_members = {college for college, _ in self.comparison.places}
         rows = College.objects.values_list("name", "in_use")
         names = [name for name, in_use in rows if in_use or name in with_members]
-        return names + ([None] if None in with_members else [])
+        if None in with_members:
+            return [*names, None]
+        return names
 
     def departments(self) -> list[tuple[str | None, str]]:
         """Return (code, name) for the territory's departments, then for any others that have a member.
@@ -119,11 +122,13 @@ class TerritoryReport(DatedReportView):
         """
         with_members = {department for _, department in self.comparison.places}
         territory_codes = department_codes()
-        rows = Department.objects.filter(pk__in=territory_codes | (with_members - {None})).values_list(
-            "code", "name"
-        )
-        rows = sorted(rows, key=lambda row: (row[0] not in territory_codes, row[0]))
-        return rows + ([(None, NO_DEPARTMENT)] if None in with_members else [])
+        departments = Department.objects.filter(pk__in=territory_codes | (with_members - {None}))
+        names = dict(departments.values_list("code", "name"))
+        codes = sorted(names, key=lambda code: (code not in territory_codes, code))
+        rows: list[tuple[str | None, str]] = [(code, names[code]) for code in codes]
+        if None in with_members:
+            rows.append((None, NO_DEPARTMENT))
+        return rows
 
     def counts(self):
         headings = ["Collège", "Département", "Nom du département", f"Au {self.day:%d/%m/%Y}"]
@@ -209,6 +214,11 @@ def get_non_member_facilities(on: date) -> QuerySet[Organisation]:
     )
 
 
+def _format_place(site: Organisation) -> str:
+    department = f"({site.department_id})" if site.department_id else ""
+    return " ".join(part for part in (site.city, department) if part)
+
+
 class NonMemberFacilitiesReport(DatedReportView):
     """The authorised facilities that are not members, which the network could still invite (D12)."""
 
@@ -247,9 +257,7 @@ class NonMemberFacilitiesReport(DatedReportView):
                 "name": str(site),
                 "url": reverse("organisation:inspect", args=[site.pk]),
                 "status": get_cancer_status_label(site),
-                "place": " ".join(
-                    part for part in (site.city, site.department_id and f"({site.department_id})") if part
-                ),
+                "place": _format_place(site),
                 "phone": site.phone,
                 "email": site.email,
                 "parent": str(site.parent or ""),
@@ -265,8 +273,6 @@ class NonMemberFacilitiesReport(DatedReportView):
 
 def get_cancer_status_label(facility: Organisation) -> str:
     """Return the label for authorised if a licence is in force, or else the recorded cancer status."""
-    return (
-        Organisation.CancerStatus.AUTHORISED.label
-        if facility.licensed
-        else facility.get_cancer_status_display()
-    )
+    if facility.licensed:
+        return Organisation.CancerStatus.AUTHORISED.label
+    return facility.get_cancer_status_display()

@@ -50,11 +50,9 @@ def build_timeline(
 
 
 def build_event_entry(event: MembershipEvent, with_reasons: bool) -> TimelineEvent:
-    texts = (
-        (event.decision, event.reason)
-        if with_reasons or event.kind not in CONFIDENTIAL_REASON_KINDS
-        else (event.decision,)
-    )
+    texts = [event.decision]
+    if with_reasons or event.kind not in CONFIDENTIAL_REASON_KINDS:
+        texts.append(event.reason)
     author = f" par {event.recorded_by}" if event.recorded_by else ""
     return TimelineEvent(
         on=get_displayed_date(event.kind, event.on),
@@ -74,8 +72,7 @@ def build_signature_entry(signature: Signature) -> TimelineEvent:
 
 
 def build_college_change_entry(before: CollegePeriod, after: CollegePeriod) -> TimelineEvent:
-    return TimelineEvent(
-        on=after.start_on,
-        label="Changement de collège",
-        details=[f"{before.college} → {after.college}", *([after.decision] if after.decision else [])],
-    )
+    details = [f"{before.college} → {after.college}"]
+    if after.decision:
+        details.append(after.decision)
+    return TimelineEvent(on=after.start_on, label="Changement de collège", details=details)

@@ -63,9 +63,8 @@ def get_people_parts(organisation: Organisation) -> list[tuple[str, list[str]]]:
 
 def get_other_parts(organisation: Organisation) -> list[tuple[ConfirmedPart, list[str]]]:
     """Return (section, lines) for each non-empty section that is not about people."""
-    return [
-        (part, lines) for part in _get_parts() if part.confirmed and (lines := list(part.lines(organisation)))
-    ]
+    parts = [(part, list(part.lines(organisation))) for part in _get_parts() if part.confirmed]
+    return [(part, lines) for part, lines in parts if lines]
 
 
 def mark_parts_confirmed(organisation: Organisation) -> None:

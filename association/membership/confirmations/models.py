@@ -61,14 +61,14 @@ class ChangeProposal(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.organisation}, proposition n° {self.pk}"
 
     @property
-    def is_waiting(self):
+    def is_waiting(self) -> bool:
         return self.state == self.State.WAITING
 
-    def get_backoffice_url(self):
+    def get_backoffice_url(self) -> str:
         return reverse("changeproposal:inspect", args=[self.pk])
 
 
@@ -98,7 +98,7 @@ class ConfirmationCampaign(models.Model):
         default_permissions = ("add", "view")
         permissions = [("manage_confirmationcampaign", "Gérer confirmation annuelle")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Confirmation annuelle {self.year}"
 
     @property
@@ -110,7 +110,7 @@ class ConfirmationCampaign(models.Model):
         closed_on = timezone.localtime(self.closed_at).date() if self.closed_at else None
         return accepts_answers(self.deadline, closed_on, on or today())
 
-    def get_backoffice_url(self):
+    def get_backoffice_url(self) -> str:
         return reverse("confirmationcampaign:inspect", args=[self.pk])
 
 
@@ -167,8 +167,8 @@ class Confirmation(models.Model):
         ]
         indexes = [models.Index(fields=["campaign", "answered_at"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.organisation}, {self.campaign}"
 
-    def get_backoffice_url(self):
+    def get_backoffice_url(self) -> str:
         return reverse("confirmation:inspect", args=[self.pk])

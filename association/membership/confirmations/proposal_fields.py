@@ -61,9 +61,10 @@ def clean_proposed_values(values: Mapping[str, ProposedValue]) -> dict[str, str 
     errors = {}
     for name, value in values.items():
         try:
-            cleaned[name] = (
-                _clean_contacts(value) if name == CONTACTS_FIELD_NAME else _clean_text(name, value)
-            )
+            if name == CONTACTS_FIELD_NAME:
+                cleaned[name] = _clean_contacts(value)
+            else:
+                cleaned[name] = _clean_text(name, value)
         except ValueError as error:
             errors[name] = str(error)
     if errors:

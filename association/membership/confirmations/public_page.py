@@ -69,26 +69,22 @@ class ConfirmationView(PersonalLinkMixin, EditLockMixin, TemplateView):
     def get_context_data(self, **kwargs):
         values = self.get_initial_values()
         membership = Membership.objects.open().with_college().filter(organisation=self.organisation).first()
-        return (
-            super().get_context_data(**kwargs)
-            | {
-                "confirmation": self.confirmation,
-                "organisation": self.organisation,
-                "college": membership.college_name if membership else "",
-                "desks": self.organisation.contacts.all(),
-                "parts": get_people_parts(self.organisation),
-                "other_parts": get_other_parts(self.organisation),
-                "form": ProposalForm(present=values),
-                "contacts": ProposalContactFormSet(initial=values[CONTACTS_FIELD_NAME], prefix="contacts"),
-                "remarks": RemarksForm(),
-                "correcting": "corriger" in self.request.GET,
-                "named_waits": REPRESENTATIVE_PROPOSAL_PENDING
-                if self.waiting and self.waiting.proposed_by_id
-                else "",
-                "error": "",
-            }
-            | kwargs
-        )
+        has_representative_proposal = bool(self.waiting and self.waiting.proposed_by_id)
+        context = super().get_context_data(**kwargs) | {
+            "confirmation": self.confirmation,
+            "organisation": self.organisation,
+            "college": membership.college_name if membership else "",
+            "desks": self.organisation.contacts.all(),
+            "parts": get_people_parts(self.organisation),
+            "other_parts": get_other_parts(self.organisation),
+            "form": ProposalForm(present=values),
+            "contacts": ProposalContactFormSet(initial=values[CONTACTS_FIELD_NAME], prefix="contacts"),
+            "remarks": RemarksForm(),
+            "correcting": "corriger" in self.request.GET,
+            "named_waits": REPRESENTATIVE_PROPOSAL_PENDING if has_representative_proposal else "",
+            "error": "",
+        }
+        return context | kwargs
 
     def post(self, request, *args, **kwargs):
         if "exact" in request.POST:

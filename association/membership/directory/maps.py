@@ -111,15 +111,13 @@ def render_svg_map(places: Sequence[tuple[float, float]], highlight: str | None 
         point for department in departments for ring in get_department_rings(department) for point in ring
     ]
     project, height = make_projection(corners or places or [(0, 0)], WIDTH, MAP_MARGIN)
-    paths = "".join(
-        f'<path d="{"".join(to_svg_path(ring, project) for ring in get_department_rings(department))}"'
-        f' fill="{highlight_colour if department.code == highlight else LAND_COLOUR}"/>'
-        for department in departments
-    )
+    paths = ""
+    for department in departments:
+        outline = "".join(to_svg_path(ring, project) for ring in get_department_rings(department))
+        fill = highlight_colour if department.code == highlight else LAND_COLOUR
+        paths += f'<path d="{outline}" fill="{fill}"/>'
     radius = 3.4 if len(places) > 20 else 6
-    dots = "".join(
-        f'<circle cx="{x:.1f}" cy="{y:.1f}" r="{radius}"/>' for x, y in (project(place) for place in places)
-    )
+    dots = "".join(f'<circle cx="{x:.1f}" cy="{y:.1f}" r="{radius}"/>' for x, y in map(project, places))
     return (
         f'<svg xmlns="http://www.w3.org/2000/svg" width="{WIDTH}" height="{HEIGHT}"'
         f' viewBox="0 0 {WIDTH} {height:.0f}">'

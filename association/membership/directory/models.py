@@ -36,7 +36,7 @@ class MembersPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         verbose_name = "page des adhérents"
 
     @path("", name="list")
-    def list_members(self, request):
+    def list_members(self, request: HttpRequest) -> HttpResponse:
         """Serve the search results, grouped by college, as a list and on a map."""
         search = members.MemberSearch(request.GET)
         return self.render(
@@ -50,7 +50,7 @@ class MembersPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         )
 
     @path("partenaires/", name="partners")
-    def list_partners(self, request):
+    def list_partners(self, request: HttpRequest) -> HttpResponse:
         """Serve the list of partners: organisations that work with the network without being members."""
         return self.render(
             request,
@@ -62,7 +62,7 @@ class MembersPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         )
 
     @path("carte/lieux/", name="points")
-    def points(self, request):
+    def points(self, request: HttpRequest) -> HttpResponse:
         """Serve the map markers of the search results as JSON."""
         search = members.MemberSearch(request.GET)
         points = maps.build_member_markers(search.members(), lambda slug: self.member_url(request, slug))
@@ -73,7 +73,7 @@ class MembersPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         return maps.get_member_positions(members.get_public_memberships())
 
     @path("<slug:slug>/", name="member")
-    def member(self, request, slug):
+    def member(self, request: HttpRequest, slug: str) -> HttpResponse:
         """Serve the page of one member. An organisation that is not a member today gives a 404."""
         membership = self._get_membership_or_404(slug)
         organisation = membership.organisation
@@ -93,7 +93,7 @@ class MembersPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         )
 
     @path("<slug:slug>/dessin/", name="member_picture")
-    def member_picture(self, request, slug):
+    def member_picture(self, request: HttpRequest, slug: str) -> HttpResponse:
         """Serve an SVG map that locates one member in the region."""
         organisation = self._get_membership_or_404(slug).organisation
         drawing = maps.render_svg_map(

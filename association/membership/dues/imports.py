@@ -87,11 +87,13 @@ def find_years(text: str) -> set[int]:
 
 def find_heading_years(headings: Iterable[str]) -> dict[str, int]:
     """Return heading → year, for the headings about the dues of one year, such as « Payé en 2026 »."""
-    return {
-        heading: years.pop()
-        for heading in headings
-        if DUES_HEADING_PATTERN.search(normalise_label(heading)) and len(years := find_years(heading)) == 1
-    }
+    year_by_heading = {}
+    for heading in headings:
+        if DUES_HEADING_PATTERN.search(normalise_label(heading)):
+            years = find_years(heading)
+            if len(years) == 1:
+                year_by_heading[heading] = years.pop()
+    return year_by_heading
 
 
 def suggest_year(labels: FileLabels) -> str:
@@ -99,8 +101,11 @@ def suggest_year(labels: FileLabels) -> str:
 
     Nothing is suggested if the sheet disagrees with the headings.
     """
-    latest = sorted(find_heading_years(labels.headings).values())[-1:]
-    years = {*latest, *find_years(labels.sheet_name)} or find_years(labels.file_name)
+    years = find_years(labels.sheet_name)
+    if year_by_heading := find_heading_years(labels.headings):
+        years.add(max(year_by_heading.values()))
+    if not years:
+        years = find_years(labels.file_name)
     return str(years.pop()) if len(years) == 1 else ""
 
 
@@ -233,11 +238,12 @@ def describe_imported_dues(dues: list[dict]) -> list[str]:
     sentences = []
     calls = [Decimal(due["amount"]) for due in dues if due["is_new_call"]]
     payments = [Decimal(due["received"]) for due in dues if due["received"]]
-    if created := [
+    created = [
         f"{format_count(len(amounts), noun)} ({euros(sum(amounts))})"
         for noun, amounts in (("facture", calls), ("paiement", payments))
         if amounts
-    ]:
+    ]
+    if created:
         sentences.append(
             f"Pour les cotisations, cet import crée {format_list(created)}, avec une numérotation à part. "
             "Aucun e-mail n’est envoyé."
@@ -248,17 +254,21 @@ def describe_imported_dues(dues: list[dict]) -> list[str]:
             "réputé envoyé le 1er janvier de l’année, ou à l’admission, et vous pourrez relancer. S’il reste "
             "à envoyer, ajoutez au fichier une colonne « Appelée le » vide."
         )
-    if count := sum(not due["called_on"] and Decimal(due["amount"]) > 0 for due in dues):
+    uncalled = [due for due in dues if not due["called_on"] and Decimal(due["amount"]) > 0]
+    if count := len(uncalled):
         sentences.append(
             f"{format_count(count, 'cotisation')} {'restent' if count > 1 else 'reste'} à appeler : si "
             "l’appel a déjà été envoyé, remplissez la colonne « Appelée le » sur toutes les lignes."
         )
-    if undated := sum(due.get("paid_on") == timezone.localdate().isoformat() for due in dues):
+    paid_today = [due for due in dues if due.get("paid_on") == timezone.localdate().isoformat()]
+    if undated := len(paid_today):
         sentences.append(
             f"La date d’aujourd’hui sera enregistrée pour {format_count(undated, 'paiement')}. Pour une "
             "autre date, remplissez la colonne « Reçu le »."
         )
-    if early := sum(int(due["paid_on"][:4]) < due["year"] - 1 for due in dues if due.get("paid_on")):
+    paid = [due for due in dues if due.get("paid_on")]
+    paid_early = [due for due in paid if date.fromisoformat(due["paid_on"]).year < due["year"] - 1]
+    if early := len(paid_early):
         sentences.append(
             f"Vérifiez la colonne « Reçu le » : pour {format_count(early, 'paiement')}, la date précède de "
             "plus d’un an l’année de la cotisation."
@@ -268,7 +278,7 @@ def describe_imported_dues(dues: list[dict]) -> list[str]:
 
 def write_to_ledger(due: Due, values: dict, user: User | None) -> dict[str, object]:
     """Record the call and the payment that a staged row adds, and return their primary keys."""
-    created = {"invoice": None, "payment": None}
+    created: dict[str, object] = {"invoice": None, "payment": None}
     if values["called_on"] and due.invoice is None:
         on = date.fromisoformat(values["called_on"])
         due_on = date.fromisoformat(values["due_on"])
@@ -359,12 +369,13 @@ class DueReader(LineReader):
         due = dues.get((membership.pk, year))
         college = periods[-1].college_id
         rate = self.rates.get((college, year))
-        if is_assumed := due is None and self._is_assumed_called(cells, year):
+        is_assumed = due is None and self._is_assumed_called(cells, year)
+        if is_assumed:
             cells["called_on"] = min(max(date(year, 1, 1), membership.active_from), self.today)
         outcome = compare_imported_due(
-            due and get_account(due),
+            get_account(due) if due else None,
             parse_imported_due(cells),
-            college_rate=rate and rate.get_price(organisation)[0],
+            college_rate=rate.get_price(organisation).amount if rate else None,
             payment_days=self.payment_days,
             today=self.today,
         )

@@ -16,7 +16,7 @@ from association.custom_fields import uses
 from association.custom_fields.models import CustomField
 from association.finance.models import Invoice, euro_field
 from association.membership.dues.querysets import DueQuerySet
-from association.membership.dues.rules import ArrearsRule, find_bracket, format_number, parse_brackets
+from association.membership.dues.rules import ArrearsRule, Price, find_bracket, format_number, parse_brackets
 from association.membership.models.colleges import College
 from association.membership.models.memberships import Membership
 from association.organisations.models import Organisation
@@ -80,10 +80,10 @@ class DuesRate(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.college}, {self.year}"
 
-    def clean(self):
+    def clean(self) -> None:
         try:
             has_brackets = len(parse_brackets(ZERO_EUROS, self.brackets)) > 1
         except ValueError as error:
@@ -93,17 +93,20 @@ class DuesRate(models.Model):
                 {"brackets": "Remplissez à la fois « Tranches selon » et les tranches, ou aucun des deux."}
             )
 
-    def get_price(self, organisation: Organisation) -> tuple[Decimal | None, str]:
+    def get_price(self, organisation: Organisation) -> Price:
         """Return the euros that an organisation owes, and a French sentence about its bracket, if it has one.
 
         The amount is None if the rate has brackets and the organisation's number is unknown.
         """
-        if not (field := self.bracket_field):
-            return self.amount, ""
-        if not (stored := organisation.custom_values.get(field.key)):
-            return None, ""
-        bracket = find_bracket(parse_brackets(self.amount, self.brackets), Decimal(stored))
-        return bracket.amount, f"{field} : {format_number(Decimal(stored))} (tranche : {bracket})"
+        field = self.bracket_field
+        if not field:
+            return Price(self.amount)
+        stored = organisation.custom_values.get(field.key)
+        if not stored:
+            return Price(amount=None)
+        number = Decimal(stored)
+        bracket = find_bracket(parse_brackets(self.amount, self.brackets), number)
+        return Price(bracket.amount, f"{field} : {format_number(number)} (tranche : {bracket})")
 
     def describe_amounts(self) -> str:
         """Return the amount in French, or that of each bracket."""
@@ -167,7 +170,7 @@ class Due(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.membership}, cotisation {self.year}"
 
     @property
@@ -222,7 +225,7 @@ class DuesSettings(BaseGenericSetting):
         """Return the saved settings, or unsaved defaults. Unlike load(), this never writes."""
         return cls.objects.first() or cls()
 
-    def clean(self):
+    def clean(self) -> None:
         super().clean()
         if self.arrears_suspend_vote and not self.article.strip():
             raise ValidationError({"article": "Indiquez l’article des statuts qui suspend le droit de vote."})

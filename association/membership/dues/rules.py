@@ -78,8 +78,9 @@ def evaluate_voting_right(unpaid: Iterable[UnpaidDue], rule: ArrearsRule, on: da
             f"Il reste dû {owed}. Le vote sera suspendu après le {end_on:%d/%m/%Y}, sauf paiement{article}.",
             late,
         )
-    return VotingRight(False, f"Vote suspendu depuis le {end_on + timedelta(days=1):%d/%m/%Y} : il reste dû "
-                   f"{owed}{article}.", late)  # fmt: skip
+    suspended_on = end_on + timedelta(days=1)
+    explanation = f"Vote suspendu depuis le {suspended_on:%d/%m/%Y} : il reste dû {owed}{article}."
+    return VotingRight(False, explanation, late)
 
 
 def _oldest_first_key(overdue: UnpaidDue) -> tuple[date, int]:
@@ -107,19 +108,42 @@ class DueState(TextChoices):
         return frozenset({cls.CALLED, cls.PARTLY, cls.LATE})
 
 
-def prorate(amount: Decimal, year: int, start_on: date | None, end_on: date | None) -> tuple[Decimal, str]:
+@dataclass(frozen=True)
+class Price:
+    """What a rate asks of one organisation.
+
+    Attributes:
+        amount: Euros, or None if they cannot be known.
+        bracket: A French sentence about its bracket. It is empty for a single rate.
+    """
+
+    amount: Decimal | None
+    bracket: str = ""
+
+
+@dataclass(frozen=True)
+class ProRata:
+    """The euros owed for a part of a year, and the French reason that a call or a credit note prints."""
+
+    amount: Decimal
+    reason: str
+
+
+def prorate(amount: Decimal, year: int, start_on: date | None, end_on: date | None) -> ProRata:
     """Return the share of a yearly amount for the days of membership in that year, and its French reason.
 
     Args:
         start_on: The first day of membership, or None for a member from before that year.
         end_on: The first day after the membership, or None if it goes on.
     """
-    first = date(year, 1, 1)
-    after = date(year + 1, 1, 1)
-    days = max((min(end_on or after, after) - max(start_on or first, first)).days, 0)
-    length = (after - first).days
+    year_start = date(year, 1, 1)
+    next_year_start = date(year + 1, 1, 1)
+    period_start = max(start_on or year_start, year_start)
+    period_end = min(end_on or next_year_start, next_year_start)
+    days = max((period_end - period_start).days, 0)
+    length = (next_year_start - year_start).days
     reason = f"Au prorata de la durée d’adhésion : {format_count(days, 'jour')} sur {length}"
-    return round_to_cents(amount * days / length), reason
+    return ProRata(round_to_cents(amount * days / length), reason)
 
 
 # Rates by bracket of a number, such as the beds of a facility.
@@ -160,7 +184,9 @@ def parse_brackets(base_amount: Decimal, text: str) -> list[Bracket]:
     """
     amounts: dict[Decimal, Decimal] = {}
     for line in filter(str.strip, text.splitlines()):
-        if not (match := BRACKET_PATTERN.fullmatch("".join(line.lower().split()))):
+        compact = "".join(line.lower().split())
+        match = BRACKET_PATTERN.fullmatch(compact)
+        if not match:
             raise ValueError(f"« {line} » est illisible. Écrivez le seuil, puis le montant : « 400 : 1200 ».")
         threshold, amount = (Decimal(number.replace(",", ".")) for number in match.groups())
         if not threshold or threshold in amounts:
@@ -286,7 +312,7 @@ def _set_call(
             result.errors.append(f"{message} {recorded_date:%d/%m/%Y}.")
     if not result.amount and not recorded.called_on:
         return
-    default_on = result.received_on and min(result.received_on, imported.due_on or today, today)
+    default_on = min(result.received_on, imported.due_on or today, today) if result.received_on else None
     result.called_on = recorded.called_on or imported.called_on or default_on
     if result.called_on is None:
         if imported.due_on:
@@ -317,5 +343,6 @@ def _add_payment(
     result.received_on = imported.paid_on or today
     if result.received_on > today:
         result.errors.append("La date du paiement ne peut pas être dans le futur.")
-    if total > (limit := result.amount - (present.written_off if present else 0)):
+    limit = result.amount - present.written_off if present else result.amount
+    if total > limit:
         result.errors.append(f"Le paiement dépasse les {euros(limit)} dus.")

@@ -79,7 +79,9 @@ class OrganisationView(OrganisationPage, TemplateView):
         represented = Organisation.objects.represented_by(self.request.user)
         representatives = organisation.representatives.select_related("person")
         not_ended = [row for row in representatives if not has_ended(row)]
+        holders_first = sorted(not_ended, key=lambda row: (row.kind != row.Kind.HOLDER, row.start_on))
         proposals = list(organisation.proposals.select_related("proposed_by")[:MAX_PROPOSALS_SHOWN])
+        waiting = next((proposal for proposal in proposals if proposal.is_waiting), None)
         return super().get_context_data(**kwargs) | {
             "page_title": str(organisation),
             "represents_parent": represented.filter(pk=organisation.parent_id).exists(),
@@ -87,10 +89,10 @@ class OrganisationView(OrganisationPage, TemplateView):
             "contacts": organisation.contacts.all(),
             "sites": organisation.sites.filter(closed_on=None).order_by("search_text"),
             "membership": self.membership(),
-            "representatives": sorted(not_ended, key=lambda row: (row.kind != row.Kind.HOLDER, row.start_on)),
+            "representatives": holders_first,
             "past": [row for row in representatives if row not in not_ended],
             "people": get_current_affiliations(organisation).count(),
-            "waiting": next((proposal for proposal in proposals if proposal.is_waiting), None),
+            "waiting": waiting,
             "proposals": [get_proposal_context(proposal) for proposal in proposals],
             "today": today(),
             "confirmed_at": Confirmation.objects.get_last_confirmed_at(organisation),

@@ -26,6 +26,7 @@ from association.membership.rules.lifecycle import EventKind, get_effective_date
 from association.membership.services.membership_import import (
     CHILD_MODELS,
     MembershipPlan,
+    MembershipToUndo,
     find_undo_blockers,
     remove_additions,
     write_memberships,
@@ -111,11 +112,11 @@ class MembershipsFormat(RecordFormat):
         if not counts:
             return []
         rules_url = reverse("wagtailsettings:edit", args=["membership", "membershiprules"])
-        warnings = [
-            f"{format_count(count, 'organisation')} ne {'seront' if count > 1 else 'sera'} pas "
-            f"{'membres' if count > 1 else 'membre'}, parce qu’il manque {format_list(missing)}."
-            for missing, count in counts.most_common()
-        ]
+        warnings = []
+        for missing, count in counts.most_common():
+            subject = format_count(count, "organisation")
+            outcome = "ne seront pas membres" if count > 1 else "ne sera pas membre"
+            warnings.append(f"{subject} {outcome}, parce qu’il manque {format_list(missing)}.")
         hint = 'Choisissez les textes à signer dans les <a href="{}">règles d’adhésion</a>.'
         return [*warnings, format_html(hint, rules_url)]
 
@@ -144,15 +145,18 @@ class MembershipsFormat(RecordFormat):
         return find_undo_blockers({effect.object_id: effect.undo_data for effect in effects})
 
     def restore(self, effects, audit_builder):
-        restored = remove_additions(
-            [(effect.object_id, effect.undo_data, effect.before) for effect in effects]
+        results = remove_additions(
+            [MembershipToUndo(effect.object_id, effect.undo_data, effect.before) for effect in effects]
         )
         lines = {effect.object_id: effect.row.line for effect in effects}
         return [
             audit_builder.build_entry(
-                membership, "backoffice.import_restore", line=lines[pk], deleted=deleted
+                result.membership,
+                "backoffice.import_restore",
+                line=lines[result.membership.pk],
+                deleted=result.is_deleted,
             )
-            for pk, membership, deleted in restored
+            for result in results
         ]
 
     def export_rows(self):
@@ -184,11 +188,10 @@ class MembershipReader(LineReader):
         recorded: MembershipIndex,
     ) -> None:
         line_result.title = str(organisation or cells.get("organisation") or "")[:250]
-        existing = (
-            recorded.find_membership(organisation, cells.get("applied_on"), line_result)
-            if organisation
-            else RecordedMembership()
-        )
+        if organisation:
+            existing = recorded.find_membership(organisation, cells.get("applied_on"), line_result)
+        else:
+            existing = RecordedMembership()
         if existing.history.is_new:
             self._check_new_membership(cells, line_result)
             existing.signatures_waived = bool(cells.get("admitted_on"))
@@ -209,9 +212,10 @@ class MembershipReader(LineReader):
         if line_result.is_rejected:
             return
         line_result.object_id = existing.membership_id
-        line_result.state = (
-            State.NEW if existing.history.is_new else State.CHANGED if to_add else State.UNCHANGED
-        )
+        if existing.history.is_new:
+            line_result.state = State.NEW
+        else:
+            line_result.state = State.CHANGED if to_add else State.UNCHANGED
         line_result.values = vars(self._build_plan(organisation, existing, to_add, cells))
 
     def _check_new_membership(self, cells: dict, line_result: LineResult) -> None:
@@ -236,11 +240,8 @@ class MembershipReader(LineReader):
             line_result.add_error(
                 "Indiquez à la fois la nature et la date de la fin d’adhésion.", "Fin : nature"
             )
-        signatures = [
-            signature
-            for name in SIGNATURE_COLUMN_TEXTS
-            if (signature := self._parse_signature(name, cells, line_result))
-        ]
+        parsed = [self._parse_signature(name, cells, line_result) for name in SIGNATURE_COLUMN_TEXTS]
+        signatures = [signature for signature in parsed if signature]
         return MembershipRowData(
             sort_in_lifecycle_order(events), signatures, cells.get("college"), cells.get("college_since")
         )
@@ -248,22 +249,24 @@ class MembershipReader(LineReader):
     def _parse_signature(self, name: str, cells: dict, line_result: LineResult) -> SignatureData | None:
         """Return the row's signature of one text, or None if its cells are empty or invalid."""
         kind, label, signed = SIGNATURE_COLUMN_TEXTS[name]
-        version, day, *signatory_parts = [
-            cells.get(f"{name}_{part}") or "" for part in ("version", "on", "by", "as")
-        ]
+        version = cells.get(f"{name}_version") or ""
+        day = cells.get(f"{name}_on") or ""
+        signatory_parts = [cells.get(f"{name}_by") or "", cells.get(f"{name}_as") or ""]
         if not any([version, day, *signatory_parts]):
             return None
         if not day:
             line_result.add_error("Indiquez la date de la signature.", f"{label} : {signed} le")
             return None
         versions = [text for (text_kind, _), text in self.texts.items() if text_kind == kind]
-        text = (
-            self.texts.get((kind, normalise_label(version))) if version or len(versions) != 1 else versions[0]
-        )
+        if version or len(versions) != 1:
+            text = self.texts.get((kind, normalise_label(version)))
+        else:
+            text = versions[0]
         if text is None:
-            message = (
-                "Cette version n’est pas enregistrée." if version or not versions else "Dites quelle version."
-            )
+            if version or not versions:
+                message = "Cette version n’est pas enregistrée."
+            else:
+                message = "Dites quelle version."
             line_result.add_error(message, f"{label} : version", version)
             return None
         return SignatureData(text.pk, kind, day, *signatory_parts)
@@ -276,23 +279,26 @@ class MembershipReader(LineReader):
         cells: dict,
     ) -> MembershipPlan:
         names = {text.pk: str(text) for text in self.texts.values()}
-        return MembershipPlan(
-            organisation=organisation.pk,
-            membership=existing.membership_id,
-            events=[_to_json_dict(event) for event in to_add.events],
-            signatures=[
-                _to_json_dict(signature) | {"label": names[signature.text]} for signature in to_add.signatures
-            ],
-            period=to_add.period
-            and {
+        events = [_to_json_dict(event) for event in to_add.events]
+        signatures = [
+            _to_json_dict(signature) | {"label": names[signature.text]} for signature in to_add.signatures
+        ]
+        period = None
+        if to_add.period:
+            previous = existing.history.period
+            period = {
                 "college": to_add.period.college,
                 "name": str(self.colleges[to_add.period.college]),
                 "start_on": to_add.period.start_on.isoformat(),
                 "decision": cells.get("college_decision") or "",
-                "before": str(self.colleges[existing.history.period.college])
-                if existing.history.period
-                else "",
-            },
+                "before": str(self.colleges[previous.college]) if previous else "",
+            }
+        return MembershipPlan(
+            organisation=organisation.pk,
+            membership=existing.membership_id,
+            events=events,
+            signatures=signatures,
+            period=period,
             missing=[] if existing.signatures_waived else to_add.missing,
             signatures_waived=existing.signatures_waived,
         )

@@ -108,20 +108,21 @@ def build_membership_history(membership: Membership) -> MembershipHistory:
     """Return the history of a membership whose events, signatures and college periods are prefetched."""
     periods = list(membership.college_periods.all())
     last = periods[-1] if periods else None
-    return MembershipHistory(
-        [EventData(event.kind, event.on, event.decision, event.reason) for event in membership.events.all()],
-        [
-            SignatureData(
-                signature.text_id,
-                signature.text.kind,
-                signature.signed_on,
-                signature.signatory,
-                signature.capacity,
-            )
-            for signature in membership.signatures.all()
-        ],
-        CollegePeriodData(last.college_id, last.start_on) if last else None,
-    )
+    period = CollegePeriodData(last.college_id, last.start_on) if last else None
+    events = [
+        EventData(event.kind, event.on, event.decision, event.reason) for event in membership.events.all()
+    ]
+    signatures = [
+        SignatureData(
+            signature.text_id,
+            signature.text.kind,
+            signature.signed_on,
+            signature.signatory,
+            signature.capacity,
+        )
+        for signature in membership.signatures.all()
+    ]
+    return MembershipHistory(events, signatures, period)
 
 
 def build_membership_export_row(membership: Membership) -> SimpleNamespace:
@@ -147,7 +148,7 @@ def build_membership_export_row(membership: Membership) -> SimpleNamespace:
     if admission := history.get_event(EventKind.ADMISSION):
         line |= {"admitted_on": admission.on, "admission_decision": admission.decision}
     for name, (kind, *_) in SIGNATURE_COLUMN_TEXTS.items():
-        signatures = [s for s in membership.signatures.all() if s.text.kind == kind]
+        signatures = [signature for signature in membership.signatures.all() if signature.text.kind == kind]
         if signatures:
             last = max(signatures, key=lambda signature: signature.signed_on)
             line |= {

@@ -56,13 +56,12 @@ from cms.imports.models import ImportBatch, ImportEffect
 from cms.imports.reading import FileLine
 from cms.imports.records import State, lock_records
 
-ORGANISATIONS, MEMBERSHIPS, PEOPLE, REPRESENTATIVES, DUES = FORMATS = (
-    OrganisationsFormat(),
-    MembershipsFormat(),
-    PeopleFormat(),
-    RepresentativesFormat(),
-    DuesFormat(),
-)
+ORGANISATIONS = OrganisationsFormat()
+MEMBERSHIPS = MembershipsFormat()
+PEOPLE = PeopleFormat()
+REPRESENTATIVES = RepresentativesFormat()
+DUES = DuesFormat()
+FORMATS = (ORGANISATIONS, MEMBERSHIPS, PEOPLE, REPRESENTATIVES, DUES)
 ORGANISATION_REFERENCE = "Organisation : référence"
 #: A dash stands for an empty cell, as under a year for which nothing was due.
 DASHES = frozenset("-–—/")
@@ -291,7 +290,8 @@ class WorkbookRun:
         for line in self.lines:
             key = _get_organisation_key(line.cells)
             part = LinePart(line, self.headings["organisation"], {}, "Organisation")
-            line.result.keys, line.result.title = [key], line.cells.get(NAME, "")[:250]
+            line.result.keys = [key]
+            line.result.title = line.cells.get(NAME, "")[:250]
             line.result.values = {"recorded_organisation": None}
             if line.number in references:
                 part.supplied = {REFERENCE: references[line.number], "Raison sociale": "", TOWN: ""}
@@ -430,7 +430,10 @@ class WorkbookRun:
         result.values["dues"] = [row.values for row in rows.get(DUES.name, ())]
         result.values["term_count"] = len(rows.get(REPRESENTATIVES.name, ()))
         is_new = any(row.state == State.NEW for row in rows.get(MEMBERSHIPS.name, ()))
-        result.state = State.NEW if is_new else State.CHANGED if rows else State.UNCHANGED
+        if is_new:
+            result.state = State.NEW
+        else:
+            result.state = State.CHANGED if rows else State.UNCHANGED
 
 
 def _skip_unreadable_due(result: LineResult) -> None:

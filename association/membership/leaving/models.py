@@ -34,5 +34,5 @@ class Resignation(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Démission {elide('de', self.membership)}"

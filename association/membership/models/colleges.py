@@ -28,5 +28,5 @@ class College(models.Model):
         verbose_name_plural = "collèges"
         ordering = ["order", "name"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name

@@ -71,7 +71,7 @@ class Membership(ExclusiveEndMixin, models.Model):
             ("sign_membership", "Enregistrer signature d’adhésion"),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return str(self.organisation)
 
     def get_backoffice_url(self) -> str:
@@ -121,7 +121,7 @@ class CollegePeriod(ExclusiveEndMixin, models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.college}, depuis le {self.start_on:%d/%m/%Y}"
 
 
@@ -144,5 +144,5 @@ class MembershipEvent(models.Model):
         ordering = ["on", "id"]
         indexes = [models.Index(fields=["membership", "kind", "on"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_kind_display()} le {self.on:%d/%m/%Y}"

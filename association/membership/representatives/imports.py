@@ -39,7 +39,10 @@ class RepresentativesFormat(TermFormat):
     def get_field_values(self, cells, line_result, known):
         organisation = known.organisation(cells, line_result)
         person = known.person(cells, line_result, organisation)
-        values = {"organisation": organisation and organisation.pk, "person": person and person.pk}
+        values = {
+            "organisation": organisation.pk if organisation else None,
+            "person": person.pk if person else None,
+        }
         return values | {name: cells[name] for name in self.updatable_fields if name in cells}
 
     def write(self, rows, audit_builder):

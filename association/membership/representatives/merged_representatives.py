@@ -28,9 +28,8 @@ def merge_representatives(
     terms = [_make_term(row, row.pk in survivor_ids, merging_people) for row in rows.values()]
     pieces = {key: [] for key in rows}
     for scope in sorted({_get_scope(row, merging_people) for row in rows.values()}):
-        for piece in resolve_term_conflicts(
-            item for item in terms if _get_scope(rows[item.key], merging_people) == scope
-        ):
+        scope_terms = [term for term in terms if _get_scope(rows[term.key], merging_people) == scope]
+        for piece in resolve_term_conflicts(scope_terms):
             pieces[piece.key].append(piece)
     inherited_decisions = _get_inherited_decisions(terms, pieces, rows)
     drops = [DropStep(row) for row in discarded]
@@ -46,14 +45,16 @@ def merge_representatives(
             continue
         # The existing row keeps the earliest piece that has its original role, if there is one.
         first, *others = sorted(pieces[key], key=lambda item: (item.role != row.kind, item.start_on))
-        changes = _get_changes(row, first) | (
-            {"decision": inherited_decisions[key]} if key in inherited_decisions else {}
-        )
+        changes = _get_changes(row, first)
+        if key in inherited_decisions:
+            changes["decision"] = inherited_decisions[key]
         adds += [AddStep(_build_row(row, piece, sides, merging_people)) for piece in others]
         if key not in survivor_ids:
             moves.append(MoveStep([row], changes))
+        elif changes and row.kind == DEPUTY:
+            shorter.append(ChangeStep(row, changes))
         elif changes:
-            (shorter if row.kind == DEPUTY else longer).append(ChangeStep(row, changes))
+            longer.append(ChangeStep(row, changes))
     # This order satisfies the database constraints at every step: deputies' terms are shortened first, then
     # holders' terms are extended, then the other rows are moved or added.
     notices = [

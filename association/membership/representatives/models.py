@@ -1,5 +1,7 @@
 """The model for the holder and the deputies who represent a member organisation."""
 
+from typing import ClassVar
+
 from django.db import models
 from django.db.models import Q
 
@@ -38,7 +40,7 @@ class Representative(Dated):
     is_authorised: bool
     was_member: bool
 
-    objects = RepresentativeQuerySet.as_manager()
+    objects: ClassVar = RepresentativeQuerySet.as_manager()
 
     class Meta:
         verbose_name = "représentant"
@@ -61,7 +63,7 @@ class Representative(Dated):
         ]
         indexes = [models.Index(fields=["person", "end_on"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.person}, {self.get_kind_display().lower()} pour {self.organisation}"
 
     @property

@@ -25,25 +25,28 @@ def resolve_term_conflicts(terms: Iterable[MergedTerm]) -> list[MergedTerm]:
     terms = sorted(terms, key=lambda term: (not term.is_kept, term.start_on))
     holders: list[MergedTerm] = []
     deputies = []
-    for term in (term for term in terms if term.role == HOLDER):
+    for term in terms:
+        if term.role != HOLDER:
+            continue
         remaining = term.subtract(holders)
         same_person = [other for other in holders if other.person == term.person]
         demoted = [piece for part in term.subtract(remaining) for piece in part.subtract(same_person)]
         holders += remaining
         deputies += [replace(piece, role=DEPUTY) for piece in demoted]
     deputy_terms: list[MergedTerm] = []
-    for term in [*(term for term in terms if term.role == DEPUTY), *deputies]:
-        deputy_terms += term.subtract(
-            other for other in [*holders, *deputy_terms] if other.person == term.person
-        )
+    original_deputies = [term for term in terms if term.role == DEPUTY]
+    for term in original_deputies + deputies:
+        same_person = [other for other in holders + deputy_terms if other.person == term.person]
+        deputy_terms += term.subtract(same_person)
     return _join_extensions([*holders, *deputy_terms], {term.key: term for term in terms})
 
 
 def _join_extensions(pieces: list[MergedTerm], originals: dict[Hashable, MergedTerm]) -> list[MergedTerm]:
     """Join each piece of the absorbed record to the kept term that it extends, if there is one."""
     kept = [piece for piece in pieces if piece.is_kept]
+    absorbed = [piece for piece in pieces if not piece.is_kept]
     remaining = []
-    for piece in (piece for piece in pieces if not piece.is_kept):
+    for piece in absorbed:
         position = next((n for n, term in enumerate(kept) if _is_extension(piece, term, originals)), None)
         if position is None:
             remaining.append(piece)

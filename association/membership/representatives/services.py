@@ -58,9 +58,8 @@ def notify_previous_holders(
     for organisation_id, rows in before.items():
         terms = after[merged_into or organisation_id]
         for representative in _select_representatives_to_notify(rows):
-            if get_remaining_terms(rows) != get_remaining_terms(terms) or (
-                merged_into and representative.was_member
-            ):
+            has_changed = get_remaining_terms(rows) != get_remaining_terms(terms)
+            if has_changed or (merged_into and representative.was_member):
                 context = {
                     "person": representative.person,
                     "organisation": representative.organisation,
@@ -77,9 +76,8 @@ def notify_previous_holders(
 
 def notify_of_suspension(organisation: Organisation, day: date) -> None:
     """E-mail the holder that the member is suspended and no longer convened. The reason is not given."""
-    for representative in _select_representatives_to_notify(
-        get_unexpired_terms([organisation.pk])[organisation.pk]
-    ):
+    terms = get_unexpired_terms([organisation.pk])[organisation.pk]
+    for representative in _select_representatives_to_notify(terms):
         queue_email(
             kind="membership.suspended",
             to=representative.person.preferred_email,
@@ -178,7 +176,8 @@ def _get_email_owners(addresses: set[str | None]) -> dict[str, set[int]]:
     verified: dict[str, set[int]] = defaultdict(set)
     unverified: dict[str, set[int]] = defaultdict(set)
     for email in emails:
-        (unverified if email.is_unverified_third_party else verified)[email.address].add(email.person_id)
+        owners = unverified if email.is_unverified_third_party else verified
+        owners[email.address].add(email.person_id)
     return unverified | verified
 
 

@@ -152,9 +152,8 @@ def _add_events(history: MembershipHistory, row: MembershipRowData, result: Memb
         elif saved is None:
             result.events.append(event)
         elif saved.on != event.on:
-            saved_on, given_on = (
-                _format_date(get_displayed_date(row.kind, row.on)) for row in (saved, event)
-            )
+            saved_on = _format_date(get_displayed_date(saved.kind, saved.on))
+            given_on = _format_date(get_displayed_date(event.kind, event.on))
             result.errors.append(f"{label} : enregistrée le {saved_on}, et non le {given_on}.")
         else:
             for new_text, saved_text in ((event.decision, saved.decision), (event.reason, saved.reason)):
@@ -238,7 +237,8 @@ def _validate_event_sequence(
             yield f"{label} le {_format_date(event.on)} : plus ancienne que l’événement précédent ({last})."
             return
         if past:
-            signed = MembershipHistory(signatures=[s for s in signatures if s.on <= event.on]).signed()
+            earlier_signatures = [signature for signature in signatures if signature.on <= event.on]
+            signed = MembershipHistory(signatures=earlier_signatures).signed()
             # The status is not None, because the earlier events are all dated on or before this one.
             status = cast("Status", compute_membership_state(past, signed, event.on, required).status)
             if status not in ALLOWED_STATUSES_BY_EVENT.get(event.kind, ()):

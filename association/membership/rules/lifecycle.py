@@ -142,9 +142,7 @@ def _compute_status(events: list[DatedEvent], start: date | None, on: date) -> S
         return Status.CANDIDATE
     if start is None or on < start:
         return Status.ADMITTED
-    suspension_events = [k for k in kinds if k in (EventKind.SUSPENSION, EventKind.REINSTATEMENT)]
-    return (
-        Status.SUSPENDED
-        if suspension_events and suspension_events[-1] == EventKind.SUSPENSION
-        else Status.ACTIVE
-    )
+    suspension_events = [kind for kind in kinds if kind in (EventKind.SUSPENSION, EventKind.REINSTATEMENT)]
+    if suspension_events and suspension_events[-1] == EventKind.SUSPENSION:
+        return Status.SUSPENDED
+    return Status.ACTIVE

@@ -39,22 +39,15 @@ class MemberComparison:
     """The members on two dates, `now` and `before`, each given as one MemberSnapshot per member."""
 
     def __init__(self, now: Iterable[MemberSnapshot], before: Iterable[MemberSnapshot]) -> None:
-        self._now = list(now)
-        self._before = list(before)
-        self._counts = [
-            Counter((member.college, member.department) for member in members)
-            for members in self.member_lists
-        ]
-
-    @property
-    def member_lists(self) -> tuple[list[MemberSnapshot], list[MemberSnapshot]]:
-        """The members now and the members before."""
-        return self._now, self._before
+        self.now = list(now)
+        self.before = list(before)
+        self._counts_now = Counter((member.college, member.department) for member in self.now)
+        self._counts_before = Counter((member.college, member.department) for member in self.before)
 
     @property
     def places(self) -> set[tuple[str | None, str | None]]:
         """Every (college, department) pair that has a member on either date."""
-        return set().union(*self._counts)
+        return set(self._counts_now) | set(self._counts_before)
 
     def count(
         self, college: str | EllipsisType | None = ..., department: str | EllipsisType | None = ...
@@ -63,24 +56,22 @@ class MemberComparison:
 
         An omitted argument matches every value, whereas None matches the members for which it is unknown.
         """
-        return MemberCount(
-            *(
-                sum(
-                    number
-                    for (member_college, member_department), number in counts.items()
-                    if college in (..., member_college) and department in (..., member_department)
-                )
-                for counts in self._counts
-            )
-        )
+        now = 0
+        before = 0
+        for place in self.places:
+            member_college, member_department = place
+            if college in (..., member_college) and department in (..., member_department):
+                now += self._counts_now[place]
+                before += self._counts_before[place]
+        return MemberCount(now, before)
 
     def get_arrivals(self) -> list[MemberSnapshot]:
         """Return the current members that were not members before, sorted by name."""
-        return self._missing(self._now, self._before)
+        return self._missing(self.now, self.before)
 
     def get_departures(self) -> list[MemberSnapshot]:
         """Return the earlier members that are no longer members, sorted by name."""
-        return self._missing(self._before, self._now)
+        return self._missing(self.before, self.now)
 
     @staticmethod
     def _missing(members: list[MemberSnapshot], others: list[MemberSnapshot]) -> list[MemberSnapshot]:

@@ -40,12 +40,15 @@ def register_usage_check(trace: Callable[[Membership], str]) -> Callable[[Member
 def get_usages(membership: Membership) -> list[str]:
     """Return the French names of the records that use a membership. If there is none, it can be deleted."""
     attached = find_referencing_models(Membership, [membership.pk], excluded_models=OWNED_MODELS)
-    return [str(name) for _, name in attached] + [
-        name for check in _usage_checks if (name := check(membership))
-    ]
+    usages = [str(name) for _, name in attached]
+    for check in _usage_checks:
+        if usage := check(membership):
+            usages.append(usage)
+    return usages
 
 
 def check_unused(membership: Membership) -> None:
+    """Raise BusinessRuleError if other records use a membership. The message names them."""
     if usages := get_usages(membership):
         raise BusinessRuleError(
             f"Cette adhésion est utilisée ({format_list(usages)}) : elle reste dans les registres. Mettez-y "

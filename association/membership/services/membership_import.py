@@ -65,8 +65,11 @@ class MembershipPlan:
 
     def overlaps(self, other: MembershipPlan) -> bool:
         """Return whether two new memberships have at least one day in common."""
-        first, second = ((plan.events[0]["on"], plan.ended_on or MAX_ISO_DATE) for plan in (self, other))
-        return first[0] < second[1] and second[0] < first[1]
+        start = self.events[0]["on"]
+        end = self.ended_on or MAX_ISO_DATE
+        other_start = other.events[0]["on"]
+        other_end = other.ended_on or MAX_ISO_DATE
+        return start < other_end and other_start < end
 
 
 @dataclass
@@ -86,6 +89,23 @@ class WrittenMembership:
     audit_entries: list
 
 
+@dataclass(frozen=True)
+class MembershipToUndo:
+    """What an import saved for one membership, as in WrittenMembership. A new one has no `snapshot`."""
+
+    pk: int
+    created: dict
+    snapshot: dict | None
+
+
+@dataclass(frozen=True)
+class UndoneMembership:
+    """A membership that undoing an import has deleted, or else restored."""
+
+    membership: Membership
+    is_deleted: bool
+
+
 def write_memberships(plans: Sequence[MembershipPlan], *, user: User | None) -> list[WrittenMembership]:
     """Save the plans and return one result per plan, in the same order.
 
@@ -96,7 +116,8 @@ def write_memberships(plans: Sequence[MembershipPlan], *, user: User | None) -> 
     """
     memberships = _get_or_create_memberships(plans)
     snapshots = [
-        _make_snapshot(m) if plan.membership else None for plan, m in zip(plans, memberships, strict=True)
+        _make_snapshot(membership) if plan.membership else None
+        for plan, membership in zip(plans, memberships, strict=True)
     ]
     created: list[dict] = [defaultdict(list) for _ in plans]
     _add_events(plans, memberships, created, user)
@@ -105,17 +126,14 @@ def write_memberships(plans: Sequence[MembershipPlan], *, user: User | None) -> 
     _refresh_statuses(memberships, created, snapshots)
     _end_representatives(plans, memberships, snapshots, user)
     child_ids = _get_child_ids(memberships)
-    attached = _get_other_references([m.pk for m in memberships])
-    return [
-        WrittenMembership(
-            membership,
-            snapshot,
-            {name: [row.pk for row in rows[name]] for name in CHILD_MODELS}
-            | {"under": child_ids[membership.pk], "attached": attached[membership.pk]},
-            list(_get_audit_entries(plan)),
-        )
-        for plan, membership, snapshot, rows in zip(plans, memberships, snapshots, created, strict=True)
-    ]
+    attached = _get_other_references([membership.pk for membership in memberships])
+    written = []
+    for plan, membership, snapshot, rows in zip(plans, memberships, snapshots, created, strict=True):
+        created_ids = {name: [row.pk for row in rows[name]] for name in CHILD_MODELS}
+        related = {"under": child_ids[membership.pk], "attached": attached[membership.pk]}
+        entries = list(_get_audit_entries(plan))
+        written.append(WrittenMembership(membership, snapshot, created_ids | related, entries))
+    return written
 
 
 def _get_or_create_memberships(plans: Sequence[MembershipPlan]) -> list[Membership]:
@@ -226,7 +244,8 @@ def _refresh_statuses(
     periods = {period.membership_id: period for period in open_periods}
     closed = []
     for membership, rows, snapshot in zip(memberships, created, snapshots, strict=True):
-        if membership.ended_on and (period := periods.get(membership.pk)):
+        period = periods.get(membership.pk)
+        if membership.ended_on and period:
             period.end_on = membership.ended_on
             closed.append(period)
             if snapshot is not None and period.pk not in {row.pk for row in rows["periods"]}:
@@ -334,43 +353,35 @@ def find_undo_blockers(written: Mapping[int, dict]) -> dict[int, str]:
     return reasons
 
 
-def remove_additions(written: Sequence[tuple[int, dict, dict | None]]) -> list[tuple[int, Membership, bool]]:
-    """Undo what an import saved.
-
-    Args:
-        written: (primary key, created, snapshot) for each membership, as in WrittenMembership. `snapshot` is
-            None for a membership that the import created.
-
-    Returns:
-        (primary key, membership, whether it was deleted) for each membership.
-    """
-    memberships = Membership.objects.select_related("organisation").in_bulk(
-        [pk for pk, created, snapshot in written]
-    )
+def remove_additions(written: Sequence[MembershipToUndo]) -> list[UndoneMembership]:
+    """Undo what an import saved. Return the deleted memberships, then the restored ones."""
+    memberships = Membership.objects.select_related("organisation").in_bulk([item.pk for item in written])
     for name in ("signatures", "events", "periods"):
-        rows = [row for _, created, _ in written for row in created[name]]
+        rows = [row for item in written for row in item.created[name]]
         CHILD_MODELS[name].objects.filter(pk__in=rows).delete()
     reopened = []
     restored = []
-    for pk, _, snapshot in written:
+    deleted = []
+    for item in written:
+        membership = memberships[item.pk]
+        snapshot = item.snapshot
         if snapshot is None:
+            deleted.append(membership)
             continue
         reopened += snapshot["reopened"]
         for key, values in snapshot.get("representatives", ()):
-            with suppress(
-                BusinessRuleError, ObjectDoesNotExist
-            ):  # The term has been reassigned, or the person has left.
-                representatives.restore(
-                    row=Representative(pk=key, **deserialize_values(Representative, values))
-                )
-        memberships[pk].updated_at = parse_datetime(snapshot["updated_at"])
-        restored.append(memberships[pk])
+            # The term may have been reassigned, or the person may have left.
+            with suppress(BusinessRuleError, ObjectDoesNotExist):
+                term = Representative(pk=key, **deserialize_values(Representative, values))
+                representatives.restore(row=term)
+        membership.updated_at = parse_datetime(snapshot["updated_at"])
+        restored.append(membership)
     compute_statuses(restored)
     CollegePeriod.objects.filter(pk__in=[int(pk) for pk in reopened]).update(end_on=None)
     if restored:
         # An upsert would overwrite the restored updated_at.
         Membership.objects.bulk_update(restored, [*STATUS_FIELDS, "updated_at"], batch_size=100)
-    deleted_results = [(pk, memberships[pk], True) for pk, _, snapshot in written if snapshot is None]
-    restored_results = [(pk, memberships[pk], False) for pk, _, snapshot in written if snapshot is not None]
-    Membership.objects.filter(pk__in=[pk for pk, _, _ in deleted_results]).delete()
-    return deleted_results + restored_results
+    Membership.objects.filter(pk__in=[membership.pk for membership in deleted]).delete()
+    results = [UndoneMembership(membership, is_deleted=True) for membership in deleted]
+    results += [UndoneMembership(membership, is_deleted=False) for membership in restored]
+    return results

@@ -73,7 +73,8 @@ def check_can_apply(
         raise BusinessRuleError(f"« {organisation} » est fermée depuis le {organisation.closed_on:%d/%m/%Y}.")
     if None in ends:
         raise BusinessRuleError(f"« {organisation} » a déjà une adhésion en cours.")
-    if ends and on < (last_end := max(filter(None, ends))):
+    last_end = max(filter(None, ends), default=None)
+    if last_end and on < last_end:
         raise BusinessRuleError(
             f"La précédente adhésion de « {organisation} » court jusqu’au {get_last_day(last_end):%d/%m/%Y}."
         )
@@ -186,7 +187,11 @@ def dissolve(*, membership: Membership, on: date, reason: str = "", user: User |
 def merge(
     *, membership: Membership, into: Organisation, on: date, reason: str = "", user: User | None = None
 ) -> Membership:
-    """End the membership of an organisation that is absorbed by the organisation `into`."""
+    """End the membership of an organisation that is absorbed by the organisation `into`.
+
+    Raises:
+        BusinessRuleError: `into` is the member itself, or the status or the date does not allow a merger.
+    """
     if into.pk == membership.organisation_id:
         raise BusinessRuleError("Une organisation ne peut pas fusionner avec elle-même.")
     membership = _apply_event(membership, EventKind.MERGER, on, reason=reason, user=user, allow_future=True)
@@ -326,6 +331,7 @@ def lock_membership(membership: Membership) -> Membership:
 
 
 def check_event_allowed(membership: Membership, kind: EventKind) -> None:
+    """Raise BusinessRuleError if a membership has an end date, or its status does not allow an event."""
     check_no_end_date(membership)
     if membership.status not in ALLOWED_STATUSES_BY_EVENT[kind]:
         raise BusinessRuleError(
@@ -334,6 +340,7 @@ def check_event_allowed(membership: Membership, kind: EventKind) -> None:
 
 
 def check_no_end_date(membership: Membership) -> None:
+    """Raise BusinessRuleError if a membership has ended, or is already due to end."""
     if not membership.ended_on:
         return
     verb = "est terminée depuis" if membership.ended_on <= timezone.localdate() else "se termine déjà"
@@ -354,5 +361,6 @@ def set_territorial_network(
             user=user,
             changes={"territorial_network": [row.territorial_network, territorial_network]},
         )
-        membership.territorial_network = row.territorial_network = territorial_network
+        membership.territorial_network = territorial_network
+        row.territorial_network = territorial_network
         row.save(update_fields=["territorial_network", "updated_at"])

@@ -65,7 +65,8 @@ def _set_site_host(url: str) -> None:
     """
     url_parts = urlsplit(url)
     hostname = url_parts.hostname or "localhost"
-    port = url_parts.port or (443 if url_parts.scheme == "https" else 80)
+    default_port = 443 if url_parts.scheme == "https" else 80
+    port = url_parts.port or default_port
     site = Site.objects.filter(is_default_site=True).first()
     if site and not Site.objects.filter(hostname=hostname, port=port).exists():
         site.hostname = hostname

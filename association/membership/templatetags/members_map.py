@@ -14,7 +14,9 @@ register = template.Library()
 def members_summary(context) -> dict | None:
     """Return the number of members and the URL of their directory, or None without either."""
     page = get_section_page(context["request"], MembersPage)
-    total = page and cached(
+    if page is None:
+        return None
+    total = cached(
         "member count", lambda: sum(college.member_count for college in College.objects.with_member_count())
     )
     return {"url": page.get_url(context["request"]), "total": total} if total else None

@@ -119,4 +119,4 @@ def test_organisation_chosen_by_staff_is_listed_first(visitor):
     accepted_application = applications.accept(
         application=application, organisation=chosen, seen=snapshot, user=None
     )
-    assert find_similar_organisations(accepted_application)[0][0] == chosen
+    assert find_similar_organisations(accepted_application)[0].organisation == chosen

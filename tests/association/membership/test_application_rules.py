@@ -25,7 +25,7 @@ def test_final_application_state_allows_no_transition(actions):
     for action in actions:
         if is_action_allowed(state, action):
             assert not is_final
-            state = APPLICATION_TRANSITIONS[action][1]
+            state = APPLICATION_TRANSITIONS[action].target
             is_final = state in FINAL_APPLICATION_STATES
 
 
@@ -73,7 +73,9 @@ MEMBERS = st.lists(st.tuples(st.sampled_from("ABCDEF"), st.booleans()), max_size
 
 @given(MEMBERS)
 def test_progress_counts_each_member_once(members):
-    rows, total = campaigns.count_signatures_by_college(members)
+    progress = campaigns.count_signatures_by_college(members)
+    rows = progress.colleges
+    total = progress.overall
     assert total.total == len(members) == sum(row.total for row in rows)
     assert total.signed == sum(signed for _, signed in members)
     assert all(0 <= row.signed <= row.total for row in rows)
@@ -89,8 +91,8 @@ def test_extra_signature_never_lowers_college_progress(members, data):
     number = data.draw(st.integers(0, len(members) - 1))
     after = [(college, True) if rank == number else (college, signed)
              for rank, (college, signed) in enumerate(members)]  # fmt: skip
-    before_rows = campaigns.count_signatures_by_college(members)[0]
-    after_rows = campaigns.count_signatures_by_college(after)[0]
+    before_rows = campaigns.count_signatures_by_college(members).colleges
+    after_rows = campaigns.count_signatures_by_college(after).colleges
     assert all(old.share <= new.share for old, new in zip(before_rows, after_rows, strict=True))
 
 

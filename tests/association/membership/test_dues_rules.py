@@ -27,16 +27,16 @@ DAYS = st.integers(-400, 400).map(lambda days: TODAY + timedelta(days=days))
 
 @given(SUMS, DAYS)
 def test_shares_before_and_after_a_day_add_up_to_the_amount(amount, day):
-    before = prorate(amount, 2026, None, day)[0]
-    after = prorate(amount, 2026, day, None)[0]
+    before = prorate(amount, 2026, None, day).amount
+    after = prorate(amount, 2026, day, None).amount
     assert 0 <= before <= amount
     assert before + after == amount
 
 
 def test_member_admitted_on_21_december_owes_eleven_days():
-    amount, reason = prorate(Decimal(600), 2026, date(2026, 12, 21), None)
-    assert amount == Decimal("18.08")
-    assert "sur 365" in reason
+    share = prorate(Decimal(600), 2026, date(2026, 12, 21), None)
+    assert share.amount == Decimal("18.08")
+    assert "sur 365" in share.reason
 
 
 RULE = ArrearsRule(suspends=True, grace_days=30, article="article 8 des statuts")

@@ -182,7 +182,7 @@ def test_large_call_leaves_its_files_and_emails_to_the_worker(monkeypatch):
     monkeypatch.setattr(dues, "MAX_IMMEDIATE_CALLS", 1)
     owing(organisation=factories.OrganisationFactory(billing_email="compta@essai.invalid"))
     owing()
-    assert dues.call_all(year=2026) == (2, 1, "")
+    assert dues.call_all(year=2026) == dues.CallResult(called_count=2, email_count=1, errors="")
     assert not Message.objects.exists() and not InvoiceFile.objects.exists()
     for row in [*DBTaskResult.objects.filter(task_path__endswith="send_invoice")] * 2:
         row.task.call(*row.args_kwargs["args"])

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 
 import django_filters
 from django import forms
@@ -35,18 +36,26 @@ class OpenCampaignForm(forms.Form):
     )
 
 
-def build_recipient_preview(organisations: Sequence[Organisation]) -> tuple[list[list[str]], int]:
-    """Return [organisation name, e-mail address] rows, and the number of organisations with an address.
+@dataclass(frozen=True)
+class RecipientPreview:
+    """[Organisation name, e-mail address] rows, and the number of organisations that have an address."""
 
-    Organisations without an address come first.
-    """
+    rows: list[list[str]]
+    email_count: int
+
+
+def build_recipient_preview(organisations: Sequence[Organisation]) -> RecipientPreview:
+    """Return who would be written to. Organisations without an address come first."""
     reachable = get_organisation_recipients(organisation.pk for organisation in organisations)
-    rows = [
-        [str(organisation), reachable[organisation.pk].address if organisation.pk in reachable else ""]
-        for organisation in organisations
-    ]
-    rows.sort(key=lambda row: row[1] != "")
-    return [[name, address or "sans adresse : ne recevra rien"] for name, address in rows], len(reachable)
+    with_address = []
+    without_address = []
+    for organisation in organisations:
+        recipient = reachable.get(organisation.pk)
+        if recipient and recipient.address:
+            with_address.append([str(organisation), recipient.address])
+        else:
+            without_address.append([str(organisation), "sans adresse : ne recevra rien"])
+    return RecipientPreview(without_address + with_address, len(reachable))
 
 
 class RecipientPreviewMixin:
@@ -61,11 +70,11 @@ class RecipientPreviewMixin:
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
             "headings": ("Adhérent", "Destinataire"),
-            "rows": self.preview[0],
+            "rows": self.preview.rows,
         }
 
     @cached_property
-    def preview(self) -> tuple[list[list[str]], int]:
+    def preview(self) -> RecipientPreview:
         return build_recipient_preview(list(self.get_organisations_to_email()))
 
 
@@ -79,7 +88,8 @@ class OpenCampaignView(RecipientPreviewMixin, ActionView):
         return services.get_member_organisations()
 
     def get_consequences(self):
-        rows, number = self.preview
+        rows = self.preview.rows
+        number = self.preview.email_count
         return [
             (
                 f"{format_count(len(rows), 'adhérent')} à interroger. {format_count(number, 'e-mail')} à "
@@ -113,7 +123,7 @@ class SendConfirmationRemindersView(RecipientPreviewMixin, TransitionView):
 
     def get_consequences(self):
         return [
-            f"{format_count(self.preview[1], 'rappel')} par e-mail, avec un lien personnel.",
+            f"{format_count(self.preview.email_count, 'rappel')} par e-mail, avec un lien personnel.",
             f"Une organisation est relancée au plus une fois tous les {services.REMINDER_DAYS} jours.",
         ]
 
@@ -160,7 +170,7 @@ class CampaignInspectView(RecordInspectView):
     def progress_section(self) -> TableSection:
         """Return the table of answer counts by college, in which each college links to its answers."""
         answers = self.object.confirmations.with_progress().with_college(self.object.opened_on)
-        counts = {}
+        counts: dict[int | None, Counter[str]] = {}
         colleges = {}
         for college, name, status in answers.order_by("pk").values_list(
             "college_id", "college_name", "progress"
@@ -175,7 +185,7 @@ class CampaignInspectView(RecordInspectView):
             ]
             for college in sorted(colleges, key=lambda pk: order.get(pk, len(order)))
         ]
-        total = sum(counts.values(), Counter())
+        total: Counter[str] = sum(counts.values(), Counter())
         if rows:
             rows.append([format_answers_link(self.object, None, "Total"), *get_progress_cells(total)])
         headings = ["Collège", "Interrogés", *ConfirmationProgress.labels, "Ont répondu"]
@@ -190,7 +200,9 @@ def get_progress_cells(counts: Counter[str]) -> list[int | str]:
 
 
 def format_answers_link(campaign: ConfirmationCampaign, college: int | None, label: str) -> str:
-    query = {"campaign": campaign.pk} | ({"college": college} if college else {})
+    query = {"campaign": campaign.pk}
+    if college:
+        query["college"] = college
     return format_html('<a href="{}">{}</a>', reverse("confirmation:index", query=query), label)
 
 
@@ -312,11 +324,9 @@ def build_confirmations_section(organisation: Organisation) -> TableSection:
 
 def format_proposal_link(confirmation: Confirmation) -> str:
     proposal = confirmation.proposal
-    return (
-        link_to_record(proposal, f"Voir et décider ({proposal.get_state_display().lower()})")
-        if proposal
-        else ""
-    )
+    if proposal:
+        return link_to_record(proposal, f"Voir et décider ({proposal.get_state_display().lower()})")
+    return ""
 
 
 class ConfirmationFilterSet(WagtailFilterSet):
@@ -338,7 +348,8 @@ class ConfirmationViewSet(RecordViewSet):
 
     model = Confirmation
     icon = "form"
-    add_enabled = edit_enabled = False
+    add_enabled = False
+    edit_enabled = False
     inspect_view_class = ConfirmationInspectView
     filterset_class = ConfirmationFilterSet
     search_fields = ("organisation__search_text",)

@@ -206,7 +206,8 @@ class ProposalViewSet(RecordViewSet):
 
     model = ChangeProposal
     icon = "clipboard-list"
-    add_enabled = edit_enabled = False
+    add_enabled = False
+    edit_enabled = False
     inspect_view_class = ProposalInspectView
     filterset_class = ProposalFilterSet
     search_fields = ("organisation__search_text",)

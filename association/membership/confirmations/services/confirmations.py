@@ -201,16 +201,19 @@ def settle(*, confirmation: Confirmation, settlement: str, user: User | None = N
 
 
 def check_accepts_answers(campaign: ConfirmationCampaign) -> None:
+    """Raise BusinessRuleError if a campaign no longer takes answers."""
     if not campaign.accepts_answers():
         raise BusinessRuleError("Cette confirmation n’est plus ouverte : ses liens ne sont plus valables.")
 
 
 def check_not_closed(campaign: ConfirmationCampaign) -> None:
+    """Raise BusinessRuleError if a campaign is closed."""
     if campaign.closed_at:
         raise BusinessRuleError("Cette confirmation est déjà close.")
 
 
 def check_to_settle(confirmation: Confirmation) -> None:
+    """Raise BusinessRuleError unless an answer asks for changes of people that staff have not handled."""
     if not confirmation.remarks:
         raise BusinessRuleError("Aucun changement de personnes n’a été demandé.")
     if confirmation.settled_at:

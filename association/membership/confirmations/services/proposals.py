@@ -302,12 +302,10 @@ def _notify_author(proposal: ChangeProposal) -> None:
     if not user.is_active:
         return
     person = getattr(user, "person", None)
-    _send_decision_email(
-        proposal,
-        (person and person.preferred_email) or user.email,
-        person.formal_name if person else str(user),
-        person,
-    )
+    if person:
+        _send_decision_email(proposal, person.preferred_email or user.email, person.formal_name, person)
+    else:
+        _send_decision_email(proposal, user.email, str(user), None)
 
 
 def _notify_link_recipient(proposal: ChangeProposal) -> None:
@@ -315,6 +313,11 @@ def _notify_link_recipient(proposal: ChangeProposal) -> None:
     recipient = get_organisation_recipient(proposal.organisation) if proposal.confirmations.exists() else None
     if recipient:
         _send_decision_email(proposal, recipient.address, recipient.name, recipient.record)
+
+
+def _format_field_labels(names: Iterable[str]) -> str:
+    labels = [get_proposal_field_label(name) for name in names]
+    return format_list(labels) if labels else ""
 
 
 def _send_decision_email(proposal: ChangeProposal, address: str, name: str, recipient: Model | None) -> None:
@@ -326,12 +329,8 @@ def _send_decision_email(proposal: ChangeProposal, address: str, name: str, reci
         context={
             "proposal": proposal,
             "name": name,
-            "accepted": format_list([get_proposal_field_label(name) for name in proposal.accepted])
-            if proposal.accepted
-            else "",
-            "declined": format_list([get_proposal_field_label(name) for name in declined])
-            if declined
-            else "",
+            "accepted": _format_field_labels(proposal.accepted),
+            "declined": _format_field_labels(declined),
         },
         recipient=recipient,
         key=f"membership.proposal:{proposal.pk}",

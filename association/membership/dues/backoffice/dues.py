@@ -55,44 +55,36 @@ class DueInspectView(RecordInspectView):
         return [*invoice_buttons, *super().get_action_buttons()]
 
     def get_sections(self):
+        due_fields = [("Adhérent", lambda due: link_to_record(due.membership))]
+        if self.object.transferred_to:
+            due_fields.append(("Facturée après la fusion à", "transferred_to"))
+        due_fields += ["year", "college", ("Tarif", format_amount)]
+        if self.object.bracket:
+            due_fields.append("bracket")
+        due_fields += [
+            ("Réduction", format_reduction),
+            "reduction_reason",
+            ("Reçu", lambda due: euros(due.paid)),
+            ("Reste dû", lambda due: euros(due.outstanding)),
+        ]
+        call_fields = [
+            ("Document et paiements", lambda due: link_to_record(due.invoice) if due.invoice else None),
+            ("Appelée le", "called_on"),
+            ("Échéance", "due_on"),
+            ("Dernière relance", lambda due: due.invoice.reminded_on if due.invoice else None),
+        ]
         return [
-            self.build_fields_section(
-                "Cotisation",
-                [
-                    ("Adhérent", lambda due: link_to_record(due.membership)),
-                    *(
-                        [("Facturée après la fusion à", "transferred_to")]
-                        if self.object.transferred_to
-                        else []
-                    ),
-                    "year",
-                    "college",
-                    ("Tarif", format_amount),
-                    *(["bracket"] if self.object.bracket else []),
-                    ("Réduction", format_reduction),
-                    "reduction_reason",
-                    ("Reçu", lambda due: euros(due.paid)),
-                    ("Reste dû", lambda due: euros(due.outstanding)),
-                ],
-            ),
-            self.build_fields_section(
-                "Appel",
-                [
-                    ("Document et paiements", lambda due: due.invoice and link_to_record(due.invoice)),
-                    ("Appelée le", "called_on"),
-                    ("Échéance", "due_on"),
-                    ("Dernière relance", lambda due: due.invoice and due.invoice.reminded_on),
-                ],
-            ),
+            self.build_fields_section("Cotisation", due_fields),
+            self.build_fields_section("Appel", call_fields),
         ]
 
 
 @detail_buttons.register
 def due_buttons(record, user) -> list[Button]:
     """Return the link from a call for dues to its due."""
-    due = (
-        isinstance(record, Invoice) and user.has_perm("membership.view_due") and getattr(record, "due", None)
-    )
+    if not isinstance(record, Invoice) or not user.has_perm("membership.view_due"):
+        return []
+    due = getattr(record, "due", None)
     return [Button("Voir la cotisation", url=due.get_backoffice_url(), icon_name="tag")] if due else []
 
 
@@ -172,14 +164,17 @@ class DueIndexView(RecordIndexView):
 
     def export_rows(self, queryset):
         """Yield the rows of the list, followed by a row of totals."""
-        sums = [ZERO_EUROS, ZERO_EUROS, ZERO_EUROS]
+        amount = ZERO_EUROS
+        paid = ZERO_EUROS
+        outstanding = ZERO_EUROS
         for due in queryset:
-            sums = [
-                total + value
-                for total, value in zip(sums, (due.net_amount, due.paid, due.outstanding), strict=True)
-            ]
+            amount += due.net_amount
+            paid += due.paid
+            outstanding += due.outstanding
             yield from super().export_rows([due])
-        yield ["", "Total", "", "", "", *sums, *[""] * (len(self.viewset.export) - 8)]
+        totals = ["", "Total", "", "", "", amount, paid, outstanding]
+        padding = [""] * (len(self.viewset.export) - len(totals))
+        yield totals + padding
 
 
 class DueViewSet(RecordViewSet):
@@ -188,7 +183,8 @@ class DueViewSet(RecordViewSet):
     model = Due
     import_format_name = "memberships"
     icon = "tag"
-    add_enabled = edit_enabled = False
+    add_enabled = False
+    edit_enabled = False
     index_view_class = DueIndexView
     inspect_view_class = DueInspectView
     filterset_class = DueFilterSet
@@ -226,7 +222,7 @@ class DueViewSet(RecordViewSet):
         ("Reste dû", "outstanding"),
         ("Appelée le", "called_on"),
         ("Échéance", "due_on"),
-        ("N° de l’appel", lambda due: due.invoice and due.invoice.number),
+        ("N° de l’appel", lambda due: due.invoice.number if due.invoice else None),
         ("Motif de la réduction", "reduction_reason"),
     ]
 

@@ -127,8 +127,10 @@ class ReduceDueView(DueTransitionView):
     success_message = "le nouveau montant est enregistré."
 
     def get_initial(self):
-        amount, reason = dues.get_pro_rata(self.object)
-        return {"amount": amount, "reason": reason} if amount < self.object.net_amount else {}
+        share = dues.get_pro_rata(self.object)
+        if share.amount < self.object.net_amount:
+            return {"amount": share.amount, "reason": share.reason}
+        return {}
 
     def get_consequences(self):
         due = self.object

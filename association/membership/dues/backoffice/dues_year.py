@@ -47,12 +47,12 @@ class DuesTotals:
     """
 
     number: int = 0
-    amount: object = ZERO_EUROS
-    paid: object = ZERO_EUROS
-    outstanding: object = ZERO_EUROS
-    late: object = ZERO_EUROS
+    amount: Decimal = ZERO_EUROS
+    paid: Decimal = ZERO_EUROS
+    outstanding: Decimal = ZERO_EUROS
+    late: Decimal = ZERO_EUROS
     late_number: int = 0
-    waived: object = ZERO_EUROS
+    waived: Decimal = ZERO_EUROS
 
     def add(self, due: Due) -> None:
         self.number += 1
@@ -80,7 +80,7 @@ COLUMN_HEADINGS = ("Collège", "Adhérents", "Dû", "Reçu", "Reste dû", "dont 
 def get_totals_by_college(year: int) -> tuple[list[tuple[College, DuesTotals]], DuesTotals]:
     """Return the totals of a year's dues for each college, and the grand total, in two queries."""
     year_dues = Due.objects.filter(year=year).with_balance()
-    by_college = {}
+    by_college: dict[int, DuesTotals] = {}
     for due in year_dues.order_by("pk"):
         by_college.setdefault(due.college_id, DuesTotals()).add(due)
     colleges = College.objects.filter(pk__in=by_college).order_by("order", "name")
@@ -134,11 +134,9 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
     def get(self, request, *args, **kwargs):
         self.rows, self.total = get_totals_by_college(self.year)
         export_format = request.GET.get("export")
-        return (
-            self.export(export_format)
-            if export_format in ("csv", "xlsx")
-            else super().get(request, *args, **kwargs)
-        )
+        if export_format in ("csv", "xlsx"):
+            return self.export(export_format)
+        return super().get(request, *args, **kwargs)
 
     def export(self, export_format: str) -> HttpResponseBase:
         rows = [[str(name), *get_export_values(line)] for name, line in [*self.rows, ("Total", self.total)]]
@@ -152,6 +150,8 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
         )
 
     def get_context_data(self, **kwargs):
+        without_due = notices.link_to_members(dues.get_members_without_due(self.year)) if self.rows else ""
+        buttons = self.get_action_buttons() if self.user_has_permission("manage") else []
         return super().get_context_data(**kwargs) | {
             "year": self.year,
             "headings": COLUMN_HEADINGS,
@@ -164,8 +164,8 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
             "late_url": self.list_url(state=DueState.LATE),
             "rates": self.has_rates,
             "uncalled": notices.get_uncalled_work(Due.objects.filter(year=self.year)),
-            "without_due": self.rows and notices.link_to_members(dues.get_members_without_due(self.year)),
-            **arrange_actions(self.get_action_buttons() if self.user_has_permission("manage") else []),
+            "without_due": without_due,
+            **arrange_actions(buttons),
         }
 
     def list_url(self, **query: object) -> str:
@@ -191,7 +191,8 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
             build_action_button(view, reverse(f"due:{view.name}", args=[self.year]), view is next_view)
             for view in (CopyRatesView, PrepareDuesView, CallAllView)
         ]
-        if self.total.late_number and (url := get_reminder_url(Source.DUES)):
+        url = get_reminder_url(Source.DUES) if self.total.late_number else ""
+        if url:
             buttons.insert(0, build_action_button(RemindView, url, True) | {"label": "Relancer les impayés"})
         return buttons
 
@@ -210,7 +211,7 @@ class DuesYearActionView(DuesYearMixin, ActionView):
     permission_required = "manage"
     template_name = "association/membership/backoffice/dues_action.html"
     reject_stale_preview = True
-    headings = ()
+    headings: tuple[str, ...] = ()
 
     def get_page_subtitle(self):
         return f"Année {self.year}"
@@ -240,16 +241,13 @@ class CopyRatesView(DuesYearActionView):
     def rows(self):
         current_rates = dues.get_rates(self.year)
         previous_rates = dues.get_rates(self.year - 1)
-        return [
-            [
-                str(college),
-                previous_rates[college.pk].describe_amounts()
-                if college.pk in previous_rates
-                else "aucun montant",
-                describe_new_rate(current_rates.get(college.pk), previous_rates.get(college.pk)),
-            ]
-            for college in College.objects.filter(in_use=True)
-        ]
+        rows = []
+        for college in College.objects.filter(in_use=True):
+            current = current_rates.get(college.pk)
+            previous = previous_rates.get(college.pk)
+            last_year = previous.describe_amounts() if previous else "aucun montant"
+            rows.append([str(college), last_year, describe_new_rate(current, previous)])
+        return rows
 
     def perform(self, data):
         new_rates = dues.copy_rates(year=self.year, user=self.request.user, **data)
@@ -274,13 +272,15 @@ class PrepareDuesView(DuesYearActionView):
     @cached_property
     def prorated_amounts(self) -> dict[Membership, Decimal]:
         """The pro rata amount of each new due whose member is there for only a part of the year."""
-        return {
-            membership: amount
-            for group in self.plan.colleges_with_rate
-            for membership in group.members
-            if (amount := prorate(group.amount, self.year, membership.active_from, membership.ended_on)[0])
-            < group.amount
-        }
+        amounts = {}
+        for group in self.plan.colleges:
+            if group.amount is None:
+                continue
+            for membership in group.members:
+                share = prorate(group.amount, self.year, membership.active_from, membership.ended_on)
+                if share.amount < group.amount:
+                    amounts[membership] = share.amount
+        return amounts
 
     def describe_amount(self, membership: Membership, amount: Decimal) -> str:
         prorated = self.prorated_amounts.get(membership)
@@ -299,11 +299,11 @@ class PrepareDuesView(DuesYearActionView):
         ]
         changed = [
             [
-                str(due.membership),
+                str(change.due.membership),
                 "montant, tranche ou collège corrigé",
-                f"{euros(due.amount)} → {self.describe_amount(due.membership, amount)}",
+                f"{euros(change.due.amount)} → {self.describe_amount(change.due.membership, change.amount)}",
             ]
-            for due, _, amount in self.plan.changed
+            for change in self.plan.changed
         ]
         return [*new, *changed]
 
@@ -349,7 +349,8 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
 
     def get_missing_email_warnings(self) -> list[str]:
         """Return a sentence about the members that have no e-mail address, if there are any."""
-        count = sum(due.membership.organisation_id not in self.recipients_by_id for due in self.selected_dues)
+        organisation_ids = [due.membership.organisation_id for due in self.selected_dues]
+        count = sum(1 for pk in organisation_ids if pk not in self.recipients_by_id)
         if not count:
             return []
         return [
@@ -365,13 +366,19 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
 
     def link_to_missing_details(self, organisation: Organisation) -> str:
         missing = describe_missing_details(organisation)
-        return missing and link_to_billing_details(organisation, missing, self.request.path)
+        if not missing:
+            return ""
+        return link_to_billing_details(organisation, missing, self.request.path)
 
     def get_rejection_warnings(self) -> list[str]:
         """Return the sentences about what would stop the calls, or get them rejected by a public body."""
         organisations = [due.membership.organisation for due in self.selected_dues]
         warnings = get_seller_warnings()
-        if count := sum(bool(describe_missing_details(organisation)) for organisation in organisations):
+        incomplete = [
+            organisation for organisation in organisations if describe_missing_details(organisation)
+        ]
+        if incomplete:
+            count = len(incomplete)
             warnings.append(
                 f"{format_count(count, 'adhérent')} à compléter, en tête de liste : un établissement public "
                 "ne paie qu’un appel déposé sur Chorus Pro avec ses références."
@@ -432,7 +439,6 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
         ]
 
     def perform(self, data):
-        called, emailed, errors = dues.call_all(year=self.year, user=self.request.user, **data)
-        self.success_message = (
-            f"{format_count(called, 'cotisation appelée')}. {describe_email_count(emailed)}. {errors}"
-        )
+        result = dues.call_all(year=self.year, user=self.request.user, **data)
+        called = format_count(result.called_count, "cotisation appelée")
+        self.success_message = f"{called}. {describe_email_count(result.email_count)}. {result.errors}"

@@ -60,9 +60,10 @@ def describe_missing_numbers(plan: DuesPreparationPlan) -> list[str]:
     prepared = set(Due.objects.filter(year=plan.year).values_list("membership", flat=True))
     members: dict[tuple[str, str], list[Membership]] = {}
     for membership, name in plan.without_number.items():
-        outcome = (
-            "Montant déjà préparé conservé" if membership.pk in prepared else "Pas de cotisation ni d’appel"
-        )
+        if membership.pk in prepared:
+            outcome = "Montant déjà préparé conservé"
+        else:
+            outcome = "Pas de cotisation ni d’appel"
         members.setdefault((outcome, name), []).append(membership)
     return [
         format_html(

@@ -35,7 +35,8 @@ def get_voting_rights(
     owed = Due.objects.owed(on).filter(invoice__organisation__in=unpaid)
     rows = owed.values_list("invoice__organisation", "year", "outstanding_sum", "due_on")
     # Nobody loses a vote over dues that staff cannot see.
-    for pk, year, outstanding, due_on in rows if is_available(Due) else ():
-        unpaid[pk].append(rules.UnpaidDue(year, round_to_cents(outstanding), due_on))
+    if is_available(Due):
+        for pk, year, outstanding, due_on in rows:
+            unpaid[pk].append(rules.UnpaidDue(year, round_to_cents(outstanding), due_on))
     rule = DuesSettings.current().arrears_rule
     return {pk: rules.evaluate_voting_right(unpaid_dues, rule, on) for pk, unpaid_dues in unpaid.items()}

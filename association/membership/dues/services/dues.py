@@ -22,7 +22,7 @@ from association.finance.services.invoices import (
     issue_invoice,
     lock_invoices,
 )
-from association.membership.dues.rules import DueState, prorate
+from association.membership.dues.rules import DueState, Price, ProRata, prorate
 from association.membership.models import College, Due, DuesRate, Membership
 from association.membership.representatives.services import (
     get_billing_addresses,
@@ -59,14 +59,31 @@ class CollegeTotal:
         return (self.amount or ZERO_EUROS) * len(self.members)
 
 
+@dataclass(frozen=True)
+class DueChange:
+    """A due that no longer follows its rate, with its new college and its new amount in euros."""
+
+    due: Due
+    college_id: int
+    amount: Decimal
+
+
+@dataclass(frozen=True)
+class CallResult:
+    """The numbers of dues called and of e-mails queued, and the error messages of the other dues."""
+
+    called_count: int
+    email_count: int
+    errors: str
+
+
 @dataclass
 class DuesPreparationPlan:
     """The dues that preparing a year creates or updates, and the members that it has to skip."""
 
     year: int
     colleges: list[CollegeTotal]
-    #: A (due, new college id, new amount) tuple for each due whose rate has changed and that will be updated.
-    changed: list[tuple[Due, int, Decimal]]
+    changed: list[DueChange]
     #: The memberships that have no college on the reference date.
     without_college: list[Membership]
     existing_count: int
@@ -110,8 +127,12 @@ def copy_rates(*, year: int, decision: str, user: User | None = None) -> list[Du
     colleges = list(College.objects.select_for_update(of=("self",)).filter(in_use=True))
     colleges_with_rate = set(DuesRate.objects.filter(year=year).values_list("college", flat=True))
     previous_rates = {rate.college_id: rate for rate in DuesRate.objects.filter(year=year - 1)}
-    new_rates = [
-        DuesRate(
+    new_rates = []
+    for college in colleges:
+        previous = previous_rates.get(college.pk)
+        if previous is None or college.pk in colleges_with_rate:
+            continue
+        rate = DuesRate(
             college=college,
             year=year,
             amount=previous.amount,
@@ -119,15 +140,12 @@ def copy_rates(*, year: int, decision: str, user: User | None = None) -> list[Du
             brackets=previous.brackets,
             decision=decision,
         )
-        for college in colleges
-        if (previous := previous_rates.get(college.pk)) and college.pk not in colleges_with_rate
-    ]
+        new_rates.append(rate)
     if not new_rates:
-        reason = (
-            f"{year} a déjà un montant pour chaque collège"
-            if previous_rates
-            else f"aucun n’est fixé pour {year - 1}"
-        )
+        if previous_rates:
+            reason = f"{year} a déjà un montant pour chaque collège"
+        else:
+            reason = f"aucun n’est fixé pour {year - 1}"
         raise BusinessRuleError(f"Aucun montant à reprendre : {reason}.")
     for rate in new_rates:
         rate.save()
@@ -166,9 +184,8 @@ def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparati
     updatable_dues = {
         due.membership_id: due for due in _get_updatable_dues(year).select_related("membership__organisation")
     }
-    frozen_ids = (
-        set(Due.objects.filter(year=year).values_list("membership", flat=True)) - updatable_dues.keys()
-    )
+    prepared_ids = set(Due.objects.filter(year=year).values_list("membership", flat=True))
+    frozen_ids = prepared_ids - updatable_dues.keys()
     by_price = defaultdict(list)
     without_college = []
     changed = []
@@ -180,27 +197,24 @@ def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparati
             continue
         rate = rates.get(membership.college_id)
         due = updatable_dues.get(membership.pk)
-        amount, bracket = rate.get_price(membership.organisation) if rate else (None, "")
-        brackets[membership.pk] = bracket
-        existing_count += due is not None
-        if rate and amount is None:
+        price = rate.get_price(membership.organisation) if rate else Price(amount=None)
+        brackets[membership.pk] = price.bracket
+        if due:
+            existing_count += 1
+        if rate and price.amount is None:
             without_number[membership] = str(rate.bracket_field)
         elif due:
-            if amount is not None and (due.amount, due.college_id, due.bracket) != (
-                amount,
-                membership.college_id,
-                bracket,
-            ):
-                changed.append((due, membership.college_id, amount))
+            has_changed = price != Price(due.amount, due.bracket) or due.college_id != membership.college_id
+            if has_changed and price.amount is not None:
+                changed.append(DueChange(due, membership.college_id, price.amount))
         elif membership.college_id is None:
             without_college.append(membership)
         else:
-            by_price[membership.college_id, amount].append(membership)
-    totals = [
-        CollegeTotal(college, amount, by_price[college_id, amount])
-        for college in College.objects.order_by("order", "name")
-        for college_id, amount in sorted(key for key in by_price if key[0] == college.pk)
-    ]
+            by_price[membership.college_id, price.amount].append(membership)
+    totals = []
+    for college in College.objects.order_by("order", "name"):
+        keys = sorted((college_id, amount) for college_id, amount in by_price if college_id == college.pk)
+        totals += [CollegeTotal(college, amount, by_price[college_id, amount]) for college_id, amount in keys]
     return DuesPreparationPlan(
         year, totals, changed, without_college, existing_count, brackets, without_number
     )
@@ -221,9 +235,8 @@ def prepare_dues(
     Raises:
         BusinessRuleError: There is nothing to create or update.
     """
-    list(
-        College.objects.select_for_update(of=("self",)).order_by("pk")
-    )  # This lock lets only one preparation run at a time.
+    # This lock lets only one preparation run at a time.
+    list(College.objects.select_for_update(of=("self",)).order_by("pk"))
     # Lock the dues, so that a concurrent call or reduction either finishes before the amounts are
     # read or waits until the end.
     list(Due.objects.select_for_update(of=("self",)).filter(year=year).order_by("pk"))
@@ -240,12 +253,15 @@ def prepare_dues(
                 bracket=plan.brackets[membership.pk],
             )
             audit.record(due, "membership.prepare_due", user=user, changes={"amount": [None, due.amount]})
-            amount, reason = get_pro_rata(due)
-            if pro_rata and amount < due.amount:
-                reduce_due(due=due, amount=amount, reason=reason, user=user)
-    for due, college, amount in plan.changed:
-        changes = {"amount": [due.amount, amount]}
-        due.amount, due.college_id, due.bracket = amount, college, plan.brackets[due.membership_id]
+            share = get_pro_rata(due)
+            if pro_rata and share.amount < due.amount:
+                reduce_due(due=due, amount=share.amount, reason=share.reason, user=user)
+    for change in plan.changed:
+        due = change.due
+        changes = {"amount": [due.amount, change.amount]}
+        due.amount = change.amount
+        due.college_id = change.college_id
+        due.bracket = plan.brackets[due.membership_id]
         due.save(update_fields=["amount", "college", "bracket", "updated_at"])
         audit.record(due, "membership.prepare_due", user=user, changes=changes)
     return plan
@@ -313,17 +329,19 @@ def call_due(
 def issue_call(due: Due, **options: Any) -> Invoice:
     """Issue the invoice of a due and set `due.invoice`, unsaved. The options are those of issue_invoice()."""
     rate = DuesRate.objects.filter(college=due.college_id, year=due.year).first()
-    details = [
-        rate and rate.decision,
-        due.bracket,
-        due.reduction and f"Tarif de {euros(due.amount)}, réduit. {due.reduction_reason}",
-    ]
+    details = []
+    if rate and rate.decision:
+        details.append(rate.decision)
+    if due.bracket:
+        details.append(due.bracket)
+    if due.reduction:
+        details.append(f"Tarif de {euros(due.amount)}, réduit. {due.reduction_reason}")
     line = InvoiceLine(
         label=f"Cotisation {due.year} : {due.college}",
-        description="\n".join(map(str, filter(None, details))),
+        description="\n".join(details),
         total=due.amount - due.reduction,
     )
-    due.invoice = invoice = issue_invoice(
+    invoice = issue_invoice(
         customer=Customer.from_organisation(due.membership.organisation),
         source=Source.DUES,
         subject=f"Cotisation {due.year}",
@@ -331,6 +349,7 @@ def issue_call(due: Due, **options: Any) -> Invoice:
         income_year=due.year,
         **options,
     )
+    due.invoice = invoice
     return invoice
 
 
@@ -343,31 +362,26 @@ def describe_advance_call(year: int) -> list[str]:
     return [sentence] if year > timezone.localdate().year else []
 
 
-def call_all(*, year: int, due_on: date | None = None, user: User | None = None) -> tuple[int, int, str]:
+def call_all(*, year: int, due_on: date | None = None, user: User | None = None) -> CallResult:
     """Call all the dues of a year that are waiting for their call.
 
     Each due has its own transaction, so one that was called in the meantime does not block the others.
-
-    Returns:
-        The number of dues called, the number of e-mails queued, and the error messages of the other dues.
 
     Raises:
         BusinessRuleError: No due was called. The message gives the reasons.
     """
     waiting = list(get_dues_to_call(year).select_related("membership__organisation"))
     if not waiting:
-        prepared = Due.objects.filter(year=year).exists()
-        raise BusinessRuleError(
-            f"Les cotisations de {year} sont toutes appelées, payées ou exonérées."
-            if prepared
-            else f"Aucune cotisation n’est prête pour {year} : préparez d’abord l’année."
-        )
+        if Due.objects.filter(year=year).exists():
+            raise BusinessRuleError(f"Les cotisations de {year} sont toutes appelées, payées ou exonérées.")
+        raise BusinessRuleError(f"Aucune cotisation n’est prête pour {year} : préparez d’abord l’année.")
     reachable = get_billing_addresses(due.membership.organisation for due in waiting)
     is_large = len(waiting) > MAX_IMMEDIATE_CALLS
     called, errors = _apply_to_each(
         waiting, lambda due: call_due(due=due, due_on=due_on, in_background=is_large, user=user)
     )
-    return len(called), sum(due.membership.organisation_id in reachable for due in called), errors
+    emailed = [due for due in called if due.membership.organisation_id in reachable]
+    return CallResult(called_count=len(called), email_count=len(emailed), errors=errors)
 
 
 def _apply_to_each(dues: Iterable[Due], action: Callable[[Due], object]) -> tuple[list[Due], str]:
@@ -385,7 +399,7 @@ def _apply_to_each(dues: Iterable[Due], action: Callable[[Due], object]) -> tupl
     return done, " ".join(reasons)
 
 
-def get_pro_rata(due: Due) -> tuple[Decimal, str]:
+def get_pro_rata(due: Due) -> ProRata:
     """Return the amount of a due in proportion to the days of membership in its year, and the reason."""
     return prorate(due.amount, due.year, due.membership.active_from, due.membership.ended_on)
 
@@ -418,9 +432,8 @@ def reduce_due(*, due: Due, amount: Decimal, reason: str, user: User | None = No
         due.reduction = maximum - amount
         due.reduction_reason = reason if due.reduction else ""
     due.save(update_fields=["reduction", "reduction_reason", "updated_at"])
-    audit.record(
-        due, "membership.reduce_due" if amount else "membership.exempt_due", user=user, changes=changes
-    )
+    action = "membership.reduce_due" if amount else "membership.exempt_due"
+    audit.record(due, action, user=user, changes=changes)
     return due
 
 
@@ -449,22 +462,26 @@ def lift_exemption(*, due: Due, user: User | None = None) -> Due:
 
 
 def check_to_call(due: Due) -> None:
+    """Raise BusinessRuleError if a due is called, exempt or zero. It needs `with_balance()`."""
     if due.state != DueState.TO_CALL:
         raise BusinessRuleError(f"« {due} » n’est pas à appeler : {DueState(due.state).label.lower()}.")
 
 
 def check_reducible(due: Due) -> None:
+    """Raise BusinessRuleError if a due is zero or written off. It needs `with_balance()`."""
     if not due.net_amount or due.state == DueState.WRITTEN_OFF:
         raise BusinessRuleError(f"« {due} » ne peut pas être réduite : {DueState(due.state).label.lower()}.")
 
 
 def check_exemptible(due: Due) -> None:
+    """Raise BusinessRuleError if a due cannot be reduced, or has received a payment."""
     check_reducible(due)
     if due.paid:
         raise BusinessRuleError(f"« {due} » a déjà reçu un paiement : réduisez plutôt son montant.")
 
 
 def check_exempt(due: Due) -> None:
+    """Raise BusinessRuleError if a due is not exempt, or was transferred to another organisation."""
     if due.state != DueState.EXEMPT:
         raise BusinessRuleError(f"« {due} » n’est pas exonérée.")
     if due.transferred_to:

@@ -58,9 +58,9 @@ def settle_unpaid_dues(
             continue  # It was paid while the lock was awaited.
         is_not_owed = date(due.year, 1, 1) >= on and outcome != UnpaidDuesOutcome.KEEP
         if is_not_owed or (outcome == UnpaidDuesOutcome.PRO_RATA and due.year == on.year):
-            amount, reason = prorate(due.amount, due.year, membership.active_from, on)
-            if amount < due.net_amount:
-                reduce_due(due=due, amount=amount, reason=reason, user=user)
+            share = prorate(due.amount, due.year, membership.active_from, on)
+            if share.amount < due.net_amount:
+                reduce_due(due=due, amount=share.amount, reason=share.reason, user=user)
         elif outcome == UnpaidDuesOutcome.WRITE_OFF:
             reason = f"Fin de l’adhésion le {get_last_day(on):%d/%m/%Y}"
             if due.invoice:
@@ -79,8 +79,9 @@ def _transfer_due(due: Due, into: Organisation, user: User | None) -> None:
     if due.invoice:
         reason = f"Solde facturé à « {into} » après la fusion"
         issue_credit_note(invoice=due.invoice, amount=due.outstanding, reason=reason, user=user)
-        if due.amount - due.outstanding > due.reduction:
-            due.reduction = due.amount - due.outstanding
+        settled = due.amount - due.outstanding
+        if settled > due.reduction:
+            due.reduction = settled
             due.reduction_reason = f"Payé ou réduit avant la fusion, sur l’appel {due.invoice.number}"
     subject = f"Cotisation {due.year}"
     line = InvoiceLine(label=subject, description=f"Solde dû par « {due.membership} »", total=due.outstanding)

@@ -41,20 +41,17 @@ class AcceptApplicationForm(forms.Form):
 
     def person_field(self, application: Application, role: str, label: str, name: str) -> forms.ChoiceField:
         """Return the field for choosing between the similar existing people and a new person, for a role."""
-        first, last, address = (
-            getattr(application, f"{role}_{part}") for part in ("first_name", "last_name", "email")
-        )
+        first = getattr(application, f"{role}_first_name")
+        last = getattr(application, f"{role}_last_name")
+        address = getattr(application, f"{role}_email")
         people = list(find_matching_people(first, last, address).prefetch_related("emails")[:10])
         self.people = getattr(self, "people", {}) | {str(person.pk): person for person in people}
-        choices = [
-            (
-                str(person.pk),
-                f"La fiche {elide('de', person)} ({person.reference}, "
-                f"{person.preferred_email or 'sans adresse'}), "
-                + ("identité non vérifiée" if person.has_unverified_identity else "déjà connue"),
-            )
-            for person in people
-        ]
+        choices = []
+        for person in people:
+            email = person.preferred_email or "sans adresse"
+            identity = "identité non vérifiée" if person.has_unverified_identity else "déjà connue"
+            description = f"La fiche {elide('de', person)} ({person.reference}, {email}), {identity}"
+            choices.append((str(person.pk), description))
         choices.append((NEW_PERSON, f"Une nouvelle fiche au nom {elide('de', name)}, {address}"))
         # Anyone can create an account under any name, so only a matching e-mail address preselects a person.
         email_match = (
@@ -76,19 +73,21 @@ def get_comparison_rows(
     application: Application, organisation: Organisation | None
 ) -> list[dict[str, object]]:
     """Return one template row per submitted value, with the organisation's value where it has the field."""
-    rows = [
-        {
-            "label": Application._meta.get_field(name).verbose_name,
-            "typed": format_field_value(application, name),
-            "is_compared": name in services.COMPARED_FIELDS,
-            "known": format_field_value(organisation, name)
-            if organisation and name in services.COMPARED_FIELDS
-            else "",
-        }
-        for name in services.SUBMITTED_FIELDS
-        if not name.startswith(tuple(role for role, _ in ROLE_LABELS))
-        and (format_field_value(application, name) or (organisation and name in services.COMPARED_FIELDS))
-    ]
+    roles = tuple(role for role, _ in ROLE_LABELS)
+    rows = []
+    for name in services.SUBMITTED_FIELDS:
+        if name.startswith(roles):
+            continue
+        typed = format_field_value(application, name)
+        is_compared = name in services.COMPARED_FIELDS
+        if organisation and is_compared:
+            known = format_field_value(organisation, name)
+        elif typed:
+            known = ""
+        else:
+            continue
+        label = Application._meta.get_field(name).verbose_name
+        rows.append({"label": label, "typed": typed, "is_compared": is_compared, "known": known})
     people = [
         {
             "label": label,

@@ -15,14 +15,23 @@ from wagtail.admin.ui.tables import Column
 from association.membership.joining.backoffice.acceptance import AcceptApplicationView, ApplicationTransition
 from association.membership.joining.rules.applications import ApplicationAction
 from association.membership.joining.services import applications as services
-from association.membership.joining.services.similar_organisations import find_similar_organisations
+from association.membership.joining.services.similar_organisations import (
+    SimilarOrganisation,
+    find_similar_organisations,
+)
 from association.membership.models import Application, Membership
 from association.membership.rules.lifecycle import Status
 from association.organisations.rules.duplicates import REASON_LABELS
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record, mailto, tone_by
 from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.search import Number
-from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import (
+    SUMMARY_TAB,
+    FieldsSection,
+    Notice,
+    RecordInspectView,
+    TableSection,
+)
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
 
@@ -96,58 +105,69 @@ class ApplicationInspectView(RecordInspectView):
     def get_sections(self):
         similar = find_similar_organisations(self.object)
         people = [
-            self.build_fields_section(
-                heading,
-                [
-                    ("Nom", lambda application, role=role: getattr(application, f"{role}_name")),
-                    ("Fonction", f"{role}_function"),
-                    (
-                        "Adresse e-mail",
-                        lambda application, role=role: mailto(getattr(application, f"{role}_email")),
-                    ),
-                ],
-            )
+            self.build_person_section(heading, role)
             for heading, role in (("Contact", "contact"), ("Représentant", "holder"), ("Suppléant", "deputy"))
             if getattr(self.object, f"{role}_name")
         ]
+        submitted_fields = [
+            "name",
+            "type",
+            "finess",
+            "siret",
+            "street",
+            "address_extra",
+            "postcode",
+            "city",
+            "college",
+            ("Mode d’adhésion", lambda application: application.get_joining_display()),
+            "network",
+            "message",
+            ("Textes acceptés", lambda application: [str(text) for text in application.texts.all()]),
+        ]
+        tracking_fields = [
+            "state",
+            "confirmed_at",
+            "contact_phone",
+            "answer",
+            "decided_by",
+            "decided_at",
+            ("Organisation", "organisation"),
+            ("Adhésion", "membership"),
+        ]
         return [
-            self.build_fields_section(
-                "Informations saisies",
-                [
-                    "name", "type", "finess", "siret", "street", "address_extra", "postcode", "city",
-                    "college",
-                    ("Mode d’adhésion", lambda application: application.get_joining_display()),
-                    "network", "message",
-                    ("Textes acceptés", lambda application: [str(text) for text in application.texts.all()]),
-                ],
-            ),
+            self.build_fields_section("Informations saisies", submitted_fields),
             *people,
             self.similar_organisations_section(similar),
-            self.build_fields_section(
-                "Suivi",
-                [
-                    "state", "confirmed_at", "contact_phone", "answer", "decided_by", "decided_at",
-                    ("Organisation", "organisation"), ("Adhésion", "membership"),
-                ],
-            ),
-        ]  # fmt: skip
+            self.build_fields_section("Suivi", tracking_fields),
+        ]
 
-    def similar_organisations_section(self, similar: Sequence[tuple]) -> TableSection:
+    def build_person_section(self, heading: str, role: str) -> FieldsSection:
+        return self.build_fields_section(
+            heading,
+            [
+                ("Nom", lambda application: getattr(application, f"{role}_name")),
+                ("Fonction", f"{role}_function"),
+                ("Adresse e-mail", lambda application: mailto(getattr(application, f"{role}_email"))),
+            ],
+        )
+
+    def similar_organisations_section(self, similar: Sequence[SimilarOrganisation]) -> TableSection:
         statuses = dict(
             Membership.objects.open()
-            .filter(organisation__in=[organisation.pk for organisation, _, _ in similar])
+            .filter(organisation__in=[match.organisation.pk for match in similar])
             .values_list("organisation", "status")
         )
-        rows = [
-            [
+        rows = []
+        for match in similar:
+            organisation = match.organisation
+            row = [
                 link_to_record(organisation),
                 ", ".join(organisation.address_lines),
                 organisation.finess or organisation.siret or "",
                 Status(statuses[organisation.pk]).label if organisation.pk in statuses else "aucune",
-                self.format_match_reasons(organisation, reasons),
+                self.format_match_reasons(organisation, match.reasons),
             ]
-            for organisation, _, reasons in similar
-        ]
+            rows.append(row)
         headings = ["Organisation", "Adresse", "Numéro", "Adhésion", "Ressemblance"]
         return TableSection(
             "Organisations similaires déjà enregistrées",
@@ -177,7 +197,8 @@ class ApplicationViewSet(RecordViewSet):
 
     model = Application
     icon = "mail"
-    add_enabled = edit_enabled = False
+    add_enabled = False
+    edit_enabled = False
     inspect_view_class = ApplicationInspectView
     filterset_class = ApplicationFilterSet
     search_fields = ("name", "city", "contact_last_name")

@@ -75,7 +75,7 @@ class OpenCampaignView(CampaignMailingView):
 
     def get_consequences(self):
         rows = self.unsigned
-        sent = sum(line.recipient is not None for line in rows)
+        sent = sum(1 for line in rows if line.recipient is not None)
         sentences = [
             (
                 f"{describe_email_count(sent)}, avec un lien de signature personnel. La liste des "
@@ -129,7 +129,7 @@ class CampaignInspectView(RecordInspectView):
             )
         if self.object.state == CampaignState.OPEN and self.object.deadline < today():
             notices.append(Notice("La date limite est passée : envoyez une relance ou clôturez la campagne."))
-        without_email = sum(line.recipient is None and not line.signed for line in self.lines)
+        without_email = sum(1 for line in self.lines if line.recipient is None and not line.signed)
         if without_email and self.object.state != CampaignState.CLOSED:
             notices.append(Notice(f"Sans adresse e-mail : {without_email}. Prévenez-les par courrier."))
         return notices
@@ -144,27 +144,25 @@ class CampaignInspectView(RecordInspectView):
         ]
 
     def progress_section(self) -> TableSection:
-        rows, total = count_signatures_by_college((line.college, line.signed) for line in self.lines)
+        progress = count_signatures_by_college((line.college, line.signed) for line in self.lines)
+        rows = [*progress.colleges, progress.overall]
         return TableSection(
             "Avancement",
             ["Collège", "Ont signé", "Membres", "Taux"],
-            [[row.college, row.signed, row.total, f"{row.percent} %"] for row in (*rows, total)],
+            [[row.college, row.signed, row.total, f"{row.percent} %"] for row in rows],
             "Aucun membre.",
             tab=SUMMARY_TAB,
         )
 
     def missing_section(self) -> TableSection:
         missing = [line for line in self.lines if not line.signed]
-        rows = [
-            [
-                link_to_record(line.membership),
-                line.college,
-                line.recipient.name if line.recipient else "aucun destinataire",
-                line.recipient.address if line.recipient else "",
-                format_email_status(line),
-            ]
-            for line in missing
-        ]
+        rows = []
+        for line in missing:
+            name = line.recipient.name if line.recipient else "aucun destinataire"
+            email = line.recipient.address if line.recipient else ""
+            rows.append(
+                [link_to_record(line.membership), line.college, name, email, format_email_status(line)]
+            )
         draft = self.object.state == CampaignState.DRAFT
         heading = "Destinataires" if draft else "Signatures manquantes"
         headings = ["Adhérent", "Collège", "Destinataire", "Adresse", "Envoi"]

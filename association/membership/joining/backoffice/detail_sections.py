@@ -27,7 +27,7 @@ def get_joining_sections(membership: Membership, user: User) -> list[FieldsSecti
 
     A section is omitted if it is empty or the user lacks its permission.
     """
-    visible = []
+    visible: list[FieldsSection | TableSection] = []
     application = getattr(membership, "application", None)
     if application and user.has_perm("membership.view_application"):
         visible.append(
@@ -51,16 +51,11 @@ def _signing_links_section(membership: Membership) -> list[TableSection]:
     links = list(membership.signing_links.select_related("campaign__text", "person"))
     if not links and membership.status != Status.ADMITTED:
         return []
-    rows = [
-        [
-            link_to_record(link.campaign) if link.campaign else "Admission",
-            str(link.person or ""),
-            link.email,
-            display_value(link.sent_at),
-            "annulé" if link.revoked_at else f"jusqu’au {link.expires_on:%d/%m/%Y}",
-        ]
-        for link in links
-    ]
+    rows = []
+    for link in links:
+        subject = link_to_record(link.campaign) if link.campaign else "Admission"
+        validity = "annulé" if link.revoked_at else f"jusqu’au {link.expires_on:%d/%m/%Y}"
+        rows.append([subject, str(link.person or ""), link.email, display_value(link.sent_at), validity])
     return [
         TableSection(
             "Liens de signature",

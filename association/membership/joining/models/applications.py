@@ -96,7 +96,7 @@ class Application(models.Model):
         permissions = [("decide_application", "Étudier candidature en ligne")]
         indexes = [models.Index(fields=["state", "created_at"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
     @property

@@ -51,7 +51,7 @@ class SignatureCampaign(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Signature : {self.text}"
 
     def get_backoffice_url(self) -> str:
@@ -104,7 +104,7 @@ class SigningLink(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"Lien de signature {elide('de', self.membership)}"
 
 
@@ -129,7 +129,7 @@ class OnlineSignature(models.Model):
         verbose_name_plural = "signatures en ligne"
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.signature}, en ligne"
 
     @property

@@ -59,20 +59,23 @@ class FoundingText(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_kind_display()}, version {self.version}"
 
-    def clean(self):
+    def clean(self) -> None:
         """Forbid changing the kind or document of a signed text. A missing document may still be added."""
         super().clean()
         signed = FoundingText.objects.signed().filter(pk=self.pk).first()
-        changed = signed and {
-            "kind": self.kind != signed.kind,
-            "document": signed.document_id and self.document_id != signed.document_id,
-        }
-        if names := [name for name, differs in (changed or {}).items() if differs]:
+        if signed is None:
+            return
+        changed_fields = []
+        if self.kind != signed.kind:
+            changed_fields.append("kind")
+        if signed.document_id and self.document_id != signed.document_id:
+            changed_fields.append("document")
+        if changed_fields:
             message = "Ce texte est signé ou en cours de signature : ajoutez une nouvelle version."
-            raise ValidationError(dict.fromkeys(names, message))
+            raise ValidationError(dict.fromkeys(changed_fields, message))
 
 
 class Signature(models.Model):
@@ -106,7 +109,7 @@ class Signature(models.Model):
             )
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.text} – signé le {self.signed_on:%d/%m/%Y}"
 
     @property

@@ -101,11 +101,9 @@ class SubmitApplicationView(JoiningPage):
 
     @staticmethod
     def find_organisation(key: str) -> Organisation | None:
-        return (
-            get_searchable_organisations().filter(pk=key).first()
-            if key.isdecimal() and len(key) < 10
-            else None
-        )
+        if key.isdecimal() and len(key) < 10:
+            return get_searchable_organisations().filter(pk=key).first()
+        return None
 
     def post(self, request):
         form = NewApplicationForm(request.POST)
@@ -149,15 +147,16 @@ class TrackApplicationView(ApplicationLinkView):
         application = self.application
         membership = application.membership
         signed = membership is not None and not get_unsigned_texts(membership)
-        all_steps = get_application_steps(application.state, membership and membership.status, signed=signed)
+        status = membership.status if membership else None
+        steps = get_application_steps(application.state, status, signed=signed)
+        if not get_required_texts():
+            steps = [step for step in steps if step.label != SIGNING_STEP_LABEL]
         return super().get_context_data(
             application=application,
             membership=membership,
-            steps=all_steps
-            if get_required_texts()
-            else [step for step in all_steps if step.label != SIGNING_STEP_LABEL],
+            steps=steps,
             may={action.value: is_action_allowed(application.state, action) for action in ApplicationAction},
-            refused_by_board=membership is not None and membership.status == "refused",
+            refused_by_board=status == "refused",
             error="",
             **kwargs,
         )

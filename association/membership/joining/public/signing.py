@@ -26,12 +26,9 @@ class SignFoundingDocumentView(PersonalLinkMixin, JoiningPage):
         # A POST by a former representative is refused with its reason by signing.sign_online().
         if link is None or self.request.method == "POST":
             return link
-        return (
-            link
-            if not signing.get_texts_to_sign(link.target)
-            or signing.is_recipient_still_authorised(link.target)
-            else None
-        )
+        if not signing.get_texts_to_sign(link.target) or signing.is_recipient_still_authorised(link.target):
+            return link
+        return None
 
     def get_context_data(self, **kwargs):
         texts = signing.get_texts_to_sign(self.link)

@@ -29,21 +29,35 @@ class ApplicationAction(TextChoices):
     WITHDRAW = "withdraw", "Retirer"
 
 
-#: Action → (the states that allow it, the resulting state). Staff can do nothing with an unconfirmed
-#: application, so that they never e-mail an address that its owner has not confirmed.
+@dataclass(frozen=True)
+class Transition:
+    """The states that allow an action, and the resulting state."""
+
+    sources: frozenset[ApplicationState]
+    target: ApplicationState
+
+
+#: Staff can do nothing with an unconfirmed application, so that they never e-mail an address that its owner
+#: has not confirmed.
 APPLICATION_TRANSITIONS = {
-    ApplicationAction.CONFIRM: (frozenset({ApplicationState.UNCONFIRMED}), ApplicationState.RECEIVED),
-    ApplicationAction.ASK_CORRECTION: (frozenset({ApplicationState.RECEIVED}), ApplicationState.CORRECTION),
-    ApplicationAction.CORRECT: (frozenset({ApplicationState.CORRECTION}), ApplicationState.RECEIVED),
-    ApplicationAction.ACCEPT: (
+    ApplicationAction.CONFIRM: Transition(
+        frozenset({ApplicationState.UNCONFIRMED}), ApplicationState.RECEIVED
+    ),
+    ApplicationAction.ASK_CORRECTION: Transition(
+        frozenset({ApplicationState.RECEIVED}), ApplicationState.CORRECTION
+    ),
+    ApplicationAction.CORRECT: Transition(
+        frozenset({ApplicationState.CORRECTION}), ApplicationState.RECEIVED
+    ),
+    ApplicationAction.ACCEPT: Transition(
         frozenset({ApplicationState.RECEIVED, ApplicationState.CORRECTION}),
         ApplicationState.ACCEPTED,
     ),
-    ApplicationAction.REFUSE: (
+    ApplicationAction.REFUSE: Transition(
         frozenset({ApplicationState.RECEIVED, ApplicationState.CORRECTION}),
         ApplicationState.REFUSED,
     ),
-    ApplicationAction.WITHDRAW: (
+    ApplicationAction.WITHDRAW: Transition(
         frozenset({ApplicationState.UNCONFIRMED, ApplicationState.RECEIVED, ApplicationState.CORRECTION}),
         ApplicationState.WITHDRAWN,
     ),
@@ -54,7 +68,7 @@ FINAL_APPLICATION_STATES = frozenset(
 
 
 def is_action_allowed(state: str, action: ApplicationAction) -> bool:
-    return state in APPLICATION_TRANSITIONS[action][0]
+    return state in APPLICATION_TRANSITIONS[action].sources
 
 
 def hash_reviewed_values(submitted: dict, recorded: dict) -> str:
@@ -96,13 +110,17 @@ def get_application_steps(state: str, status: str | None, *, signed: bool = Fals
         status: The status of the membership created from the application, or None if there is none.
         signed: Whether the founding texts are signed, which can happen before the admission decision.
     """
-    done, stopped = _progress(state, status, signed=signed)
-    marks = (
-        [StepStatus.DONE] * done
-        + [StepStatus.STOPPED if stopped else StepStatus.CURRENT]
-        + [StepStatus.UPCOMING] * len(STEP_LABELS)
-    )
-    return [ApplicationStep(label, mark) for label, mark in zip(STEP_LABELS, marks, strict=False)]
+    done_count, is_stopped = _progress(state, status, signed=signed)
+    steps = []
+    for index, label in enumerate(STEP_LABELS):
+        if index < done_count:
+            step_status = StepStatus.DONE
+        elif index == done_count:
+            step_status = StepStatus.STOPPED if is_stopped else StepStatus.CURRENT
+        else:
+            step_status = StepStatus.UPCOMING
+        steps.append(ApplicationStep(label, step_status))
+    return steps
 
 
 def _progress(state: str, status: str | None, *, signed: bool) -> tuple[int, bool]:

@@ -1,5 +1,6 @@
 """Pure rules for signature campaigns: their states, the reminder interval, and progress by college."""
 
+from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass
 from fractions import Fraction
@@ -39,20 +40,26 @@ class CollegeSignatureCount:
         return int(self.share * 100)
 
 
-def count_signatures_by_college(
-    members: Iterable[tuple[str, bool]],
-) -> tuple[list[CollegeSignatureCount], CollegeSignatureCount]:
+@dataclass(frozen=True)
+class SignatureProgress:
+    """The signature counts of each college, and of all the members together."""
+
+    colleges: list[CollegeSignatureCount]
+    overall: CollegeSignatureCount
+
+
+def count_signatures_by_college(members: Iterable[tuple[str, bool]]) -> SignatureProgress:
     """Return the signature counts of each college, in order of first appearance, and the total.
 
     Args:
         members: One (college name, has signed) pair per member.
     """
-    counts: dict[str, list[int]] = {}
-    for college, signed in members:
-        count = counts.setdefault(college, [0, 0])
-        count[0] += 1
-        count[1] += signed
-    rows = [CollegeSignatureCount(college, total, signed) for college, (total, signed) in counts.items()]
-    return rows, CollegeSignatureCount(
-        "Ensemble", sum(row.total for row in rows), sum(row.signed for row in rows)
-    )
+    totals: Counter[str] = Counter()
+    signed: Counter[str] = Counter()
+    for college, has_signed in members:
+        totals[college] += 1
+        if has_signed:
+            signed[college] += 1
+    colleges = [CollegeSignatureCount(college, totals[college], signed[college]) for college in totals]
+    overall = CollegeSignatureCount("Ensemble", totals.total(), signed.total())
+    return SignatureProgress(colleges, overall)

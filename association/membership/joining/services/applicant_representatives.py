@@ -55,10 +55,10 @@ def designate_from_application(
     """
     today = timezone.localdate()
     for kind, existing in zip(REPRESENTATIVE_KINDS, (holder, deputy), strict=True):
-        first_name, last_name, function, email = (
-            getattr(application, f"{kind}_{name}")
-            for name in ("first_name", "last_name", "function", "email")
-        )
+        first_name = getattr(application, f"{kind}_first_name")
+        last_name = getattr(application, f"{kind}_last_name")
+        function = getattr(application, f"{kind}_function")
+        email = getattr(application, f"{kind}_email")
         if not last_name:
             continue
         person = existing or create_person(

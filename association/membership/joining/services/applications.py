@@ -130,7 +130,8 @@ def correct(*, application: Application, values: Mapping[str, object]) -> Applic
     changes = {}
     for name in CORRECTABLE_FIELDS:
         old = getattr(application, name)
-        new = values.get(name) or ("" if name not in ("type", "college") else None)
+        empty_value = None if name in ("type", "college") else ""
+        new = values.get(name) or empty_value
         if old != new:
             changes[name] = [old, new]
             setattr(application, name, new)
@@ -286,7 +287,9 @@ def _create_organisation(application: Application) -> Organisation:
     """Create the organisation from the application. Refuse if its FINESS or SIRET number is taken."""
     for field in ("finess", "siret"):
         number = getattr(application, field)
-        existing = number and Organisation.objects.filter(**{field: number}).first()
+        if not number:
+            continue
+        existing = Organisation.objects.filter(**{field: number}).first()
         if existing:
             raise BusinessRuleError(
                 f"Le n° {field.upper()} {number} est déjà celui de « {existing} » : "
@@ -324,6 +327,7 @@ def _lock_application(application: Application) -> Application:
 
 
 def check_action_allowed(application: Application, action: ApplicationAction) -> None:
+    """Raise BusinessRuleError if the state of an application does not allow an action."""
     if is_action_allowed(application.state, action):
         return
     if application.state == Application.State.UNCONFIRMED:
@@ -356,7 +360,7 @@ def _apply_transition(
 ) -> Application:
     """Save the state that a transition leads to, and add `action` to the audit log."""
     before = application.get_state_display()
-    application.state = APPLICATION_TRANSITIONS[transition][1]
+    application.state = APPLICATION_TRANSITIONS[transition].target
     application.save()
     _log(application, action, user, {"from": before, **(data or {})}, changes)
     return application

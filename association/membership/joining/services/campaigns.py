@@ -192,5 +192,6 @@ def _lock_campaign(campaign: SignatureCampaign) -> SignatureCampaign:
 
 
 def check_state(campaign: SignatureCampaign, state: CampaignState) -> None:
+    """Raise BusinessRuleError unless a campaign is in this state."""
     if campaign.state != state:
         raise BusinessRuleError(f"Cette campagne est maintenant « {campaign.get_state_display().lower()} ».")

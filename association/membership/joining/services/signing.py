@@ -205,6 +205,7 @@ def send_signing_link(*, membership: Membership, user: User | None = None) -> Si
 
 
 def check_awaiting_signatures(membership: Membership) -> None:
+    """Raise BusinessRuleError unless a membership is admitted, not yet active, and has no end date."""
     if membership.ended_on or membership.status != Status.ADMITTED:
         raise BusinessRuleError(
             "Le lien de signature ne peut être envoyé qu’à une organisation admise à qui il manque une "
@@ -241,10 +242,9 @@ def renew_link(*, link: SigningLink, recipient: SigningRecipient) -> SigningLink
     """
     link = SigningLink.objects.select_for_update(of=("self",)).get(pk=link.pk)
     now = timezone.now()
-    if link.revoked_at is None and (link.email, link.person_id) == (
-        recipient.address,
-        recipient.person and recipient.person.pk,
-    ):
+    person_id = recipient.person.pk if recipient.person else None
+    is_same_recipient = link.email == recipient.address and link.person_id == person_id
+    if link.revoked_at is None and is_same_recipient:
         link.email_count = link.email_count + 1
         link.sent_at = now
         link.save(update_fields=["email_count", "sent_at"])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from django.db.models import Q, QuerySet
@@ -27,8 +28,17 @@ MAX_SIMILAR_ORGANISATIONS = 8
 MIN_WORD_LENGTH = 4
 
 
-def find_similar_organisations(application: Application) -> list[tuple[Organisation, int, Sequence[str]]]:
-    """Return (organisation, score, reason codes) for the organisations that an application may refer to.
+@dataclass(frozen=True)
+class SimilarOrganisation:
+    """An organisation that resembles an application, with a score out of 100 and the codes of its reasons."""
+
+    organisation: Organisation
+    score: int
+    reasons: Sequence[str]
+
+
+def find_similar_organisations(application: Application) -> list[SimilarOrganisation]:
+    """Return the organisations that an application may refer to.
 
     The one that the applicant selected comes first. Then come, by decreasing score, those that have the same
     FINESS or SIRET number and those that are similar. This takes two queries.
@@ -37,7 +47,8 @@ def find_similar_organisations(application: Application) -> list[tuple[Organisat
         kind=Organisation.Kind.LEGAL_ENTITY,
         **{name: getattr(application, name) for name in COMPARED_FIELDS},
     )
-    matches = {}
+    scores = {}
+    reasons_by_id = {}
     for row in _get_candidates(application).values_list(*COMPARED_COLUMNS).order_by():
         row = dict(zip(COMPARED_COLUMNS, row, strict=True))
         score, reasons = score_organisation_pair(application_features, build_features_from_row(row))
@@ -49,12 +60,12 @@ def find_similar_organisations(application: Application) -> list[tuple[Organisat
             score = 100
             reasons = ("same_number",)
         if score >= MIN_DUPLICATE_SCORE or row["pk"] == application.organisation_id:
-            matches[row["pk"]] = (score, reasons)
-    best_ids = sorted(matches, key=lambda key: (key != application.organisation_id, -matches[key][0]))[
-        :MAX_SIMILAR_ORGANISATIONS
-    ]
+            scores[row["pk"]] = score
+            reasons_by_id[row["pk"]] = reasons
+    ranked_ids = sorted(scores, key=lambda pk: (pk != application.organisation_id, -scores[pk]))
+    best_ids = ranked_ids[:MAX_SIMILAR_ORGANISATIONS]
     organisations = Organisation.objects.select_related("type").in_bulk(best_ids)
-    return [(organisations[key], *matches[key]) for key in best_ids]
+    return [SimilarOrganisation(organisations[pk], scores[pk], reasons_by_id[pk]) for pk in best_ids]
 
 
 def get_selected_organisation_if_similar(application: Application) -> Organisation | None:
@@ -62,14 +73,10 @@ def get_selected_organisation_if_similar(application: Application) -> Organisati
 
     Anybody can select any organisation in the public form, so that alone is not a reason to suggest it.
     """
-    return next(
-        (
-            organisation
-            for organisation, score, _ in find_similar_organisations(application)
-            if organisation.pk == application.organisation_id and score >= MIN_DUPLICATE_SCORE
-        ),
-        None,
-    )
+    for match in find_similar_organisations(application):
+        if match.organisation.pk == application.organisation_id and match.score >= MIN_DUPLICATE_SCORE:
+            return match.organisation
+    return None
 
 
 def _get_candidates(application: Application) -> QuerySet[Organisation]:

@@ -48,9 +48,7 @@ def build_representatives_section(
         [
             link_to_record(row.person),
             _format_status(row),
-            _join_lines(mailto(row.person.preferred_email), can_view_people and row.person.phone)
-            if row.is_active()
-            else "",
+            _format_contact(row, shows_phone=can_view_people),
             _join_lines(_format_period(row), row.decision),
             _link_to_actions(row, user),
         ]
@@ -58,20 +56,26 @@ def build_representatives_section(
     ]
     headings = ["Personne", "Qualité", "Coordonnées", "Mandat", "Actions"]
     add_url = reverse("representative:add", query={"organisation": organisation.pk})
+    can_add = user.has_perm("membership.add_representative")
     return TableSection(
         "Représentants",
         headings,
         cells,
         "Cette organisation n’a aucun représentant.",
         tab=REPRESENTATIVES_TAB,
-        add_link=(DesignateRepresentativeView.label, add_url)
-        if user.has_perm("membership.add_representative")
-        else None,
+        add_link=(DesignateRepresentativeView.label, add_url) if can_add else None,
     )
 
 
 def _join_lines(*lines: object) -> str:
     return format_html_join("", "<div>{}</div>", ((line,) for line in lines if line))
+
+
+def _format_contact(row: Representative, shows_phone: bool) -> str:
+    if not row.is_active():
+        return ""
+    phone = row.person.phone if shows_phone else ""
+    return _join_lines(mailto(row.person.preferred_email), phone)
 
 
 def _format_period(row: Representative) -> str:
@@ -82,11 +86,13 @@ def _format_period(row: Representative) -> str:
 def _format_status(row: Representative) -> str:
     """Return the capacity of a term loaded by `with_contact()`, and what staff should check about it."""
     if not row.is_active():
-        when, tone = ("terminé", Tone.NEUTRAL) if has_ended(row) else ("à venir", Tone.INFO)
-        return status_tag(f"{row.get_kind_display()} · {when}", tone)
+        if has_ended(row):
+            return status_tag(f"{row.get_kind_display()} · terminé", Tone.NEUTRAL)
+        return status_tag(f"{row.get_kind_display()} · à venir", Tone.INFO)
     problems = [label for name, label in CONTACT_PROBLEMS.items() if not getattr(row, name)]
-    tags = [(row.get_kind_display(), Tone.SUCCESS), *((label, Tone.WARNING) for label in problems)]
-    return format_html_join(" ", "{}", ((status_tag(*tag),) for tag in tags))
+    tags = [status_tag(row.get_kind_display(), Tone.SUCCESS)]
+    tags += [status_tag(label, Tone.WARNING) for label in problems]
+    return format_html_join(" ", "{}", ((tag,) for tag in tags))
 
 
 def _link_to_actions(row: Representative, user: User) -> str:

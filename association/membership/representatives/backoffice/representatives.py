@@ -31,7 +31,8 @@ class InviteAllView(ActionView):
         return sorted(services.get_invitations(), key=lambda invitation: not invitation.obstacle)
 
     def get_consequences(self):
-        email_count = format_count(sum(not invitation.obstacle for invitation in self.preview), "invitation")
+        sendable = [invitation for invitation in self.preview if not invitation.obstacle]
+        email_count = format_count(len(sendable), "invitation")
         sentences = [
             f"{email_count} par e-mail, aux représentants qui n’ont pas encore de compte.",
             "L’e-mail explique comment créer un compte avec l’adresse qui l’a reçu.",
@@ -40,7 +41,7 @@ class InviteAllView(ActionView):
                 "jours."
             ),
         ]
-        if without_email := sum(not invitation.address for invitation in self.preview):
+        if without_email := sum(1 for invitation in self.preview if not invitation.address):
             without_email_label = format_count(without_email, "représentant")
             sentences.insert(
                 1,
