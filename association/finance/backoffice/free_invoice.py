@@ -78,6 +78,12 @@ class FreeInvoiceForm(forms.Form):
             self.fields[total] = amount_field(f"Montant HT {rank}", min_value=ONE_CENT, required=rank == 1)
             self.line_fields.append((self[label], self[total]))
 
+    @property
+    def shows_plain_customer(self) -> bool:
+        """Whether the fields of a customer who has no record start unfolded."""
+        lacks_organisation = self.is_bound and not self["organisation"].value()
+        return lacks_organisation or bool(self["customer_name"].value())
+
     def clean_vat_regime(self) -> str:
         regime = self.cleaned_data["vat_regime"]
         if regime == VatRegime.FULL and not FinanceSettings.current().vat_number.strip():

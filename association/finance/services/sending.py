@@ -44,6 +44,9 @@ def send_invoice(invoice: Invoice, template: str = "invoice", key: str | None = 
     if not invoice.is_imported:
         content = store_invoice_pdf(invoice=invoice)
         attachments.append(AttachmentFile(f"{invoice.number}.pdf", "application/pdf", content))
+    how_to_pay = FinanceSettings.current().payment_instructions
+    printed_how_to_pay = invoice.seller.get("how_to_pay")
+    has_new_instructions = bool(how_to_pay and printed_how_to_pay) and how_to_pay != printed_how_to_pay
     return queue_email(
         kind=f"finance.{template}",
         key=key,
@@ -56,7 +59,8 @@ def send_invoice(invoice: Invoice, template: str = "invoice", key: str | None = 
             "takes_cards": helloasso.is_configured(),
             "total": euros(invoice.total),
             "outstanding": euros(invoice.outstanding),
-            "how_to_pay": FinanceSettings.current().payment_instructions,
+            "how_to_pay": how_to_pay,
+            "has_new_instructions": has_new_instructions,
         },
         recipient=recipient.record,
         related_record=invoice,

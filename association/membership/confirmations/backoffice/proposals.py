@@ -111,6 +111,7 @@ class BaseAnswerProposalView(TransitionView):
             "proposal": self.object,
             "rows": get_change_rows(self.object),
             "accepted": form["accepted"] if "accepted" in form.fields else None,
+            "has_error_notice": bool(form.non_field_errors()) or form.has_error("accepted"),
         }
 
     def perform(self, data):
