@@ -40,7 +40,13 @@ def send_invoice(invoice: Invoice, template: str = "invoice", key: str | None = 
     recipient = get_invoice_recipient(invoice)
     if recipient is None:
         return None
-    documents = [] if invoice.is_imported else [store_invoice_pdf(invoice=invoice)]
+    attachments = []
+    if not invoice.is_imported:
+        content = store_invoice_pdf(invoice=invoice)
+        attachments.append(AttachmentFile(f"{invoice.number}.pdf", "application/pdf", content))
+    how_to_pay = FinanceSettings.current().payment_instructions
+    printed_how_to_pay = invoice.seller.get("how_to_pay")
+    has_new_instructions = bool(how_to_pay and printed_how_to_pay) and how_to_pay != printed_how_to_pay
     return queue_email(
         kind=f"finance.{template}",
         key=key,
@@ -53,11 +59,12 @@ def send_invoice(invoice: Invoice, template: str = "invoice", key: str | None = 
             "takes_cards": helloasso.is_configured(),
             "total": euros(invoice.total),
             "outstanding": euros(invoice.outstanding),
-            "how_to_pay": FinanceSettings.current().payment_instructions,
+            "how_to_pay": how_to_pay,
+            "has_new_instructions": has_new_instructions,
         },
         recipient=recipient.record,
         related_record=invoice,
-        attachments=[AttachmentFile(f"{invoice.number}.pdf", "application/pdf", pdf) for pdf in documents],
+        attachments=attachments,
         reply_to=invoice.reply_to,
     )
 
@@ -136,6 +143,7 @@ def get_invoices_to_remind() -> list[Invoice]:
 
 
 def check_late(invoice: Invoice) -> None:
+    """Raise BusinessRuleError unless an invoice is overdue."""
     if invoice.state != InvoiceState.LATE:
         raise BusinessRuleError(f"« {invoice} » n’est pas en retard.")
 

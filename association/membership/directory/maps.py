@@ -112,15 +112,13 @@ def render_svg_map(places: Sequence[tuple[float, float]], highlight: str | None 
     ]
     projection = make_projection(corners or places or [(0, 0)], WIDTH, MAP_MARGIN)
     project = projection.project
-    paths = "".join(
-        f'<path d="{"".join(to_svg_path(ring, project) for ring in get_department_rings(department))}"'
-        f' fill="{highlight_colour if department.code == highlight else LAND_COLOUR}"/>'
-        for department in departments
-    )
+    paths = ""
+    for department in departments:
+        outline = "".join(to_svg_path(ring, project) for ring in get_department_rings(department))
+        fill = highlight_colour if department.code == highlight else LAND_COLOUR
+        paths += f'<path d="{outline}" fill="{fill}"/>'
     radius = 3.4 if len(places) > 20 else 6
-    dots = "".join(
-        f'<circle cx="{x:.1f}" cy="{y:.1f}" r="{radius}"/>' for x, y in (project(place) for place in places)
-    )
+    dots = "".join(f'<circle cx="{x:.1f}" cy="{y:.1f}" r="{radius}"/>' for x, y in map(project, places))
     return (
         f'<svg xmlns="http://www.w3.org/2000/svg" width="{WIDTH}" height="{HEIGHT}"'
         f' viewBox="0 0 {WIDTH} {projection.height:.0f}">'

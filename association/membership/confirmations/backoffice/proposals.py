@@ -111,6 +111,7 @@ class BaseAnswerProposalView(TransitionView):
             "proposal": self.object,
             "rows": get_change_rows(self.object),
             "accepted": form["accepted"] if "accepted" in form.fields else None,
+            "has_error_notice": bool(form.non_field_errors()) or form.has_error("accepted"),
         }
 
     def perform(self, data):
@@ -206,7 +207,8 @@ class ProposalViewSet(RecordViewSet):
 
     model = ChangeProposal
     icon = "clipboard-list"
-    add_enabled = edit_enabled = False
+    add_enabled = False
+    edit_enabled = False
     inspect_view_class = ProposalInspectView
     filterset_class = ProposalFilterSet
     search_fields = ("organisation__search_text",)
